@@ -23,9 +23,9 @@ pub(crate) fn main() {
 }
 
 fn generate() -> Result<()> {
-    let name = env::var("CARGO_PKG_NAME")?.replace("kubeloupe-", "");
-    let folders = LANGUAGES.map(|language| format!("../locales/{language}/{name}"));
-    let formats = if name == "formats" {
+    let crate_name = env::var("CARGO_PKG_NAME")?.replace("kubeloupe-", "");
+    let folders = LANGUAGES.map(|language| format!("../locales/{language}/{crate_name}"));
+    let formats_crate_path = if crate_name == "formats" {
         "crate"
     } else {
         "kubeloupe_formats"
@@ -40,22 +40,22 @@ fn generate() -> Result<()> {
     let mut code = String::new();
     for (index, file) in files.iter().filter(|file| file.ends_with(".ftl")).enumerate() {
         let [en, zh] = folders.each_ref().map(|folder| format!("{folder}/{file}"));
-        let (messages, translated) = (read(&en)?, read(&zh)?);
-        let mut ids = messages.keys().chain(translated.keys());
-        if let Some(id) = ids.find(|&id| messages.contains_key(id) != translated.contains_key(id)) {
+        let (messages, translations) = (read_messages(&en)?, read_messages(&zh)?);
+        let mut ids = messages.keys().chain(translations.keys());
+        if let Some(id) = ids.find(|&id| messages.contains_key(id) != translations.contains_key(id)) {
             return Err(format!("`{id}` must be defined in both {en} and {zh}").into());
         }
         let include =
             |path: &str| format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/{path}\"))");
         writeln!(
             code,
-            "static FILE_{index}: Catalogue = Catalogue::on_demand({}, \"{name}/{file}\", \
-             || {formats}::catalogue::chinese::if_linked({}));",
+            "static FILE_{index}: Catalogue = Catalogue::on_demand({}, \"{crate_name}/{file}\", \
+             || {formats_crate_path}::catalogue::chinese::if_linked({}));",
             include(&en),
             include(&zh)
         )?;
         for (id, variables) in &messages {
-            if let Some(extra) = translated[id].difference(variables).next() {
+            if let Some(extra) = translations[id].difference(variables).next() {
                 return Err(
                     format!("{zh}: `{id}` uses `${extra}`, which the English message does not").into(),
                 );
@@ -78,13 +78,13 @@ fn generate() -> Result<()> {
 }
 
 /// The messages of a file, with their variables.
-fn read(path: &str) -> Result<BTreeMap<String, Variables>> {
+fn read_messages(path: &str) -> Result<BTreeMap<String, Variables>> {
     let text = fs::read_to_string(Path::new(path)).map_err(|error| format!("{path}: {error}"))?;
     let resource = fluent_syntax::parser::parse(text.as_str()).map_err(|(_, errors)| {
-        let before = text.bytes().take(errors[0].pos.start);
+        let preceding_bytes = text.bytes().take(errors[0].pos.start);
         format!(
             "{path}:{}: {}",
-            before.filter(|&byte| byte == b'\n').count() + 1,
+            preceding_bytes.filter(|&byte| byte == b'\n').count() + 1,
             errors[0]
         )
     })?;

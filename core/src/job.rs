@@ -1,7 +1,8 @@
-//! Splits a long computation into slices, so that a browser tab stays responsive.
+//! Splits a long computation into *slices*, short runs with a pause after each, so that a browser tab stays responsive.
 //!
-//! A computation is an `async` function that reports its work to a [`Pace`]. It waits for nothing else, so it needs no
-//! runtime: a [`Job`] resumes it one slice at a time, and [`complete`] runs it to the end.
+//! A computation is an `async` function that reports its work to a [`Pace`], a counter that pauses it at the end of
+//! each slice. It waits for nothing else, so it needs no runtime: a [`Job`] resumes it one slice at a time, and
+//! [`complete`] runs it to the end.
 //!
 //! ```
 //! use kubeloupe_core::job::{Job, Pace};
@@ -29,7 +30,7 @@ use core::task::{Context, Poll, Waker};
 /// The units of work in one slice. One unit costs about as much as one hash lookup.
 const SLICE_UNITS: usize = 8_192;
 
-/// The most simulation steps in one slice.
+/// The maximum number of simulation steps in one slice.
 pub const SLICE_STEPS: u64 = 1_024;
 
 /// Counts the work of a computation, and pauses it after each slice.

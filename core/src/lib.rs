@@ -54,6 +54,8 @@
 //! - A *scenario* is a file that describes a whole cluster and the actions to apply to it.
 //! - A *snapshot* or *dump* is the objects read from a running cluster. It may be incomplete.
 //! - A *reconciler* is a simplified controller whose sync takes one step; see [`controllers`].
+//! - An object's *facts* are the fields of its `spec` and `status` that the controllers read.
+//! - A *switch* is a behaviour that depends on the Kubernetes version or on a feature gate.
 //! - A *digest* is a hash of the simulation's state, used to check that two runs are identical.
 //!
 //! # Where to go next

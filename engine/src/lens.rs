@@ -43,10 +43,13 @@ impl Lens {
 
     /// Whether the lens has anything to show for a scenario.
     pub fn applies_to(self, scenario: &Scenario) -> bool {
-        let requested_kinds = scenario.actions.iter().filter_map(|timed| match &timed.action {
-            Action::Client(request) => Some(request.target.kind),
-            _ => None,
-        });
+        let requested_kinds = scenario
+            .actions
+            .iter()
+            .filter_map(|timed_action| match &timed_action.action {
+                Action::Client(request) => Some(request.target.kind),
+                _ => None,
+            });
         let mut kinds = scenario
             .objects
             .iter()

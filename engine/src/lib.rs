@@ -7,7 +7,8 @@
 //! app and the npm package. Items in them that have been released stay compatible, but items added since then can
 //! change at any time.
 //!
-//! Nothing here reads a clock or blocks: the caller advances a session in slices, and cancels it by dropping it.
+//! Nothing here reads a clock or blocks: the caller advances a session a few steps at a time, and cancels it by
+//! dropping it.
 //!
 //! ```
 //! use kubeloupe_engine::{Run, Session};

@@ -73,7 +73,7 @@ impl<R: Recorder> Session<R> {
         Ok(())
     }
 
-    /// Discards the steps after the position.
+    /// Discards the steps after the current position.
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
         for positions in &mut self.timeline {
             positions.truncate(self.position + 1);

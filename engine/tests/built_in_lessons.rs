@@ -47,15 +47,18 @@ fn built_in_lessons_agree_with_the_simulation() {
         if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
             report("the challenge needs a wrong solution".into());
         }
-        let expected_pictures =
-            Vec::from_iter(EXPECTED_IN_PICTURES.iter().filter(|(id, ..)| name[3..] == **id));
-        let [english, chinese] = ["en", "zh"].map(|tag| {
+        let expected_pictures = Vec::from_iter(
+            EXPECTED_IN_PICTURES
+                .iter()
+                .filter(|(lesson_name, ..)| name[3..] == **lesson_name),
+        );
+        let [english, chinese] = ["en", "zh"].map(|lang_tag| {
             // Drawing is slow, so request a layout only if a picture will be checked.
-            let layouts = match tag == "en" && !expected_pictures.is_empty() {
+            let layouts = match lang_tag == "en" && !expected_pictures.is_empty() {
                 true => json!({ "narrow": { "width": 366, "height": 440 } }),
                 false => json!({}),
             };
-            let file = script.compile(tag, serde_json::from_value(layouts).unwrap());
+            let file = script.compile(lang_tag, serde_json::from_value(layouts).unwrap());
             serde_json::from_str::<Value>(&file.unwrap()).unwrap()
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
@@ -135,10 +138,12 @@ fn check_texts(english: &Value, chinese: &Value, report: &mut dyn FnMut(String))
 /// The labels of everything in the picture of the scene whose caption contains `caption`.
 fn picture_labels(file: &Value, caption: &str) -> String {
     let mut scenes = items(&file["lesson"]["scenes"]);
-    let scene = scenes
+    let scene_index = scenes
         .position(|scene| plain_text(&scene["text"]).contains(caption))
         .expect(caption);
-    let last_frame = items(&file["narrow"]["scenes"][scene][0]).next_back().unwrap();
+    let last_frame = items(&file["narrow"]["scenes"][scene_index][0])
+        .next_back()
+        .unwrap();
     let groups =
         items(&last_frame["groups"]).map(|index| &file["narrow"]["groups"][index.as_u64().unwrap() as usize]);
     Vec::from_iter(groups.filter_map(|group| group["label"].as_str())).join("\n")

@@ -142,9 +142,9 @@ fn assert_legible(drawing: &Drawing, min_font: f64) {
     let keys: BTreeSet<_> = drawing.groups.iter().map(|group| &group.key).collect();
     assert_eq!(keys.len(), drawing.groups.len(), "{keys:?}");
     for group in &drawing.groups {
-        let page = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
+        let drawing_bounds = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
         assert!(
-            group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+            group.bounds().is_none_or(|bounds| drawing_bounds.covers(&bounds)),
             "{group:?}"
         );
     }
@@ -210,8 +210,8 @@ fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
             let objects = drawing.groups.iter().filter(|group| group.control_id().is_some());
             Vec::from_iter(objects.map(|group| (group.x, group.y)))
         };
-        let start = corners(&run.draw(&picture, viewport));
-        assert_eq!(start.len(), count + 1);
+        let initial_corners = corners(&run.draw(&picture, viewport));
+        assert_eq!(initial_corners.len(), count + 1);
         let length = run.0.length();
         let clip = picture.animate(&mut run, 0, length, &Overlays::default(), viewport, Lang::En);
         assert!(
@@ -223,14 +223,14 @@ fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
             assert_legible(&drawing, 13.0);
             assert_eq!(
                 (corners(&drawing), Some(drawing.height)),
-                (start.clone(), viewport.height)
+                (initial_corners.clone(), viewport.height)
             );
         }
     }
 }
 
 #[test]
-fn boxes_stay_in_place_while_the_user_draws() {
+fn boxes_stay_in_place_while_objects_are_added_and_edited() {
     let mut renamed = config_map("b", &["a"]);
     renamed["metadata"]["name"] = "renamed".into();
     let (a, c, d) = (
@@ -309,7 +309,7 @@ fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
                 "spec": {"volumeName": "disk"}}),
         ]);
         let run = TestRun::new(&objects, json!([]));
-        let marks = Overlays {
+        let overlays = Overlays {
             forecast: Some(&|_| Some(Forecast::Deleted)),
             destroys_data: Some(&|uid| uid == run.uid("disk")),
             ..Overlays::default()
@@ -317,7 +317,7 @@ fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
         let drawing = run
             .picture(&["x"])
             .unwrap()
-            .draw(run.step(), &marks, DESKTOP, Lang::En);
+            .draw(run.step(), &overlays, DESKTOP, Lang::En);
         assert_legible(&drawing, 13.0);
         assert_eq!((boxes(&drawing).len(), drawing.height), (count + 3, 490.0));
         assert!(labels(&drawing).contains(&"PersistentVolume disk, will be deleted, data will be lost"));
@@ -334,7 +334,7 @@ fn the_collector_only_picture_shows_queue_items_of_undrawn_objects() {
     let mut run = TestRun::deleting_web(&owner_with_pods(3), "Background");
     run.go_to(run.0.recorder.position(2).unwrap());
     let queued_pod_count = |collector_only| {
-        let marks = Overlays {
+        let overlays = Overlays {
             collector_only,
             ..Overlays::default()
         };
@@ -342,7 +342,7 @@ fn the_collector_only_picture_shows_queue_items_of_undrawn_objects() {
             width: 340.0,
             ..DESKTOP
         };
-        let drawing = DeletionPicture::default().draw(run.step(), &marks, viewport, Lang::En);
+        let drawing = DeletionPicture::default().draw(run.step(), &overlays, viewport, Lang::En);
         assert_legible(&drawing, 13.0);
         let label = labels(&drawing)
             .into_iter()
@@ -389,37 +389,37 @@ fn lesson_pictures_match_their_captions() {
         let lesson = Lesson::read(crate::common::source(text)).unwrap();
         let story = &lesson.variants[0].story;
         let mut events = story.events().iter();
-        let event = events
+        let event_index = events
             .position(|event| event.name == name && event.subject == subject)
             .unwrap();
-        labels(&story.draw_in(event, DESKTOP, Lang::En)).join("\n")
+        labels(&story.draw_in(event_index, DESKTOP, Lang::En)).join("\n")
     };
-    let cycles = labels_at(
+    let cycle_labels = labels_at(
         include_str!("../../tests/compat/ff55295/lessons/06-cycles.yaml"),
         "terminating",
         "ConfigMap shop/hen",
     );
     assert!(
-        cycles.contains("foregroundDeletion") && !cycles.contains("solid"),
-        "{cycles}"
+        cycle_labels.contains("foregroundDeletion") && !cycle_labels.contains("solid"),
+        "{cycle_labels}"
     );
-    let references = labels_at(
+    let reference_labels = labels_at(
         include_str!("../../tests/compat/ff55295/lessons/04-references.yaml"),
         "removed",
         "Secret shop/token",
     );
     assert!(
-        references.contains("App shop/green owns Secret shop/token, dangling"),
-        "{references}"
+        reference_labels.contains("App shop/green owns Secret shop/token, dangling"),
+        "{reference_labels}"
     );
-    let storage = include_str!("../../tests/compat/ff55295/lessons/07-namespaces.yaml");
+    let storage_lesson = include_str!("../../tests/compat/ff55295/lessons/07-namespaces.yaml");
     let subjects = [
         "Pod team/db",
         "PersistentVolumeClaim team/data",
         "PersistentVolume disk",
     ];
     let warnings = subjects.map(|subject| {
-        let labels = labels_at(storage, "removed", subject);
+        let labels = labels_at(storage_lesson, "removed", subject);
         ["data will be lost", "data lost"]
             .into_iter()
             .find(|warning| labels.contains(warning))

@@ -70,7 +70,7 @@ const STORAGE: &str = "{apiVersion: v1, kind: Pod, metadata: {namespace: ns, nam
 
 #[test]
 fn key_steps_have_short_captions() {
-    let storage = |target| {
+    let play_storage_deletion = |target| {
         play_scenario(
             &[NAMESPACE, STORAGE],
             &format!(
@@ -81,7 +81,7 @@ fn key_steps_have_short_captions() {
     let owner = config_map("ns", "a", &[], "");
     let examples =
         ["foreground", "finalizer", "recreated", "namespace"].map(|name| (name, play_example(name)));
-    let others = [
+    let custom_runs = [
         (
             "two owners",
             play_scenario(
@@ -104,9 +104,9 @@ fn key_steps_have_short_captions() {
         ),
         (
             "claim in use",
-            storage("kind: PersistentVolumeClaim, namespace: ns, name: data"),
+            play_storage_deletion("kind: PersistentVolumeClaim, namespace: ns, name: data"),
         ),
-        ("lost volume", storage("kind: Namespace, name: ns")),
+        ("lost volume", play_storage_deletion("kind: Namespace, name: ns")),
         (
             "discovery",
             play_scenario(
@@ -116,7 +116,7 @@ fn key_steps_have_short_captions() {
         ),
     ];
     let mut transcript = String::new();
-    for (title, run) in examples.into_iter().chain(others) {
+    for (title, run) in examples.into_iter().chain(custom_runs) {
         writeln!(transcript, "# {title}").unwrap();
         for event in run.recorder.events()[1..].iter().chain([&end_event(&run)]) {
             assert!(names().any(|name| name == event.name), "{event:?}");
@@ -148,17 +148,24 @@ fn the_end_event_names_the_root_blocker() {
 #[test]
 fn an_edge_changes_state_at_the_step_that_classifies_its_owner_reference() {
     let run = play_example("foreground");
-    let find = |name| {
+    let find_event = |name| {
         run.recorder
             .events()
             .iter()
             .find(|event| event.name == name)
             .unwrap()
     };
-    let (owner, classified) = (find("request").uid.unwrap(), find("classified"));
-    let edge_state_at = |position| run.recorder.edges().at(position, classified.uid.unwrap(), owner);
-    assert_eq!(edge_state_at(classified.position - 1), EdgeState::Unclassified);
-    assert_eq!(edge_state_at(classified.position), EdgeState::Waiting);
+    let (owner_uid, classified_event) = (find_event("request").uid.unwrap(), find_event("classified"));
+    let edge_state_at = |position| {
+        run.recorder
+            .edges()
+            .at(position, classified_event.uid.unwrap(), owner_uid)
+    };
+    assert_eq!(
+        edge_state_at(classified_event.position - 1),
+        EdgeState::Unclassified
+    );
+    assert_eq!(edge_state_at(classified_event.position), EdgeState::Waiting);
 }
 
 #[test]

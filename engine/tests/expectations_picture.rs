@@ -8,7 +8,7 @@ use kubeloupe_engine::picture::{Clip, Group, Rect, Shape};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
-fn key_frame(story: &Story, name: &str) -> usize {
+fn key_frame_index(story: &Story, name: &str) -> usize {
     let mut events = story.events().iter();
     events
         .position(|event| event.name == name && event.important)
@@ -16,7 +16,7 @@ fn key_frame(story: &Story, name: &str) -> usize {
 }
 
 fn draw(story: &Story, name: &str) -> Drawing {
-    story.draw(key_frame(story, name), Width::Wide, Lang::En)
+    story.draw(key_frame_index(story, name), Width::Wide, Lang::En)
 }
 
 fn groups<'d>(drawing: &'d Drawing, prefix: &str) -> Vec<&'d Group> {
@@ -29,7 +29,7 @@ fn groups<'d>(drawing: &'d Drawing, prefix: &str) -> Vec<&'d Group> {
 }
 
 /// The texts of the groups whose keys have this prefix, joined by `|`.
-fn text(drawing: &Drawing, prefix: &str) -> String {
+fn group_texts(drawing: &Drawing, prefix: &str) -> String {
     let shapes = groups(drawing, prefix)
         .into_iter()
         .flat_map(|group| &group.shapes);
@@ -45,12 +45,13 @@ fn animation_states(story: &Story, from: &str, to: &str, prefixes: &[&str]) -> V
     let mut clip = Clip::default();
     story.animate(
         &mut clip,
-        key_frame(story, from),
-        key_frame(story, to),
+        key_frame_index(story, from),
+        key_frame_index(story, to),
         Width::Wide.into(),
         Lang::En,
     );
-    let state = |drawing| Vec::from_iter(prefixes.iter().map(|prefix| text(&drawing, prefix))).join(", ");
+    let state =
+        |drawing| Vec::from_iter(prefixes.iter().map(|prefix| group_texts(&drawing, prefix))).join(", ");
     let mut states: Vec<_> = clip.drawings().map(state).collect();
     states.dedup();
     states
@@ -62,7 +63,7 @@ fn a_sync_waits_while_events_are_in_flight() {
     let prefixes = ["stored-count", "cached-count", "counter:0", "decision", "event:"];
     let state = |name| {
         prefixes
-            .map(|prefix| text(&draw(&story, name), prefix))
+            .map(|prefix| group_texts(&draw(&story, name), prefix))
             .join(", ")
     };
     assert_eq!(
@@ -97,8 +98,11 @@ fn batches_double_one_at_a_time_until_the_quota_rejects_requests() {
     ];
     assert_eq!(states[1..], expected);
     let drawing = draw(&story, "batchFailed");
-    assert_eq!(text(&drawing, "batch:"), "1|2|4|8");
-    assert_eq!(text(&drawing, "totals"), "10 created, 5 rejected, 85 not sent");
+    assert_eq!(group_texts(&drawing, "batch:"), "1|2|4|8");
+    assert_eq!(
+        group_texts(&drawing, "totals"),
+        "10 created, 5 rejected, 85 not sent"
+    );
 }
 
 #[test]
@@ -122,20 +126,20 @@ fn an_event_reaches_the_cache_before_it_lowers_the_counter() {
 #[test]
 fn a_lost_event_stays_visible_and_leads_to_an_extra_pod() {
     let story = example_story("lost-add");
-    assert!(text(&draw(&story, "eventLost"), "event:").starts_with("lost|"));
-    let expired = draw(&story, "expired");
-    assert_eq!(text(&expired, "stored-count"), "4 Pods|1 too many");
-    assert_eq!(text(&expired, "check"), "!|Expectations expired");
-    assert_eq!(text(&draw(&story, "terminating"), "request:"), "DELETE");
-    assert_eq!(text(&draw(&story, "end"), "event:"), "");
+    assert!(group_texts(&draw(&story, "eventLost"), "event:").starts_with("lost|"));
+    let expired_drawing = draw(&story, "expired");
+    assert_eq!(group_texts(&expired_drawing, "stored-count"), "4 Pods|1 too many");
+    assert_eq!(group_texts(&expired_drawing, "check"), "!|Expectations expired");
+    assert_eq!(group_texts(&draw(&story, "terminating"), "request:"), "DELETE");
+    assert_eq!(group_texts(&draw(&story, "end"), "event:"), "");
 }
 
 #[test]
 fn hundreds_of_pods_are_aggregated() {
     let drawing = draw(&example_story("burst"), "syncWaits");
     assert!(drawing.groups.len() < 50, "{}", drawing.groups.len());
-    assert_eq!(text(&drawing, "stored-count"), "500 Pods");
-    assert_eq!(text(&drawing, "batch:"), "1|2|4|8|16|32|64|128|245");
+    assert_eq!(group_texts(&drawing, "stored-count"), "500 Pods");
+    assert_eq!(group_texts(&drawing, "batch:"), "1|2|4|8|16|32|64|128|245");
 }
 
 #[test]
@@ -171,11 +175,11 @@ fn every_clip_fits_its_viewport_and_ends_with_its_frame() {
 fn assert_legible(drawing: &Drawing) {
     let mut keys = BTreeSet::new();
     for group in &drawing.groups {
-        let page = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
+        let drawing_bounds = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
         let is_small = |shape: &Shape| matches!(shape, Shape::Text { size, .. } if *size < 13.0);
         assert!(keys.insert(&group.key), "{}", group.key);
         assert!(
-            group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+            group.bounds().is_none_or(|bounds| drawing_bounds.covers(&bounds)),
             "{group:?}"
         );
         assert!(!group.shapes.iter().any(is_small), "{group:?}");

@@ -25,7 +25,7 @@ fn config_map(name: &str, owners: &[&str]) -> Value {
 }
 
 fn drawings(story: &Story) -> impl Iterator<Item = Drawing> {
-    (0..story.events().len()).map(|event| story.draw(event, Width::Narrow, Lang::En))
+    (0..story.events().len()).map(|event_index| story.draw(event_index, Width::Narrow, Lang::En))
 }
 
 /// The successive states of the box or edge whose description starts with `name`; `-` while no such box or edge is
@@ -49,9 +49,9 @@ fn assert_legible(drawing: &Drawing) {
     let keys: BTreeSet<_> = drawing.groups.iter().map(|group| &group.key).collect();
     assert_eq!(keys.len(), drawing.groups.len());
     for group in &drawing.groups {
-        let page = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
+        let drawing_bounds = Rect::new(-group.x, -group.y, drawing.width, drawing.height);
         assert!(
-            group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+            group.bounds().is_none_or(|bounds| drawing_bounds.covers(&bounds)),
             "{group:?}"
         );
         assert!(
@@ -96,10 +96,13 @@ fn check_frames(names: impl Iterator<Item = &'static str>, max_height: f64) {
                 file.frames.len()
             );
             assert!(file.narrow.height <= max_height, "{name}: {}", file.narrow.height);
-            for (frame, event) in live.key_frames().into_iter().enumerate() {
-                assert_eq!(file.frames[frame].caption, live.events()[event].caption(lang));
+            for (frame, event_index) in live.key_frames().into_iter().enumerate() {
+                assert_eq!(
+                    file.frames[frame].caption,
+                    live.events()[event_index].caption(lang)
+                );
                 for width in [Width::Narrow, Width::Wide] {
-                    let drawing = live.draw(event, width, lang);
+                    let drawing = live.draw(event_index, width, lang);
                     assert_legible(&drawing);
                     assert_eq!(file.drawing(frame, width), Some(drawing));
                 }
@@ -186,7 +189,7 @@ fn queues_are_drawn_only_if_they_are_used_and_allowed() {
 
 #[test]
 fn limits_and_failed_expectations_are_reported() {
-    let error = |scenario| {
+    let error_for = |scenario| {
         open_story(scenario)
             .and_then(|story| FrameFile::new(&story, Lang::En))
             .unwrap_err()
@@ -205,15 +208,16 @@ fn limits_and_failed_expectations_are_reported() {
             .unwrap()
             .draw(0, Width::Narrow, Lang::En),
     );
-    assert!(error(json!({"objects": objects(25, 0)})).contains("at most 24 objects"));
-    assert!(error(json!({"objects": objects(8, 8)})).contains("at most 60 references"));
-    assert!(error(json!({"generate": {"nodesPerZone": 500}})).contains("at most 24 objects"));
-    assert!(error(json!({"objects": []})).contains("no objects"));
+    assert!(error_for(json!({"objects": objects(25, 0)})).contains("at most 24 objects"));
+    assert!(error_for(json!({"objects": objects(8, 8)})).contains("at most 60 references"));
+    assert!(error_for(json!({"generate": {"nodesPerZone": 500}})).contains("at most 24 objects"));
+    assert!(error_for(json!({"objects": []})).contains("no objects"));
 
     let mut duplicates = objects(2, 0);
     duplicates[1]["metadata"]["uid"] = "c0".into();
     assert!(
-        error(json!({"objects": duplicates})).starts_with("ConfigMap x/c0 and ConfigMap x/c1 have the same")
+        error_for(json!({"objects": duplicates}))
+            .starts_with("ConfigMap x/c0 and ConfigMap x/c1 have the same")
     );
 
     let patch = |at: u32| {
@@ -221,13 +225,13 @@ fn limits_and_failed_expectations_are_reported() {
         "metadata": {"labels": {"a": at.to_string()}}}})
     };
     let actions: Value = (0..130).map(patch).collect();
-    assert!(error(json!({"objects": objects(1, 0), "actions": actions})).contains("at most 120 frames"));
+    assert!(error_for(json!({"objects": objects(1, 0), "actions": actions})).contains("at most 120 frames"));
     let endless_scenario = json!({"generate": {"nodesPerZone": 3}, "controllers": ["nodelifecycle", "kubelet"], "until": "999h",
         "actions": [{"fault": {"leaseStops": {"node": "zone-a-01"}}}]});
-    assert!(error(endless_scenario).contains("did not end within"));
+    assert!(error_for(endless_scenario).contains("did not end within"));
 
-    let expect = json!({"objects": [{"ref": "ConfigMap x/c0", "fate": "deleted"}]});
-    let message = error(json!({"objects": objects(1, 0), "expect": expect}));
+    let expectations = json!({"objects": [{"ref": "ConfigMap x/c0", "fate": "deleted"}]});
+    let message = error_for(json!({"objects": objects(1, 0), "expect": expectations}));
     assert!(
         message.starts_with("expect.objects[0] failed for ConfigMap x/c0."),
         "{message}"

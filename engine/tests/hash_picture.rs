@@ -35,13 +35,16 @@ fn assert_shows(story: &Story, name: &str, expected: &[&str]) {
 fn the_pipeline_computes_the_names_that_the_controller_creates() {
     let story = example_story("collision");
     let events_named = |name| story.events().iter().filter(move |event| event.name == name);
-    let computed: Vec<_> = events_named("named")
+    let computed_subjects: Vec<_> = events_named("named")
         .map(|event| format!("ReplicaSet shop/{}", event.detail))
         .collect();
-    let created: Vec<_> = events_named("created")
+    let created_subjects: Vec<_> = events_named("created")
         .map(|event| event.subject.as_str())
         .collect();
-    assert_eq!(computed, [created[0], created[0], created[1]]);
+    assert_eq!(
+        computed_subjects,
+        [created_subjects[0], created_subjects[0], created_subjects[1]]
+    );
     assert_shows(
         &story,
         "collision",
@@ -54,9 +57,9 @@ fn the_pipeline_computes_the_names_that_the_controller_creates() {
         ],
     );
 
-    let rollback = example_story("template-hash");
+    let rollback_story = example_story("template-hash");
     assert_eq!(
-        ["named", "reused"].map(|name| event_counts(&rollback, name).0),
+        ["named", "reused"].map(|name| event_counts(&rollback_story, name).0),
         [2, 1]
     );
 }

@@ -196,7 +196,7 @@ fn tables_have_the_known_columns() {
 #[test]
 fn unsupported_commands_are_reported_and_change_nothing() {
     let mut shell = Shell::new();
-    let copies = json!(vec![
+    let copy_operations = json!(vec![
         json!({ "op": "copy", "from": "", "path": "/metadata/labels/a" });
         9
     ]);
@@ -224,7 +224,10 @@ fn unsupported_commands_are_reported_and_change_nothing() {
             r#"patch po held --type=json -p '[{"op":"remove","path":"/spec/tolerations/0"}]'"#,
             "spec.tolerations",
         ),
-        (&format!("patch cm a --type=json -p '{copies}'"), "at most 8"),
+        (
+            &format!("patch cm a --type=json -p '{copy_operations}'"),
+            "at most 8",
+        ),
         (&format!("delete cm{}", " a".repeat(201)), "at most 200"),
         (&"a".repeat(10_001), "at most 10,000"),
     ] {
@@ -246,8 +249,8 @@ fn statefulsets_can_be_scaled() {
         assert!(!shell.run(line).failed, "{line}");
         let pods = shell.run("get pods -l app=db -o name").output;
         assert_eq!(pods.trim(), "pod/db-0\npod/db-1\npod/db-2", "{line}");
-        let set: Value = serde_json::from_str(&shell.run("get sts db -o json").output).unwrap();
-        assert_eq!(set["spec"]["replicas"], 3, "{line}");
+        let stateful_set: Value = serde_json::from_str(&shell.run("get sts db -o json").output).unwrap();
+        assert_eq!(stateful_set["spec"]["replicas"], 3, "{line}");
         shell.run("scale sts db --replicas=0");
         assert_eq!(shell.run("get pods -l app=db -o name").output.trim(), "");
     }
@@ -359,15 +362,15 @@ fn mutated_commands_never_panic_or_fail_silently() {
         "7}'",
         "9223372036854775807 ",
     ];
-    let (pieces, mut state) = (commands.concat(), 1_u64);
+    let (all_words, mut random_state) = (commands.concat(), 1_u64);
     let mut random_below = |bound: usize| {
-        state = state * 48_271 % 0x7fff_ffff;
-        state as usize % bound
+        random_state = random_state * 48_271 % 0x7fff_ffff;
+        random_state as usize % bound
     };
     for _ in 0..3_000 {
         let mut words = commands[random_below(commands.len())].clone();
         for _ in 0..=random_below(2) {
-            let pool = [&edge_cases[..], &pieces][random_below(2)];
+            let pool = [&edge_cases[..], &all_words][random_below(2)];
             let index = random_below(words.len()).max(random_below(words.len()));
             words[index] = pool[random_below(pool.len())];
         }

@@ -1,11 +1,12 @@
-//! Challenges, through the JSON that the lesson player receives: moves, the clock, messages and undo.
+//! Tests challenges through the JSON that the lesson player receives after each input, which is called a *turn*. Covers
+//! moves (the actions offered to the reader), the clock, messages and undo.
 
 use crate::common::docs_example;
 use crate::lesson_scenes::{compile, items, job_lesson, plain_text, script};
 use kubeloupe_engine::lesson::Exercise;
 use serde_json::{Value, json};
 
-const BACKUP: &str = r#"kubeloupe: v1
+const BACKUP_LESSON: &str = r#"kubeloupe: v1
 finalizers: { example.com/backup: { after: 20s } }
 objects:
   - { apiVersion: v1, kind: ConfigMap, metadata: { name: db, namespace: shop, finalizers: [example.com/backup, example.com/dns] } }
@@ -27,17 +28,17 @@ lesson:
 "#;
 const REMOVE_FINALIZERS: &str = r#"kubectl patch cm db --type=merge -p '{"metadata":{"finalizers":null}}'"#;
 
-fn start(text: &str) -> Exercise {
+fn start_exercise(text: &str) -> Exercise {
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
     script(text).exercise("en", layout).unwrap().unwrap()
 }
 
-fn parse(json: String) -> Value {
+fn parse_turn(json: String) -> Value {
     serde_json::from_str(&json).unwrap()
 }
 
 fn play(exercise: &mut Exercise, inputs: &[&str]) -> Value {
-    parse(
+    parse_turn(
         inputs
             .iter()
             .map(|input| exercise.play(input))
@@ -65,7 +66,7 @@ fn find_move(turn: &Value, subject: &str, label: &str) -> String {
 
 #[test]
 fn time_passes_only_when_the_reader_waits() {
-    let mut exercise = start(BACKUP);
+    let mut exercise = start_exercise(BACKUP_LESSON);
     let turn = play(&mut exercise, &["kubectl delete cm db"]);
     assert!(turn["seconds"] == 1.0 && message(&turn).starts_with("neutral"));
     let turn = play(&mut exercise, &[REMOVE_FINALIZERS]);
@@ -73,7 +74,7 @@ fn time_passes_only_when_the_reader_waits() {
         (&*message(&turn), &turn["goals"][1]["failed"]),
         ("wrong: Too early.", &json!(true))
     );
-    assert_eq!(parse(exercise.undo())["seconds"], 1.0);
+    assert_eq!(parse_turn(exercise.undo())["seconds"], 1.0);
     let turn = play(&mut exercise, &["wait"]);
     let times = Vec::from_iter(
         items(&turn["clip"]["keyframes"]).map(|keyframe| keyframe["seconds"].as_f64().unwrap()),
@@ -87,13 +88,13 @@ fn time_passes_only_when_the_reader_waits() {
         (&*message(&turn), &turn["solved"]),
         ("right: Done.", &json!(true))
     );
-    let turn = parse(exercise.reset());
+    let turn = parse_turn(exercise.reset());
     assert!(turn["seconds"] == 0.0 && turn["canUndo"] == false && turn["message"].is_null());
 }
 
 #[test]
 fn a_wrong_solution_is_explained_only_after_its_full_wait() {
-    let mut exercise = start(BACKUP);
+    let mut exercise = start_exercise(BACKUP_LESSON);
     assert!(
         message(&play(
             &mut exercise,
@@ -109,11 +110,11 @@ fn a_wrong_solution_is_explained_only_after_its_full_wait() {
 
 #[test]
 fn goals_that_are_met_only_temporarily_do_not_solve_the_challenge() {
-    let text = BACKUP
+    let text = BACKUP_LESSON
         .replace("happens: removed", "happens: terminating")
         .replace(r#" at: "< 20s","#, "");
     let turn = play(
-        &mut start(&text.replace(", example.com/dns]", "]")),
+        &mut start_exercise(&text.replace(", example.com/dns]", "]")),
         &["kubectl delete cm db"],
     );
     assert!(items(&turn["goals"]).all(|goal| goal["met"] == true) && turn["solved"] == false);
@@ -121,7 +122,7 @@ fn goals_that_are_met_only_temporarily_do_not_solve_the_challenge() {
 
 #[test]
 fn read_only_and_failed_commands_leave_the_attempt_unchanged() {
-    let mut exercise = start(BACKUP);
+    let mut exercise = start_exercise(BACKUP_LESSON);
     for (input, failed) in [
         ("kubectl get cm", false),
         ("kubectl delete cm other", true),
@@ -143,8 +144,8 @@ fn challenge_can_be_solved_with_generated_moves_alone() {
     hint: b
     goals: [{ say: c, happens: removed Secret * }, { say: d, keeps: [Pod shop/report-a] }]
     right: [[kubectl get pods]]";
-    let mut exercise = start(&job_lesson(section));
-    let mut turn = parse(exercise.view(None));
+    let mut exercise = start_exercise(&job_lesson(section));
+    let mut turn = parse_turn(exercise.view(None));
     for (subject, label) in [
         ("Secret shop/token", "Job report"),
         ("Pod shop/report-a", "Job report"),
@@ -154,7 +155,7 @@ fn challenge_can_be_solved_with_generated_moves_alone() {
         turn = play(&mut exercise, &[&find_move(&turn, subject, label)]);
     }
     assert_eq!(turn["solved"], true);
-    let solution = &compile(BACKUP, "en")["lesson"]["challenge"]["solution"];
+    let solution = &compile(BACKUP_LESSON, "en")["lesson"]["challenge"]["solution"];
     assert_eq!(
         Vec::from_iter(items(solution).map(plain_text)),
         [
@@ -179,14 +180,14 @@ lesson:
     goals: [{{ say: c, happens: evicted Pod */zone-a-01-*, before: tainted Node zone-a-02 }}]\n{}",
         docs_example("name: stop").replace("node-", "zone-a-0")
     );
-    let mut exercise = start(&text);
+    let mut exercise = start_exercise(&text);
     let turn = play(&mut exercise, &["kubectl delete pods --all"]);
     assert_eq!(
         (items(&turn["moves"]).count(), &turn["output"]["failed"]),
         (2, &json!(true))
     );
-    let stop = find_move(&turn, "Node zone-a-01", "Stop the kubelet");
-    assert_eq!(play(&mut exercise, &[&stop, "wait 5m"])["solved"], false);
+    let stop_move = find_move(&turn, "Node zone-a-01", "Stop the kubelet");
+    assert_eq!(play(&mut exercise, &[&stop_move, "wait 5m"])["solved"], false);
     assert_eq!(play(&mut exercise, &["wait", "wait"])["solved"], true);
     exercise.reset();
     let turn = play(&mut exercise, &["stop Node zone-a-02", "wait 6m"]);
@@ -206,14 +207,14 @@ fn settings_are_offered_as_moves() {
       - label: d
         options: [{ name: keep }, { name: drop, set: { actions: [{ delete: { kind: Job, namespace: shop, name: report } }] } }]
     right: [[drop]]";
-    let mut exercise = start(&job_lesson(section));
+    let mut exercise = start_exercise(&job_lesson(section));
     for (option, solved) in [("drop", true), ("keep", false)] {
         let turn = play(&mut exercise, &[option]);
-        let selected = items(&turn["moves"])
+        let selected_ids = items(&turn["moves"])
             .filter(|entry| entry["selected"] == true)
-            .map(|one| &one["id"]);
+            .map(|entry| &entry["id"]);
         assert_eq!(
-            (Vec::from_iter(selected), &turn["solved"]),
+            (Vec::from_iter(selected_ids), &turn["solved"]),
             (vec![&json!(option)], &json!(solved))
         );
     }

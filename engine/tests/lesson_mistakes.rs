@@ -9,7 +9,7 @@ use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 
-fn error(text: &str) -> String {
+fn read_error(text: &str) -> String {
     Script::read(source(text), None).err().unwrap().to_string()
 }
 
@@ -29,7 +29,7 @@ fn the_error_for_a_missing_event_names_its_possible_causes() {
         job.replace("at: removed Pod shop/report-a", "at: removed Secret shop/token"),
     ];
     let causes = texts.map(|text| {
-        let error = error(&text);
+        let error = read_error(&text);
         assert!(error.contains("never happens"), "{error}");
         Vec::from_iter(error.lines().filter(|line| line.starts_with("Possible cause"))).join(" | ")
     });
@@ -53,7 +53,7 @@ fn errors_for_misspelled_fields_and_unquoted_text_suggest_a_fix() {
         a.yaml:13: lesson.steps[0].then second: Unknown field `then second.`. If it is part of a text that contains a comma, put the text in quotes.
         a.yaml:13: lesson.steps[0].b: Unknown field `b`. If it is part of a text that contains a comma, put the text in quotes.
         a.yaml:13: lesson.steps[0].choises: unknown field `choises`, expected one of `at`, `nth`, `in`, `say`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `options`, `goals`. Did you mean `choices`?
-        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod shop/report` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?"#]].assert_eq(&texts.map(|text| error(&text)).join("\n"));
+        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod shop/report` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?"#]].assert_eq(&texts.map(|text| read_error(&text)).join("\n"));
 }
 
 #[test]
@@ -97,9 +97,9 @@ fn unknown_strings_and_placeholders_get_a_warning() {
 
 #[test]
 fn engine_and_player_have_the_same_string_keys() {
-    let player = include_str!("../../web/npm/src/lesson/strings.ts");
+    let player_source = include_str!("../../web/npm/src/lesson/strings.ts");
     let messages = include_str!("../../locales/en/npm/player.ftl");
-    let player_keys = player.lines().filter_map(|line| {
+    let player_keys = player_source.lines().filter_map(|line| {
         let (key, id) = line.trim().strip_suffix(',')?.split_once(": messages.")?;
         let text = messages
             .lines()
@@ -109,7 +109,7 @@ fn engine_and_player_have_the_same_string_keys() {
     });
     let text_between =
         |text: &'static str, start, end| text.split_once(start).unwrap().1.split_once(end).unwrap().0;
-    let generated_keys = text_between(player, "const GENERATED = [", "]")
+    let generated_keys = text_between(player_source, "const GENERATED = [", "]")
         .split('"')
         .skip(1)
         .step_by(2);

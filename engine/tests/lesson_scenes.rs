@@ -8,7 +8,7 @@ use kubeloupe_engine::lesson::{Layouts, Script, review, scenario_warnings};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 
-const CLAIM: &str = "kubeloupe: v1
+const CLAIM_SCENARIO: &str = "kubeloupe: v1
 objects:
   - { apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data, namespace: shop, finalizers: [kubernetes.io/pvc-protection] } }
   - { apiVersion: v1, kind: Pod, metadata: { name: web, namespace: shop }, spec: { nodeName: n1, volumes: [{ name: d, persistentVolumeClaim: { claimName: data } }] } }
@@ -21,8 +21,8 @@ pub(crate) fn script(text: &str) -> Script {
     Script::read(source(text), None).unwrap_or_else(|error| panic!("{error}"))
 }
 
-pub(crate) fn compile(text: &str, tag: &str) -> Value {
-    serde_json::from_str(&script(text).compile(tag, Layouts::default()).unwrap()).unwrap()
+pub(crate) fn compile(text: &str, lang_tag: &str) -> Value {
+    serde_json::from_str(&script(text).compile(lang_tag, Layouts::default()).unwrap()).unwrap()
 }
 
 pub(crate) fn plain_text(text: &Value) -> String {
@@ -208,11 +208,14 @@ fn operator_example_starts_with_its_pods_and_claims_created() {
         (&json!(0.0), &json!(20.02))
     );
     assert!(!file["wide"].to_string().contains("attemptToDelete"));
-    let still = script(text)
+    let still_image = script(text)
         .frame_file("en")
         .still(1, Width::Narrow, Theme::Light)
         .unwrap();
-    assert!(still.contains("<title>Our finalizer keeps it while the operator takes a final backup.</title>"));
+    assert!(
+        still_image
+            .contains("<title>Our finalizer keeps it while the operator takes a final backup.</title>")
+    );
     let without_secrets = compile(&text.replace("[ControllerRevision]", "[Secret prod/*]"), "en");
     let has_kind = |kind| {
         object_labels(&without_secrets, 0)
@@ -223,7 +226,7 @@ fn operator_example_starts_with_its_pods_and_claims_created() {
 }
 
 #[test]
-fn pods_created_by_settle_protect_their_claims() {
+fn pods_created_by_the_settle_setting_protect_their_claims() {
     let text = docs_example("Deleting a Database")
         .split_once("lesson:")
         .unwrap()
@@ -233,8 +236,8 @@ fn pods_created_by_settle_protect_their_claims() {
             "{text}actions: [{{ at: {delete_at_seconds}s, delete: {{ kind: Database, namespace: prod, name: orders }} }}]"
         );
         let story = Story::open(ScenarioFile::new("a.yaml", text), StoryOptions::default()).unwrap();
-        let removed = story.events().iter().filter(|event| event.name == "removed");
-        let mut removal_times = Vec::from_iter(removed.map(|event| {
+        let removal_events = story.events().iter().filter(|event| event.name == "removed");
+        let mut removal_times = Vec::from_iter(removal_events.map(|event| {
             (
                 event.subject.clone(),
                 event.time.0 / 1_000_000_000 - i64::from(delete_at_seconds),
@@ -243,16 +246,19 @@ fn pods_created_by_settle_protect_their_claims() {
         removal_times.sort();
         removal_times
     };
-    let settled = removals(text, 0);
+    let removals_with_settle = removals(text, 0);
     assert!(
-        settled.contains(&("PersistentVolumeClaim prod/data-orders-0".to_owned(), 50)),
-        "{settled:?}"
+        removals_with_settle.contains(&("PersistentVolumeClaim prod/data-orders-0".to_owned(), 50)),
+        "{removals_with_settle:?}"
     );
-    assert_eq!(settled, removals(&text.replace("settle: true", ""), 60));
+    assert_eq!(
+        removals_with_settle,
+        removals(&text.replace("settle: true", ""), 60)
+    );
 }
 
 #[test]
-fn a_replacement_pod_does_not_reuse_the_name_of_a_pod_created_by_settle() {
+fn a_replacement_pod_gets_a_new_name_with_the_settle_setting() {
     let text = "kubeloupe: v1\ncontrollers: ['*']\nsettle: true
 objects:
   - apiVersion: apps/v1
@@ -298,14 +304,14 @@ fn text_is_selected_and_tagged_by_language() {
   strings: { next: Weiter }
   title: Ein &amp; Titel
   steps: [{ say: { de: Hallo, en: Hello, pt-BR: Olá, zh: 你好 } }]";
-    for (tag, text, expected_lang) in [
+    for (lang_tag, text, expected_lang) in [
         ("de-AT", "Hallo", "de"),
         ("pt", "Olá", "pt-BR"),
         ("zh-Hans", "你好", "zh-Hans"),
         ("fr", "Hallo", "de"),
         ("en", "Hello", "en"),
     ] {
-        let lesson = &compile(&job_lesson(section), tag)["lesson"];
+        let lesson = &compile(&job_lesson(section), lang_tag)["lesson"];
         assert_eq!(
             (&*plain_text(&lesson["scenes"][0]["text"]), &lesson["lang"]),
             (text, &json!(expected_lang))
@@ -320,16 +326,16 @@ fn text_is_selected_and_tagged_by_language() {
 
 #[test]
 fn the_warning_for_a_stuck_object_names_the_controller_that_is_switched_off() {
-    for (controllers, name) in [
+    for (controllers, disabled_controller) in [
         ("", Some("pvc-protection")),
         ("controllers: [pvc-protection]", Some("kubelet")),
         ("controllers: ['*']", None),
     ] {
-        let text = format!("{CLAIM}{controllers}");
+        let text = format!("{CLAIM_SCENARIO}{controllers}");
         let story = Story::open(ScenarioFile::new("a.yaml", &text), StoryOptions::default()).unwrap();
         let warnings = scenario_warnings(source(&text), story.scenario(), En);
-        assert_eq!(warnings.len(), usize::from(name.is_some()));
-        if let Some(name) = name {
+        assert_eq!(warnings.len(), usize::from(disabled_controller.is_some()));
+        if let Some(name) = disabled_controller {
             assert!(
                 warnings[0]
                     .message
@@ -337,14 +343,18 @@ fn the_warning_for_a_stuck_object_names_the_controller_that_is_switched_off() {
             );
         }
         let caption = story.events().last().unwrap().caption(En);
-        assert_eq!(caption.contains("\"controllers\""), name.is_some(), "{caption}");
+        assert_eq!(
+            caption.contains("\"controllers\""),
+            disabled_controller.is_some(),
+            "{caption}"
+        );
     }
 }
 
 #[test]
 fn likely_mistakes_get_a_warning_with_a_suggestion() {
     let text = format!(
-        "{CLAIM}  - delete: {{ kind: Pod, namespace: shop, name: wep }}
+        "{CLAIM_SCENARIO}  - delete: {{ kind: Pod, namespace: shop, name: wep }}
 controllers: ['*']
 lesson:
   hide: [Pods]
@@ -375,7 +385,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
             "  steps:\n    - {{ say: a, options: [{options}] }}\n    - say: b"
         ))
     };
-    let nested = (0..4).fold("{ label: x }".to_owned(), |inner, _| {
+    let nested_option = (0..4).fold("{ label: x }".to_owned(), |inner, _| {
         format!("{{ label: x, steps: [{{ say: a, options: [{inner}] }}, {{ say: b }}] }}")
     });
     let texts = [
@@ -384,7 +394,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
         choice("{ label: x, actions: [{ delete: { kind: Jab, name: a } }] }"),
         choice("{ label: x, name: v }"),
         choice("{ label: x, after: soon }"),
-        choice(&nested),
+        choice(&nested_option),
         choice(&format!("{{ label: x, steps: [{}] }}", "{ say: a },".repeat(99))),
         job_lesson("  steps: [{ at: 9s, say: a }, { at: 3s, say: b }]"),
         job_lesson("  steps: [{ at: deleted Job shop/report, say: a }]"),

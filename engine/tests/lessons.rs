@@ -33,8 +33,8 @@ fn variants_follow_the_same_steps() {
     let text = format!("{}{}", example(), docs_example("variants:"));
     assert_eq!(failures(&text), [""; 0]);
     let lesson = read(&text);
-    for (variant, &event) in lesson.variants.iter().zip(&lesson.steps[1].events) {
-        let event = &variant.story.events()[event];
+    for (variant, &event_index) in lesson.variants.iter().zip(&lesson.steps[1].events) {
+        let event = &variant.story.events()[event_index];
         assert_eq!((event.name, &*event.subject), ("removed", "Job shop/report"));
     }
     assert_eq!(correct_answers(&text), ["Pod shop/report-a"]);
@@ -122,8 +122,8 @@ fn only_code_and_emphasis_are_markup() {
     ] {
         assert_eq!(question(text).plain(En), text);
     }
-    let styled = question("`<a>`*b* **c**");
-    let spans = styled
+    let styled_text = question("`<a>`*b* **c**");
+    let spans = styled_text
         .spans(Zh)
         .iter()
         .map(|span| (&*span.text, [span.code, span.emphasis, span.strong].map(u8::from)));
@@ -194,17 +194,19 @@ fn a_json_lesson_above_the_size_limit_is_rejected() {
     let json = kubeloupe_formats::scenario::read_tree(source(example()), Default::default())
         .unwrap()
         .to_string();
-    let largest = json.clone() + &" ".repeat(256 * 1024 - json.len());
-    read(&largest);
-    let larger = largest + " ";
-    assert!(is_lesson(source(&larger)));
-    assert!(failures(&larger)[0].contains("larger than 256 KiB"));
-    assert!(!is_lesson(source(&larger.replace("\"lesson\"", "\"others\""))));
+    let json_at_limit = json.clone() + &" ".repeat(256 * 1024 - json.len());
+    read(&json_at_limit);
+    let json_over_limit = json_at_limit + " ";
+    assert!(is_lesson(source(&json_over_limit)));
+    assert!(failures(&json_over_limit)[0].contains("larger than 256 KiB"));
+    assert!(!is_lesson(source(
+        &json_over_limit.replace("\"lesson\"", "\"others\"")
+    )));
 }
 
 #[test]
 fn mistakes_are_reported_with_line_and_field() {
-    let (long, huge) = ("a".repeat(1001), "a".repeat(300_000));
+    let (long_text, huge_text) = ("a".repeat(1001), "a".repeat(300_000));
     let edits = [
         ("actions:", "files: [dump.json]\nactions:"),
         ("hint:", "set: { files: [dump.json] }\n    hint:"),
@@ -220,8 +222,8 @@ fn mistakes_are_reported_with_line_and_field() {
         ("steps:", "view: zones\n  steps:"),
         ("zh:", "french:"),
         ("Where did my logs go?", "12"),
-        ("Where did my logs go?", &long),
-        ("Where did my logs go?", &huge),
+        ("Where did my logs go?", &long_text),
+        ("Where did my logs go?", &huge_text),
         ("why:", "answer:"),
         ("why:", "# why:"),
         ("ask:", "say:"),

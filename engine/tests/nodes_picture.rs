@@ -42,7 +42,7 @@ fn texts(drawing: &Drawing, prefix: &str) -> String {
     texts.collect::<Vec<_>>().join("|")
 }
 
-fn outage(zones: u32, nodes: u32, pods: u32) -> Story {
+fn outage_story(zones: u32, nodes: u32, pods: u32) -> Story {
     let scenario = json!({
         "kubeloupe": "v1",
         "controllers": ["kubelet", "nodelifecycle", "tainteviction"],
@@ -64,8 +64,8 @@ fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
     assert_eq!(event_counts(&story, "tainted"), (20, 2));
     assert_eq!(event_counts(&story, "evicted"), (200, 2));
     assert_eq!(event_counts(&story, "evictionCancelled"), (0, 0));
-    let end = story.draw(usize::MAX, Width::Wide, Lang::En);
-    assert_eq!(texts(&end, "evicted:"), "200 evicted");
+    let final_drawing = story.draw(usize::MAX, Width::Wide, Lang::En);
+    assert_eq!(texts(&final_drawing, "evicted:"), "200 evicted");
 }
 
 #[test]
@@ -114,8 +114,11 @@ fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
 #[test]
 fn replacement_pods_are_drawn_as_soon_as_they_are_created() {
     let story = example_story("three-zones");
-    let pods = |index| groups(&story.draw(index, Width::Wide, Lang::En), "pod:").count();
-    assert_eq!([0, event_index(&story, "created", 17)].map(pods), [54, 72]);
+    let pod_count_at = |index| groups(&story.draw(index, Width::Wide, Lang::En), "pod:").count();
+    assert_eq!(
+        [0, event_index(&story, "created", 17)].map(pod_count_at),
+        [54, 72]
+    );
 }
 
 #[test]
@@ -129,14 +132,18 @@ fn a_stalled_cache_ages_while_the_live_leases_are_renewed() {
     for lease in groups(&stale_drawing, "lease:") {
         let [
             _,
-            Shape::Rect { width: live, .. },
+            Shape::Rect {
+                width: live_width, ..
+            },
             _,
-            Shape::Rect { width: cached, .. },
+            Shape::Rect {
+                width: cached_width, ..
+            },
         ] = lease.shapes[..]
         else {
             panic!("{lease:?}");
         };
-        assert!(cached > 2.0 * live, "{lease:?}");
+        assert!(cached_width > 2.0 * live_width, "{lease:?}");
     }
     let breaker_drawing = story.draw(event_index(&story, "breakerOpened", 0), Width::Wide, Lang::En);
     assert_eq!(
@@ -149,14 +156,14 @@ fn a_stalled_cache_ages_while_the_live_leases_are_renewed() {
 fn clips_are_short_and_end_with_the_drawing_of_their_event() {
     for name in ["three-zones", "stale-no-breaker"] {
         let story = example_story(name);
-        for pair in story.key_frames().windows(2) {
+        for frame_pair in story.key_frames().windows(2) {
             let mut clip = Clip::default();
-            story.animate(&mut clip, pair[0], pair[1], DESKTOP, Lang::En);
+            story.animate(&mut clip, frame_pair[0], frame_pair[1], DESKTOP, Lang::En);
             assert!(
-                clip.drawings().last() == Some(story.draw_in(pair[1], DESKTOP, Lang::En)),
-                "{name} {pair:?}"
+                clip.drawings().last() == Some(story.draw_in(frame_pair[1], DESKTOP, Lang::En)),
+                "{name} {frame_pair:?}"
             );
-            assert!(clip.millis() <= 6_000, "{name} {pair:?}");
+            assert!(clip.millis() <= 6_000, "{name} {frame_pair:?}");
         }
     }
 }
@@ -175,7 +182,7 @@ fn any_cluster_fits_the_width_of_its_viewport() {
         (9, 2, 1),
         (2, 101, 1),
     ] {
-        let story = outage(zones, nodes, pods);
+        let story = outage_story(zones, nodes, pods);
         for viewport in [DESKTOP, phone, Width::Narrow.into(), Width::Wide.into()] {
             let drawing = story.draw_in(usize::MAX, viewport, Lang::En);
             assert_eq!(

@@ -1,5 +1,5 @@
-//! Runs and sessions agree with the scenario runner, however many steps they take at a time, and however they are
-//! rewound or combined.
+//! A `Run`, and a `Session` that combines several runs on one timeline, agree with the scenario runner. This holds
+//! however many steps they take at a time, and however they are rewound.
 
 use crate::common::{run_to_end, source};
 use kubeloupe_core::sim::{Action, BranchId, Fault, Schedule};
@@ -21,6 +21,7 @@ fn deletion_scenario(at: &str) -> Arc<Scenario> {
         .into()
 }
 
+/// Records the digest of the simulated state after each step.
 #[derive(Default, PartialEq, Debug)]
 struct Digests(Vec<u128>);
 
@@ -40,24 +41,27 @@ fn deletion_run(at: &str) -> Run<Digests> {
 }
 
 #[test]
-fn every_way_of_playing_matches_the_scenario_runner() {
+fn advancing_seeking_and_stepping_match_the_scenario_runner() {
     let scenario = deletion_scenario("5s");
     let mut runner = ScenarioRun::new(&scenario, RunOptions::default());
     assert!(runner.advance(1000));
-    let mut played = run_to_end(deletion_run("5s"));
-    assert_eq!(played.recorder.0.last(), Some(&runner.world().digest()));
-    for position in (1..=played.length()).rev() {
-        played.seek(position).unwrap();
-        assert_eq!(played.world().digest(), played.recorder.0[position - 1]);
+    let mut run_with_history = run_to_end(deletion_run("5s"));
+    assert_eq!(run_with_history.recorder.0.last(), Some(&runner.world().digest()));
+    for position in (1..=run_with_history.length()).rev() {
+        run_with_history.seek(position).unwrap();
+        assert_eq!(
+            run_with_history.world().digest(),
+            run_with_history.recorder.0[position - 1]
+        );
     }
-    let sampled = Run::without_history(scenario.world(scenario.seed), Digests::default());
+    let run_without_history = Run::without_history(scenario.world(scenario.seed), Digests::default());
     assert_eq!(
-        run_to_end(sampled.playing(scenario.clone())).recorder,
-        played.recorder
+        run_to_end(run_without_history.playing(scenario.clone())).recorder,
+        run_with_history.recorder
     );
-    let mut stepped = deletion_run("5s");
-    while stepped.step(scenario.until).unwrap() {}
-    assert_eq!(stepped.recorder, played.recorder);
+    let mut stepped_run = deletion_run("5s");
+    while stepped_run.step(scenario.until).unwrap() {}
+    assert_eq!(stepped_run.recorder, run_with_history.recorder);
 }
 
 #[test]

@@ -35,9 +35,14 @@ pub fn recognise(names: &mut Names, condition: &mut ConditionFact) {
     }
 }
 
-fn format_message(names: &Names, namespace: &str, kind: Name, message: &ConditionMessage) -> String {
+fn format_message(
+    names: &Names,
+    namespace: &str,
+    condition_type: Name,
+    message: &ConditionMessage,
+) -> String {
     match message {
-        ConditionMessage::Fine => ok_message(kind).to_owned(),
+        ConditionMessage::Fine => ok_message(condition_type).to_owned(),
         ConditionMessage::Discovery(DiscoveryFailure::Whole(error)) => names.text(*error).to_owned(),
         ConditionMessage::Discovery(DiscoveryFailure::Groups(groups)) => {
             let count = groups.len();
@@ -77,8 +82,8 @@ fn join_formatted<T>(items: &[T], format: impl Fn(&T) -> String) -> String {
 }
 
 /// The message that the controller writes when the condition reports no problem.
-fn ok_message(kind: Name) -> &'static str {
-    match kind {
+fn ok_message(condition_type: Name) -> &'static str {
+    match condition_type {
         Name::NAMESPACE_DELETION_DISCOVERY_FAILURE => "All resources successfully discovered",
         Name::NAMESPACE_DELETION_GROUP_VERSION_PARSING_FAILURE => "All legacy kube types successfully parsed",
         Name::NAMESPACE_DELETION_CONTENT_FAILURE => {
@@ -100,9 +105,12 @@ fn format_group_failure(names: &Names, failure: &GroupFailure) -> String {
 }
 
 fn format_content_failure(names: &Names, namespace: &str, failure: &ContentFailure) -> String {
-    let version = names.text(failure.group_version);
-    let slash = if version.contains('/') { "" } else { "/" };
-    let resource = format!("{slash}{version}, Resource={}", names.text(failure.resource));
+    let group_version = names.text(failure.group_version);
+    let slash = if group_version.contains('/') { "" } else { "/" };
+    let resource = format!(
+        "{slash}{group_version}, Resource={}",
+        names.text(failure.resource)
+    );
     match failure.fault {
         ContentFault::ItemsRemain => format!("{ITEMS_REMAIN_PREFIX}{namespace} for gvr: {resource}"),
         // Upstream repeats the API server's message, which is not simulated.
@@ -126,11 +134,11 @@ fn rejection_message(reason: Reason) -> &'static str {
     }
 }
 
-fn parse_message(names: &mut Names, kind: Name, text: &str) -> Option<ConditionMessage> {
-    if text == ok_message(kind) && !text.is_empty() {
+fn parse_message(names: &mut Names, condition_type: Name, text: &str) -> Option<ConditionMessage> {
+    if text == ok_message(condition_type) && !text.is_empty() {
         return Some(ConditionMessage::Fine);
     }
-    match kind {
+    match condition_type {
         Name::NAMESPACE_DELETION_DISCOVERY_FAILURE => {
             let (_, groups) = text.split_once(DISCOVERY_PREFIX)?;
             let groups: Option<Vec<GroupFailure>> = groups
@@ -187,9 +195,9 @@ fn namespace_of(text: &str) -> Option<&str> {
 
 fn parse_content_failure(names: &mut Names, text: &str) -> Option<ContentFailure> {
     let (_, gvr) = text.split_once(" for gvr: ")?;
-    let (version, resource) = gvr.split_once(", Resource=")?;
+    let (group_version, resource) = gvr.split_once(", Resource=")?;
     Some(ContentFailure {
-        group_version: names.intern(version.strip_prefix('/').unwrap_or(version)),
+        group_version: names.intern(group_version.strip_prefix('/').unwrap_or(group_version)),
         resource: names.intern(resource),
         fault: ContentFault::ItemsRemain,
     })
@@ -217,10 +225,10 @@ fn parse_finalizer_count(names: &mut Names, text: &str) -> Option<FinalizerCount
 mod tests {
     use super::*;
 
-    /// Parses `text` as a condition of type `kind`, and formats the result again for the namespace `a`.
-    fn round_trip(names: &mut Names, kind: Name, text: &str) -> (ConditionMessage, String) {
+    /// Parses `text` as the message of a `condition_type` condition, and formats the result for the namespace `a`.
+    fn round_trip(names: &mut Names, condition_type: Name, text: &str) -> (ConditionMessage, String) {
         let mut condition = ConditionFact {
-            kind,
+            kind: condition_type,
             status: Name::TRUE,
             reason: Name::EMPTY,
             message: ConditionMessage::Text(names.intern(text)),
@@ -267,8 +275,8 @@ mod tests {
                  in 1 resource instances",
             ),
         ];
-        for (kind, text) in texts {
-            let (parsed, formatted) = round_trip(names, kind, text);
+        for (condition_type, text) in texts {
+            let (parsed, formatted) = round_trip(names, condition_type, text);
             assert!(!matches!(parsed, ConditionMessage::Text(_)), "{text}: {parsed:?}");
             assert_eq!(formatted, text);
         }
@@ -293,8 +301,8 @@ mod tests {
             (Name::NAMESPACE_DELETION_DISCOVERY_FAILURE, ""),
             (Name::EVENT, "All content successfully removed"),
         ];
-        for (kind, text) in texts {
-            let (parsed, formatted) = round_trip(names, kind, text);
+        for (condition_type, text) in texts {
+            let (parsed, formatted) = round_trip(names, condition_type, text);
             assert!(matches!(parsed, ConditionMessage::Text(_)), "{text}: {parsed:?}");
             assert_eq!(formatted, text);
         }

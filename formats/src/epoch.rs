@@ -14,13 +14,13 @@ pub struct Epoch {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct InvalidTimestamp;
 
-const SECOND: i64 = 1_000_000_000;
-const DAY_S: i64 = 86_400;
+const NANOS_PER_SECOND: i64 = 1_000_000_000;
+const SECONDS_PER_DAY: i64 = 86_400;
 
 impl Epoch {
     /// 2026-01-01T00:00:00Z, the start of a scenario that has no timestamps.
     pub const DEFAULT: Epoch = Epoch {
-        unix_s: 20_454 * DAY_S,
+        unix_s: 20_454 * SECONDS_PER_DAY,
     };
 
     /// Parses an RFC 3339 timestamp and rounds it up to a whole second.
@@ -31,18 +31,19 @@ impl Epoch {
     /// Rounds a Unix time in nanoseconds up to a whole second.
     pub fn not_before(unix_ns: i64) -> Epoch {
         Epoch {
-            unix_s: unix_ns.div_euclid(SECOND) + i64::from(unix_ns.rem_euclid(SECOND) > 0),
+            unix_s: unix_ns.div_euclid(NANOS_PER_SECOND)
+                + i64::from(unix_ns.rem_euclid(NANOS_PER_SECOND) > 0),
         }
     }
 
     /// Converts a Unix time in nanoseconds to simulated time.
     pub fn time(self, unix_ns: i64) -> Time {
-        Time(unix_ns.saturating_sub(self.unix_s.saturating_mul(SECOND)))
+        Time(unix_ns.saturating_sub(self.unix_s.saturating_mul(NANOS_PER_SECOND)))
     }
 
     /// Formats a simulated time as an API timestamp, rounded down to a whole second.
     pub fn timestamp(self, time: Time) -> String {
-        format_api_time(self.unix_s.saturating_add(time.0.div_euclid(SECOND)))
+        format_api_time(self.unix_s.saturating_add(time.0.div_euclid(NANOS_PER_SECOND)))
     }
 }
 
@@ -55,7 +56,7 @@ impl Default for Epoch {
 /// Parses an RFC 3339 timestamp into Unix nanoseconds. Returns `Ok(None)` if it overflows, as Go's zero time does.
 pub(crate) fn parse_timestamp(text: &str) -> Result<Option<i64>, InvalidTimestamp> {
     let time = Timestamp::parse(text).ok_or(InvalidTimestamp)?;
-    let whole_seconds_ns = time.unix_s.checked_mul(SECOND);
+    let whole_seconds_ns = time.unix_s.checked_mul(NANOS_PER_SECOND);
     Ok(whole_seconds_ns.and_then(|unix_ns| unix_ns.checked_add(time.nanosecond.into())))
 }
 
@@ -75,7 +76,7 @@ mod tests {
             let epoch = Epoch::parse(text).unwrap();
             assert_eq!(epoch.timestamp(Time::START), text);
             assert_eq!(
-                Epoch::DEFAULT.timestamp(Epoch::DEFAULT.time(epoch.unix_s * SECOND)),
+                Epoch::DEFAULT.timestamp(Epoch::DEFAULT.time(epoch.unix_s * NANOS_PER_SECOND)),
                 text
             );
         }

@@ -95,7 +95,7 @@ pub(crate) fn parse_decimal(text: &str) -> Option<f64> {
 }
 
 /// Serializes a map as a JSON object, in key order.
-pub(crate) fn in_order<K: Serialize, V: Serialize, S: serde::Serializer>(
+pub(crate) fn serialize_sorted_map<K: Serialize, V: Serialize, S: serde::Serializer>(
     map: &SortedMap<K, V>,
     output: S,
 ) -> Result<S::Ok, S::Error> {

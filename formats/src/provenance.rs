@@ -24,7 +24,7 @@ pub struct Provenance {
 }
 
 impl Provenance {
-    /// The sentences for the user.
+    /// Describes the inferred version and the resources that were not read, as sentences for the user.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
         let version = self
             .inferred_version
@@ -35,7 +35,8 @@ impl Provenance {
             .collect()
     }
 
-    /// Appends the sentences to a text or Markdown report, and puts a warning before it if the input is incomplete.
+    /// Appends the output of [`Self::describe`] to a text or Markdown report. If the input is incomplete, also puts a
+    /// warning before the report.
     pub fn annotate_text(&self, report: String, lang: Lang) -> String {
         let append = |report: String, sentence| format!("{}\n\n{sentence}\n", report.trim_end());
         let report = self.describe(lang).into_iter().fold(report, append);
@@ -45,7 +46,7 @@ impl Provenance {
         report
     }
 
-    /// Adds the fields to a JSON report, which is an object with at least one field.
+    /// Adds the fields of `self` to a JSON report, which must be an object with at least one field.
     pub fn annotate_json(&self, mut report: String) -> String {
         let fields = to_json(self);
         if fields != "{}" {

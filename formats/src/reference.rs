@@ -1,5 +1,7 @@
 //! Object references in scenario files and reports: `Kind namespace/name` or `Kind name`, optionally with `#uid`.
 
+pub use crate::compat::renamed::reference::*;
+
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};
@@ -25,11 +27,11 @@ impl ObjectRef {
         };
         let (kind, path) = text.trim().split_once(' ')?;
         let (namespace, name) = path.trim().split_once('/').unwrap_or(("", path.trim()));
-        let complete = !kind.is_empty() && !name.is_empty() && uid != Some("");
+        let has_required_parts = !kind.is_empty() && !name.is_empty() && uid != Some("");
         let has_no_separators = [kind, namespace, name, uid.unwrap_or_default()]
             .iter()
             .all(|part| !part.contains(|c: char| c.is_whitespace() || c == '/' || c == '#'));
-        (complete && has_no_separators && !path.trim().starts_with('/')).then(|| ObjectRef {
+        (has_required_parts && has_no_separators && !path.trim().starts_with('/')).then(|| ObjectRef {
             kind: kind.to_owned(),
             namespace: namespace.to_owned(),
             name: name.to_owned(),
@@ -109,20 +111,24 @@ fn format_reference(cluster: &Cluster, kind: Name, namespace: Name, name: Name) 
 }
 
 /// `NAME.GROUP`, or `NAME` in the core group.
-pub fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
+pub fn qualified_name(cluster: &Cluster, name: Name, group: Name) -> String {
     match group {
         Name::EMPTY => cluster.names.text(name).to_owned(),
         _ => format!("{}.{}", cluster.names.text(name), cluster.names.text(group)),
     }
 }
 
-/// How kubectl addresses a kind: by its plural if Kubernetes or a CRD defines one, and otherwise by the kind.
+/// How kubectl addresses a kind: by its plural if Kubernetes or a CRD defines one, and otherwise by the kind's name.
 pub(crate) fn kubectl_resource_name(cluster: &Cluster, kind: KindId) -> String {
     let kind = cluster.kinds.get(kind);
-    let is_defined = matches!(kind.known_from, KindSource::BuiltIn | KindSource::Crd);
-    qualified(
+    let has_known_plural = matches!(kind.known_from, KindSource::BuiltIn | KindSource::Crd);
+    qualified_name(
         cluster,
-        if is_defined { kind.resource } else { kind.kind },
+        if has_known_plural {
+            kind.resource
+        } else {
+            kind.kind
+        },
         kind.group,
     )
 }

@@ -17,10 +17,10 @@ pub struct SkippedInput {
     /// The file name. Empty if only a count is known.
     pub source: String,
     /// The document number, from 1.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_zero_u32")]
     pub document: u32,
     /// The line, from 1.
-    #[serde(default, skip_serializing_if = "is_zero_line")]
+    #[serde(default, skip_serializing_if = "is_zero_u64")]
     pub line: u64,
     /// The index in a list, from 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -36,11 +36,11 @@ pub struct SkippedInput {
     pub text: String,
 }
 
-fn is_zero(number: &u32) -> bool {
+fn is_zero_u32(number: &u32) -> bool {
     *number == 0
 }
 
-fn is_zero_line(number: &u64) -> bool {
+fn is_zero_u64(number: &u64) -> bool {
     *number == 0
 }
 

@@ -1,4 +1,5 @@
-//! The Kubernetes version, switches and feature gates that a user selects.
+//! The Kubernetes version, feature gates and switches that a user selects. A [`Switch`] is a behaviour that differs
+//! between versions, and that can be forced on or off.
 
 use crate::dump::Note;
 use crate::error::{Issue, LoadError, Place, Problem, Vocabulary, closest_match};
@@ -46,7 +47,7 @@ impl VersionChoice {
             choice.switches.push((switch, on));
         }
         // As in upstream's `--feature-gates`, one argument may list several gates.
-        for setting in gates.iter().flat_map(|arguments| arguments.split(',')) {
+        for setting in gates.iter().flat_map(|argument| argument.split(',')) {
             let (name, on) =
                 parse_setting(setting).map_err(|problem| option_error("--feature-gate", problem))?;
             let gate = parse_gate(name).map_err(|problem| option_error("--feature-gate", problem))?;
@@ -109,9 +110,10 @@ impl VersionChoice {
         self.minor.unwrap_or(DEFAULT_MINOR)
     }
 
-    /// Warnings about a version that was not compared with upstream, and about settings that have no effect.
+    /// Warnings about a version whose simulation was not compared with the upstream source, and about settings that have
+    /// no effect.
     pub fn notes(&self) -> Vec<Note> {
-        let mut notes: Vec<Note> = minor_note(self.minor()).into_iter().collect();
+        let mut notes: Vec<Note> = older_minor_note(self.minor()).into_iter().collect();
         notes.extend(self.ineffective_settings());
         notes
     }
@@ -139,8 +141,8 @@ fn option_error(option: &str, problem: Problem) -> LoadError {
     LoadError::for_field(Place::default(), option.to_owned(), problem)
 }
 
-/// A warning if `minor` is older than the versions that were compared with upstream.
-pub(crate) fn minor_note(minor: u32) -> Option<Note> {
+/// A warning if `minor` is older than the versions whose simulation was compared with the upstream source.
+pub(crate) fn older_minor_note(minor: u32) -> Option<Note> {
     (Evidence::for_minor(minor) == Some(Evidence::Older)).then_some(Note::OlderMinor(minor))
 }
 

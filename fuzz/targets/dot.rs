@@ -22,7 +22,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(graphs), |bytes: &[u8]| {
         let difference = simulated.compare(&graph);
         std::hint::black_box((difference.text(Lang::En), difference.to_json()));
         // Like Kubernetes, the writer does not preserve an invalid `apiVersion`.
-        if graph.vertices.values().any(|vertex| !is_valid(&vertex.api_version)) {
+        if graph.vertices.values().any(|vertex| !is_valid_api_version(&vertex.api_version)) {
             return;
         }
         let dot_text = simulated.text(DotForm::Corrected);
@@ -32,7 +32,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(graphs), |bytes: &[u8]| {
     }
 });
 
-fn is_valid(api_version: &str) -> bool {
+fn is_valid_api_version(api_version: &str) -> bool {
     api_version.split('/').count() <= 2 && api_version.split('/').all(|part| !part.is_empty())
 }
 

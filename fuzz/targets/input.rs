@@ -14,11 +14,11 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(files), |bytes: &[u8]| {
     let is_text = bytes.iter().take(8).all(|byte| byte.is_ascii_graphic() || byte.is_ascii_whitespace());
     let padding = if is_text && !bytes.contains(&0) { 512 } else { 0 };
     let file = [&vec![b'\n'; padding], bytes].concat();
-    let chunk = [1, 2, 3, 7, 19, 64, 251][bytes.len() % 7];
+    let chunk_size = [1, 2, 3, 7, 19, 64, 251][bytes.len() % 7];
     // A compressed file or archive can have errors in several layers, and the chunk size decides which is found first.
     let comparable = |result: Result<String, String>| result.map_err(|error| (padding > 0).then_some(error));
-    for read in [dump, templates] {
-        assert_eq!(comparable(read(&file, None)), comparable(read(&file, Some(chunk))));
+    for read in [read_as_dump, read_as_templates] {
+        assert_eq!(comparable(read(&file, None)), comparable(read(&file, Some(chunk_size))));
     }
     if let Some(text) = str::from_utf8(bytes).ok().filter(|_| padding > 0) {
         check_long_list(text);
@@ -38,7 +38,7 @@ fn check_long_list(text: &str) {
     let with_comment = |length| format!("{head}\nitems:\n#{}\n- {items}", " ".repeat(length));
     let (short, long) = (with_comment(0), with_comment(64 << 10));
     let objects = |text: &str| {
-        dump(text.as_bytes(), None).map(|lines| {
+        read_as_dump(text.as_bytes(), None).map(|lines| {
             lines
                 .lines()
                 .filter(|line| line.starts_with('{'))
@@ -50,10 +50,11 @@ fn check_long_list(text: &str) {
     }
 }
 
-/// Adds `file` to a reader, whole or in chunks of this size, and reads until the end or an error.
+/// Adds `file` to a reader, in chunks if a chunk size is given and otherwise whole. Chunks are supplied until the input
+/// ends or reading fails.
 macro_rules! feed {
-    ($reader:ident, $file:ident, $chunk:ident, $is_done:expr) => {
-        if let Some(size) = $chunk {
+    ($reader:ident, $file:ident, $chunk_size:ident, $is_done:expr) => {
+        if let Some(size) = $chunk_size {
             let mut chunks = $file.chunks(size);
             $reader.add_streamed("input", 0, false);
             while $reader
@@ -70,7 +71,7 @@ macro_rules! feed {
     };
 }
 
-fn dump(file: &[u8], chunk: Option<usize>) -> Result<String, String> {
+fn read_as_dump(file: &[u8], chunk_size: Option<usize>) -> Result<String, String> {
     let options = Options {
         limits: small_limits(),
         nodes: true,
@@ -81,7 +82,7 @@ fn dump(file: &[u8], chunk: Option<usize>) -> Result<String, String> {
     feed!(
         reader,
         file,
-        chunk,
+        chunk_size,
         |progress: kubeloupe_formats::dump::Progress| progress.done
     );
     let (cluster, dump) = reader.finish();
@@ -96,9 +97,9 @@ fn dump(file: &[u8], chunk: Option<usize>) -> Result<String, String> {
         .join("\n"))
 }
 
-fn templates(file: &[u8], chunk: Option<usize>) -> Result<String, String> {
+fn read_as_templates(file: &[u8], chunk_size: Option<usize>) -> Result<String, String> {
     let mut reader = TemplateReader::with_limits(small_limits());
-    feed!(reader, file, chunk, |done: bool| done);
+    feed!(reader, file, chunk_size, |done: bool| done);
     let mut templates = Templates::default();
     reader
         .finish_into(&mut templates)

@@ -27,7 +27,7 @@ use state::{DumpParser, Inputs, SavedState, SharedCluster, Workspace, unpack_tex
 use www::{cluster, graph, state, text};
 
 /// The number of steps that each phase of a simulation may take.
-const STEPS: u32 = 200;
+const MAX_STEPS: u32 = 200;
 
 libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
     let saved = match SavedState::from_link(text) {
@@ -37,6 +37,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
     let Some(saved) = saved else { return };
     if let Ok(link) = saved.to_link() {
         let decoded = SavedState::from_link(&link).unwrap().unwrap();
+        // A lens is one of the app's views of a cluster.
         assert_eq!((decoded.minor, decoded.lens()), (saved.minor, saved.lens()));
     }
     if let Some(shared) = &saved.cluster {
@@ -46,16 +47,18 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
 
 /// Simulates the cluster stored in a link, and replays the first five steps chosen by the link's author.
 fn replay_link(shared: &SharedCluster) -> Option<()> {
-    let (mut workspace, saved) = (open_workspace(shared)?, &shared.saved_position);
-    workspace.warm_up(STEPS).then_some(())?;
+    let (mut workspace, saved_position) = (open_workspace(shared)?, &shared.saved_position);
+    workspace.warm_up(MAX_STEPS).then_some(())?;
     if shared.scenario_file.is_some() {
         workspace.start_scenario();
     } else {
         let targets = workspace.targets_of(shared);
-        workspace.start_deletion(&targets, saved.cascade).ok()?;
+        workspace.start_deletion(&targets, saved_position.cascade).ok()?;
     }
-    for (position, step) in saved.chosen.iter().take(5) {
-        workspace.play(|run| run.run_ahead(saved.schedule, STEPS))?.ok()?;
+    for (position, step) in saved_position.chosen.iter().take(5) {
+        workspace
+            .play(|run| run.run_ahead(saved_position.schedule, MAX_STEPS))?
+            .ok()?;
         workspace.replay(*position, step).ok()?;
     }
     Some(())
@@ -64,7 +67,7 @@ fn replay_link(shared: &SharedCluster) -> Option<()> {
 fn open_workspace(shared: &SharedCluster) -> Option<Workspace> {
     if let Some(file) = &shared.scenario_file {
         let mut preview = file.clone().preview(Lang::En).ok()?;
-        let has_ended = preview.advance(STEPS.into());
+        let has_ended = preview.advance(MAX_STEPS.into());
         return has_ended.then(|| Workspace::from_scenario(preview.finish()));
     }
     let minor = shared.minor().unwrap_or(Config::default().minor);

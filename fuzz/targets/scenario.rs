@@ -14,10 +14,10 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(scenarios), |bytes: &[u8]| {
         Err(error) => return check_error(&error),
     };
     let mut run = ScenarioRun::new(&scenario, RunOptions { trace: true, ..RunOptions::default() });
-    let ended = run.advance(300);
+    let has_ended = run.advance(300);
     serde_json::to_string(&run.finish()).unwrap();
     // Reading a lesson plays it to the end, which takes too long for a large one.
-    if ended && is_lesson(source(bytes)) {
+    if has_ended && is_lesson(source(bytes)) {
         match Lesson::read(source(bytes)) {
             Ok(lesson) => drop(lesson.variants[0].story.draw(bytes.len() % 8, Width::Wide, Lang::En)),
             Err(error) => assert!(!error.describe(Lang::En).is_empty()),

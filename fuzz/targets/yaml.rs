@@ -26,7 +26,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(seeds::documents), |bytes: &[u8]|
 fn check(bytes: &[u8]) -> Option<u32> {
     let mut reader = Events::new(bytes);
     // For each open collection: whether it is a mapping, and the number of its children.
-    let mut open: Vec<(bool, u32)> = Vec::new();
+    let mut open_collections: Vec<(bool, u32)> = Vec::new();
     let mut nodes = 0;
     loop {
         match reader.read().unwrap() {
@@ -34,21 +34,21 @@ fn check(bytes: &[u8]) -> Option<u32> {
             Event::End => break,
             Event::Spelled(_) => {}
             Event::Close => {
-                let (is_mapping, children) = open.pop().unwrap();
+                let (is_mapping, children) = open_collections.pop().unwrap();
                 assert!(!is_mapping || children % 2 == 0, "a key has no value");
             }
             event => {
                 nodes += 1;
-                if let Some((_, children)) = open.last_mut() {
+                if let Some((_, children)) = open_collections.last_mut() {
                     *children += 1;
                 }
                 if matches!(event, Event::List | Event::Mapping) {
-                    open.push((event == Event::Mapping, 0));
-                    assert!(open.len() <= BOUNDS.depth as usize);
+                    open_collections.push((event == Event::Mapping, 0));
+                    assert!(open_collections.len() <= BOUNDS.depth as usize);
                 }
             }
         }
     }
-    assert!(open.is_empty());
+    assert!(open_collections.is_empty());
     Some(nodes)
 }

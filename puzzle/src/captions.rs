@@ -1,4 +1,5 @@
-//! The captions, labels and other text that a puzzle shows.
+//! The captions, labels and other text that a puzzle shows. The crate documentation defines *level*, *move* and
+//! *bucket*.
 
 use crate::cluster::{BACKUP_FINALIZER, Cluster};
 use crate::failure::Failure;
@@ -14,20 +15,20 @@ use kubeloupe_core::sim::Change;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire;
 
-pub(crate) fn join(sentences: &[String], lang: Lang) -> String {
+pub(crate) fn join_sentences(sentences: &[String], lang: Lang) -> String {
     sentences.join(if lang == Lang::En { " " } else { "" })
 }
 
 /// The kinds of the reconciled object and of its child.
 fn kind_names(level: &Level) -> (String, &'static str) {
     (
-        level.cluster.kind(level.cluster.object),
+        level.cluster.kind_name(level.cluster.object),
         level.vocabulary.child.map_or("", ChildKind::name),
     )
 }
 
 fn kind_and_name(cluster: &Cluster, key: ObjectKey) -> String {
-    format!("{} {}", cluster.kind(key), cluster.text(key.name))
+    format!("{} {}", cluster.kind_name(key), cluster.text(key.name))
 }
 
 /// The type of a watch event.
@@ -69,7 +70,8 @@ pub(crate) fn failure_message(level: &Level, failure: Failure, lang: Lang) -> St
     }
 }
 
-/// The caption for a state that has failed: the cause where the last move does not show it, and otherwise the failure.
+/// The caption for a failed state. It gives the cause of the failure if the last move does not make that obvious, and
+/// otherwise describes the failure.
 pub(crate) fn failure_explanation(level: &Level, state: &State, failure: Failure, lang: Lang) -> String {
     let (kind, child) = kind_names(level);
     match failure {
@@ -86,7 +88,7 @@ pub(crate) fn failure_explanation(level: &Level, state: &State, failure: Failure
                 lang,
                 cause_leak,
                 kind = kind,
-                cached = state.cached(level.cluster.object).is_some()
+                cached = state.cached_resource(level.cluster.object).is_some()
             )
         }
         Failure::DroppedFinalizer => tr!(lang, cause_dropped_finalizer, finalizer = BACKUP_FINALIZER),
@@ -154,7 +156,7 @@ pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: L
             tr!(
                 lang,
                 move_overtake,
-                kind = game.level.cluster.kind(event.object.key())
+                kind = game.level.cluster.kind_name(event.object.key())
             )
         }
         Move::Collect => tr!(lang, move_collect).to_owned(),
@@ -164,7 +166,7 @@ pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: L
     }
 }
 
-/// What a line does, for the editor.
+/// Describes what a statement of the reconciler does, for the program editor.
 pub(crate) fn describe_statement(level: &Level, statement: Statement, lang: Lang) -> String {
     let (kind, child) = kind_names(level);
     match statement {
@@ -184,11 +186,11 @@ pub(crate) fn describe_statement(level: &Level, statement: Statement, lang: Lang
                 Write::Patch => tr!(lang, about_patch),
                 Write::PatchWithLock => tr!(lang, about_patch_with_lock),
             };
-            join(&[change, method.to_owned()], lang)
+            join_sentences(&[change, method.to_owned()], lang)
         }
         Statement::CreateChild { generate_name, owned } => {
             let name = tr!(lang, about_create_child, child = child, generated = generate_name);
-            join(&[name, tr!(lang, about_owner, kind = kind, owned = owned)], lang)
+            join_sentences(&[name, tr!(lang, about_owner, kind = kind, owned = owned)], lang)
         }
         Statement::DeleteChild { by_uid } => tr!(lang, about_delete_child, child = child, uid = by_uid),
         Statement::UpdateStatus => tr!(lang, about_update_status).to_owned(),
@@ -269,8 +271,8 @@ fn line_caption(
     call: Option<&Call>,
     lang: Lang,
 ) -> Option<String> {
-    let ((kind, child), line, done) = (kind_names(game.level), index + 1, result == LineResult::Done);
-    let read_caption = |reader, kind: &str, is_stale: bool| match (reader, done) {
+    let ((kind, child), line, is_done) = (kind_names(game.level), index + 1, result == LineResult::Done);
+    let read_caption = |reader, kind: &str, is_stale: bool| match (reader, is_done) {
         (Reader::Cache, true) => tr!(lang, ran_read_cache, line = line, kind = kind, stale = is_stale),
         (Reader::Api, true) => tr!(lang, ran_read_api, line = line, kind = kind),
         (_, false) => tr!(
@@ -304,21 +306,21 @@ fn line_caption(
             reader,
             &kind,
             state
-                .cached(cluster.object)
+                .cached_resource(cluster.object)
                 .is_some_and(|cached| state.is_stale(cached)),
         ),
         Statement::Find(reader) => {
             let cached = state.cache.iter().find(|cached| cluster.is_child(&cached.object));
             read_caption(reader, child, cached.is_some_and(|cached| state.is_stale(cached)))
         }
-        Statement::If(_) | Statement::ExitIf(..) => tr!(lang, ran_condition, line = line, holds = done),
+        Statement::If(_) | Statement::ExitIf(..) => tr!(lang, ran_condition, line = line, holds = is_done),
         Statement::Exit(_) => return None,
-        Statement::AddFinalizer(_) => tr!(lang, ran_add_finalizer, line = line, done = done),
-        Statement::RemoveFinalizer(_) if done && state.api.get(&cluster.object).is_none() => {
+        Statement::AddFinalizer(_) => tr!(lang, ran_add_finalizer, line = line, done = is_done),
+        Statement::RemoveFinalizer(_) if is_done && state.api.get(&cluster.object).is_none() => {
             tr!(lang, ran_remove_last_finalizer, line = line, kind = kind)
         }
-        Statement::RemoveFinalizer(_) => tr!(lang, ran_remove_finalizer, line = line, done = done),
-        Statement::CreateChild { .. } if done && state.late_children == 1 && is_terminating() => {
+        Statement::RemoveFinalizer(_) => tr!(lang, ran_remove_finalizer, line = line, done = is_done),
+        Statement::CreateChild { .. } if is_done && state.late_children == 1 && is_terminating() => {
             tr!(
                 lang,
                 ran_create_late_child,
@@ -328,11 +330,15 @@ fn line_caption(
             )
         }
         Statement::DeleteChild { .. } if call.is_none() => tr!(lang, ran_delete_no_child, line = line),
-        Statement::CreateChild { .. } => tr!(lang, ran_create_child, line = line, child = child, done = done),
-        Statement::DeleteChild { .. } => tr!(lang, ran_delete_child, line = line, child = child, done = done),
-        Statement::UpdateStatus => tr!(lang, ran_update_status, line = line, done = done),
-        Statement::CreateBucket { .. } => tr!(lang, ran_create_bucket, line = line, done = done),
-        Statement::DeleteBucket => tr!(lang, ran_delete_bucket, line = line, done = done),
+        Statement::CreateChild { .. } => {
+            tr!(lang, ran_create_child, line = line, child = child, done = is_done)
+        }
+        Statement::DeleteChild { .. } => {
+            tr!(lang, ran_delete_child, line = line, child = child, done = is_done)
+        }
+        Statement::UpdateStatus => tr!(lang, ran_update_status, line = line, done = is_done),
+        Statement::CreateBucket { .. } => tr!(lang, ran_create_bucket, line = line, done = is_done),
+        Statement::DeleteBucket => tr!(lang, ran_delete_bucket, line = line, done = is_done),
         Statement::Expect => tr!(lang, ran_expect, line = line, child = child),
     })
 }

@@ -15,13 +15,13 @@ pub(crate) const BACKUP_FINALIZER: &str = "example.com/backup";
 /// Marks the operator's children. Its value is `namespace.name`.
 pub(crate) const OWNER_LABEL: &str = "example.com/owner";
 const MAX_LABEL_VALUE: usize = 63;
-/// The collector needs far fewer steps to write or to become quiescent.
+/// A safety limit. The garbage collector needs far fewer steps to make a write or to become idle.
 const MAX_COLLECTOR_STEPS: usize = 1_000;
 
-/// What all states of a level share.
+/// The data that is the same in every state of a puzzle: the kinds, names and object keys.
 pub(crate) struct Cluster {
     /// The kinds and interned strings. Strings are only added, so they stay valid in every state.
-    names: RefCell<apiserver::Cluster>,
+    tables: RefCell<apiserver::Cluster>,
     /// A world without objects, in which the garbage collector runs.
     collector_world: World,
     /// The reconciled object.
@@ -58,9 +58,9 @@ impl Cluster {
         };
         let mut config = scenario.config.clone();
         (config.namespace_controller, config.kubelet) = (false, false);
-        let mut collector = World::new(config, scenario.cluster.clone(), 0);
-        collector.assume_namespaces();
-        let mut cluster = collector.cluster().clone();
+        let mut collector_world = World::new(config, scenario.cluster.clone(), 0);
+        collector_world.assume_namespaces();
+        let mut cluster = collector_world.cluster().clone();
         let child = child.and_then(|child| cluster.kind_named((child.group(), child.name())));
         let child = child.map(|kind| ObjectKey {
             kind,
@@ -72,8 +72,8 @@ impl Cluster {
             name: object.name,
         });
         let names = Arc::make_mut(&mut cluster.names);
-        let owner = format!("{}.{}", names.text(object.namespace), names.text(object.name));
-        if owner.len() > MAX_LABEL_VALUE {
+        let owner_label_value = format!("{}.{}", names.text(object.namespace), names.text(object.name));
+        if owner_label_value.len() > MAX_LABEL_VALUE {
             let too_long = |lang| tr!(lang, puzzle_name_too_long, max = MAX_LABEL_VALUE - 1);
             return Err(LessonError::new("objects[0].metadata.name", too_long));
         }
@@ -81,29 +81,29 @@ impl Cluster {
         Ok(Cluster {
             finalizer: names.intern(FINALIZER),
             backup_finalizer: names.intern(BACKUP_FINALIZER),
-            owner_label: (names.intern(OWNER_LABEL), names.intern(&owner)),
+            owner_label: (names.intern(OWNER_LABEL), names.intern(&owner_label_value)),
             name_prefix: names.intern(&prefix),
-            names: cluster.into(),
-            collector_world: collector,
+            tables: cluster.into(),
+            collector_world,
             object,
             child,
         })
     }
 
-    pub(crate) fn names(&self) -> Ref<'_, apiserver::Cluster> {
-        self.names.borrow()
+    pub(crate) fn tables(&self) -> Ref<'_, apiserver::Cluster> {
+        self.tables.borrow()
     }
 
     pub(crate) fn text(&self, name: Name) -> String {
-        self.names().names.text(name).to_owned()
+        self.tables().names.text(name).to_owned()
     }
 
-    pub(crate) fn kind(&self, key: ObjectKey) -> String {
-        self.text(self.names().kinds.get(key.kind).kind)
+    pub(crate) fn kind_name(&self, key: ObjectKey) -> String {
+        self.text(self.tables().kinds.get(key.kind).kind)
     }
 
     pub(crate) fn api_version(&self, key: ObjectKey) -> Name {
-        self.names().kinds.get(key.kind).preferred()
+        self.tables().kinds.get(key.kind).preferred()
     }
 
     /// Whether the object has the label of the operator's children.
@@ -123,7 +123,7 @@ impl Cluster {
     pub(crate) fn new_child(&self, key: ObjectKey, owner: Option<&Object>, generate_name: bool) -> Create {
         let reference = owner.map(|owner| OwnerReference {
             api_version: self.api_version(owner.key()),
-            kind: self.names().kinds.get(owner.kind).kind,
+            kind: self.tables().kinds.get(owner.kind).kind,
             name: owner.meta.name,
             uid: owner.meta.uid,
             controller: Some(true),
@@ -152,7 +152,7 @@ impl Cluster {
 
     pub(crate) fn send(&self, api: &mut ApiServer, actor: Actor, request: &Request) -> Response {
         api.handle(
-            &mut self.names.borrow_mut(),
+            &mut self.tables.borrow_mut(),
             Time::START,
             actor,
             request,
@@ -175,7 +175,7 @@ impl Cluster {
             return None;
         }
         let mut world = self.collector_world.clone();
-        world.cluster_mut().names = self.names().names.clone();
+        world.cluster_mut().names = self.tables().names.clone();
         world.load(api.objects().cloned());
         for _ in 0..MAX_COLLECTOR_STEPS {
             let action = world.next(Schedule::Fair)?;

@@ -1,4 +1,7 @@
 //! The ways in which the reconciler of a puzzle can fail.
+//!
+//! The *object* is the custom resource that is reconciled. Its *bucket* is a resource outside the cluster, and its
+//! *child* is another Kubernetes object that the operator manages for it.
 
 use serde::Deserialize;
 

@@ -18,8 +18,8 @@ pub(crate) struct FailureDetector {
 /// The cycle of states that repeating [`Game::fair_move`] reaches. If no move is left, the cycle is the last state.
 #[derive(Clone, Copy)]
 struct FinalCycle {
-    /// The work that is unfinished in that cycle.
-    unfinished: Option<Failure>,
+    /// The failure that results from the work that is unfinished in the cycle.
+    pending_failure: Option<Failure>,
     /// Whether the starting state is part of the cycle.
     is_in_cycle: bool,
 }
@@ -29,44 +29,46 @@ impl FailureDetector {
         if state.failure.is_some() {
             return state.failure;
         }
-        let unfinished = unfinished_work(game, state)?;
+        let pending_failure = unfinished_work(game, state)?;
         let cycle = self.final_cycle(game, state);
         // A leak is reported as soon as it is certain. Other work is reported once the operator has given up or repeats
         // itself, so that a replay shows why.
-        let is_certain_leak = unfinished.is_leak() && cycle.unfinished == Some(unfinished);
-        cycle.unfinished.filter(|_| cycle.is_in_cycle || is_certain_leak)
+        let is_certain_leak = pending_failure.is_leak() && cycle.pending_failure == Some(pending_failure);
+        cycle
+            .pending_failure
+            .filter(|_| cycle.is_in_cycle || is_certain_leak)
     }
 
     fn final_cycle(&mut self, game: Game<'_>, start: &State) -> FinalCycle {
         let mut state = start.clone();
         let mut path: Vec<(Vec<u8>, Option<Failure>)> = Vec::new();
         // The length of the path at the last state that had a watch event in transit.
-        let mut last_write = None;
-        let (unfinished, cycle_start) = loop {
+        let mut path_len_at_last_event = None;
+        let (pending_failure, cycle_start) = loop {
             let key = state.key(&game.level.cluster);
             match self.final_cycles.get(&key) {
                 Some(&cached) if path.is_empty() => return cached,
-                Some(cached) => break (cached.unfinished, path.len()),
+                Some(cached) => break (cached.pending_failure, path.len()),
                 // The search reports this failure when it reaches the state.
                 None if state.failure.is_some() => break (None, path.len()),
                 None => {}
             }
             if let Some(index) = path.iter().position(|(earlier_key, _)| *earlier_key == key) {
-                let unfinished = path[index].1;
-                let repeats_work =
-                    last_write > Some(index) || path[index..].iter().any(|step| step.1 != unfinished);
+                let pending_failure = path[index].1;
+                let repeats_work = path_len_at_last_event > Some(index)
+                    || path[index..].iter().any(|step| step.1 != pending_failure);
                 break (
                     if repeats_work {
                         Some(Failure::NeverSettles)
                     } else {
-                        unfinished
+                        pending_failure
                     },
                     index,
                 );
             }
             path.push((key, unfinished_work(game, &state)));
             if !state.events.is_empty() {
-                last_write = Some(path.len());
+                path_len_at_last_event = Some(path.len());
             }
             if let Some(next) = game.fair_move(&state) {
                 game.apply(&mut state, next);
@@ -76,13 +78,13 @@ impl FailureDetector {
             self.final_cycles.insert(
                 key,
                 FinalCycle {
-                    unfinished,
+                    pending_failure,
                     is_in_cycle: index >= cycle_start,
                 },
             );
         }
         FinalCycle {
-            unfinished,
+            pending_failure,
             is_in_cycle: cycle_start == 0,
         }
     }
@@ -95,7 +97,7 @@ pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> 
     let has_bucket = !state.buckets.is_empty();
     let object = state.api.get(&cluster.object);
     let is_busy = !state.events.is_empty() || object.is_none() && game.next_line(state).is_some();
-    let unfinished = match object.map(|object| &object.meta) {
+    let pending_failure = match object.map(|object| &object.meta) {
         None if has_bucket => Some(Failure::LeakedBucket),
         None => has_child.then_some(Failure::LeakedChild),
         Some(meta) if meta.is_deleting() => {
@@ -108,5 +110,5 @@ pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> 
         Some(_) => (spec.bucket.is_some() && !has_bucket || spec.child.is_some() && !has_child)
             .then_some(Failure::Incomplete),
     };
-    unfinished.or(is_busy.then_some(Failure::NeverSettles))
+    pending_failure.or(is_busy.then_some(Failure::NeverSettles))
 }

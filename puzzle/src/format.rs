@@ -36,7 +36,7 @@ pub(crate) struct Spec {
     /// A hint for the fix.
     #[cfg_attr(test, schemars(with = "Option<TextSchema>"))]
     pub hint: Option<Text>,
-    /// The rule to remember, shown once a fix holds.
+    /// The rule to remember, shown once the learner has fixed the reconciler.
     #[cfg_attr(test, schemars(with = "Option<TextSchema>"))]
     pub rule: Option<Text>,
     /// The language tag of plain strings, such as `de`.

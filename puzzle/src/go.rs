@@ -5,8 +5,8 @@ use crate::level::Level;
 use crate::program::{Condition, Exit, Line, Program, Reader, Statement, Write};
 use serde_json::Value;
 
-/// The Go code that follows `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains the
-/// word, or if it names a feature that [`generate_source`] finds. Names that start with `$` are replaced.
+/// The Go code that follows `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains
+/// `WORD`, or if `WORD` is a feature of the level, such as `hasBucket`. Names that start with `$` are replaced.
 const TEMPLATE: &str = include_str!("go.template");
 
 /// The imports, grouped and ordered as gofmt requires.
@@ -90,7 +90,7 @@ pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
         import_lines(&code)
     )
     .replace("$object", &variable)
-    .replace("$Kind", &cluster.kind(cluster.object))
+    .replace("$Kind", &cluster.kind_name(cluster.object))
     .replace("$apiVersion", &api_version.to_string())
 }
 
@@ -104,8 +104,8 @@ fn mentions(code: &str, identifier: &str) -> bool {
 }
 
 fn import_lines(code: &str) -> String {
-    let group = |imports: &[&str]| {
-        let used = imports.iter().filter(|import| {
+    let format_group = |imports: &[&str]| {
+        let used_imports = imports.iter().filter(|import| {
             let name = import.split_once(' ').map(|(alias, _)| alias);
             mentions(
                 code,
@@ -113,9 +113,11 @@ fn import_lines(code: &str) -> String {
                     .unwrap_or_default(),
             )
         });
-        used.flat_map(|import| ["\t", import, "\n"]).collect::<String>()
+        used_imports
+            .flat_map(|import| ["\t", import, "\n"])
+            .collect::<String>()
     };
-    IMPORTS.map(group).join("\n")
+    IMPORTS.map(format_group).join("\n")
 }
 
 fn reconcile_function(program: &Program, child: Option<ChildKind>) -> String {
@@ -216,8 +218,8 @@ struct FunctionWriter {
     declared: Vec<Variable>,
     /// The names that have certainly been assigned at this point.
     assigned: Vec<&'static str>,
-    /// Inside a block, the length that `assigned` had before it.
-    block: Option<usize>,
+    /// The length of `assigned` when the current block opened, or `None` outside a block.
+    block_start: Option<usize>,
 }
 
 impl FunctionWriter {
@@ -240,14 +242,14 @@ impl FunctionWriter {
             ),
             Statement::If(condition) => {
                 self.write(&format!("if {} {{", condition_expression(condition)));
-                self.block = Some(self.assigned.len());
+                self.block_start = Some(self.assigned.len());
             }
             Statement::ExitIf(condition, exit) => {
                 self.write(&if_block(condition_expression(condition), return_statement(exit)))
             }
             Statement::Exit(exit) => self.write(return_statement(exit)),
-            Statement::AddFinalizer(write) => self.write(&change_finalizer("Add", write)),
-            Statement::RemoveFinalizer(write) => self.write(&change_finalizer("Remove", write)),
+            Statement::AddFinalizer(write) => self.write(&finalizer_change_code("Add", write)),
+            Statement::RemoveFinalizer(write) => self.write(&finalizer_change_code("Remove", write)),
             Statement::CreateChild { generate_name, owned } => {
                 self.create_child(generate_name, owned, later_lines)
             }
@@ -330,9 +332,9 @@ impl FunctionWriter {
         }
         if CHILD.is_read_in(later_lines) {
             self.declare(CHILD);
-            let otherwise = if_block("!apierrors.IsAlreadyExists(err)", RETURN_ERROR);
-            let created = if_block("err := r.Create(ctx, desired); err == nil", "child = desired");
-            self.write(&format!("{created} else {otherwise}"));
+            let else_branch = if_block("!apierrors.IsAlreadyExists(err)", RETURN_ERROR);
+            let if_branch = if_block("err := r.Create(ctx, desired); err == nil", "child = desired");
+            self.write(&format!("{if_branch} else {else_branch}"));
         } else {
             self.write(&checked_call_ignoring("r.Create(ctx, desired)", "AlreadyExists"));
         }
@@ -368,7 +370,7 @@ impl FunctionWriter {
 
     /// Whether the caller must use `:=`. Otherwise the variable has been declared in the function's scope.
     fn can_declare_here(&mut self, variable: Variable) -> bool {
-        let is_first = self.block.is_none() && !self.declared.contains(&variable);
+        let is_first = self.block_start.is_none() && !self.declared.contains(&variable);
         self.declared.extend(is_first.then_some(variable));
         self.declare(variable);
         is_first
@@ -382,14 +384,14 @@ impl FunctionWriter {
     }
 
     fn close_block(&mut self) {
-        if let Some(length) = self.block.take() {
+        if let Some(length) = self.block_start.take() {
             self.assigned.truncate(length);
             self.write("}");
         }
     }
 
     fn write(&mut self, code: &str) {
-        let indent = if self.block.is_some() { "\t\t" } else { "\t" };
+        let indent = if self.block_start.is_some() { "\t\t" } else { "\t" };
         self.body
             .extend(code.lines().flat_map(|line| [indent, line, "\n"]));
     }
@@ -414,7 +416,7 @@ fn checked_call_ignoring(call: &str, reason: &str) -> String {
     )
 }
 
-fn change_finalizer(change: &str, write: Write) -> String {
+fn finalizer_change_code(verb: &str, write: Write) -> String {
     let (copy, call) = match write {
         Write::Update => ("", "r.Update(ctx, $object)"),
         Write::Patch => (
@@ -427,7 +429,7 @@ fn change_finalizer(change: &str, write: Write) -> String {
         ),
     };
     if_block(
-        &format!("{copy}controllerutil.{change}Finalizer($object, finalizer)"),
+        &format!("{copy}controllerutil.{verb}Finalizer($object, finalizer)"),
         &checked_call(call),
     )
 }

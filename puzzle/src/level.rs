@@ -30,10 +30,15 @@ pub(crate) struct Level {
     pub spec: Spec,
     pub vocabulary: Vocabulary,
     pub cluster: Cluster,
+    /// The state before the first move.
     pub start: State,
+    /// The faulty program that the learner starts with.
     pub program: Program,
+    /// The statements that the learner can add to the program.
     pub palette: Vec<Statement>,
+    /// The author's solutions, which must never fail.
     pub fixes: Vec<Program>,
+    /// Programs that look like solutions, each with the failure that it still has.
     pub wrong_fixes: Vec<(Failure, Program)>,
 }
 
@@ -215,29 +220,29 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
 /// means the third line of that string.
 fn locate_error(error: LessonError, source: Source<'_>) -> LessonError {
     let mut error = error.locate(source);
-    if let Some((program, index)) = error
+    if let Some((program_field, index)) = error
         .field
         .strip_suffix(']')
         .and_then(|field| field.rsplit_once('['))
-        && (program.ends_with("program") || program.ends_with(']'))
+        && (program_field.ends_with("program") || program_field.ends_with(']'))
         && let Ok(index) = index.parse::<u64>()
     {
-        let first = locate(source, program).line;
+        let field_line = locate(source, program_field).line;
         let text = String::from_utf8_lossy(source.bytes);
-        let is_header = |line: u64| {
+        let is_block_scalar_header = |line: u64| {
             let line = text
                 .lines()
                 .nth(line.saturating_sub(1) as usize)
                 .unwrap_or_default();
             line.trim_end().trim_end_matches(['-', '+']).ends_with('|')
         };
-        if let Some(header) = [first, first.saturating_sub(1)]
+        if let Some(header_line) = [field_line, field_line.saturating_sub(1)]
             .into_iter()
-            .find(|&line| is_header(line))
+            .find(|&line| is_block_scalar_header(line))
         {
-            error.line = header + 1 + index;
+            error.line = header_line + 1 + index;
         }
-        error.field = program.to_owned();
+        error.field = program_field.to_owned();
     }
     error
 }

@@ -3,9 +3,9 @@
 //! [`Puzzle`] plays a file, [`Search`] explores everything that can happen in it, and [`review`] checks it for its
 //! author. These terms are used throughout:
 //!
-//! - A *level* is a validated puzzle file.
+//! - A *level* is a validated puzzle file. Its *palette* lists the statements that the learner can add.
 //! - The *operator* runs the reconciler for one custom resource. It is an ordinary client of the simulated API server.
-//! - It manages a *bucket*, which stands for any resource outside the cluster, or a *child* object, or both.
+//! - The operator manages a *bucket*, which stands for any resource outside the cluster, or a *child* object, or both.
 //! - A *move* is one step of the operator, its watch, the garbage collector or a user. The messages and the docs call a
 //!   sequence of moves an *order*.
 //! - A *fair* move is the next one when no user acts, nothing goes wrong and no event is late.

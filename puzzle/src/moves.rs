@@ -51,7 +51,7 @@ impl Game<'_> {
         if state.events.len() >= MAX_LAG {
             return vec![Move::Deliver];
         }
-        let all = [
+        let candidates = [
             Move::Run,
             Move::Deliver,
             Move::Overtake,
@@ -60,7 +60,8 @@ impl Game<'_> {
             Move::Crash,
             Move::Fail,
         ];
-        all.into_iter()
+        candidates
+            .into_iter()
             .filter(|&candidate| self.allows(state, candidate))
             .collect()
     }
@@ -182,10 +183,10 @@ impl Game<'_> {
             Action::AddFinalizer | Action::RemoveFinalizer => {
                 let stored = state.api.get(&cluster.object).map(|object| &object.meta);
                 let finalizers = stored.iter().flat_map(|meta| meta.finalizers.iter().copied());
-                let others = finalizers.filter(|&name| name != cluster.backup_finalizer);
+                let other_finalizers = finalizers.filter(|&name| name != cluster.backup_finalizer);
                 let own_finalizer = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
                 Verb::Patch(Box::new(Patch {
-                    finalizers: Some(others.chain(own_finalizer).collect()),
+                    finalizers: Some(other_finalizers.chain(own_finalizer).collect()),
                     resource_version: stored.map(|meta| meta.resource_version),
                     ..Patch::default()
                 }))

@@ -36,7 +36,7 @@ pub(crate) fn run_line(
         mut variables, call, ..
     } = operator;
     variables.line = match (statement, result) {
-        (Statement::If(_), LineResult::Nothing) => program.after_block(line),
+        (Statement::If(_), LineResult::NoEffect) => program.after_block(line),
         _ => line + 1,
     };
     let exit = match (statement, result) {
@@ -62,15 +62,16 @@ struct Operator<'a> {
     call: Option<Call>,
 }
 
+/// Returns [`LineResult::Done`] if `is_done`, and otherwise [`LineResult::NoEffect`].
 fn done_if(is_done: bool) -> LineResult {
     if is_done {
         LineResult::Done
     } else {
-        LineResult::Nothing
+        LineResult::NoEffect
     }
 }
 
-/// The methods return `None` if they need the object and its variable is empty.
+/// The methods return `None` if they need the reconciled object, but it is missing or has not been read.
 impl Operator<'_> {
     fn execute(&mut self, statement: Statement) -> Option<LineResult> {
         Some(match statement {
@@ -102,7 +103,7 @@ impl Operator<'_> {
         response
     }
 
-    fn resource_in(&self, response: &Response) -> Option<Resource> {
+    fn response_resource(&self, response: &Response) -> Option<Resource> {
         Some(self.state.resource(self.cluster, response.as_object()?))
     }
 
@@ -119,10 +120,10 @@ impl Operator<'_> {
 
     fn get(&mut self, reader: Reader) -> LineResult {
         self.variables.object = match reader {
-            Reader::Cache => self.state.cached(self.cluster.object).cloned(),
+            Reader::Cache => self.state.cached_resource(self.cluster.object).cloned(),
             Reader::Api => {
                 let response = self.send(self.cluster.object, Verb::Get);
-                self.resource_in(&response)
+                self.response_resource(&response)
             }
         };
         done_if(self.variables.object.is_some())
@@ -133,7 +134,7 @@ impl Operator<'_> {
             Reader::Cache => self.state.cache.clone(),
             Reader::Api => {
                 self.send(self.cluster.child?, Verb::List);
-                self.state.stored(self.cluster)
+                self.state.stored_resources(self.cluster)
             }
         };
         self.variables.child = candidates
@@ -146,12 +147,12 @@ impl Operator<'_> {
         let object = self.variables.object.as_ref();
         Some(match condition {
             Condition::Missing => object.is_none(),
-            Condition::Terminating(value) => object?.object.meta.is_deleting() == value,
-            Condition::HasFinalizer(value) => {
-                object?.object.meta.has_finalizer(self.cluster.finalizer) == value
+            Condition::Terminating(expected) => object?.object.meta.is_deleting() == expected,
+            Condition::HasFinalizer(expected) => {
+                object?.object.meta.has_finalizer(self.cluster.finalizer) == expected
             }
-            Condition::StatusSet(value) => object?.status.is_some() == value,
-            Condition::ChildExists(value) => self.variables.child.is_some() == value,
+            Condition::StatusSet(expected) => object?.status.is_some() == expected,
+            Condition::ChildExists(expected) => self.variables.child.is_some() == expected,
             Condition::ExpectationsPending => self.state.expects_child,
         })
     }
@@ -160,22 +161,22 @@ impl Operator<'_> {
         let (key, own_finalizer) = (self.cluster.object, self.cluster.finalizer);
         let mut object = Object::clone(&self.variables.object.as_ref()?.object);
         if object.meta.has_finalizer(own_finalizer) == present {
-            return Some(LineResult::Nothing);
+            return Some(LineResult::NoEffect);
         }
-        let others = object
+        let other_finalizers = object
             .meta
             .finalizers
             .iter()
             .copied()
             .filter(|&name| name != own_finalizer);
-        object.meta.finalizers = others.chain(present.then_some(own_finalizer)).collect();
-        let stored = self
+        object.meta.finalizers = other_finalizers.chain(present.then_some(own_finalizer)).collect();
+        let stored_finalizers = self
             .state
             .api
             .get(&key)
             .into_iter()
             .flat_map(|stored| stored.meta.finalizers.iter());
-        let drops_other_finalizer = stored
+        let drops_other_finalizer = stored_finalizers
             .copied()
             .any(|name| name != own_finalizer && !object.meta.has_finalizer(name));
         let verb = match write {
@@ -194,9 +195,9 @@ impl Operator<'_> {
         Some(self.store_response(&response))
     }
 
-    /// A successful write replaces the variable with the response.
+    /// Stores the response to a successful write in the variable that holds the reconciled object.
     fn store_response(&mut self, response: &Response) -> LineResult {
-        let Some(resource) = self.resource_in(response) else {
+        let Some(resource) = self.response_resource(response) else {
             return LineResult::Error;
         };
         self.variables.object = Some(resource);
@@ -206,7 +207,7 @@ impl Operator<'_> {
     fn update_status(&mut self) -> Option<LineResult> {
         let object = Object::clone(&self.variables.object.as_ref()?.object);
         let Some(bucket) = self.variables.bucket else {
-            return Some(LineResult::Nothing);
+            return Some(LineResult::NoEffect);
         };
         let mut response = self.send(self.cluster.object, Verb::UpdateStatus(object.into()));
         if response.is_success() && self.state.status.replace(bucket) != Some(bucket) {
@@ -240,15 +241,15 @@ impl Operator<'_> {
         if !response.is_success() {
             return Some(result_ignoring(&response, Reason::AlreadyExists));
         }
-        self.variables.child = self.resource_in(&response);
+        self.variables.child = self.response_resource(&response);
         self.state.late_children += u8::from(self.is_terminating() == Some(true));
-        let children = self
+        let child_count = self
             .state
             .api
             .objects()
             .filter(|object| self.cluster.is_child(object))
             .count();
-        self.fail_if(children > 1, Failure::DuplicateChildren);
+        self.fail_if(child_count > 1, Failure::DuplicateChildren);
         // Creating one child while the object is Terminating is allowed, because the deletion can always start just
         // before the request.
         self.fail_if(self.state.late_children > 1, Failure::RecreatedChild);
@@ -259,7 +260,7 @@ impl Operator<'_> {
         let (key, uid) = match &self.variables.child {
             _ if !by_uid => (self.cluster.child?, None),
             Some(Resource { object, .. }) => (object.key(), Some(object.meta.uid)),
-            None => return Some(LineResult::Nothing),
+            None => return Some(LineResult::NoEffect),
         };
         let is_foreign = self
             .state
@@ -296,8 +297,8 @@ impl Operator<'_> {
     }
 
     fn delete_bucket(&mut self) -> LineResult {
-        let recorded = self.variables.object.as_ref().and_then(|object| object.status);
-        let bucket = recorded.unwrap_or(Bucket::FIXED);
+        let status_bucket = self.variables.object.as_ref().and_then(|object| object.status);
+        let bucket = status_bucket.unwrap_or(Bucket::FIXED);
         let exists = self.state.buckets.contains(&bucket);
         self.state.buckets.retain(|&other| other != bucket);
         self.fail_if(
@@ -311,7 +312,7 @@ impl Operator<'_> {
 /// The result of a failed request, for a line that ignores errors with this reason.
 fn result_ignoring(response: &Response, reason: Reason) -> LineResult {
     if response.reason() == Some(reason) {
-        LineResult::Nothing
+        LineResult::NoEffect
     } else {
         LineResult::Error
     }

@@ -42,18 +42,21 @@ pub(crate) enum Statement {
     Expect,
 }
 
+/// Where a read gets its data: the operator's cache or the API server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Reader {
     Cache,
     Api,
 }
 
+/// How a reconcile ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Exit {
     Return,
     Requeue,
 }
 
+/// The request that adds or removes the finalizer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Write {
     Update,
@@ -66,6 +69,7 @@ pub(crate) enum Write {
 /// The test of an `if`. `false` negates it: `Terminating(false)` means "is not Terminating".
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Condition {
+    /// The reconciled object was not found or has not been read.
     Missing,
     Terminating(bool),
     HasFinalizer(bool),

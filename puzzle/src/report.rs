@@ -19,7 +19,9 @@ pub(crate) enum MoveEvent {
         exit: Option<Exit>,
     },
     Delivered(Change, Resource),
+    /// The garbage collector made a write.
     Collected,
+    /// One of the level's actions happened.
     Acted(Action),
     Crashed,
 }
@@ -35,10 +37,10 @@ pub(crate) struct Call {
 pub(crate) enum LineResult {
     Done,
     /// A read found nothing, a condition was false, or there was nothing to change.
-    Nothing,
+    NoEffect,
     /// The call returned an error, so the reconcile is requeued.
     Error,
-    /// The line uses the object, but the variable is empty.
+    /// The line uses the reconciled object, which is missing or has not been read.
     NoObject,
 }
 

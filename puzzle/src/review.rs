@@ -45,7 +45,7 @@ pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, 
         runs.push((field, program, moves.clone()));
     }
     if level.fixes.is_empty() {
-        reviewer.add(false, "puzzle.fixes", tr!(lang, check_no_fix).to_owned());
+        reviewer.add_check(false, "puzzle.fixes", tr!(lang, check_no_fix).to_owned());
     }
     if reviewer.max_branching > MAX_MOVE_BUTTONS {
         let message = tr!(
@@ -54,7 +54,7 @@ pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, 
             count = reviewer.max_branching,
             max = MAX_MOVE_BUTTONS
         );
-        reviewer.add(false, "puzzle.actions", message);
+        reviewer.add_check(false, "puzzle.actions", message);
     }
     let mut report =
         json!({ "title": level.spec.title.plain(lang), "checks": reviewer.checks, "warnings": [] });
@@ -84,7 +84,7 @@ struct Reviewer<'a> {
 }
 
 impl Reviewer<'_> {
-    fn add(&mut self, ok: bool, field: &str, message: String) {
+    fn add_check(&mut self, ok: bool, field: &str, message: String) {
         let line = locate(self.source, field).line;
         self.checks.push(Check {
             ok,
@@ -119,7 +119,7 @@ impl Reviewer<'_> {
                     _ => tr!(lang, check_other_failure, failure = any_failure.message),
                 };
                 let goal_message = captions::failure_message(self.level, goal, lang);
-                captions::join(
+                captions::join_sentences(
                     &[
                         tr!(lang, check_does_not_break, failure = goal_message),
                         actual_message,
@@ -129,34 +129,35 @@ impl Reviewer<'_> {
             }
             None => self.describe(program, &verdict),
         };
-        self.add(verdict.result == SearchResult::Fails, field, message);
+        self.add_check(verdict.result == SearchResult::Fails, field, message);
         verdict.moves
     }
 
     fn check_never_fails(&mut self, field: &str, program: &Program) {
         let verdict = self.search(program, None);
         let holds = verdict.result == SearchResult::Holds;
-        match self.unavailable_line(program).filter(|_| holds) {
+        match self.unavailable_statement(program).filter(|_| holds) {
             Some(statement) => {
                 let line = self.level.vocabulary.text(statement);
-                self.add(false, field, tr!(self.lang, check_not_in_palette, line = line));
+                self.add_check(false, field, tr!(self.lang, check_not_in_palette, line = line));
             }
-            None => self.add(holds, field, self.describe(program, &verdict)),
+            None => self.add_check(holds, field, self.describe(program, &verdict)),
         }
     }
 
-    /// A line of a fix that the learner gets neither from the level's program nor from the palette.
-    fn unavailable_line(&self, fix: &Program) -> Option<Statement> {
+    /// Finds a statement of `fix` that the learner can get neither from the level's program nor from the palette.
+    fn unavailable_statement(&self, fix: &Program) -> Option<Statement> {
         fix.0.iter().map(|line| line.statement).find(|&statement| {
             let has_same_form = |other: &Statement| is_same_form(*other, statement);
-            let count = |program: &Program| {
+            let count_same_form = |program: &Program| {
                 program
                     .0
                     .iter()
                     .filter(|line| has_same_form(&line.statement))
                     .count()
             };
-            count(fix) > count(&self.level.program) && !self.level.palette.iter().any(has_same_form)
+            count_same_form(fix) > count_same_form(&self.level.program)
+                && !self.level.palette.iter().any(has_same_form)
         })
     }
 
@@ -172,7 +173,7 @@ impl Reviewer<'_> {
             },
             self.lang,
         );
-        let (mut state, mut steps, mut lines) = (self.level.start.clone(), Vec::new(), Vec::new());
+        let (mut state, mut steps, mut line_labels) = (self.level.start.clone(), Vec::new(), Vec::new());
         for (index, &next_move) in verdict.moves.iter().enumerate() {
             let label = captions::move_label(game, &state, next_move, lang);
             let Some(report) = game.apply(&mut state, next_move) else {
@@ -180,7 +181,7 @@ impl Reviewer<'_> {
             };
             match report.event {
                 MoveEvent::Ran { line, .. } if next_move == Move::Run => {
-                    lines.push(match report.call.filter(|call| !call.response.is_success()) {
+                    line_labels.push(match report.call.filter(|call| !call.response.is_success()) {
                         Some(call) => format!("{} ({})", line + 1, captions::status_text(&call.response)),
                         None => (line + 1).to_string(),
                     });
@@ -189,13 +190,13 @@ impl Reviewer<'_> {
                         steps.push(tr!(
                             lang,
                             check_lines,
-                            lines = std::mem::take(&mut lines).join(", ")
+                            lines = std::mem::take(&mut line_labels).join(", ")
                         ));
                     }
                 }
                 MoveEvent::Delivered(change, resource) => {
                     let (kind, change) = (
-                        self.level.cluster.kind(resource.object.key()),
+                        self.level.cluster.kind_name(resource.object.key()),
                         captions::event_type(change),
                     );
                     steps.push(tr!(lang, check_delivery, kind = kind, change = change));

@@ -53,6 +53,7 @@ pub struct Verdict {
 pub(crate) enum SearchResult {
     /// No sequence of moves fails.
     Holds,
+    /// At least one sequence of moves fails.
     Fails,
     /// The search reached its limit without a result.
     TooLarge,

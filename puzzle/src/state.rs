@@ -110,7 +110,7 @@ impl State {
     /// Discards the operator's memory. The cache is filled again, and a reconcile is queued if the object or a child
     /// exists.
     pub(crate) fn restart_operator(&mut self, cluster: &Cluster) {
-        self.cache = self.stored(cluster);
+        self.cache = self.stored_resources(cluster);
         self.queued = self
             .cache
             .iter()
@@ -143,17 +143,17 @@ impl State {
     }
 
     /// The stored objects, in the order of [`sort_by_creation`].
-    pub(crate) fn stored(&self, cluster: &Cluster) -> Vec<Resource> {
-        let mut all: Vec<_> = self
+    pub(crate) fn stored_resources(&self, cluster: &Cluster) -> Vec<Resource> {
+        let mut resources: Vec<_> = self
             .api
             .objects()
             .map(|object| self.resource(cluster, object))
             .collect();
-        sort_by_creation(cluster, &mut all);
-        all
+        sort_by_creation(cluster, &mut resources);
+        resources
     }
 
-    pub(crate) fn cached(&self, key: ObjectKey) -> Option<&Resource> {
+    pub(crate) fn cached_resource(&self, key: ObjectKey) -> Option<&Resource> {
         self.cache.iter().find(|cached| cached.object.key() == key)
     }
 
@@ -192,7 +192,7 @@ impl State {
     /// Only the equality of resourceVersions, UIDs and bucket IDs affects that behaviour. The key therefore numbers
     /// them by first appearance, which also keeps the number of keys finite.
     pub(crate) fn key(&self, cluster: &Cluster) -> Vec<u8> {
-        let mut key = KeyEncoder {
+        let mut encoder = KeyEncoder {
             cluster,
             bytes: Vec::with_capacity(96),
             seen_ids: Vec::with_capacity(16),
@@ -203,24 +203,25 @@ impl State {
             self.fault_used,
             self.reconcile.is_some(),
         ];
-        key.bytes.extend(flags.map(u8::from));
+        encoder.bytes.extend(flags.map(u8::from));
         let failure = self.failure.map_or(0, |failure| failure as u8 + 1);
-        key.bytes
+        encoder
+            .bytes
             .extend([self.actions_done as u8, self.late_children, failure]);
-        key.write_list(self.stored(cluster).iter(), KeyEncoder::write_resource);
-        key.write_list(self.cache.iter(), KeyEncoder::write_resource);
-        key.write_list(self.buckets.iter(), KeyEncoder::write_bucket);
-        key.write_list(self.events.iter(), |key, (change, resource)| {
-            key.bytes.push(*change as u8);
-            key.write_resource(resource);
+        encoder.write_list(self.stored_resources(cluster).iter(), KeyEncoder::write_resource);
+        encoder.write_list(self.cache.iter(), KeyEncoder::write_resource);
+        encoder.write_list(self.buckets.iter(), KeyEncoder::write_bucket);
+        encoder.write_list(self.events.iter(), |encoder, (change, resource)| {
+            encoder.bytes.push(*change as u8);
+            encoder.write_resource(resource);
         });
         if let Some(reconcile) = &self.reconcile {
-            key.bytes.push(reconcile.line as u8);
-            key.write_list(reconcile.object.iter(), KeyEncoder::write_resource);
-            key.write_list(reconcile.child.iter(), KeyEncoder::write_resource);
-            key.write_list(reconcile.bucket.iter(), KeyEncoder::write_bucket);
+            encoder.bytes.push(reconcile.line as u8);
+            encoder.write_list(reconcile.object.iter(), KeyEncoder::write_resource);
+            encoder.write_list(reconcile.child.iter(), KeyEncoder::write_resource);
+            encoder.write_list(reconcile.bucket.iter(), KeyEncoder::write_bucket);
         }
-        key.bytes
+        encoder.bytes
     }
 }
 
@@ -231,7 +232,7 @@ pub(crate) fn is_watched(cluster: &Cluster, object: &Object) -> bool {
 
 /// Puts the reconciled object first, and the others in the order of their creation.
 pub(crate) fn sort_by_creation(cluster: &Cluster, resources: &mut [Resource]) {
-    let names = &cluster.names().names;
+    let names = &cluster.tables().names;
     // The simulated API server's UIDs ascend.
     resources.sort_by(|first, second| names.compare(first.object.meta.uid, second.object.meta.uid));
 }
@@ -281,8 +282,8 @@ impl KeyEncoder<'_> {
             .push(flags.iter().fold(0, |bits, &flag| bits << 1 | u8::from(flag)));
         self.write_id(Identifier::Version(meta.resource_version));
         self.write_id(Identifier::Uid(meta.uid));
-        self.write_list(meta.finalizers.iter(), |key, name| {
-            key.bytes.extend((name.index() as u32).to_le_bytes())
+        self.write_list(meta.finalizers.iter(), |encoder, name| {
+            encoder.bytes.extend((name.index() as u32).to_le_bytes())
         });
         self.write_list(status.iter(), KeyEncoder::write_bucket);
     }

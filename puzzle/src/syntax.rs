@@ -22,19 +22,19 @@ pub(crate) struct Vocabulary {
 impl Vocabulary {
     /// The statements that the level can use.
     pub(crate) fn statements(&self) -> Vec<Statement> {
-        let mut all = Statement::all();
-        all.retain(|statement| {
+        let mut statements = Statement::all();
+        statements.retain(|statement| {
             (self.has_bucket || !statement.needs_bucket())
                 && (self.child.is_some() || !statement.needs_child())
         });
-        all
+        statements
     }
 
-    /// One statement for each group that differs only in arguments.
+    /// The default palette: one statement from each group of statements that differ only in their arguments.
     pub(crate) fn full_palette(&self) -> Vec<Statement> {
         let mut palette: Vec<Statement> = Vec::new();
         for statement in self.statements() {
-            if !palette.iter().any(|&known| is_same_form(known, statement)) {
+            if !palette.iter().any(|&existing| is_same_form(existing, statement)) {
                 palette.push(statement);
             }
         }
@@ -45,19 +45,25 @@ impl Vocabulary {
     pub(crate) fn parts(&self, statement: Statement) -> Vec<String> {
         let (variable, child) = (&self.variable, self.child.map_or("", ChildKind::name));
         let choose = |flag, yes, no| if flag { yes } else { no };
-        let reader = |reader| choose(reader == Reader::Cache, "cache", "api");
-        let exit = |exit| choose(exit == Exit::Return, "return", "requeue");
-        let finalizer = |write: Write, change| format!("api.|{write:?}|({variable}, {change} finalizer)");
+        let reader_text = |reader| choose(reader == Reader::Cache, "cache", "api");
+        let exit_text = |exit| choose(exit == Exit::Return, "return", "requeue");
+        let finalizer_text =
+            |write: Write, change| format!("api.|{write:?}|({variable}, {change} finalizer)");
+        // `|` marks the boundaries between the parts.
         let text = match statement {
-            Statement::Get(source) => format!("{variable} = |{}|.Get({})", reader(source), self.name),
-            Statement::Find(source) => format!("child = |{}|.Find({child})", reader(source)),
-            Statement::If(condition) => format!("if |{}|:", self.condition(condition)),
+            Statement::Get(source) => format!("{variable} = |{}|.Get({})", reader_text(source), self.name),
+            Statement::Find(source) => format!("child = |{}|.Find({child})", reader_text(source)),
+            Statement::If(condition) => format!("if |{}|:", self.condition_text(condition)),
             Statement::ExitIf(condition, exit_kind) => {
-                format!("if |{}|: |{}", self.condition(condition), exit(exit_kind))
+                format!(
+                    "if |{}|: |{}",
+                    self.condition_text(condition),
+                    exit_text(exit_kind)
+                )
             }
-            Statement::Exit(exit_kind) => exit(exit_kind).to_owned(),
-            Statement::AddFinalizer(write) => finalizer(write, "add"),
-            Statement::RemoveFinalizer(write) => finalizer(write, "remove"),
+            Statement::Exit(exit_kind) => exit_text(exit_kind).to_owned(),
+            Statement::AddFinalizer(write) => finalizer_text(write, "add"),
+            Statement::RemoveFinalizer(write) => finalizer_text(write, "remove"),
             Statement::CreateChild { generate_name, owned } => format!(
                 "api.Create({child}, |{}|, |{}|)",
                 choose(generate_name, "generateName", "fixedName"),
@@ -76,7 +82,7 @@ impl Vocabulary {
         text.split('|').map(str::to_owned).collect()
     }
 
-    fn condition(&self, condition: Condition) -> String {
+    fn condition_text(&self, condition: Condition) -> String {
         let variable = &self.variable;
         match condition {
             Condition::Missing => format!("{variable} is missing"),
@@ -134,15 +140,15 @@ impl Vocabulary {
             .into_iter()
             .map(|statement| self.text(statement))
             .collect();
-        let known: Vec<&str> = texts.iter().map(String::as_str).collect();
-        let (start, rest) = line.split_once(':').unwrap_or_default();
+        let candidates: Vec<&str> = texts.iter().map(String::as_str).collect();
+        let (before_colon, after_colon) = line.split_once(':').unwrap_or_default();
         let remedy = if !self.has_bucket && mentions(&["bucket"]) {
             tr!(lang, puzzle_needs_field, other = "puzzle.bucket")
         } else if self.child.is_none() && mentions(&["child", "expectations", "api.Create", "api.Delete"]) {
             tr!(lang, puzzle_needs_field, other = "puzzle.child")
-        } else if self.look_up(&format!("{start}:")).is_some() && self.look_up(rest).is_some() {
+        } else if self.look_up(&format!("{before_colon}:")).is_some() && self.look_up(after_colon).is_some() {
             tr!(lang, puzzle_needs_block).to_owned()
-        } else if let Some(nearest) = closest_match(line, &known) {
+        } else if let Some(nearest) = closest_match(line, &candidates) {
             tr!(
                 lang,
                 puzzle_did_you_mean,
@@ -187,7 +193,7 @@ impl Vocabulary {
         }
     }
 
-    /// Each line comes with the index that errors give for it. Any indentation puts it in a block.
+    /// Parses lines, each paired with the index that errors report for it. An indented line belongs to a block.
     fn parse_lines(&self, lines: &[(usize, &str)], field: &str) -> Result<Program, LessonError> {
         if lines.len() > MAX_LINES {
             return Err(LessonError::new(field, |lang| {

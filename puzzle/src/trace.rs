@@ -15,15 +15,15 @@ use serde_json::{Value, json};
 /// a state repeats.
 pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Value {
     let (level, mut state) = (game.level, game.level.start.clone());
-    let stored = |state: &State| {
+    let stored_objects_json = |state: &State| {
         Vec::from_iter(
             state
-                .stored(&level.cluster)
+                .stored_resources(&level.cluster)
                 .iter()
                 .map(|resource| object_json(game, resource)),
         )
     };
-    let objects = stored(&state);
+    let objects = stored_objects_json(&state);
     let (mut moves, mut requests, mut seen) = (Vec::new(), Vec::new(), Set::default());
     let mut planned_moves = planned_moves.iter().copied();
     while let Some(next_move) = planned_moves.next().or_else(|| {
@@ -98,7 +98,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
         "moves": moves,
         "objects": objects,
         "requests": requests,
-        "final": stored(&state),
+        "final": stored_objects_json(&state),
     })
 }
 
@@ -108,11 +108,11 @@ fn request_json(game: Game<'_>, state: &State, Call { request, response }: &Call
     let mut output = json!({
         "verb": if matches!(request.verb, Verb::UpdateStatus(_)) { "updateStatus" } else { wire::verb(&request.verb) },
         "apiVersion": cluster.text(target.api_version),
-        "kind": cluster.kind(target.key()),
-        "resource": cluster.text(cluster.names().kinds.get(target.kind).resource),
+        "kind": cluster.kind_name(target.key()),
+        "resource": cluster.text(cluster.tables().kinds.get(target.kind).resource),
         "namespace": cluster.text(target.namespace),
         "name": cluster.text(target.name),
-        "body": wire::body(&cluster.names().names, &request.verb),
+        "body": wire::body(&cluster.tables().names, &request.verb),
         "code": response.code,
         "object": response.as_object().map(to_json),
     });
@@ -128,7 +128,7 @@ fn request_json(game: Game<'_>, state: &State, Call { request, response }: &Call
 
 fn object_json(game: Game<'_>, Resource { object, status }: &Resource) -> Value {
     let cluster = &game.level.cluster;
-    let mut output = wire::object_metadata_json(&cluster.names(), Default::default(), object);
+    let mut output = wire::object_metadata_json(&cluster.tables(), Default::default(), object);
     if let Some(bucket) = status {
         output["status"] = json!({ "bucket": bucket.name(&game.level.vocabulary.name) });
     }

@@ -41,7 +41,7 @@ pub struct Introduction {
     /// A hint for the fix.
     #[cfg_attr(test, ts(type = "RichText | null"))]
     hint: Option<RichText>,
-    /// The rule to remember, shown once a fix holds.
+    /// The rule to remember, shown once the learner has fixed the program.
     #[cfg_attr(test, ts(type = "RichText | null"))]
     rule: Option<RichText>,
     /// The heading of the program, such as `Reconcile(orders)`.
@@ -96,12 +96,13 @@ pub struct Turn {
     next: Option<usize>,
     /// The index of the line that the last move ran.
     last: Option<usize>,
-    /// The possible moves with their labels. The first is the main one. Empty unless the outcome is `open`.
+    /// The possible moves with their button labels, primary button first. Empty unless the outcome is `open`.
     pub(crate) offers: Vec<(Move, String)>,
     pub(crate) outcome: Outcome,
 }
 
-/// `broken`: the goal is reached. `other`: another failure ended the run. `ended`: no move is left.
+/// `open`: play continues. `broken`: the goal failure happened. `other`: another failure ended the run. `ended`: no
+/// move is left.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -128,22 +129,22 @@ impl Puzzle {
 
     pub fn introduction(&self) -> Introduction {
         let Level { spec, vocabulary, .. } = &*self.level;
-        let rich = |text: &Option<Text>| text.as_ref().map(|text| self.language.rich(text));
-        let line = |&statement| {
-            self.line(program::Line {
+        let rich_text = |text: &Option<Text>| text.as_ref().map(|text| self.language.rich_text(text));
+        let palette_line = |&statement| {
+            self.describe_line(program::Line {
                 statement,
                 nested: false,
             })
         };
         Introduction {
-            title: self.language.rich(&spec.title),
-            question: rich(&spec.question),
-            story: rich(&spec.story),
-            hint: rich(&spec.hint),
-            rule: rich(&spec.rule),
+            title: self.language.rich_text(&spec.title),
+            question: rich_text(&spec.question),
+            story: rich_text(&spec.story),
+            hint: rich_text(&spec.hint),
+            rule: rich_text(&spec.rule),
             heading: format!("Reconcile({})", vocabulary.name),
             program: vocabulary.lines(&self.level.program),
-            palette: self.level.palette.iter().map(line).collect(),
+            palette: self.level.palette.iter().map(palette_line).collect(),
             max_lines: MAX_LINES,
             max_moves: MAX_MOVES,
             bounds: captions::search_bounds(&self.level, self.lang()),
@@ -155,7 +156,7 @@ impl Puzzle {
             .parse(lines)?
             .0
             .into_iter()
-            .map(|line| self.line(line))
+            .map(|line| self.describe_line(line))
             .collect())
     }
 
@@ -165,10 +166,10 @@ impl Puzzle {
             level,
             program: &program,
         };
-        let (state, last) = self.replay(game, moves)?;
-        let before = last.as_ref().map_or(&state, |(before, _)| before);
+        let (state, last_move) = self.replay(game, moves)?;
+        let before = last_move.as_ref().map_or(&state, |(before, _)| before);
         let painter = Painter::new(game, stage, &[before, &state], lang);
-        let (clip, mut sentences) = match &last {
+        let (clip, mut sentences) = match &last_move {
             Some((_, report)) => (
                 painter.move_clip(before, &state, report, moves.len()),
                 captions::caption(game, &state, report, lang),
@@ -204,10 +205,10 @@ impl Puzzle {
         possible_moves.retain(|_| outcome == Outcome::Open);
         Ok(Turn {
             clip,
-            caption: captions::join(&sentences, lang),
+            caption: captions::join_sentences(&sentences, lang),
             goal: captions::goal_message(level, goal, lang),
             next: game.next_line(&state).filter(|_| outcome == Outcome::Open),
-            last: last.and_then(|(_, report)| report.line()),
+            last: last_move.and_then(|(_, report)| report.line()),
             offers: possible_moves
                 .into_iter()
                 .map(|next_move| (next_move, captions::move_label(game, &state, next_move, lang)))
@@ -249,19 +250,19 @@ impl Puzzle {
         if moves.len() > MAX_MOVES {
             return Err(tr!(self.lang(), turn_too_long, max = MAX_MOVES));
         }
-        let (mut state, mut last) = (self.level.start.clone(), None);
+        let (mut state, mut last_move) = (self.level.start.clone(), None);
         for (index, &next_move) in moves.iter().enumerate() {
             let before = state.clone();
             let impossible_error = || tr!(self.lang(), turn_impossible, number = index + 1);
-            last = Some((
+            last_move = Some((
                 before,
                 game.apply(&mut state, next_move).ok_or_else(impossible_error)?,
             ));
         }
-        Ok((state, last))
+        Ok((state, last_move))
     }
 
-    fn line(&self, program::Line { statement, nested }: program::Line) -> Line {
+    fn describe_line(&self, program::Line { statement, nested }: program::Line) -> Line {
         let vocabulary = &self.level.vocabulary;
         let part = |(index, text)| {
             let option = |other| (vocabulary.parts(other).swap_remove(index), vocabulary.text(other));

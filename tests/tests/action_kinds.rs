@@ -30,7 +30,7 @@ actions:
     read_scenario(source, &mut |_| Ok(Vec::new()), Limits::default()).unwrap()
 }
 
-fn describe(scenario: &Scenario, action: &Action) -> String {
+fn describe_action(scenario: &Scenario, action: &Action) -> String {
     let world = scenario.world(1);
     StepResult::of(world.cluster(), 0, world.now(), action, &[]).action
 }
@@ -64,7 +64,7 @@ fn scale_is_an_extended_action_that_bind_action_turns_into_a_basic_one() {
 /// A fault that loses one type of event is encoded as `Fault::LoseEvents` with a reserved `count`.
 #[test]
 fn loss_of_one_event_type_is_encoded_as_a_reserved_count() {
-    for (fault, expected, reserved_count, text) in [
+    for (fault, expected_loss, reserved_count, description) in [
         (
             "loseNextAdd",
             EventLoss::Add,
@@ -81,10 +81,10 @@ fn loss_of_one_event_type_is_encoded_as_a_reserved_count() {
         let scenario = scenario(&format!("fault: {{ {fault}: {{ kind: Pod }} }}"));
         let action = &scenario.actions[0].action;
         assert!(
-            matches!(action.kind(&scenario.cluster.names), ActionKind::LoseNext { loss, .. } if loss == expected)
+            matches!(action.kind(&scenario.cluster.names), ActionKind::LoseNext { loss, .. } if loss == expected_loss)
         );
         assert!(matches!(action, Action::Fault(Fault::LoseEvents { count, .. }) if *count == reserved_count));
-        assert_eq!(describe(&scenario, action), text);
+        assert_eq!(describe_action(&scenario, action), description);
     }
 }
 
@@ -121,7 +121,7 @@ fn sync_names_its_controller_in_the_action_and_in_the_details_of_its_calls() {
             };
             assert_eq!(names.text(finalizer), "controller:pvc-protection");
             assert_eq!(
-                describe(&scenario, &action),
+                describe_action(&scenario, &action),
                 "sync pvc-protection PersistentVolumeClaim shop/data"
             );
             callers.push(detail.clone());

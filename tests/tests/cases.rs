@@ -206,12 +206,12 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
     };
     let taints = nodes.iter().filter(|(_, facts)| !facts.taints.is_empty());
     let taints = taints.map(|(&node, facts)| {
-        let text = |taint: &kubeloupe_core::object::Taint| {
+        let format_taint = |taint: &kubeloupe_core::object::Taint| {
             format!("{}:{}", names.text(taint.key), names.text(taint.effect))
         };
-        let mut strings: Vec<String> = facts.taints.iter().map(text).collect();
-        strings.sort();
-        (node, strings)
+        let mut formatted_taints: Vec<String> = facts.taints.iter().map(format_taint).collect();
+        formatted_taints.sort();
+        (node, formatted_taints)
     });
     let taints: BTreeMap<_, _> = taints.collect();
     check_equal("taints", json!(taints), &expected["taints"]);
@@ -241,9 +241,9 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
             })
             .map(|change| (change.node.as_str(), parse_seconds(&change.at)))
             .collect();
-        let is_match = |((node, at), entry): (&(&str, f64), &Value)| {
+        let is_match = |((node, time_s), entry): (&(&str, f64), &Value)| {
             let bound = |index: usize| entry[index].as_f64().unwrap_or(f64::NAN);
-            entry[0] == *node && bound(1) <= *at && *at <= bound(2)
+            entry[0] == *node && bound(1) <= *time_s && *time_s <= bound(2)
         };
         if actual.len() != evictions.len() || !actual.iter().zip(evictions).all(is_match) {
             mismatches.push(format!("evictions: actual {actual:?}, expected {evictions:?}"));
@@ -265,9 +265,9 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
             Facts::Pod(pod) => names.text(pod.node).starts_with(prefix.as_str()),
             _ => false,
         });
-        let pods = pods.count() as u64;
-        if *count != pods {
-            mismatches.push(format!("{pods} pods on {prefix}, expected {count}"));
+        let pod_count = pods.count() as u64;
+        if *count != pod_count {
+            mismatches.push(format!("{pod_count} pods on {prefix}, expected {count}"));
         }
     }
     for (node, bounds) in expected["unknownTransitions"].as_object().into_iter().flatten() {
@@ -342,18 +342,18 @@ fn compare_namespace(
 fn compare_objects(
     scenario: &Scenario,
     result: &ScenarioResult,
-    expected: &[Value],
+    expected_objects: &[Value],
     absent: &[String],
     mismatches: &mut Vec<String>,
 ) {
     let mut listed_references: BTreeSet<String> = absent.iter().cloned().collect();
-    for entry in expected {
+    for entry in expected_objects {
         let reference = entry["ref"].as_str().unwrap_or_default();
         listed_references.insert(reference.to_owned());
         let Some(stored) = result
             .stored
             .iter()
-            .find(|object| reference_of(object) == reference)
+            .find(|object| format_object_reference(object) == reference)
         else {
             mismatches.push(format!("{reference} is gone"));
             continue;
@@ -375,7 +375,7 @@ fn compare_objects(
         }
     }
     for stored in &result.stored {
-        let reference = reference_of(stored);
+        let reference = format_object_reference(stored);
         if absent.contains(&reference) {
             mismatches.push(format!("{reference} still exists"));
         } else if !listed_references.contains(&reference) {
@@ -414,7 +414,7 @@ fn compare_calls(result: &ScenarioResult, expected: &[Value], mismatches: &mut V
     }
 }
 
-fn reference_of(object: &Value) -> String {
+fn format_object_reference(object: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let metadata = &object["metadata"];
     let (kind, namespace, name) = (

@@ -1,4 +1,4 @@
-//! Native and WebAssembly builds reach the same final state, compared by its digest (a hash of the whole state).
+//! Native and WebAssembly builds reach the same final state. States are compared by digest, a hash of the whole state.
 //!
 //! This test checks the native digests against `tests/digests/expected.txt`, and a test of the npm package checks its
 //! digests against the same file.

@@ -14,7 +14,7 @@ use kubeloupe_formats::{LoadError, Problem, Source};
 /// A ReplicaSet, its pod and a missing owner, as the debug endpoint prints them. Because of an upstream bug (GC-62),
 /// the missing owner's node appears twice, and an edge can be misdirected to it. The parser marks such edges as
 /// doubtful, and `edges_put_right` counts those that a comparison corrected.
-const DUMP: &str = r#"strict digraph full {
+const GRAPH_DOT: &str = r#"strict digraph full {
   // Node definitions.
   "p" [
     label="uid=p\nnamespace=shop\nPod.v1/web-1-a\n"
@@ -64,7 +64,7 @@ fn parse_error(text: &str) -> LoadError {
 
 #[test]
 fn upstream_graph_with_repeated_nodes_is_parsed() {
-    let graph = parse_graph(DUMP);
+    let graph = parse_graph(GRAPH_DOT);
     assert_eq!(
         (graph.vertices.len(), graph.edges.len(), graph.repeated),
         (3, 3, 1)
@@ -89,8 +89,8 @@ fn upstream_graph_with_repeated_nodes_is_parsed() {
 
 #[test]
 fn misdirected_upstream_edge_is_not_a_difference() {
-    let simulated = parse_graph(&DUMP.replace("  \"p\" -> \"d\";\n", ""));
-    let real = parse_graph(&DUMP.replace("  \"p\" -> \"r\";\n", ""));
+    let simulated = parse_graph(&GRAPH_DOT.replace("  \"p\" -> \"d\";\n", ""));
+    let real = parse_graph(&GRAPH_DOT.replace("  \"p\" -> \"r\";\n", ""));
     let comparison = diff(&real, &simulated);
     assert!(comparison.is_empty(), "{}", comparison.text(Lang::En));
     assert_eq!(comparison.edges_put_right, 1);
@@ -99,8 +99,8 @@ fn misdirected_upstream_edge_is_not_a_difference() {
 
 #[test]
 fn diff_reports_each_difference() {
-    let real = parse_graph(DUMP);
-    let other = DUMP
+    let real = parse_graph(GRAPH_DOT);
+    let edited_dot = GRAPH_DOT
         .replace("beingDeleted=\"true\"", "beingDeleted=\"false\"")
         .replace("name=\"web-1-a\"", "name=\"web-1-b\"")
         .replace("  \"p\" -> \"r\";\n", "")
@@ -108,7 +108,7 @@ fn diff_reports_each_difference() {
             "  \"p\" [",
             "  \"x\" [ version=\"v1\" kind=\"Secret\" name=\"s\" namespace=\"shop\" ];\n  \"p\" [",
         );
-    let comparison = diff(&real, &parse_graph(&other));
+    let comparison = diff(&real, &parse_graph(&edited_dot));
     assert_eq!(
         comparison.text(Lang::En).lines().collect::<Vec<_>>(),
         [
@@ -122,7 +122,7 @@ fn diff_reports_each_difference() {
     let json: serde_json::Value = serde_json::from_str(&comparison.to_json()).expect("JSON");
     assert_eq!(json["differences"][1]["type"], "flag");
     assert_eq!(json["differences"][3]["owner"], "r");
-    let reversed = diff(&parse_graph(&other), &real);
+    let reversed = diff(&parse_graph(&edited_dot), &real);
     // With the two graphs swapped, the absent edge is not a difference, because it may be the one that upstream
     // misdirected to the missing owner.
     assert_eq!((reversed.differences.len(), reversed.edges_put_right), (3, 1));
@@ -159,7 +159,7 @@ fn simulated_graph_matches_its_own_dot_output() {
 fn forecast_accepts_a_dot_graph_as_input() {
     let source = Source {
         name: "graph.dot",
-        bytes: DUMP.as_bytes(),
+        bytes: GRAPH_DOT.as_bytes(),
     };
     let forecaster = Forecaster::read(&[source], Config::default(), &Options::default())
         .unwrap_or_else(|error| panic!("{error}"));
@@ -256,9 +256,9 @@ fn size_limits_are_enforced() {
 
 #[test]
 fn truncated_or_corrupted_input_does_not_panic() {
-    for offset in 0..DUMP.len() {
-        let _ = read("graph.dot", &DUMP[..offset], &Limits::default());
-        let mut bytes = DUMP.as_bytes().to_vec();
+    for offset in 0..GRAPH_DOT.len() {
+        let _ = read("graph.dot", &GRAPH_DOT[..offset], &Limits::default());
+        let mut bytes = GRAPH_DOT.as_bytes().to_vec();
         bytes[offset] = b"{}[]=;\"\\->x"[offset % 11];
         let text = String::from_utf8_lossy(&bytes);
         let _ = read("graph.dot", &text, &Limits::default());

@@ -11,7 +11,7 @@ use kubeloupe_formats::wire::object_json;
 use serde_json::{Value, json};
 
 /// Returns a forecaster for the dump, and the dump's nodes that have stopped sending heartbeats.
-fn forecaster(bytes: Vec<u8>, epoch: Option<Epoch>) -> (Forecaster, Vec<Name>) {
+fn read_forecaster(bytes: Vec<u8>, epoch: Option<Epoch>) -> (Forecaster, Vec<Name>) {
     let options = Options {
         epoch,
         ..Options::default()
@@ -48,15 +48,15 @@ fn exported_objects_round_trip_and_give_the_same_forecast() {
     ] {
         let path = data_path("dumps").join(dump);
         let bytes = std::fs::read(&path).unwrap_or_else(|error| panic!("{dump}: {error}"));
-        let first = forecaster(bytes, None);
-        let exported = export_list(&first);
-        let second = forecaster(exported.to_string().into_bytes(), Some(first.0.epoch()));
-        assert_eq!(export_list(&second), exported, "{dump}");
+        let original_dump = read_forecaster(bytes, None);
+        let exported = export_list(&original_dump);
+        let reloaded_dump = read_forecaster(exported.to_string().into_bytes(), Some(original_dump.0.epoch()));
+        assert_eq!(export_list(&reloaded_dump), exported, "{dump}");
         let analyse = |forecaster: &Forecaster| {
             DeletionAnalysis::new(forecaster, &[target.to_owned()], None, &Cascade::ALL)
                 .unwrap_or_else(|error| panic!("{dump}: {error:?}"))
         };
-        let (original, reloaded) = (analyse(&first.0), analyse(&second.0));
+        let (original, reloaded) = (analyse(&original_dump.0), analyse(&reloaded_dump.0));
         assert!(!original.forecasts()[0].verdicts.is_empty(), "{dump}");
         assert_eq!(original.text(Lang::En), reloaded.text(Lang::En), "{dump}");
     }
@@ -65,7 +65,7 @@ fn exported_objects_round_trip_and_give_the_same_forecast() {
 #[test]
 fn markdown_report_covers_all_policies_and_escapes_names() {
     let path = data_path("dumps/shop-cluster/everything.json");
-    let (shop, _) = forecaster(std::fs::read(path).expect("the dump is readable"), None);
+    let (shop, _) = read_forecaster(std::fs::read(path).expect("the dump is readable"), None);
     let analysis = DeletionAnalysis::new(&shop, &["deploy/shop/web".to_owned()], None, &Cascade::ALL)
         .expect("the object exists");
     let report = analysis.markdown(Lang::En);

@@ -35,7 +35,7 @@ fn objects_sharing_a_uid_have_separate_outcomes() {
          v1 Secret a/three#same fin=example.com/hold
          v1 ConfigMap a/child#c own=v1|ConfigMap|one|same",
     );
-    for (target, deleted, stuck) in [
+    for (target, deleted_name, stuck_name) in [
         ("cm/a/one", "one", None),
         ("cm/a/two", "two", None),
         ("secret/a/three", "", Some("three")),
@@ -44,9 +44,9 @@ fn objects_sharing_a_uid_have_separate_outcomes() {
         let forecast = forecaster.forecast(&[key], Cascade::Background);
         let outcomes = outcomes_by_name(&forecaster, &forecast);
         for name in ["one", "two", "three"] {
-            let expected = if name == deleted {
+            let expected = if name == deleted_name {
                 Some(ObjectOutcome::Deleted)
-            } else if Some(name) == stuck {
+            } else if Some(name) == stuck_name {
                 Some(ObjectOutcome::Stuck)
             } else {
                 None
@@ -58,8 +58,8 @@ fn objects_sharing_a_uid_have_separate_outcomes() {
             );
         }
         // Deleting any of the three requeues the dependent, but its owner reference only names `one`.
-        let is_deleted = outcomes.get("child") == Some(&ObjectOutcome::Deleted);
-        assert_eq!(is_deleted, target == "cm/a/one", "{target}: {outcomes:?}");
+        let is_child_deleted = outcomes.get("child") == Some(&ObjectOutcome::Deleted);
+        assert_eq!(is_child_deleted, target == "cm/a/one", "{target}: {outcomes:?}");
     }
 }
 
@@ -91,11 +91,11 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
         .expect("the object exists");
     let json = analysis.report().to_json();
     assert!(json.contains(r#""unchanged":["ConfigMap a/held"]"#), "{json}");
-    let table = analysis.text(Lang::En);
+    let report_text = analysis.text(Lang::En);
     assert!(
-        table.contains("deleting it again with --cascade=background changes nothing")
-            && table.contains("Objects stuck: 1"),
-        "{table}"
+        report_text.contains("deleting it again with --cascade=background changes nothing")
+            && report_text.contains("Objects stuck: 1"),
+        "{report_text}"
     );
     assert!(analysis.text(Lang::Zh).contains("不起作用"));
 }
@@ -111,10 +111,10 @@ fn deletion_beyond_the_time_limit_is_reported_as_still_in_progress() {
     let verdict = &forecast.verdicts[0];
     assert_eq!(verdict.fate, ObjectOutcome::Deleting);
     assert_eq!(verdict.at.map(|at| at.0 / 1_000_000_000), Some(year_s - 10));
-    let table = analysis.text(Lang::En);
+    let report_text = analysis.text(Lang::En);
     assert!(
-        table.contains("still changing when the simulation stopped") && !table.contains("never"),
-        "{table}"
+        report_text.contains("still changing when the simulation stopped") && !report_text.contains("never"),
+        "{report_text}"
     );
 }
 
@@ -146,11 +146,15 @@ fn unscheduled_pod_does_not_wait_for_a_kubelet() {
     let forecaster = forecaster("v1 Pod a/p#p del=10/30\nv1 Pod a/q#q node=n1 del=10/30");
     let key = forecaster.object("pod/a/p", None).expect("the object exists");
     let verdicts = forecaster.forecast(&[key], Cascade::Background).verdicts;
-    let pod = verdicts
+    let pod_verdict = verdicts
         .iter()
         .find(|verdict| verdict.object.key() == key)
         .expect("the object has a verdict");
-    assert!(!pod.waits_for.contains(&WaitsFor::Kubelet), "{:?}", pod.waits_for);
+    assert!(
+        !pod_verdict.waits_for.contains(&WaitsFor::Kubelet),
+        "{:?}",
+        pod_verdict.waits_for
+    );
 }
 
 /// An owner reference without a uid is resolved by name.

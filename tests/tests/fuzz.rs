@@ -93,7 +93,7 @@ fn mutated(input: &[u8], random: &mut Random) -> Vec<u8> {
     bytes
 }
 
-fn read(bytes: &[u8]) {
+fn assert_read_or_rejected(bytes: &[u8]) {
     let mut cluster = built_in_cluster(37);
     match read_dump(
         &[Source { name: "input", bytes }],
@@ -130,7 +130,7 @@ fn mutated_dumps_are_read_or_rejected() {
     ];
     for round in 0..2_000 {
         let input = &inputs[round % inputs.len()];
-        read(&mutated(input, &mut random));
+        assert_read_or_rejected(&mutated(input, &mut random));
     }
 }
 
@@ -142,12 +142,12 @@ fn random_token_sequences_are_read_or_rejected() {
         for _ in 0..random.below(60) {
             bytes.extend_from_slice(TOKENS[random.below(TOKENS.len())]);
         }
-        read(&bytes);
+        assert_read_or_rejected(&bytes);
     }
     for token in TOKENS {
-        read(&token.repeat(3_000));
+        assert_read_or_rejected(&token.repeat(3_000));
         let nested = [b"{\"items\":[".repeat(5_000), token.to_vec()].concat();
-        read(&nested);
+        assert_read_or_rejected(&nested);
     }
 }
 
@@ -239,11 +239,11 @@ fn mutated_archives_give_the_same_result_for_any_slice_size() {
     let inputs = [text, gzipped, archive, utf16];
     for round in 0..400 {
         let bytes = mutated(&inputs[round % inputs.len()], &mut random);
-        let whole = read_in_slices(&bytes, usize::MAX);
+        let unsliced_result = read_in_slices(&bytes, usize::MAX);
         for slice_size in [7, 1_000] {
             assert_eq!(
                 read_in_slices(&bytes, slice_size),
-                whole,
+                unsliced_result,
                 "round {round}, slices of {slice_size}"
             );
         }
@@ -254,7 +254,7 @@ fn mutated_archives_give_the_same_result_for_any_slice_size() {
 fn json_syntax_errors_agree_with_serde_json() {
     let mut random = Random(6);
     let text = br#"{"kind":"List","apiVersion":"v1","items":[{"a":[1,{"b":null}]},{"c":"d"},3],"metadata":{"x":-1.5e3}}"#;
-    let (mut valid, mut truncated) = (0, 0);
+    let (mut valid_count, mut truncated_count) = (0, 0);
     for _ in 0..3_000 {
         let bytes = mutated(text, &mut random);
         // Only compare inputs that look like a single document. Others are read as a stream of documents.
@@ -264,11 +264,11 @@ fn json_syntax_errors_agree_with_serde_json() {
         let parsed = serde_json::from_slice::<serde_json::Value>(&bytes);
         let actual = read_in_slices(&bytes, usize::MAX);
         if parsed.is_ok() {
-            valid += 1;
+            valid_count += 1;
             let is_parsed = !actual.contains("syntax error") && !actual.contains("unexpected end of input");
             assert!(is_parsed, "{}: {actual}", String::from_utf8_lossy(&bytes));
         } else if parsed.is_err_and(|error| error.is_eof()) {
-            truncated += 1;
+            truncated_count += 1;
             assert!(
                 actual.starts_with("given"),
                 "{}: {actual}",
@@ -276,5 +276,8 @@ fn json_syntax_errors_agree_with_serde_json() {
             );
         }
     }
-    assert!(valid > 50 && truncated > 20, "{valid} {truncated}");
+    assert!(
+        valid_count > 50 && truncated_count > 20,
+        "{valid_count} {truncated_count}"
+    );
 }

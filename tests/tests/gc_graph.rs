@@ -56,12 +56,12 @@ impl Fuzzer {
     }
 
     /// A random target, with a namespace if its kind is namespaced.
-    fn target(&mut self) -> Target {
-        let ((api_version, kind), object) = (self.pick(&KINDS), self.pick(&NAMES));
+    fn random_target(&mut self) -> Target {
+        let ((api_version, kind), object_name) = (self.pick(&KINDS), self.pick(&NAMES));
         let namespace = self.pick(&["a", "a", "b"]);
         let cluster = self.world.cluster_mut();
-        let [api_version, kind_name, object, namespace] =
-            [api_version, kind, object, namespace].map(|text| intern(cluster, text));
+        let [api_version, kind_name, object_name, namespace] =
+            [api_version, kind, object_name, namespace].map(|text| intern(cluster, text));
         let kind = cluster
             .kinds
             .known(api_version, kind_name)
@@ -71,12 +71,12 @@ impl Fuzzer {
             kind,
             api_version,
             namespace: if namespaced { namespace } else { Name::EMPTY },
-            name: object,
+            name: object_name,
         }
     }
 
     /// Random references to stored objects. Some are repeated or have a wrong name, kind, version or uid.
-    fn owners(&mut self) -> List<OwnerReference> {
+    fn random_owners(&mut self) -> List<OwnerReference> {
         let stored: Vec<Arc<Object>> = self.world.api().objects().cloned().collect();
         let mut owners = Vec::new();
         for _ in 0..self.random.below(4) {
@@ -113,23 +113,23 @@ impl Fuzzer {
         List::from(owners)
     }
 
-    fn finalizers(&mut self) -> List<Name> {
-        let custom = intern(self.world.cluster_mut(), "example.com/x");
+    fn random_finalizers(&mut self) -> List<Name> {
+        let custom_finalizer = intern(self.world.cluster_mut(), "example.com/x");
         let choices = [
             vec![],
             vec![],
-            vec![custom],
+            vec![custom_finalizer],
             vec![Name::FOREGROUND_DELETION],
             vec![Name::ORPHAN],
         ];
         List::from(choices[self.random.below(choices.len())].clone())
     }
 
-    fn request(&mut self) -> Action {
-        let target = self.target();
+    fn random_request(&mut self) -> Action {
+        let target = self.random_target();
         let verb = match self.random.below(8) {
             0..=3 => {
-                let owner_references = self.owners();
+                let owner_references = self.random_owners();
                 let Target { namespace, name, .. } = target;
                 let meta = ObjectMeta {
                     name,
@@ -140,21 +140,21 @@ impl Fuzzer {
                 return create_action(target.kind, target.api_version, meta);
             }
             4 => Verb::Patch(Box::new(Patch {
-                owner_references: Some(OwnerPatch::Replace(self.owners())),
+                owner_references: Some(OwnerPatch::Replace(self.random_owners())),
                 ..Patch::default()
             })),
             5 => Verb::Patch(Box::new(Patch {
-                finalizers: Some(self.finalizers()),
+                finalizers: Some(self.random_finalizers()),
                 ..Patch::default()
             })),
             _ => {
-                let policy = [
+                let policies = [
                     Policy::Background,
                     Policy::Foreground,
                     Policy::Foreground,
                     Policy::Orphan,
                 ];
-                let policy = Some(self.pick(&policy));
+                let policy = Some(self.pick(&policies));
                 Verb::Delete(DeleteOptions {
                     policy,
                     ..DeleteOptions::default()
@@ -164,10 +164,10 @@ impl Fuzzer {
         Action::Client(Box::new(Request { target, verb }))
     }
 
-    fn action(&mut self) -> Action {
+    fn random_action(&mut self) -> Action {
         let mut enabled = self.world.enabled();
         if enabled.is_empty() || self.random.below(4) == 0 {
-            return self.request();
+            return self.random_request();
         }
         let action = enabled.swap_remove(self.random.below(enabled.len()));
         match action {
@@ -191,7 +191,7 @@ impl Fuzzer {
         informer.is_some_and(|informer| informer.undelivered().len() > 0)
     }
 
-    fn check(&self, context: &str) {
+    fn assert_graph_is_consistent(&self, context: &str) {
         let violations = self.world.gc().check();
         assert!(violations.is_empty(), "{context}: {violations:?}");
     }
@@ -231,7 +231,7 @@ fn graph_stays_consistent_under_random_interleavings() {
         let mut fuzzer = Fuzzer::new(seed);
         let mut replica = fuzzer.world.clone();
         for step in 0..STEPS {
-            let action = fuzzer.action();
+            let action = fuzzer.random_action();
             // Generating a request interns names, so copy them to the replica.
             *replica.cluster_mut() = fuzzer.world.cluster().clone();
             fuzzer
@@ -239,7 +239,7 @@ fn graph_stays_consistent_under_random_interleavings() {
                 .apply_silently(&action)
                 .expect("an enabled action is accepted");
             replica.apply(&action).expect("an enabled action is accepted");
-            fuzzer.check(&format!("seed {seed}, step {step}, {action:?}"));
+            fuzzer.assert_graph_is_consistent(&format!("seed {seed}, step {step}, {action:?}"));
         }
         assert_eq!(
             fuzzer.world.digest(),
@@ -247,12 +247,12 @@ fn graph_stays_consistent_under_random_interleavings() {
             "seed {seed}: recording effects must not change the state"
         );
         fuzzer.world.run_silently(Schedule::Fair, None, 20_000);
-        fuzzer.check(&format!("seed {seed}, at the end"));
-        let allocated = fuzzer.world.gc().graph().allocated_len();
-        let in_graph = fuzzer.world.gc().graph().len();
+        fuzzer.assert_graph_is_consistent(&format!("seed {seed}, at the end"));
+        let allocated_count = fuzzer.world.gc().graph().allocated_len();
+        let graph_size = fuzzer.world.gc().graph().len();
         assert!(
-            allocated <= 3 * in_graph + 200,
-            "seed {seed}: {allocated} nodes are allocated for a graph of {in_graph}"
+            allocated_count <= 3 * graph_size + 200,
+            "seed {seed}: {allocated_count} nodes are allocated for a graph of {graph_size}"
         );
     }
 }

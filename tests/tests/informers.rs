@@ -23,24 +23,27 @@ actions:
 ";
 
 /// Returns the cluster once its controllers are idle, and the scenario's actions, which have not been applied yet.
-fn world(kubernetes: &str) -> (World, Vec<Action>) {
+fn idle_world_and_actions(version: &str) -> (World, Vec<Action>) {
     let source = Source {
         name: "test.yaml",
         bytes: SCENARIO.as_bytes(),
     };
-    let choice = VersionChoice::from_args(Some(kubernetes), &[], &[]).expect("a known version");
-    let mut no_files = |name: &str| Err(format!("no file {name}"));
-    let scenario =
-        read_scenario_as(source, &mut no_files, Limits::default(), &choice).expect("the input is readable");
+    let version_choice = VersionChoice::from_args(Some(version), &[], &[]).expect("a known version");
+    let mut failing_loader = |name: &str| Err(format!("no file {name}"));
+    let scenario = read_scenario_as(source, &mut failing_loader, Limits::default(), &version_choice)
+        .expect("the input is readable");
     let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
     assert!(world.run_silently(Schedule::Fair, None, 1_000));
-    let actions = scenario.actions.iter().map(|timed| timed.action.clone());
+    let actions = scenario
+        .actions
+        .iter()
+        .map(|timed_action| timed_action.action.clone());
     (world, actions.collect())
 }
 
-fn informer(world: &World, watcher: Watcher) -> InformerId {
+fn replica_set_informer(world: &World, watcher: Watcher) -> InformerId {
     let names = &world.cluster().names;
     let [group, kind] = ["apps", "ReplicaSet"].map(|text| names.find(text).expect("the name is known"));
     let kind: KindId = world
@@ -57,7 +60,7 @@ fn apply(world: &mut World, action: &Action) -> Vec<Effect> {
 
 /// Delivers one event. Returns it, the size of the store, and the size of the ReplicaSet controller's cache.
 fn deliver(world: &mut World, watcher: Watcher) -> (String, usize, usize) {
-    let id = informer(world, watcher);
+    let id = replica_set_informer(world, watcher);
     let effects = apply(world, &Action::Deliver(id));
     let event = effects.iter().find_map(|effect| match effect {
         Effect::Delivered { change, object, .. } => Some(format!(
@@ -66,14 +69,14 @@ fn deliver(world: &mut World, watcher: Watcher) -> (String, usize, usize) {
         )),
         _ => None,
     });
-    let store = world.informers().get(id).map_or(0, |informer| informer.len());
-    let cached = world.workloads().cache().replica_sets.iter().len();
-    (event.expect("an event was delivered"), store, cached)
+    let store_size = world.informers().get(id).map_or(0, |informer| informer.len());
+    let cache_size = world.workloads().cache().replica_sets.iter().len();
+    (event.expect("an event was delivered"), store_size, cache_size)
 }
 
 /// Applies all actions at once, then returns the result of [`deliver`] for each of the four events.
-fn run(kubernetes: &str, watcher: Watcher) -> Vec<(String, usize, usize)> {
-    let (mut world, actions) = world(kubernetes);
+fn deliver_all_events(version: &str, watcher: Watcher) -> Vec<(String, usize, usize)> {
+    let (mut world, actions) = idle_world_and_actions(version);
     for action in &actions {
         apply(&mut world, action);
     }
@@ -90,21 +93,25 @@ fn events_are_grouped_by_object_up_to_1_32() {
     let grouped = ["Modified a", "Modified a", "Deleted b", "Deleted c"];
     let in_order = ["Modified a", "Deleted b", "Modified a", "Deleted c"];
     for watcher in [Watcher::GarbageCollector, Watcher::Workloads] {
-        assert_eq!(events(&run("1.32", watcher)), grouped);
-        for kubernetes in ["1.33", "1.34", "1.35", "1.37"] {
-            assert_eq!(events(&run(kubernetes, watcher)), in_order, "{kubernetes}");
+        assert_eq!(events(&deliver_all_events("1.32", watcher)), grouped);
+        for version in ["1.33", "1.34", "1.35", "1.37"] {
+            assert_eq!(
+                events(&deliver_all_events(version, watcher)),
+                in_order,
+                "{version}"
+            );
         }
     }
 }
 
 #[test]
 fn grouped_events_of_one_object_cannot_be_dropped_separately_up_to_1_32() {
-    let (mut world, actions) = world("1.32");
+    let (mut world, actions) = idle_world_and_actions("1.32");
     for action in &actions {
         apply(&mut world, action);
     }
     apply(&mut world, &Action::Advance);
-    let id = informer(&world, Watcher::GarbageCollector);
+    let id = replica_set_informer(&world, Watcher::GarbageCollector);
     assert_eq!(deliver(&mut world, id.watcher).0, "Modified a");
     // The second change of `a` has already left the queue, so `Drop` discards the next event, the deletion of `b`.
     let effects = apply(&mut world, &Action::Drop(id));
@@ -117,15 +124,18 @@ fn grouped_events_of_one_object_cannot_be_dropped_separately_up_to_1_32() {
 
 #[test]
 fn stores_receive_a_whole_batch_before_its_handlers_run_since_1_35() {
-    let store_sizes = |kubernetes| -> Vec<usize> {
-        let deliveries = run(kubernetes, Watcher::Workloads);
-        for (event, store, cached) in &deliveries {
+    let store_sizes = |version| -> Vec<usize> {
+        let deliveries = deliver_all_events(version, Watcher::Workloads);
+        for (event, store_size, cache_size) in &deliveries {
             assert_eq!(
-                store, cached,
-                "{kubernetes}: {event}: controllers read what the store holds"
+                store_size, cache_size,
+                "{version}: {event}: controllers read what the store holds"
             );
         }
-        deliveries.into_iter().map(|(_, store, _)| store).collect()
+        deliveries
+            .into_iter()
+            .map(|(_, store_size, _)| store_size)
+            .collect()
     };
     for unbatched_version in ["1.33", "1.34"] {
         assert_eq!(
@@ -142,12 +152,12 @@ fn stores_receive_a_whole_batch_before_its_handlers_run_since_1_35() {
 
 #[test]
 fn event_already_in_the_store_cannot_be_dropped() {
-    let (mut world, actions) = world("1.37");
+    let (mut world, actions) = idle_world_and_actions("1.37");
     for action in &actions {
         apply(&mut world, action);
     }
     apply(&mut world, &Action::Advance);
-    let id = informer(&world, Watcher::Workloads);
+    let id = replica_set_informer(&world, Watcher::Workloads);
     let effects = apply(&mut world, &Action::Deliver(id));
     assert!(effects.contains(&Effect::TakenIn {
         informer: id,
@@ -171,9 +181,9 @@ fn event_already_in_the_store_cannot_be_dropped() {
 }
 
 /// Returns the events that a relist delivers, each with the size of the store afterwards.
-fn relist_deliveries(kubernetes: &str) -> Vec<(String, usize)> {
-    let (mut world, actions) = world(kubernetes);
-    let id = informer(&world, Watcher::Workloads);
+fn relist_deliveries(version: &str) -> Vec<(String, usize)> {
+    let (mut world, actions) = idle_world_and_actions(version);
+    let id = replica_set_informer(&world, Watcher::Workloads);
     apply(
         &mut world,
         &Action::Fault(Fault::LoseEvents {
@@ -190,7 +200,9 @@ fn relist_deliveries(kubernetes: &str) -> Vec<(String, usize)> {
     }
     apply(&mut world, &Action::Fault(Fault::Relist(id.kind)));
     let deliveries = (0..3).map(|_| deliver(&mut world, id.watcher));
-    deliveries.map(|(event, store, _)| (event, store)).collect()
+    deliveries
+        .map(|(event, store_size, _)| (event, store_size))
+        .collect()
 }
 
 #[test]
@@ -215,8 +227,8 @@ fn a_relist_replaces_the_store_atomically_since_1_36() {
 
 #[test]
 fn a_relist_of_more_than_a_batch_replaces_the_store_atomically() {
-    for (kubernetes, store_size) in [("1.35", 500), ("1.36", 0)] {
-        let choice = VersionChoice::from_args(Some(kubernetes), &[], &[]).expect("a known version");
+    for (version, store_size) in [("1.35", 500), ("1.36", 0)] {
+        let version_choice = VersionChoice::from_args(Some(version), &[], &[]).expect("a known version");
         let mut text = String::from("kubeloupe: v1\ncontrollers: [garbagecollector, replicaset]\nobjects:\n");
         for number in 0..1_500 {
             text.push_str(&format!(
@@ -233,18 +245,18 @@ fn a_relist_of_more_than_a_batch_replaces_the_store_atomically() {
             name: "test.yaml",
             bytes: text.as_bytes(),
         };
-        let mut no_files = |name: &str| Err(format!("no file {name}"));
-        let scenario = read_scenario_as(source, &mut no_files, Limits::default(), &choice)
+        let mut failing_loader = |name: &str| Err(format!("no file {name}"));
+        let scenario = read_scenario_as(source, &mut failing_loader, Limits::default(), &version_choice)
             .expect("the input is readable");
         let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
         world.assume_namespaces();
         world.load(scenario.objects.iter().cloned());
         assert!(world.run_silently(Schedule::Fair, None, 10_000));
-        for timed in &scenario.actions {
-            apply(&mut world, &timed.action);
+        for timed_action in &scenario.actions {
+            apply(&mut world, &timed_action.action);
         }
-        let id = informer(&world, Watcher::Workloads);
+        let id = replica_set_informer(&world, Watcher::Workloads);
         apply(&mut world, &Action::Fault(Fault::Relist(id.kind)));
-        assert_eq!(deliver(&mut world, id.watcher).1, store_size, "{kubernetes}");
+        assert_eq!(deliver(&mut world, id.watcher).1, store_size, "{version}");
     }
 }

@@ -10,7 +10,7 @@ use kubeloupe_formats::template::read_templates;
 use kubeloupe_formats::{LoadError, Problem, Source};
 use serde_json::{Value, json};
 
-const OBJECT: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: shop}\n";
+const POD_YAML: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: shop}\n";
 
 #[test]
 fn every_limit_is_enforced_at_its_boundary() {
@@ -31,8 +31,7 @@ fn every_limit_is_enforced_at_its_boundary() {
 
 #[test]
 fn requests_beyond_the_limit_on_recorded_entries_are_counted_in_a_note() {
-    let text =
-        json!({"kubeloupe": "v1", "objects": [object("Pod", json!({}))], "actions": [delete(), delete()]});
+    let text = json!({"kubeloupe": "v1", "objects": [object("Pod", json!({}))], "actions": [delete_action(), delete_action()]});
     let scenario = read_scenario(
         source(text.to_string().as_bytes()),
         &mut |_| Ok(Vec::new()),
@@ -87,15 +86,16 @@ impl Input {
 
 /// Returns the test inputs for `limit`, each with its size in the unit of that limit.
 fn inputs(limit: Limit) -> Vec<(u64, Input)> {
-    let metadata = |fields: Value| dump(object("Pod", json!({ "metadata": fields })));
-    let conditions = |list: Value| dump(object("Namespace", json!({"status": {"conditions": list}})));
+    let dump_with_metadata = |fields: Value| dump(object("Pod", json!({ "metadata": fields })));
+    let dump_with_conditions =
+        |list: Value| dump(object("Namespace", json!({"status": {"conditions": list}})));
     let pods = ["a", "b", "c"].map(|name| object("Pod", json!({"metadata": {"name": name}})));
-    let generated = || scenario(json!({"generate": {"nodesPerZone": 3, "podsPerNode": 1}}));
-    let two_files = || Input::Dumps(vec![OBJECT.into(); 2]);
-    let gzipped = || Input::Dumps(vec![gzip(format!("{OBJECT:500}").as_bytes())]);
+    let generated_scenario = || scenario(json!({"generate": {"nodesPerZone": 3, "podsPerNode": 1}}));
+    let two_files = || Input::Dumps(vec![POD_YAML.into(); 2]);
+    let gzipped = || Input::Dumps(vec![gzip(format!("{POD_YAML:500}").as_bytes())]);
     let template =
         r#"{"apiVersion":"v1","kind":"PodTemplate","template":{"spec":{"containers":[{"name":"a"}]}}}"#;
-    let length = OBJECT.len() as u64;
+    let length = POD_YAML.len() as u64;
     match limit {
         Limit::InputBytes => vec![(2 * length, two_files())],
         Limit::SourceBytes => vec![
@@ -108,7 +108,7 @@ fn inputs(limit: Limit) -> Vec<(u64, Input)> {
         Limit::Objects => vec![
             (3, dump(json!({"kind": "List", "items": pods}))),
             (3, scenario(json!({ "objects": pods }))),
-            (6, generated()),
+            (6, generated_scenario()),
             (
                 2,
                 dump("digraph { a [version=v1 kind=Node name=a] b [version=v1 kind=Node name=b] }"),
@@ -116,37 +116,43 @@ fn inputs(limit: Limit) -> Vec<(u64, Input)> {
         ],
         Limit::Documents => vec![
             (3, dump(pods.map(|pod| pod.to_string()).join("\n"))),
-            (3, dump([OBJECT; 3].join("---\n"))),
+            (3, dump([POD_YAML; 3].join("---\n"))),
         ],
-        Limit::Depth => vec![(5, dump(format!("{OBJECT}x: [[[[a]]]]\n")))],
-        Limit::Aliases => vec![(3, dump(format!("{OBJECT}x: &x a\nz: [*x, *x, *x]\n")))],
-        Limit::AliasExpansion => vec![(3, dump(format!("{OBJECT}x: &x a\nz: [*x, *x, *x]\n")))],
-        Limit::Finalizers => vec![(2, metadata(json!({"finalizers": ["a/b", "a/c"]})))],
+        Limit::Depth => vec![(5, dump(format!("{POD_YAML}x: [[[[a]]]]\n")))],
+        Limit::Aliases => vec![(3, dump(format!("{POD_YAML}x: &x a\nz: [*x, *x, *x]\n")))],
+        Limit::AliasExpansion => vec![(3, dump(format!("{POD_YAML}x: &x a\nz: [*x, *x, *x]\n")))],
+        Limit::Finalizers => vec![(2, dump_with_metadata(json!({"finalizers": ["a/b", "a/c"]})))],
         Limit::OwnerReferences => vec![
             (
                 2,
-                metadata(json!({"ownerReferences": [{"uid": "x"}, {"uid": "y"}]})),
+                dump_with_metadata(json!({"ownerReferences": [{"uid": "x"}, {"uid": "y"}]})),
             ),
             (
                 2,
                 dump("digraph { a [version=v1 kind=Node name=a] a -> b a -> c }"),
             ),
         ],
-        Limit::Labels => vec![(2, metadata(json!({"labels": {"a": "1", "b": "2"}})))],
-        Limit::NameBytes => vec![(40, metadata(json!({"name": "a".repeat(40)})))],
+        Limit::Labels => vec![(2, dump_with_metadata(json!({"labels": {"a": "1", "b": "2"}})))],
+        Limit::NameBytes => vec![(40, dump_with_metadata(json!({"name": "a".repeat(40)})))],
         Limit::Versions => {
             let fields = json!({"apiVersion": "apiextensions.k8s.io/v1", "spec": {"versions": [{"name": "v1"}, {"name": "v2"}]}});
             vec![(2, dump(object("CustomResourceDefinition", fields)))]
         }
-        Limit::Conditions => vec![(2, conditions(json!([{"type": "a"}, {"type": "b"}])))],
-        Limit::MessageBytes => vec![(40, conditions(json!([{"type": "a", "message": "a".repeat(40)}])))],
-        Limit::Actions => vec![(2, scenario(json!({"actions": [delete(), delete()]})))],
+        Limit::Conditions => vec![(2, dump_with_conditions(json!([{"type": "a"}, {"type": "b"}])))],
+        Limit::MessageBytes => vec![(
+            40,
+            dump_with_conditions(json!([{"type": "a", "message": "a".repeat(40)}])),
+        )],
+        Limit::Actions => vec![(
+            2,
+            scenario(json!({"actions": [delete_action(), delete_action()]})),
+        )],
         Limit::Expectations => {
             let expected = json!({"ref": "Pod shop/a", "fate": "deleted"});
             vec![(2, scenario(json!({"expect": {"objects": [expected, expected]}})))]
         }
         Limit::Steps => vec![(70, scenario(json!({"maxSteps": 70})))],
-        Limit::Nodes => vec![(3, generated())],
+        Limit::Nodes => vec![(3, generated_scenario())],
         Limit::TemplateValues => vec![(7, Input::Template(template.into()))],
         // This limit truncates a result and rejects no input.
         Limit::Recorded => Vec::new(),
@@ -160,7 +166,7 @@ fn object(kind: &str, fields: Value) -> Value {
     object
 }
 
-fn delete() -> Value {
+fn delete_action() -> Value {
     json!({"delete": {"kind": "Pod", "namespace": "shop", "name": "a"}})
 }
 

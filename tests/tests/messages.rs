@@ -1,4 +1,4 @@
-//! Messages exist in both languages, and API errors are worded as the real API server words them.
+//! Messages exist in both languages, and API error messages match those of the real API server.
 
 use crate::support::data_path;
 use kubeloupe_core::apiserver::{ApiServer, Body, Cluster};
@@ -32,7 +32,8 @@ fn api_error_messages_match_recordings() {
             let recorded = &request["status"];
             // Skip responses whose reason or causes do not match the recording. They differ because recorded uids and
             // resourceVersions are placeholders, which are not resolved here.
-            let same_field = |key: &str| comparable(&status[key]) == comparable(&recorded[key]);
+            let same_field =
+                |key: &str| comparable_strings(&status[key]) == comparable_strings(&recorded[key]);
             let Some(recorded) = recorded["message"]
                 .as_str()
                 .filter(|_| same_field("reason") && same_field("causes"))
@@ -59,7 +60,7 @@ fn api_error_messages_match_recordings() {
 }
 
 /// Converts a Status's `reason` or `causes` to comparable strings, without messages.
-fn comparable(value: &Value) -> Vec<String> {
+fn comparable_strings(value: &Value) -> Vec<String> {
     match value {
         Value::Array(causes) => causes
             .iter()
@@ -113,7 +114,10 @@ fn effects() -> Vec<(Effect, Cluster)> {
         let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
         world.assume_namespaces();
         world.load(scenario.objects.iter().cloned());
-        let mut actions = scenario.actions.iter().map(|timed| timed.action.clone());
+        let mut actions = scenario
+            .actions
+            .iter()
+            .map(|timed_action| timed_action.action.clone());
         loop {
             let action: Option<Action> = match world.next_startup_action() {
                 Some(action) => Some(action),

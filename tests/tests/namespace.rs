@@ -121,12 +121,12 @@ impl Harness {
 
     /// Makes the worker's calls until the next one is about the Namespace object.
     fn run_content_calls(&mut self) {
-        let namespace = self.kind("namespaces");
+        let namespace_kind = self.kind("namespaces");
         while self
             .world
             .namespaces()
             .request(WORKER)
-            .is_some_and(|request| request.target.kind != namespace)
+            .is_some_and(|request| request.target.kind != namespace_kind)
         {
             self.call(None);
         }
@@ -137,7 +137,7 @@ impl Harness {
         let is_match = |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
             kind.group == Name::EMPTY && names.text(kind.resource) == resource
         };
-        wire::resolve(cluster, None, is_match).expect("a kind").0
+        wire::resolve_kind(cluster, None, is_match).expect("a kind").0
     }
 
     fn get(&self, resource: &str, namespace: &str, name: &str) -> Option<Arc<Object>> {
@@ -150,6 +150,7 @@ impl Harness {
         self.world.api().get(&key).cloned()
     }
 
+    /// The parts of the Namespace's spec and status that the simulation stores.
     fn facts(&self, namespace: &str) -> Option<Arc<NamespaceFacts>> {
         match &self.get("namespaces", "", namespace)?.facts {
             Facts::Namespace(facts) => Some(facts.clone()),
@@ -184,7 +185,7 @@ fn empty_discovery() -> Config {
 }
 
 /// A world in which discovery returns only these resources of the core group.
-fn with_resources(config: Config, resources: &[&str], dump: &str) -> Harness {
+fn harness_with_resources(config: Config, resources: &[&str], dump: &str) -> Harness {
     let probe = Harness::new(config.clone(), dump);
     let kinds = resources.iter().map(|resource| probe.kind(resource)).collect();
     Harness::new(
@@ -196,7 +197,7 @@ fn with_resources(config: Config, resources: &[&str], dump: &str) -> Harness {
     )
 }
 
-const TERMINATING: &str = "
+const TERMINATING_NAMESPACE: &str = "
 apiVersion: v1
 kind: Namespace
 metadata: { name: a, uid: ns-uid, resourceVersion: '1', deletionTimestamp: '2026-01-01T00:00:00Z' }
@@ -223,7 +224,7 @@ status: { phase: Running }
 
 #[test]
 fn empty_namespace_is_deleted() {
-    let mut harness = Harness::new(empty_discovery(), TERMINATING);
+    let mut harness = Harness::new(empty_discovery(), TERMINATING_NAMESPACE);
     harness.settle();
     assert_eq!(
         harness.calls,
@@ -243,7 +244,7 @@ fn empty_namespace_is_deleted() {
 
 #[test]
 fn every_namespaced_resource_is_listed() {
-    let mut harness = Harness::new(Config::default(), TERMINATING);
+    let mut harness = Harness::new(Config::default(), TERMINATING_NAMESPACE);
     harness.settle();
     let lists: Vec<&String> = harness
         .calls
@@ -272,7 +273,7 @@ fn every_namespaced_resource_is_listed() {
 
 #[test]
 fn phase_update_comes_first_and_is_retried_on_conflict() {
-    let active = TERMINATING.replace("phase: Terminating", "phase: Active");
+    let active = TERMINATING_NAMESPACE.replace("phase: Terminating", "phase: Active");
     let mut harness = Harness::new(empty_discovery(), &active);
     harness.dequeue();
     for injected_error in [None, Some(Reason::Conflict), None, None] {
@@ -297,7 +298,7 @@ fn phase_update_comes_first_and_is_retried_on_conflict() {
 #[test]
 fn not_found_ends_the_sync_and_other_errors_requeue() {
     for (reason, requeued) in [(Reason::NotFound, false), (Reason::InternalError, true)] {
-        let mut harness = Harness::new(empty_discovery(), TERMINATING);
+        let mut harness = Harness::new(empty_discovery(), TERMINATING_NAMESPACE);
         harness.dequeue();
         harness.call(Some(reason));
         assert!(harness.world.namespaces().request(WORKER).is_none());
@@ -311,7 +312,8 @@ fn not_found_ends_the_sync_and_other_errors_requeue() {
 
 #[test]
 fn remaining_spec_finalizers_are_sorted() {
-    let dump = TERMINATING.replace("[kubernetes]", "[z.example.com/z, kubernetes, a.example.com/a]");
+    let dump =
+        TERMINATING_NAMESPACE.replace("[kubernetes]", "[z.example.com/z, kubernetes, a.example.com/a]");
     let mut harness = Harness::new(empty_discovery(), &dump);
     harness.settle();
     let facts = harness.facts("a").expect("a namespace");
@@ -326,7 +328,7 @@ fn remaining_spec_finalizers_are_sorted() {
 
 #[test]
 fn without_deletecollection_objects_are_deleted_one_by_one() {
-    let mut harness = with_resources(Config::default(), &["configmaps"], TERMINATING);
+    let mut harness = harness_with_resources(Config::default(), &["configmaps"], TERMINATING_NAMESPACE);
     harness.dequeue();
     harness.call(None);
     harness.call(Some(Reason::MethodNotAllowed));
@@ -348,7 +350,11 @@ fn without_deletecollection_objects_are_deleted_one_by_one() {
 
 #[test]
 fn an_error_of_one_resource_does_not_stop_the_others() {
-    let mut harness = with_resources(Config::default(), &["configmaps", "secrets"], TERMINATING);
+    let mut harness = harness_with_resources(
+        Config::default(),
+        &["configmaps", "secrets"],
+        TERMINATING_NAMESPACE,
+    );
     harness.dequeue();
     harness.call(None);
     harness.call(Some(Reason::InternalError));
@@ -374,10 +380,10 @@ fn an_error_of_one_resource_does_not_stop_the_others() {
 
 #[test]
 fn pods_that_outlast_their_grace_period_set_an_error_condition() {
-    let mut harness = with_resources(
+    let mut harness = harness_with_resources(
         Config::default(),
         &["configmaps", "pods"],
-        &format!("{TERMINATING}{RUNNING_POD}"),
+        &format!("{TERMINATING_NAMESPACE}{RUNNING_POD}"),
     );
     harness.settle();
     assert_eq!(
@@ -403,7 +409,11 @@ fn pods_are_deleted_first_since_1_33() {
             ..Config::default()
         };
         let pod = RUNNING_POD.replace("name: p,", "name: p, finalizers: [example.com/x],");
-        let mut harness = with_resources(config, &["configmaps", "pods"], &format!("{TERMINATING}{pod}"));
+        let mut harness = harness_with_resources(
+            config,
+            &["configmaps", "pods"],
+            &format!("{TERMINATING_NAMESPACE}{pod}"),
+        );
         harness.dequeue();
         harness.call(None);
         harness.run_content_calls();
@@ -418,7 +428,7 @@ fn pods_are_deleted_first_since_1_33() {
                 .get("pods", "a", "p")
                 .is_some_and(|pod| pod.meta.is_deleting())
         );
-        let conditions: Vec<String> = if keeps_config_map {
+        let expected_conditions: Vec<String> = if keeps_config_map {
             Vec::new()
         } else {
             vec![
@@ -428,13 +438,13 @@ fn pods_are_deleted_first_since_1_33() {
                     .to_owned(),
             ]
         };
-        assert_eq!(harness.true_conditions("a"), conditions, "1.{minor}");
+        assert_eq!(harness.true_conditions("a"), expected_conditions, "1.{minor}");
     }
 }
 
 #[test]
 fn restarted_controller_finishes_the_deletion() {
-    let mut harness = with_resources(Config::default(), &["configmaps"], TERMINATING);
+    let mut harness = harness_with_resources(Config::default(), &["configmaps"], TERMINATING_NAMESPACE);
     harness.dequeue();
     harness.call(None);
     harness.apply(Action::Fault(Fault::RestartControllers));

@@ -12,10 +12,10 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-const OUTCOMES: &str = include_str!("../dumps/shop-cluster/outcomes.json");
+const RECORDING_JSON: &str = include_str!("../dumps/shop-cluster/outcomes.json");
 
 /// How many deletions are recorded, not counting the run in which nothing is deleted.
-const DELETIONS: usize = 31;
+const DELETION_COUNT: usize = 31;
 
 /// Outcomes by object, in the recording's notation: `deleted`, `stuck finalizers=…`, `orphaned owners=…`.
 type Outcomes = BTreeMap<String, String>;
@@ -29,7 +29,8 @@ struct RecordedDeletion {
 }
 
 fn recorded_deletions() -> BTreeMap<String, RecordedDeletion> {
-    let recording: BTreeMap<String, Value> = serde_json::from_str(OUTCOMES).expect("the recording is JSON");
+    let recording: BTreeMap<String, Value> =
+        serde_json::from_str(RECORDING_JSON).expect("the recording is JSON");
     recording
         .into_iter()
         .map(|(key, entries)| {
@@ -129,14 +130,14 @@ fn reference(forecaster: &Forecaster, object: &Object) -> String {
 fn forecast_outcomes(forecaster: &Forecaster, run: &ForecastRun, forecast: &Forecast) -> Outcomes {
     let mut outcomes = Outcomes::new();
     for verdict in &forecast.verdicts {
-        if let Some(outcome) = recorded_notation(run, verdict) {
+        if let Some(outcome) = outcome_in_recording_notation(run, verdict) {
             outcomes.insert(reference(forecaster, &verdict.object), outcome);
         }
     }
     outcomes
 }
 
-fn recorded_notation(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
+fn outcome_in_recording_notation(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
     let final_object = || {
         run.world()
             .api()
@@ -170,9 +171,9 @@ fn recorded_notation(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
 }
 
 /// One line for each difference between the recording and the forecast.
-fn differences(actual: &Outcomes, forecast: &Outcomes) -> String {
+fn differences(recorded: &Outcomes, forecast: &Outcomes) -> String {
     let mut lines = String::new();
-    for (object, outcome) in actual {
+    for (object, outcome) in recorded {
         if forecast.get(object) != Some(outcome) {
             let predicted = forecast.get(object).map_or("untouched", String::as_str);
             writeln!(lines, "  {object}: recorded {outcome}, forecast {predicted}")
@@ -180,7 +181,7 @@ fn differences(actual: &Outcomes, forecast: &Outcomes) -> String {
         }
     }
     for (object, outcome) in forecast {
-        if !actual.contains_key(object) {
+        if !recorded.contains_key(object) {
             writeln!(lines, "  {object}: recorded untouched, forecast {outcome}")
                 .expect("writing to memory cannot fail");
         }
@@ -188,7 +189,7 @@ fn differences(actual: &Outcomes, forecast: &Outcomes) -> String {
     lines
 }
 
-fn forecast_of(
+fn run_forecast(
     forecaster: &Forecaster,
     deletion: &RecordedDeletion,
 ) -> Result<(ForecastRun, Forecast), TargetError> {
@@ -205,11 +206,11 @@ fn forecast_of(
 fn a_full_dump_gives_every_object_its_recorded_outcome() {
     let forecaster = forecaster("everything.json");
     let recorded = recorded_deletions();
-    assert_eq!(recorded.len(), DELETIONS + 1);
+    assert_eq!(recorded.len(), DELETION_COUNT + 1);
     let mut report = String::new();
     for (key, deletion) in &recorded {
         let (run, forecast) =
-            forecast_of(&forecaster, deletion).unwrap_or_else(|error| panic!("{key}: {error:?}"));
+            run_forecast(&forecaster, deletion).unwrap_or_else(|error| panic!("{key}: {error:?}"));
         assert!(forecast.quiescent, "{key}: the cluster never settles");
         let lines = differences(
             &deletion.outcomes,
@@ -232,7 +233,7 @@ fn deletions_that_happen_regardless_of_the_target_are_marked() {
     let baseline_outcomes = &recorded["none"].outcomes;
     for (key, deletion) in &recorded {
         let (_, forecast) =
-            forecast_of(&forecaster, deletion).unwrap_or_else(|error| panic!("{key}: {error:?}"));
+            run_forecast(&forecaster, deletion).unwrap_or_else(|error| panic!("{key}: {error:?}"));
         for verdict in forecast
             .verdicts
             .iter()
@@ -257,13 +258,13 @@ fn check_partial_dump(file: &str) {
         .collect();
     let mut report = String::new();
     for (key, deletion) in recorded_deletions() {
-        let (run, forecast) = match forecast_of(&forecaster, &deletion) {
+        let (run, forecast) = match run_forecast(&forecaster, &deletion) {
             Ok(result) => result,
             Err(TargetError::NotFound { .. } | TargetError::UnknownKind { .. }) => continue,
             Err(error) => panic!("{key}: {error:?}"),
         };
-        let mut actual = deletion.outcomes.clone();
-        actual.retain(|object, _| dumped_objects.contains(object));
+        let mut recorded = deletion.outcomes.clone();
+        recorded.retain(|object, _| dumped_objects.contains(object));
         let mut predicted = forecast_outcomes(&forecaster, &run, &forecast);
         // Ignore a target that is not in the dump but is implied by it, such as the namespace of its objects.
         predicted.retain(|object, _| dumped_objects.contains(object));
@@ -273,10 +274,10 @@ fn check_partial_dump(file: &str) {
             .filter(|verdict| !verdict.assumes.is_empty())
         {
             let object = reference(&forecaster, &verdict.object);
-            actual.remove(&object);
+            recorded.remove(&object);
             predicted.remove(&object);
         }
-        let lines = differences(&actual, &predicted);
+        let lines = differences(&recorded, &predicted);
         if !lines.is_empty() {
             write!(report, "{key}\n{lines}").expect("writing to memory cannot fail");
         }

@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const GENERATED: &str = "<!-- Generated from formats/rules.json by tests/tests/rules.rs. Do not edit. -->";
+const GENERATED_NOTICE: &str =
+    "<!-- Generated from formats/rules.json by tests/tests/rules.rs. Do not edit. -->";
 
 /// Returns every text file below a directory, except hidden files and build output.
 fn text_files(directory: &Path) -> Vec<(PathBuf, String)> {
@@ -19,7 +20,7 @@ fn text_files(directory: &Path) -> Vec<(PathBuf, String)> {
         if name.starts_with('.') || ["target", "dist", "node_modules"].contains(&name.as_str()) {
             continue;
         }
-        if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+        if entry.file_type().is_ok_and(|file_type| file_type.is_dir()) {
             files.extend(text_files(&entry.path()));
         } else if let Ok(text) = fs::read_to_string(entry.path()) {
             files.push((entry.path(), text));
@@ -84,7 +85,7 @@ fn vectors_name_rules_that_exist() {
             .unwrap_or_else(|| panic!("{name} names no rules"))
         {
             assert!(
-                rule(string(id), Lang::En).is_some(),
+                rule(expect_str(id), Lang::En).is_some(),
                 "{name}: there is no rule {id}"
             );
         }
@@ -106,11 +107,11 @@ fn entries_are_unique_and_translated() {
     assert_eq!(rule_entry("XX-1", Lang::En), None);
 }
 
-fn string(value: &Value) -> &str {
+fn expect_str(value: &Value) -> &str {
     value.as_str().expect("the field is a string")
 }
 
-fn section(id: &str) -> String {
+fn rule_section(id: &str) -> String {
     let entry = rule_entry(id, Lang::En).expect(id);
     let source = match entry.upstream {
         Some(source) => format!("Source: `{}` in `{}`", source.symbol, source.file),
@@ -126,17 +127,17 @@ fn section(id: &str) -> String {
 fn rule_pages_are_current() {
     let table: Value =
         serde_json::from_str(include_str!("../../formats/rules.json")).expect("the table is JSON");
-    let version = string(&table["kubernetes"]);
+    let version = expect_str(&table["kubernetes"]);
     let topics = table["topics"].as_array().expect("topics is an array");
     let directory = repo_root().join("docs/rules");
     let mut rows = String::new();
     for topic in topics {
-        let (name, title) = (string(&topic["id"]), string(&topic["title"]["en"]));
+        let (name, title) = (expect_str(&topic["id"]), expect_str(&topic["title"]["en"]));
         let rules = topic["rules"].as_array().expect("rules is an array");
-        let ids = rules.iter().map(|rule| string(&rule["id"]));
-        let sections: String = ids.clone().map(section).collect();
+        let ids = rules.iter().map(|rule| expect_str(&rule["id"]));
+        let sections: String = ids.clone().map(rule_section).collect();
         expect_file![directory.join(format!("{name}.md"))].assert_eq(&format!(
-            "{GENERATED}\n\n# {title}\n\nPart of the [rule reference](README.md) for Kubernetes {version}.\n{sections}"
+            "{GENERATED_NOTICE}\n\n# {title}\n\nPart of the [rule reference](README.md) for Kubernetes {version}.\n{sections}"
         ));
         let mut prefixes: Vec<_> = ids.filter_map(|id| id.split('-').next()).collect();
         prefixes.dedup();
@@ -156,7 +157,7 @@ fn rule_pages_are_current() {
 
 fn index_page(version: &str, rows: &str) -> String {
     format!(
-        "{GENERATED}
+        "{GENERATED_NOTICE}
 
 # Rule reference
 

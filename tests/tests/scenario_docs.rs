@@ -11,9 +11,13 @@ fn scenario_docs_mention_every_keyword() {
     let page =
         fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/forecast.md");
     let missing: Vec<&str> = keywords()
-        .filter(|word| {
-            let notations = [format!("`{word}`"), format!("{word}:"), format!("expect.{word}`")];
-            !notations.iter().any(|form| page.contains(form))
+        .filter(|keyword| {
+            let notations = [
+                format!("`{keyword}`"),
+                format!("{keyword}:"),
+                format!("expect.{keyword}`"),
+            ];
+            !notations.iter().any(|notation| page.contains(notation))
         })
         .collect();
     assert!(missing.is_empty(), "docs/scenario.md does not name {missing:?}");

@@ -121,13 +121,13 @@ fn parse_scenario(text: &str, choice: &VersionChoice) -> Result<Scenario, String
 
 fn compare(result: &Value, expected: &Value) -> Result<(), String> {
     let objects = result["objects"].as_array().ok_or("no objects")?;
-    let object = |reference: &str| objects.iter().find(|entry| entry["ref"] == reference);
+    let find_object = |reference: &str| objects.iter().find(|entry| entry["ref"] == reference);
     for (reference, expected_outcome) in fields(&expected["fates"]) {
-        let found = object(reference).map_or(json!("untouched"), |entry| entry["fate"].clone());
+        let found = find_object(reference).map_or(json!("untouched"), |entry| entry["fate"].clone());
         check_equal(&format!("fate of {reference}"), &found, expected_outcome)?;
     }
     for (reference, expected_time) in fields(&expected["at"]) {
-        let found = object(reference).map_or(Value::Null, |entry| entry["at"].clone());
+        let found = find_object(reference).map_or(Value::Null, |entry| entry["at"].clone());
         check_equal(&format!("time of {reference}"), &found, expected_time)?;
     }
     for (reference, metadata) in fields(&expected["final"]) {
@@ -135,7 +135,7 @@ fn compare(result: &Value, expected: &Value) -> Result<(), String> {
         let stored = stored.map(|entry| (reference_of(entry), &entry["metadata"]));
         let (_, found) = stored
             .into_iter()
-            .find(|(text, _)| text == reference)
+            .find(|(stored_reference, _)| stored_reference == reference)
             .ok_or_else(|| format!("{reference} is not stored"))?;
         for (field, value) in fields(metadata) {
             check_equal(&format!("{field} of {reference}"), &found[field], value)?;
@@ -165,11 +165,11 @@ fn check_equal(label: &str, found: &Value, expected: &Value) -> Result<(), Strin
 }
 
 fn reference_of(object: &Value) -> String {
-    let string = |field: &str| object["metadata"][field].as_str().unwrap_or_default();
+    let metadata_field = |field: &str| object["metadata"][field].as_str().unwrap_or_default();
     let kind = object["kind"].as_str().unwrap_or_default();
-    match string("namespace") {
-        "" => format!("{kind} {}", string("name")),
-        namespace => format!("{kind} {namespace}/{}", string("name")),
+    match metadata_field("namespace") {
+        "" => format!("{kind} {}", metadata_field("name")),
+        namespace => format!("{kind} {namespace}/{}", metadata_field("name")),
     }
 }
 
@@ -183,17 +183,17 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
     let mut observer = Observer::new(&world);
     let mut actions_applied = false;
     for _ in 0..1000 {
-        let Some(next) = world.next(Schedule::Fair) else {
+        let Some(next_action) = world.next(Schedule::Fair) else {
             break;
         };
-        let is_gc_delete = match next {
+        let is_gc_delete = match next_action {
             Action::Call { worker, .. } => world
                 .gc()
                 .request(worker)
                 .is_some_and(|request| matches!(request.verb, Verb::Delete(_))),
             _ => false,
         };
-        let actions: Vec<Action> = match next {
+        let actions: Vec<Action> = match next_action {
             _ if is_gc_delete && !actions_applied => {
                 actions_applied = true;
                 scenario

@@ -58,10 +58,10 @@ fn switch_table_names_the_file_that_reads_each_switch() {
                 );
             }
             None => {
-                let reader = sources.iter().find(|(_, text)| mentions_switch(text, switch));
-                let reader = reader.map(|(path, _)| path);
+                let reading_file = sources.iter().find(|(_, text)| mentions_switch(text, switch));
+                let reading_file = reading_file.map(|(path, _)| path);
                 assert_eq!(
-                    reader, None,
+                    reading_file, None,
                     "{name} is read: its row in core/src/versions/switch.rs needs .read_in(\"…\")"
                 );
             }
@@ -77,7 +77,7 @@ fn core_does_not_compare_minor_versions_outside_the_tables() {
         if !path.starts_with("core/src") || path.starts_with("core/src/hash") {
             continue;
         }
-        for (number, line) in text.lines().enumerate() {
+        for (line_index, line) in text.lines().enumerate() {
             let comparison_patterns = [
                 "minor >",
                 "minor <",
@@ -90,7 +90,7 @@ fn core_does_not_compare_minor_versions_outside_the_tables() {
             assert!(
                 is_table || !comparison_patterns.iter().any(|pattern| line.contains(pattern)),
                 "{path}:{}: {line}",
-                number + 1
+                line_index + 1
             );
         }
     }
@@ -227,9 +227,9 @@ fn command_line_overrides_the_scenario_file() {
     );
     assert!(!config.switches().has(Switch::GcStartGateTimeout));
     assert_eq!(scenario.cluster.minor, 32);
-    let locked = VersionChoice::from_args(None, &[], &gates).expect("the input is valid");
+    let gate_only_choice = VersionChoice::from_args(None, &[], &gates).expect("the input is valid");
     assert!(
-        try_parse_scenario(text, &locked).is_err(),
+        try_parse_scenario(text, &gate_only_choice).is_err(),
         "the file's 1.37 has no such gate"
     );
 }
@@ -270,7 +270,7 @@ fn versions_page_tables_are_current() {
     let first_difference = page
         .lines()
         .zip(generated.lines())
-        .find(|(line, other)| line != other);
+        .find(|(line, generated_line)| line != generated_line);
     assert!(
         page == generated,
         "docs/versions.md differs from the tables; UPDATE_EXPECT=1 cargo test -p kubeloupe-tests --test suite \

@@ -18,7 +18,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 pub struct DiagnosisHandle {
     pub(crate) run: DiagnosisRun,
     /// The loaded dump that is being diagnosed.
-    pub(crate) input: Rc<Forecaster>,
+    pub(crate) forecaster: Rc<Forecaster>,
     pub(crate) findings: Option<Findings>,
     /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
     pub(crate) provenance: Provenance,
@@ -72,15 +72,15 @@ impl DiagnosisHandle {
 impl DiagnosisHandle {
     fn report(&self, language: &str) -> Result<FullReport, JsValue> {
         let mut report = self.findings()?.full_report(Lang::of_tag(language));
-        report.left_out = SkippedInput::of_notes(self.input.notes(), self.input.cluster());
+        report.left_out = SkippedInput::of_notes(self.forecaster.notes(), self.forecaster.cluster());
         Ok(report)
     }
 
     fn annotate(&self, report: String, lang: Lang, is_markdown: bool) -> String {
         let report = with_skipped_input(
             report,
-            self.input.notes(),
-            self.input.cluster(),
+            self.forecaster.notes(),
+            self.forecaster.cluster(),
             lang,
             is_markdown,
         );

@@ -2,7 +2,7 @@
 
 use crate::Sources;
 use crate::diagnosis::DiagnosisHandle;
-use crate::error::{input_error, internal_error, invalid_option, js_error, selection_error};
+use crate::error::{input_error, internal_error, invalid_option_error, js_error, selection_error};
 use crate::forecast::ForecastHandle;
 use crate::memory::reserve_headroom;
 use crate::options::CommandOptions;
@@ -33,8 +33,10 @@ pub struct DumpHandle {
     options: CommandOptions,
     /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
     provenance: Provenance,
-    /// The numbers of bytes read, objects read and controller steps taken.
-    progress: (u64, usize, u64),
+    bytes_read: u64,
+    object_count: usize,
+    /// The controller steps taken so far.
+    steps: u64,
 }
 
 enum Stage {
@@ -58,11 +60,13 @@ impl DumpHandle {
         }
         Ok(DumpHandle {
             stage: Stage::Reading(Box::new(
-                dumps.into_reader(built_in_cluster(options.version.minor()), options.now),
+                dumps.into_dump_reader(built_in_cluster(options.version.minor()), options.now),
             )),
             options: options.clone(),
             provenance: Provenance::default(),
-            progress: (0, 0, 0),
+            bytes_read: 0,
+            object_count: 0,
+            steps: 0,
         })
     }
 
@@ -75,7 +79,8 @@ impl DumpHandle {
         if let Stage::Reading(reader) = &mut self.stage {
             let progress = reader.advance(budget_bytes(budget));
             let progress = progress.map_err(|error| input_error(&error, self.options.lang))?;
-            self.progress = (progress.read, progress.objects, 0);
+            self.bytes_read = progress.read;
+            self.object_count = progress.objects;
             if !progress.done {
                 return Ok(false);
             }
@@ -93,7 +98,7 @@ impl DumpHandle {
                 None => Stage::Assembling(job),
                 Some((cluster, dump)) => {
                     let dump = dump.map_err(|error| input_error(&error, self.options.lang))?;
-                    self.progress.1 = dump.objects.len();
+                    self.object_count = dump.objects.len();
                     self.provenance.incomplete = dump.notes.iter().any(Note::is_missing_input);
                     let config = snapshot_config(&self.options, cluster.minor)?;
                     Stage::Preparing(Box::new(Preparation::new(cluster, dump, config)))
@@ -101,7 +106,7 @@ impl DumpHandle {
             },
             Stage::Preparing(mut preparation) => {
                 let done = preparation.advance(u64::from(budget));
-                self.progress.2 = preparation.steps();
+                self.steps = preparation.steps();
                 if done {
                     Stage::Ready(Rc::new(preparation.finish()))
                 } else {
@@ -132,18 +137,18 @@ impl DumpHandle {
     /// The number of input bytes read so far, before decompression.
     #[wasm_bindgen(js_name = bytes)]
     pub fn bytes_read(&self) -> f64 {
-        self.progress.0 as f64
+        self.bytes_read as f64
     }
 
     /// The number of objects read so far.
     #[wasm_bindgen(js_name = objects)]
     pub fn object_count(&self) -> usize {
-        self.progress.1
+        self.object_count
     }
 
     /// The number of controller steps taken so far.
     pub fn steps(&self) -> f64 {
-        self.progress.2 as f64
+        self.steps as f64
     }
 
     /// Notes on what the reader assumed, synthesized or skipped, one per line.
@@ -218,7 +223,7 @@ impl DumpHandle {
         manifests: Sources,
         ignore_not_found: bool,
     ) -> Result<ForecastHandle, JsValue> {
-        let manifests = manifests.sources();
+        let manifests = manifests.as_sources();
         let mut selection = Selection::default();
         selection.targets = &targets;
         selection.namespace = namespace.as_deref();
@@ -237,7 +242,7 @@ impl DumpHandle {
         manifests: Sources,
         ignore_not_found: bool,
     ) -> Result<ForecastHandle, JsValue> {
-        let manifests = manifests.sources();
+        let manifests = manifests.as_sources();
         let mut selection = Selection::default();
         selection.namespace = namespace.as_deref();
         selection.manifests = &manifests;
@@ -274,7 +279,7 @@ impl DumpHandle {
         }
         Ok(DiagnosisHandle {
             run: DiagnosisRun::new(forecaster.start_baseline(), diagnosis_options),
-            input: forecaster.clone(),
+            forecaster: forecaster.clone(),
             findings: None,
             provenance: self.provenance.clone(),
         })
@@ -303,8 +308,10 @@ impl DumpHandle {
         provenance.access = Some(access);
         let listed_kinds = snapshot.listed.into_iter().collect();
         Ok(DumpHandle {
-            progress: (0, snapshot.dump.objects.len(), 0),
-            stage: Stage::Preparing(Box::new(Preparation::with_listed(
+            bytes_read: 0,
+            object_count: snapshot.dump.objects.len(),
+            steps: 0,
+            stage: Stage::Preparing(Box::new(Preparation::with_listed_kinds(
                 snapshot.cluster,
                 snapshot.dump,
                 &listed_kinds,
@@ -321,7 +328,7 @@ impl DumpHandle {
         cascade: Option<String>,
     ) -> Result<ForecastHandle, JsValue> {
         let cascades = parse_cascade(cascade.as_deref()).ok_or_else(|| {
-            invalid_option(
+            invalid_option_error(
                 "cascade",
                 &cascade.unwrap_or_default(),
                 &["background", "foreground", "orphan", "default"],

@@ -61,7 +61,7 @@ pub(crate) fn selection_error(error: &SelectionError, notes: &[Note], lang: Lang
 }
 
 /// The error for a value that is not one of an option's choices, with the code `option`.
-pub(crate) fn invalid_option(option: &str, value: &str, choices: &[&str], lang: Lang) -> JsValue {
+pub(crate) fn invalid_option_error(option: &str, value: &str, choices: &[&str], lang: Lang) -> JsValue {
     let choices = choices.join(lang.comma());
     let message = tr!(
         lang,
@@ -75,9 +75,9 @@ pub(crate) fn invalid_option(option: &str, value: &str, choices: &[&str], lang: 
 
 /// The error for a broken invariant, with the code `stopped`. The panic hook calls this, so it must not use the
 /// message catalogue, which may be the source of the panic.
-pub(crate) fn internal_error(panic: &str) -> JsValue {
+pub(crate) fn internal_error(details: &str) -> JsValue {
     let message = format!(
-        "kubeloupe stopped because of an internal error. Please report it with your input. Details: {panic}"
+        "kubeloupe stopped because of an internal error. Please report it with your input. Details: {details}"
     );
     js_error(&message, "stopped")
 }

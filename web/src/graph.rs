@@ -1,7 +1,7 @@
 //! Exports the garbage collector's graph in DOT, and compares it with a real one.
 
 use crate::Sources;
-use crate::error::{input_error, invalid_option};
+use crate::error::{input_error, invalid_option_error};
 use crate::sources::budget_bytes;
 use crate::versions::parse_version_choice;
 use kubeloupe_core::gc::DotForm;
@@ -99,13 +99,20 @@ impl GraphHandle {
         let form = match form.as_deref() {
             None | Some("corrected") => DotForm::Corrected,
             Some("upstream") => DotForm::Upstream,
-            Some(other) => return Err(invalid_option("form", other, &["corrected", "upstream"], lang)),
+            Some(other) => {
+                return Err(invalid_option_error(
+                    "form",
+                    other,
+                    &["corrected", "upstream"],
+                    lang,
+                ));
+            }
         };
         let mut config = Config::default();
         parse_version_choice(kubernetes.as_deref(), switches, gates, lang)?
             .configure(&mut config)
             .map_err(|error| input_error(&error, lang))?;
-        let reader = dumps.into_reader(built_in_cluster(config.minor), None);
+        let reader = dumps.into_dump_reader(built_in_cluster(config.minor), None);
         Ok(GraphHandle {
             reader,
             config,

@@ -1,7 +1,7 @@
 //! Computes pod template hashes, and searches for collisions.
 
 use crate::Sources;
-use crate::error::{input_error, invalid_option, js_error};
+use crate::error::{input_error, invalid_option_error, js_error};
 use crate::sources::budget_bytes;
 use crate::value::report_to_js;
 use kubeloupe_core::apiserver::Cluster;
@@ -145,9 +145,9 @@ pub fn compute_hashes(
 ) -> Result<HashResult, JsValue> {
     let lang = sources.lang;
     let minors = parse_minors(kubernetes.as_deref())
-        .ok_or_else(|| invalid_version(kubernetes.as_deref(), &["all"], lang))?;
+        .ok_or_else(|| invalid_version_error(kubernetes.as_deref(), &["all"], lang))?;
     let templates = sources.finish()?;
-    let provenance = provenance(&templates, kubernetes.as_deref());
+    let provenance = provenance_of(&templates, kubernetes.as_deref());
     let options = HashOptions {
         minors: provenance
             .inferred_version
@@ -165,7 +165,7 @@ pub fn compute_hashes(
 }
 
 /// The error for an unsupported value of `kubernetes`. `other_choices` are the valid values besides versions.
-fn invalid_version(version: Option<&str>, other_choices: &[&str], lang: Lang) -> JsValue {
+fn invalid_version_error(version: Option<&str>, other_choices: &[&str], lang: Lang) -> JsValue {
     if let Some(minor) = version
         .and_then(parse_minor)
         .filter(|&minor| minor > NEWEST_MINOR)
@@ -177,11 +177,11 @@ fn invalid_version(version: Option<&str>, other_choices: &[&str], lang: Lang) ->
     }
     let range = format!("1.{OLDEST_MINOR} … 1.{NEWEST_MINOR}");
     let choices = [&[range.as_str()], other_choices].concat();
-    invalid_option("kubernetes", version.unwrap_or_default(), &choices, lang)
+    invalid_option_error("kubernetes", version.unwrap_or_default(), &choices, lang)
 }
 
 /// Records whether part of the input is missing. If `kubernetes` is `None`, also infers the version from the input.
-fn provenance(templates: &Templates, kubernetes: Option<&str>) -> Provenance {
+fn provenance_of(templates: &Templates, kubernetes: Option<&str>) -> Provenance {
     let mut provenance = Provenance::default();
     provenance.incomplete = templates.notes().iter().any(Note::is_missing_input);
     if kubernetes.is_none() {
@@ -237,10 +237,10 @@ pub fn search_for_collision(
     let lang = sources.lang;
     let minors = parse_minors(kubernetes.as_deref()).unwrap_or_default();
     let &[minor] = &minors[..] else {
-        return Err(invalid_version(kubernetes.as_deref(), &[], lang));
+        return Err(invalid_version_error(kubernetes.as_deref(), &[], lang));
     };
     let templates = sources.finish()?;
-    let provenance = provenance(&templates, kubernetes.as_deref());
+    let provenance = provenance_of(&templates, kubernetes.as_deref());
     let minor = provenance
         .inferred_version
         .as_ref()
@@ -282,13 +282,13 @@ pub fn find_collision(
     search_for_collision(TemplatesHandle::new(sources.clone(), language), image, kubernetes)
 }
 
-/// Encodes a 32-bit sum as a hash string (upstream: `SafeEncodeString`).
+/// Encodes a template's 32-bit checksum as a hash string (upstream: `SafeEncodeString`).
 #[wasm_bindgen(js_name = encodeSum)]
 pub fn encode_sum(sum: u32) -> String {
     safe_encode(&sum.to_string())
 }
 
-/// Decodes a hash string to its 32-bit sum. Returns `undefined` if the string is not a valid hash.
+/// Decodes a hash string to its 32-bit checksum. Returns `undefined` if the string is not a valid hash.
 #[wasm_bindgen(js_name = decodeHash)]
 pub fn decode_hash(hash: &str) -> Option<u32> {
     safe_decode(hash)

@@ -44,7 +44,7 @@ impl LiveHandle {
         options: &CommandOptions,
     ) -> Result<Self, JsValue> {
         let lang = options.lang;
-        let fallback = Namespace::parse(namespace)
+        let fallback_namespace = Namespace::parse(namespace)
             .and_then(|parsed| parsed.ok_or(InvalidNamespace))
             .map_err(|error| js_error(&error.describe(namespace, lang), "option"))?;
         let live_options = LiveOptions {
@@ -52,7 +52,7 @@ impl LiveHandle {
             now: Some(Epoch::not_before((now_ms * 1e6) as i64)),
             ..LiveOptions::default()
         };
-        let mut reader = LiveReader::new(live_options).with_fallback_namespace(fallback);
+        let mut reader = LiveReader::new(live_options).with_fallback_namespace(fallback_namespace);
         if skip_secrets {
             reader = reader.without_secrets();
         }

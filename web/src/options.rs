@@ -1,6 +1,6 @@
 //! The options that JavaScript passes to every command.
 
-use crate::error::{invalid_option, js_error};
+use crate::error::{invalid_option_error, js_error};
 use crate::versions::parse_version_choice;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_core::sim::Schedule;
@@ -51,7 +51,7 @@ impl CommandOptions {
     pub fn set_controllers(&mut self, names: Vec<String>) -> Result<(), JsValue> {
         self.controllers =
             ControllerSet::from_names(names.iter().map(String::as_str)).map_err(|unknown| {
-                invalid_option("controllers", unknown, ControllerSet::known_names(), self.lang)
+                invalid_option_error("controllers", unknown, ControllerSet::known_names(), self.lang)
             })?;
         Ok(())
     }
@@ -59,8 +59,8 @@ impl CommandOptions {
     /// The time at which a dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp.
     #[wasm_bindgen(js_name = now)]
     pub fn set_now(&mut self, time: &str) -> Result<(), JsValue> {
-        let invalid = || js_error(&tr!(self.lang, error_invalid_time, value = time), "option");
-        self.now = Some(Epoch::parse(time).ok_or_else(invalid)?);
+        let invalid_time_error = || js_error(&tr!(self.lang, error_invalid_time, value = time), "option");
+        self.now = Some(Epoch::parse(time).ok_or_else(invalid_time_error)?);
         Ok(())
     }
 
@@ -73,7 +73,7 @@ impl CommandOptions {
             Some("random") => Some(Schedule::Random),
             Some("manual") => Some(Schedule::Manual),
             Some(other) => {
-                return Err(invalid_option(
+                return Err(invalid_option_error(
                     "schedule",
                     other,
                     &["fair", "random", "manual"],

@@ -30,7 +30,7 @@ pub(crate) fn parse_scenario(
     files: &Sources,
     options: &CommandOptions,
 ) -> Result<Scenario, JsValue> {
-    let mut load = |path: &str| {
+    let mut load_file = |path: &str| {
         let file = files.files().iter().find(|file| file.name == path);
         file.map(|file| file.bytes.clone())
             .ok_or_else(|| tr!(options.lang, error_file_missing).to_owned())
@@ -39,7 +39,7 @@ pub(crate) fn parse_scenario(
         name,
         bytes: scenario,
     };
-    read_scenario_as(source, &mut load, Limits::default(), &options.version)
+    read_scenario_as(source, &mut load_file, Limits::default(), &options.version)
         .map_err(|error| input_error(&error, options.lang))
 }
 

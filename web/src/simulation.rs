@@ -4,7 +4,7 @@ use crate::Sources;
 use crate::error::{input_error, internal_error, js_error, rejected_error};
 use crate::options::CommandOptions;
 use crate::scenario::parse_scenario;
-use crate::value::{PLAIN_SERIALIZER, to_js, to_json};
+use crate::value::{JSON_COMPATIBLE_SERIALIZER, to_js, to_json};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError};
 use kubeloupe_engine::view::{Context, Rejection, Step, ToView, find_action};
@@ -208,7 +208,9 @@ impl SimulationHandle {
     /// One part of the state, such as `objects`, `graph` or `queues`, or `undefined` if the name is unknown.
     #[wasm_bindgen(js_name = viewValue)]
     pub fn view_value(&self, name: &str) -> Result<JsValue, JsValue> {
-        let view = self.serialize_view(name, &PLAIN_SERIALIZER).transpose()?;
+        let view = self
+            .serialize_view(name, &JSON_COMPATIBLE_SERIALIZER)
+            .transpose()?;
         Ok(view.unwrap_or(JsValue::UNDEFINED))
     }
 
@@ -261,23 +263,23 @@ impl SimulationHandle {
         Context::new(self.run().world(), self.scenario.epoch, self.lang)
     }
 
-    fn serialize_view<S: Serializer>(&self, name: &str, output: S) -> Option<Result<S::Ok, S::Error>> {
+    fn serialize_view<S: Serializer>(&self, name: &str, serializer: S) -> Option<Result<S::Ok, S::Error>> {
         let context = self.context();
         Some(match name {
-            "objects" => output.collect_seq(context.objects()),
-            "graph" => output.collect_seq(context.graph()),
-            "events" => output.collect_seq(self.run().recorder.events.entries_before(self.position())),
-            "calls" => output.collect_seq(self.run().recorder.calls.entries_before(self.position())),
-            "enabled" => context.enabled().serialize(output),
-            "queues" => context.queues().serialize(output),
-            "absentOwners" => context.absent_owners().serialize(output),
-            "informers" => context.informers().serialize(output),
-            "zones" => context.zones().serialize(output),
-            "nodes" => context.nodes().serialize(output),
-            "evictions" => context.evictions().serialize(output),
-            "expectations" => context.expectations().serialize(output),
-            "nextDue" => context.next_due().serialize(output),
-            "metrics" => MetricsResult::of(self.run().world()).serialize(output),
+            "objects" => serializer.collect_seq(context.objects()),
+            "graph" => serializer.collect_seq(context.graph()),
+            "events" => serializer.collect_seq(self.run().recorder.events.entries_before(self.position())),
+            "calls" => serializer.collect_seq(self.run().recorder.calls.entries_before(self.position())),
+            "enabled" => context.enabled().serialize(serializer),
+            "queues" => context.queues().serialize(serializer),
+            "absentOwners" => context.absent_owners().serialize(serializer),
+            "informers" => context.informers().serialize(serializer),
+            "zones" => context.zones().serialize(serializer),
+            "nodes" => context.nodes().serialize(serializer),
+            "evictions" => context.evictions().serialize(serializer),
+            "expectations" => context.expectations().serialize(serializer),
+            "nextDue" => context.next_due().serialize(serializer),
+            "metrics" => MetricsResult::of(self.run().world()).serialize(serializer),
             _ => return None,
         })
     }
@@ -327,6 +329,7 @@ impl SimulationHandle {
     }
 }
 
+/// Returns a function for `map_err` that converts a [`HistoryError`] to a JavaScript error in `lang`.
 fn history_error(lang: Lang) -> impl Fn(HistoryError) -> JsValue {
     move |error| match error {
         HistoryError::Rejected(reason) => {

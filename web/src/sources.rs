@@ -109,7 +109,7 @@ impl Sources {
         &self.files
     }
 
-    pub(crate) fn sources(&self) -> Vec<Source<'_>> {
+    pub(crate) fn as_sources(&self) -> Vec<Source<'_>> {
         let sources = self.files.iter().map(|file| Source {
             name: &file.name,
             bytes: &file.bytes,
@@ -117,7 +117,7 @@ impl Sources {
         sources.collect()
     }
 
-    pub(crate) fn into_reader(self, cluster: Cluster, epoch: Option<Epoch>) -> DumpReader<'static> {
+    pub(crate) fn into_dump_reader(self, cluster: Cluster, epoch: Option<Epoch>) -> DumpReader<'static> {
         let options = Options {
             epoch,
             ..Options::default()

@@ -8,7 +8,7 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-const SHOP: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/everything.json");
+const SHOP_JSON: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/everything.json");
 const SHOP_YAML: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/all-cm-secret.yaml");
 const EXPECTED_DIGESTS: &str = include_str!("../../tests/digests/expected.txt");
 
@@ -19,7 +19,7 @@ fn sources(name: &str, bytes: &[u8]) -> Sources {
     sources
 }
 
-/// Runs a forecast in slices, and returns its JSON report.
+/// Runs a forecast a few steps at a time, and returns its JSON report.
 fn run_forecast(sources: Sources, target: &str, cascade: Option<&str>) -> Result<String, JsValue> {
     let mut dump = DumpHandle::new(sources, &CommandOptions::new("en", None, None, None)?)?;
     while !dump.advance(50)? {}
@@ -28,23 +28,26 @@ fn run_forecast(sources: Sources, target: &str, cascade: Option<&str>) -> Result
     forecast.json()
 }
 
-fn assert_native_digests(dump: &str, bytes: &[u8], target: &str) {
+fn assert_native_digests(dump_name: &str, bytes: &[u8], target: &str) {
     for cascade in ["background", "foreground", "orphan", "default"] {
-        let row = format!("snapshot dumps/shop-cluster/{dump} {target} {cascade} ");
+        let row_prefix = format!("snapshot dumps/shop-cluster/{dump_name} {target} {cascade} ");
         let digest = EXPECTED_DIGESTS
             .lines()
-            .find_map(|line| line.strip_prefix(&row))
+            .find_map(|line| line.strip_prefix(&row_prefix))
             .expect("the row is recorded");
         let report =
-            run_forecast(sources(dump, bytes), target, Some(cascade)).expect("the forecast succeeds");
-        assert!(report.contains(digest), "{row}: {digest} is not in the report");
+            run_forecast(sources(dump_name, bytes), target, Some(cascade)).expect("the forecast succeeds");
+        assert!(
+            report.contains(digest),
+            "{row_prefix}: {digest} is not in the report"
+        );
     }
 }
 
 #[wasm_bindgen_test]
 fn json_gives_the_native_digests() {
-    assert_native_digests("everything.json", SHOP, "deploy/shop/web");
-    assert_native_digests("everything.json", SHOP, "ns/shop");
+    assert_native_digests("everything.json", SHOP_JSON, "deploy/shop/web");
+    assert_native_digests("everything.json", SHOP_JSON, "ns/shop");
 }
 
 #[wasm_bindgen_test]
@@ -52,7 +55,7 @@ fn yaml_gives_the_native_digests() {
     assert_native_digests("all-cm-secret.yaml", SHOP_YAML, "sts/data/pg");
 }
 
-fn message(error: &JsValue) -> String {
+fn error_message(error: &JsValue) -> String {
     error
         .dyn_ref::<js_sys::Error>()
         .expect("an Error")
@@ -62,14 +65,18 @@ fn message(error: &JsValue) -> String {
 
 #[wasm_bindgen_test]
 fn truncated_dump_error_names_the_file() {
-    let broken = sources("broken.json", &SHOP[..2000]);
+    let broken = sources("broken.json", &SHOP_JSON[..2000]);
     let error = run_forecast(broken, "deploy/web", None).expect_err("the input is invalid");
-    assert!(message(&error).contains("broken.json"), "{}", message(&error));
+    assert!(
+        error_message(&error).contains("broken.json"),
+        "{}",
+        error_message(&error)
+    );
 }
 
 #[wasm_bindgen_test]
 fn unknown_target_error_names_the_target() {
-    let error =
-        run_forecast(sources("shop.json", SHOP), "deploy/shop/wbe", None).expect_err("the input is invalid");
-    assert!(message(&error).contains("wbe"), "{}", message(&error));
+    let error = run_forecast(sources("shop.json", SHOP_JSON), "deploy/shop/wbe", None)
+        .expect_err("the input is invalid");
+    assert!(error_message(&error).contains("wbe"), "{}", error_message(&error));
 }

@@ -21,14 +21,13 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 /// The folders of the library crates. Each package is named `kubeloupe-FOLDER`.
 const LIBRARIES: [&str; 4] = ["core", "yaml", "formats", "engine"];
 
-/// The commits of the releases.
-const RELEASES: [&str; 2] = ["0a554b4", "ff55295"];
+const RELEASE_COMMITS: [&str; 2] = ["0a554b4", "ff55295"];
 
 pub(crate) fn check(workspace: &Workspace) -> TaskResult {
     let work_folder = workspace.target_dir().join("api");
-    let current = work_folder.join("current");
-    generate_rustdoc_json(workspace, workspace.root(), &current)?;
-    let releases = RELEASES
+    let current_folder = work_folder.join("current");
+    generate_rustdoc_json(workspace, workspace.root(), &current_folder)?;
+    let release_folders = RELEASE_COMMITS
         .iter()
         .map(|commit| release_api_folder(workspace, commit))
         .collect::<TaskResult<Vec<_>>>()?;
@@ -43,21 +42,23 @@ pub(crate) fn check(workspace: &Workspace) -> TaskResult {
     process::run(
         Command::new(npm::find_node()?)
             .arg(&checker)
-            .arg(&current)
-            .args(&releases),
+            .arg(&current_folder)
+            .args(&release_folders),
     )?;
 
     let semver_checks = tools::install_cargo_tool(workspace, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?;
-    for (commit, release) in RELEASES.iter().zip(&releases) {
-        for baseline in files::list(release)? {
+    for (commit, release_folder) in RELEASE_COMMITS.iter().zip(&release_folders) {
+        for baseline in files::list(release_folder)? {
             let file = baseline.file_name().unwrap_or_default();
             status("Comparing", &format!("{} with {commit}", file.display()));
+            // The checker wrote `unhidden`, a copy of the current API without `#[doc(hidden)]`, because cargo-semver-checks
+            // skips hidden items.
             process::run(
                 Command::new(&semver_checks)
                     .args(["semver-checks", "--release-type", "minor", "--baseline-rustdoc"])
                     .arg(&baseline)
                     .arg("--current-rustdoc")
-                    .arg(current.join("unhidden").join(file)),
+                    .arg(current_folder.join("unhidden").join(file)),
             )?;
         }
     }
@@ -88,17 +89,17 @@ fn release_api_folder(workspace: &Workspace, commit: &str) -> TaskResult<PathBuf
     )
     .map_err(|error| format!("{error}; in a shallow clone, run `git fetch --unshallow` first"))?;
     process::run(Command::new("tar").arg("-xf").arg(&archive).current_dir(&sources))?;
-    let partial = work_folder.join("partial");
-    generate_rustdoc_json(workspace, &sources, &partial)?;
+    let partial_folder = work_folder.join("partial");
+    generate_rustdoc_json(workspace, &sources, &partial_folder)?;
     fs::remove_dir_all(&sources)
-        .and_then(|()| fs::rename(&partial, &folder))
+        .and_then(|()| fs::rename(&partial_folder, &folder))
         .map_err(|error| format!("cannot store the API of {commit}: {error}"))?;
     Ok(folder)
 }
 
 /// Writes the rustdoc JSON of each library in the checkout `root` to `out`.
 fn generate_rustdoc_json(workspace: &Workspace, root: &Path, out: &Path) -> TaskResult {
-    let build = workspace.target_dir().join("api/build");
+    let build_folder = workspace.target_dir().join("api/build");
     let libraries: Vec<&str> = LIBRARIES
         .into_iter()
         .filter(|name| root.join(name).is_dir())
@@ -108,7 +109,7 @@ fn generate_rustdoc_json(workspace: &Workspace, root: &Path, out: &Path) -> Task
         command
             .args(libraries.iter().map(|name| format!("--package=kubeloupe-{name}")))
             .current_dir(root)
-            .env("CARGO_TARGET_DIR", &build)
+            .env("CARGO_TARGET_DIR", &build_folder)
             .env("CARGO_INCREMENTAL", "0")
             // Enables the unstable JSON output on stable Rust, as cargo-semver-checks does.
             .env("RUSTC_BOOTSTRAP", "1")
@@ -120,7 +121,7 @@ fn generate_rustdoc_json(workspace: &Workspace, root: &Path, out: &Path) -> Task
     };
     // Clean the libraries, or cargo would reuse those of the previous checkout. Compiled dependencies stay shared.
     cargo(&["clean", "--quiet"])?;
-    files::recreate_folder(&build.join("doc"))?;
+    files::recreate_folder(&build_folder.join("doc"))?;
     cargo(&[
         "doc",
         "--quiet",
@@ -132,6 +133,9 @@ fn generate_rustdoc_json(workspace: &Workspace, root: &Path, out: &Path) -> Task
     files::recreate_folder(out)?;
     libraries.iter().try_for_each(|name| {
         let file = format!("kubeloupe_{name}.json");
-        files::write(&out.join(&file), &files::read(&build.join("doc").join(&file))?)
+        files::write(
+            &out.join(&file),
+            &files::read(&build_folder.join("doc").join(&file))?,
+        )
     })
 }

@@ -41,17 +41,17 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
             known_sections.join(", ")
         ));
     }
-    let [node, native] = [&NODE_SECTIONS[..], &NATIVE_SECTIONS].map(|sections| {
+    let [node_sections, native_sections] = [&NODE_SECTIONS[..], &NATIVE_SECTIONS].map(|sections| {
         let is_selected = |section: &&str| names.is_empty() || names.contains(section);
         sections.iter().copied().filter(is_selected).collect::<Vec<_>>()
     });
-    if !node.is_empty() {
-        run_in_node(workspace, dist_folder, &node)?;
+    if !node_sections.is_empty() {
+        run_in_node(workspace, dist_folder, &node_sections)?;
     }
-    if !native.is_empty() {
+    if !native_sections.is_empty() {
         let args = ["run", "--quiet", "--release", "--package", "kubeloupe-tests"];
         let mut cargo = process::cargo(workspace, &args);
-        process::run(cargo.args(["--bin", "bench", "--"]).args(native))?;
+        process::run(cargo.args(["--bin", "bench", "--"]).args(native_sections))?;
     }
     if names.contains(&FIGURES_SECTION) {
         dist::build_app_and_tarball(workspace)?;

@@ -76,7 +76,8 @@ pub(crate) fn install_cli(workspace: &Workspace) -> TaskResult<PathBuf> {
         return Ok(runner);
     }
     status("Compiling", "the wasm-bindgen CLI (about a minute, once)");
-    // The binaries cannot have the programs' names, because rustc rejects a crate `wasm_bindgen` of another version.
+    // The binaries are built under other names and then copied. A binary named `wasm-bindgen` would be a crate
+    // `wasm_bindgen` with this package's version, which rustc rejects.
     let programs = [("bindgen-cli", CLI), ("bindgen-test-runner", TEST_RUNNER)];
     build(workspace, "bindgen-cli", &programs.map(|(binary, _)| binary))?;
     let folder = workspace.tools_dir().join("bin");

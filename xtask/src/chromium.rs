@@ -92,9 +92,9 @@ pub(crate) fn find_or_install_driver() -> TaskResult<PathBuf> {
 
 /// The path of a copy of `webdriver.json` that selects the browser. Chromium refuses to start its sandbox as root.
 pub(crate) fn webdriver_config(workspace: &Workspace) -> TaskResult<PathBuf> {
-    let sandbox = if apt::is_root() { r#""--no-sandbox","# } else { "" };
+    let no_sandbox_arg = if apt::is_root() { r#""--no-sandbox","# } else { "" };
     let options = format!(
-        r#""binary": {:?}, "args": [{sandbox}"#,
+        r#""binary": {:?}, "args": [{no_sandbox_arg}"#,
         find_or_install()?.to_string_lossy()
     );
     let text = String::from_utf8_lossy(&files::read(&workspace.path("webdriver.json"))?)

@@ -17,13 +17,13 @@ use crate::{
 
 const SINGLE_FILE_APP: &str = "dist/kubeloupe.html";
 
-/// Size ceilings in kB after gzip. A build that exceeds one fails.
-const ENGINE_KB: u64 = 1_325;
-const PLAYER_KB: u64 = 2_800;
-const YAML_KB: u64 = 140;
-const WORKER_KB: u64 = 21;
-const FIGURE_KB: u64 = 100;
-const LESSON_KB: u64 = 150;
+// The size ceilings of the artifacts in `report_sizes`, in kB after gzip. A build that exceeds one fails.
+const ENGINE_CEILING_KB: u64 = 1_325;
+const PLAYER_CEILING_KB: u64 = 2_800;
+const YAML_CEILING_KB: u64 = 140;
+const WORKER_CEILING_KB: u64 = 21;
+const FIGURE_CEILING_KB: u64 = 100;
+const LESSON_CEILING_KB: u64 = 150;
 
 /// Builds everything that is shipped and prints its size.
 pub(crate) fn run(workspace: &Workspace) -> TaskResult {
@@ -114,19 +114,20 @@ fn report_sizes(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
         files_with_prefixes(&lessons, &["list-"])?,
     ]
     .concat();
-    let with_largest = |base: &[PathBuf], files| TaskResult::Ok([base, &[sizes::largest(files)?]].concat());
+    let with_largest_file =
+        |base: &[PathBuf], files| TaskResult::Ok([base, &[sizes::largest(files)?]].concat());
     let element_files = ["define.js", "style.css"].map(|file| package.join(file));
     let wasm = package.join("wasm");
     let artifacts = [
         Artifact {
             name: "engine without YAML (npm)",
             files: vec![package.join("index.js"), wasm.join("engine_bg.wasm")],
-            ceiling_kb: Some(ENGINE_KB),
+            ceiling_kb: Some(ENGINE_CEILING_KB),
         },
         Artifact {
             name: "what YAML adds (npm, app, element)",
             files: vec![package.join("yaml.js"), wasm.join("yaml_bg.wasm")],
-            ceiling_kb: Some(YAML_KB),
+            ceiling_kb: Some(YAML_CEILING_KB),
         },
         Artifact {
             name: "all in one file (npm ./inline)",
@@ -136,36 +137,36 @@ fn report_sizes(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
         Artifact {
             name: "worker (npm ./worker)",
             files: vec![package.join("worker.js"), package.join("worker-thread.js")],
-            ceiling_kb: Some(WORKER_KB),
+            ceiling_kb: Some(WORKER_CEILING_KB),
         },
         Artifact {
             name: "player (npm, the element)",
             files: ["define.js", "player.js", "wasm/player_bg.wasm"]
                 .map(|file| package.join(file))
                 .into(),
-            ceiling_kb: Some(PLAYER_KB),
+            ceiling_kb: Some(PLAYER_CEILING_KB),
         },
         Artifact {
             name: "figure (npm, the element)",
             files: ["define.js", "style.css", "frames/foreground.en.js"]
                 .map(|file| package.join(file))
                 .into(),
-            ceiling_kb: Some(FIGURE_KB),
+            ceiling_kb: Some(FIGURE_CEILING_KB),
         },
         Artifact {
             name: "largest lesson (npm, the element)",
-            files: with_largest(&element_files, files::list(&package.join("lessons"))?)?,
-            ceiling_kb: Some(LESSON_KB),
+            files: with_largest_file(&element_files, files::list(&package.join("lessons"))?)?,
+            ceiling_kb: Some(LESSON_CEILING_KB),
         },
         Artifact {
             name: "home page (app)",
-            files: with_largest(&page_files, files_with_prefixes(&lessons, &["home."])?)?,
-            ceiling_kb: Some(LESSON_KB),
+            files: with_largest_file(&page_files, files_with_prefixes(&lessons, &["home."])?)?,
+            ceiling_kb: Some(LESSON_CEILING_KB),
         },
         Artifact {
             name: "largest lesson (app)",
-            files: with_largest(&page_files, files::list(&lessons)?)?,
-            ceiling_kb: Some(LESSON_KB),
+            files: with_largest_file(&page_files, files::list(&lessons)?)?,
+            ceiling_kb: Some(LESSON_CEILING_KB),
         },
         Artifact {
             name: "hosted app without lessons",

@@ -29,9 +29,13 @@ pub(crate) fn compute(workspace: &Workspace) -> TaskResult<String> {
     let root = workspace.root();
     let mut hasher = DefaultHasher::new();
     process::read_stdout(Command::new("rustc").arg("-vV").current_dir(root))?.hash(&mut hasher);
-    let settings = ["RUSTFLAGS", "CARGO_PROFILE_RELEASE_", "CARGO_PROFILE_WASM_"];
+    let variable_name_parts = ["RUSTFLAGS", "CARGO_PROFILE_RELEASE_", "CARGO_PROFILE_WASM_"];
     env::vars_os()
-        .filter(|(name, _)| settings.iter().any(|part| name.to_string_lossy().contains(part)))
+        .filter(|(name, _)| {
+            variable_name_parts
+                .iter()
+                .any(|part| name.to_string_lossy().contains(part))
+        })
         .collect::<BTreeMap<_, _>>()
         .hash(&mut hasher);
     hash_folder(root, Path::new(""), &mut hasher)

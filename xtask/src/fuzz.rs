@@ -33,7 +33,7 @@ const MAX_FINDINGS: usize = 20;
 #[derive(Default, PartialEq, Debug)]
 struct Summary {
     executions: u64,
-    edges: u64,
+    covered_edges: u64,
     findings: Vec<String>,
 }
 
@@ -68,7 +68,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         println!(
             "{name}: {} executions, {} edges covered, {} findings",
             summary.executions,
-            summary.edges,
+            summary.covered_edges,
             summary.findings.len()
         );
         findings.extend(
@@ -93,7 +93,7 @@ fn build(workspace: &Workspace, name: &str) -> TaskResult<PathBuf> {
     fs::copy(workspace.path("Cargo.lock"), workspace.path("fuzz/Cargo.lock"))
         .map_err(|error| format!("cannot copy Cargo.lock: {error}"))?;
     let host = process::read_stdout(Command::new("rustc").args(["--print", "host-tuple"]))?;
-    let target = workspace.target_dir().join("fuzz/build");
+    let target_dir = workspace.target_dir().join("fuzz/build");
     // The crates forbid unsafe code, so no sanitizer is needed, and stable Rust is enough.
     process::run(
         Command::new(cargo_fuzz)
@@ -105,10 +105,10 @@ fn build(workspace: &Workspace, name: &str) -> TaskResult<PathBuf> {
                 "--codegen-units=16",
             ])
             .args(["--target", host.trim(), "--target-dir"])
-            .arg(&target)
+            .arg(&target_dir)
             .current_dir(workspace.root()),
     )?;
-    Ok(target.join(host.trim()).join("release").join(name))
+    Ok(target_dir.join(host.trim()).join("release").join(name))
 }
 
 fn fuzz(program: &Path, folder: &Path, max_len: u32, seconds: u64) -> std::io::Result<Summary> {
@@ -153,7 +153,7 @@ impl Summary {
             |line: &str, label: &str| line.split_once(label)?.1.split_whitespace().next()?.parse().ok();
         for line in log.lines() {
             self.executions += number_after(line, "stat::number_of_executed_units:").unwrap_or(0);
-            self.edges = self.edges.max(number_after(line, " cov: ").unwrap_or(0));
+            self.covered_edges = self.covered_edges.max(number_after(line, " cov: ").unwrap_or(0));
             if let Some((_, input)) = line.split_once(FINDING_PREFIX)
                 && !input.contains("slow-unit")
                 && !self.findings.iter().any(|finding| finding == input)
@@ -180,7 +180,7 @@ mod tests {
             summary,
             Summary {
                 executions: 42,
-                edges: 45,
+                covered_edges: 45,
                 findings
             }
         );

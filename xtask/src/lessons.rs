@@ -12,7 +12,8 @@ use crate::{
     workspace::Workspace,
 };
 
-/// Returns the folder with the files. `count` limits them to the first lessons; the app computes the others itself.
+/// Returns the folder with the precomputed files. If `count` is set, only the first `count` lessons are precomputed,
+/// and the app computes the others at run time.
 pub(crate) fn precompute(
     workspace: &Workspace,
     bindings: &Path,

@@ -12,7 +12,7 @@ use crate::{
     bindgen::Bindgen,
     files, fingerprint, npm,
     process::{self, status},
-    tools::{self, WASM},
+    tools::{self, WASM_TARGET},
     workspace::Workspace,
 };
 
@@ -70,7 +70,13 @@ impl Profile {
     pub(crate) fn cargo(self, workspace: &Workspace, subcommand: &str) -> Command {
         let mut command = process::cargo(
             workspace,
-            &[subcommand, "--target", WASM, "--profile", self.cargo_name()],
+            &[
+                subcommand,
+                "--target",
+                WASM_TARGET,
+                "--profile",
+                self.cargo_name(),
+            ],
         );
         if self == Self::Quick {
             command.arg(process::NOT_INCREMENTAL);
@@ -78,7 +84,7 @@ impl Profile {
         if self != Self::Optimised {
             command.args([
                 "--config",
-                &format!("target.{WASM}.rustflags={:?}", quick_rustflags()),
+                &format!("target.{WASM_TARGET}.rustflags={:?}", quick_rustflags()),
             ]);
         }
         for package in ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"] {
@@ -94,7 +100,7 @@ impl Profile {
         };
         workspace
             .target_dir()
-            .join(WASM)
+            .join(WASM_TARGET)
             .join(folder)
             .join(format!("{name}.wasm"))
     }
@@ -107,7 +113,8 @@ impl Profile {
     }
 }
 
-/// The compiler flags of the quick build. A profile of its own would compile all macros and build scripts again.
+/// The compiler flags of the quick build. They are not set in a separate cargo profile, because that would recompile
+/// all macros and build scripts.
 fn quick_rustflags() -> Vec<&'static str> {
     let mut flags = vec!["-Cdebug-assertions=off", "-Coverflow-checks=off"];
     // Function names are 40% of the module. wasm-bindgen needs the list of features, which stripping would remove too.
@@ -134,7 +141,7 @@ pub(crate) fn build_app(workspace: &Workspace, profile: Profile) -> TaskResult<P
 }
 
 fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResult<PathBuf> {
-    tools::install_rust_targets(&[WASM])?;
+    tools::install_rust_targets(&[WASM_TARGET])?;
     let mut build = profile.cargo(workspace, "build");
     build.arg("--bins");
     if names.contains(&ENGINE) {
@@ -165,9 +172,11 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResul
 /// fingerprint.
 fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
     let folder = Profile::Optimised.bindings_folder(workspace);
-    let stamp = folder.join("fingerprint");
+    let fingerprint_path = folder.join("fingerprint");
     let source_fingerprint = fingerprint::compute(workspace)?;
-    if fs::read_to_string(&stamp).is_ok_and(|stored_fingerprint| stored_fingerprint == source_fingerprint) {
+    if fs::read_to_string(&fingerprint_path)
+        .is_ok_and(|stored_fingerprint| stored_fingerprint == source_fingerprint)
+    {
         status(
             "Fresh",
             &format!("WebAssembly modules of sources {source_fingerprint}"),
@@ -181,16 +190,16 @@ fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
     // Remove the old fingerprint file first, so that an interrupted build is not reused.
     files::recreate_folder(&folder)?;
     compile(workspace, Profile::Optimised, &[APP, YAML, ENGINE])?;
-    let optimise = |name: &str| optimise(workspace, &folder.join(format!("{name}_bg.wasm")));
+    let optimise_module = |name: &str| optimise(workspace, &folder.join(format!("{name}_bg.wasm")));
     thread::scope(|scope| {
-        let app = scope.spawn(|| optimise(APP));
-        optimise(ENGINE)?;
-        optimise(YAML)?;
-        app.join().map_err(|_| "wasm-opt panicked")?
+        let app_thread = scope.spawn(|| optimise_module(APP));
+        optimise_module(ENGINE)?;
+        optimise_module(YAML)?;
+        app_thread.join().map_err(|_| "wasm-opt panicked")?
     })?;
     // Record the fingerprint only if no source changed during the build. An edit may or may not be in the modules.
     if fingerprint::compute(workspace)? == source_fingerprint {
-        files::write(&stamp, source_fingerprint.as_bytes())?;
+        files::write(&fingerprint_path, source_fingerprint.as_bytes())?;
     }
     Ok(folder)
 }

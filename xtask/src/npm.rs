@@ -58,12 +58,12 @@ pub(crate) fn install(package: &Path) -> TaskResult {
         return Ok(());
     }
     find_node()?;
-    let name = package
+    let relative_path = package
         .strip_prefix(env::current_dir().unwrap_or_default())
         .unwrap_or(package);
     status(
         "Installing",
-        &format!("the npm packages of {} (a few seconds)", name.display()),
+        &format!("the npm packages of {} (a few seconds)", relative_path.display()),
     );
     let npm = tools::find_on_path("npm").ok_or("there is no npm on the PATH")?;
     process::run(

@@ -40,14 +40,14 @@ impl Page {
         mut render_tag: impl FnMut(&Asset) -> TaskResult<String>,
     ) -> TaskResult<String> {
         let mut html = String::new();
-        let mut end = 0;
+        let mut previous_tag_end = 0;
         for asset in &self.assets {
-            let (before, tag) = (&self.html[end..asset.span.start], render_tag(asset)?);
+            let (before, tag) = (&self.html[previous_tag_end..asset.span.start], render_tag(asset)?);
             html.push_str(if tag.is_empty() { before.trim_end() } else { before });
             html.push_str(&tag);
-            end = asset.span.end;
+            previous_tag_end = asset.span.end;
         }
-        html.push_str(&self.html[end..]);
+        html.push_str(&self.html[previous_tag_end..]);
         Ok(html)
     }
 }

@@ -27,7 +27,8 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     command
 }
 
-/// Incremental state adds about a tenth to a first build. `CARGO_INCREMENTAL=1` overrides this cargo option.
+/// The cargo option that disables incremental compilation, which makes a first build about 10% slower.
+/// `CARGO_INCREMENTAL=1` overrides it.
 pub(crate) const NOT_INCREMENTAL: &str = "--config=profile.test.incremental=false";
 
 /// Runs a command with inherited output.

@@ -38,7 +38,7 @@ pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> T
         ));
     }
     let keep_going = !options.is_empty();
-    let (stages, test_names) = select(defaults, &filters);
+    let (stages, test_names) = select_stages_and_tests(defaults, &filters);
     let context = Context {
         workspace,
         test_names,
@@ -54,14 +54,14 @@ pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> T
         .iter()
         .try_for_each(|stage| stage.install_tools(workspace))?;
 
-    let failed = AtomicBool::new(false);
+    let has_failed = AtomicBool::new(false);
     let run_all = |stages: Vec<Stage>| -> Vec<StageResult> {
         let stages = stages
             .into_iter()
-            .take_while(|_| keep_going || !failed.load(Ordering::Relaxed));
+            .take_while(|_| keep_going || !has_failed.load(Ordering::Relaxed));
         let results = stages.map(|stage| run_stage(&context, stage));
         results
-            .inspect(|result| _ = failed.fetch_or(result.outcome.is_err(), Ordering::Relaxed))
+            .inspect(|result| _ = has_failed.fetch_or(result.outcome.is_err(), Ordering::Relaxed))
             .collect()
     };
     // The optimised build has long single-threaded phases, so the stages before it run in parallel with it.
@@ -102,7 +102,7 @@ fn run_stage(context: &Context, stage: Stage) -> StageResult {
 
 /// Splits `filters` into stages and parts of test names. If all filters are parts of test names, the stages are those
 /// in `defaults` that have tests.
-fn select<'a>(defaults: &[Stage], filters: &[&'a str]) -> (Vec<Stage>, Vec<&'a str>) {
+fn select_stages_and_tests<'a>(defaults: &[Stage], filters: &[&'a str]) -> (Vec<Stage>, Vec<&'a str>) {
     let is_stage = |filter: &&str| Stage::ALL.iter().any(|stage| stage.name() == *filter);
     let (stage_names, test_names): (Vec<&str>, Vec<&str>) = filters.iter().copied().partition(is_stage);
     let is_selected = |stage: &Stage| {
@@ -168,26 +168,29 @@ mod tests {
     }
 
     #[test]
-    fn test_and_release_together_run_each_stage_once() {
-        let (test, release) = (select(&Stage::TEST, &[]).0, select(&Stage::RELEASE, &[]).0);
+    fn each_stage_belongs_to_either_the_test_or_the_release_command() {
+        let (test, release) = (
+            select_stages_and_tests(&Stage::TEST, &[]).0,
+            select_stages_and_tests(&Stage::RELEASE, &[]).0,
+        );
         for stage in Stage::ALL {
             assert_ne!(test.contains(&stage), release.contains(&stage), "{stage:?}");
         }
     }
 
     #[test]
-    fn test_accepts_the_names_of_release_stages() {
-        let (stages, _) = select(&Stage::TEST, &["trunk", "dist", "no_std", "doc"]);
+    fn test_command_accepts_the_names_of_release_stages() {
+        let (stages, _) = select_stages_and_tests(&Stage::TEST, &["trunk", "dist", "no_std", "doc"]);
         assert_eq!(stages, [Stage::Doc, Stage::NoStd, Stage::Dist, Stage::Trunk]);
     }
 
     #[test]
     fn filter_is_a_stage_or_part_of_a_test_name() {
         assert_eq!(
-            select(&Stage::TEST, &["e2e", "orphan"]),
+            select_stages_and_tests(&Stage::TEST, &["e2e", "orphan"]),
             (vec![Stage::Browser], vec!["orphan"])
         );
-        let (stages, names) = select(&Stage::TEST, &["orphan"]);
+        let (stages, names) = select_stages_and_tests(&Stage::TEST, &["orphan"]);
         assert_eq!(names, ["orphan"]);
         assert_eq!(stages, [Stage::Native, Stage::Wasm, Stage::Node, Stage::Browser]);
     }

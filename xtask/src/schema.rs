@@ -6,21 +6,21 @@ use crate::{TaskResult, files, process, workspace::Workspace};
 
 /// Generates `core/src/hash/schema/table.rs` from the per-version tables in `tests/schema`.
 pub(crate) fn run(workspace: &Workspace) -> TaskResult {
-    let package = ["--package", "kubeloupe-tests", "--bin", "schema"];
-    process::run(process::cargo(workspace, &["run", "--quiet"]).args(package))
+    let binary_args = ["--package", "kubeloupe-tests", "--bin", "schema"];
+    process::run(process::cargo(workspace, &["run", "--quiet"]).args(binary_args))
 }
 
 /// Writes `tests/schema/1.NN.json.gz` from the Go types of `release`, and then calls [`run`].
 pub(crate) fn add_release(workspace: &Workspace, release: &str) -> TaskResult {
     let (minor, module_version) = parse_release(release)
         .ok_or_else(|| format!("`{release}` is not a Kubernetes release such as 1.38 or 1.38.2"))?;
-    let module = workspace.target_dir().join("schema");
-    files::recreate_folder(&module)?;
+    let go_module_folder = workspace.target_dir().join("schema");
+    files::recreate_folder(&go_module_folder)?;
     let source = files::read(&workspace.path("tests/schema/reflect/main.go"))?;
-    files::write(&module.join("main.go"), &source)?;
+    files::write(&go_module_folder.join("main.go"), &source)?;
     let go = |args: &[&str]| {
         let mut command = Command::new("go");
-        command.args(args).current_dir(&module);
+        command.args(args).current_dir(&go_module_folder);
         command
     };
     process::read_stdout(&mut go(&["version"]))

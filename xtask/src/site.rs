@@ -83,13 +83,13 @@ pub(crate) fn assemble(
         }
     }
     // One style sheet takes fewer round trips than several, and compresses better.
-    let mut style = Some(site.write("app.css", &concatenate_style_sheets(workspace, &page)?)?);
+    let mut style_sheet_name = Some(site.write("app.css", &concatenate_style_sheets(workspace, &page)?)?);
     let html = page.replace_asset_tags(|asset| {
         let file = asset.file.rsplit('/').next().unwrap_or(&asset.file);
         let bytes = read(&workspace.path(&asset.file))?;
         Ok(match asset.kind {
             AssetKind::Rust => String::new(),
-            AssetKind::Css => style.take().map_or_else(String::new, |name| {
+            AssetKind::Css => style_sheet_name.take().map_or_else(String::new, |name| {
                 format!("<link rel=\"stylesheet\" href=\"./{name}\">")
             }),
             AssetKind::Icon => format!("<link rel=\"icon\" href=\"./{}\">", site.write(file, &bytes)?),
@@ -102,13 +102,13 @@ pub(crate) fn assemble(
     let (head, rest) = html
         .split_once("  </head>")
         .ok_or("index.html: the head is not closed")?;
-    let offline = if naming == FileNaming::Hashed {
+    let offline_attribute = if naming == FileNaming::Hashed {
         " data-offline"
     } else {
         ""
     };
     let html = format!(
-        "{head}    <script type=\"application/json\" id=\"assets\"{offline}>{{{}}}</script>\n  </head>{rest}",
+        "{head}    <script type=\"application/json\" id=\"assets\"{offline_attribute}>{{{}}}</script>\n  </head>{rest}",
         site.asset_entries.join(",")
     );
     write(&out.join("index.html"), html.as_bytes())?;
@@ -135,11 +135,11 @@ fn service_worker(workspace: &Workspace, out: &Path) -> TaskResult<String> {
             names.push(name);
         }
     }
-    let list: Vec<String> = names.iter().map(|name| format!("  \"{name}\",\n")).collect();
+    let list_lines: Vec<String> = names.iter().map(|name| format!("  \"{name}\",\n")).collect();
     Ok(format!(
         "const VERSION = \"{:016x}\";\nconst FILES = [\n{}];\n{text}",
         hasher.finish(),
-        list.concat()
+        list_lines.concat()
     ))
 }
 

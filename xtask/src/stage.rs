@@ -9,7 +9,7 @@ use crate::{
     process::{self, cargo},
     recipes,
     test_counts::TestCounts,
-    tools::{self, NO_STD, WASM},
+    tools::{self, NO_STD_TARGET, WASM_TARGET},
     trunk, wasm_tests,
     workspace::Workspace,
 };
@@ -123,20 +123,20 @@ impl Stage {
         match self {
             Self::Format | Self::Lint | Self::Doc | Self::Native => Ok(()),
             Self::Biome => npm::install(&workspace.lint_package()),
-            Self::NoStd => tools::install_rust_targets(&[NO_STD]),
+            Self::NoStd => tools::install_rust_targets(&[NO_STD_TARGET]),
             Self::Api => npm::install_packages(workspace),
             Self::Dist => {
-                tools::install_rust_targets(&[WASM])?;
+                tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)
             }
-            Self::Trunk => tools::install_rust_targets(&[WASM]),
+            Self::Trunk => tools::install_rust_targets(&[WASM_TARGET]),
             Self::Wasm => {
-                tools::install_rust_targets(&[WASM])?;
+                tools::install_rust_targets(&[WASM_TARGET])?;
                 chromium::find_or_install()?;
                 chromium::find_or_install_driver().map(drop)
             }
             Self::Node | Self::Browser | Self::Smoke | Self::Recipes => {
-                tools::install_rust_targets(&[WASM])?;
+                tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)?;
                 chromium::find_or_install().map(drop)
             }
@@ -160,7 +160,7 @@ impl Stage {
             ),
             Self::NoStd => process::run(&mut cargo(
                 workspace,
-                &["build", "--package", "kubeloupe-core", "--target", NO_STD],
+                &["build", "--package", "kubeloupe-core", "--target", NO_STD_TARGET],
             )),
             Self::Api => api::check(workspace),
             Self::Dist => dist::check(workspace),

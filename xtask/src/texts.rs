@@ -11,7 +11,7 @@ const COPIED_FILES: [&str; 3] = [
 ];
 
 /// The crates in the app's module that have messages.
-const CRATES: [&str; 4] = ["formats", "engine", "puzzle", "www"];
+const CRATES_WITH_MESSAGES: [&str; 4] = ["formats", "engine", "puzzle", "www"];
 
 /// The name and the content of each text.
 pub(crate) fn read_all(workspace: &Workspace) -> TaskResult<Vec<(&'static str, Vec<u8>)>> {
@@ -32,7 +32,7 @@ pub(crate) fn write(workspace: &Workspace, folder: &Path) -> TaskResult {
 /// Joins the files in the format that `kubeloupe_formats::catalogue::chinese` reads.
 fn chinese_messages(workspace: &Workspace) -> TaskResult<String> {
     let mut joined = String::new();
-    for name in CRATES {
+    for name in CRATES_WITH_MESSAGES {
         for path in files::list(&workspace.path(&format!("locales/zh-Hans/{name}")))? {
             let file = files::name(&path);
             joined += &format!("\n### file {name}/{file}\n{}", files::read_text(&path)?);

@@ -11,10 +11,10 @@ use crate::{
 };
 
 /// The compilation target for browsers and Node.
-pub(crate) const WASM: &str = "wasm32-unknown-unknown";
+pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// A target that has no standard library.
-pub(crate) const NO_STD: &str = "wasm32v1-none";
+pub(crate) const NO_STD_TARGET: &str = "wasm32v1-none";
 
 pub(crate) fn find_on_path(name: &str) -> Option<PathBuf> {
     let paths = env::var_os("PATH")?;
@@ -24,7 +24,7 @@ pub(crate) fn find_on_path(name: &str) -> Option<PathBuf> {
 }
 
 /// The PATH with `folders` prepended.
-pub(crate) fn path_with(folders: &[PathBuf]) -> TaskResult<std::ffi::OsString> {
+pub(crate) fn prepend_to_path(folders: &[PathBuf]) -> TaskResult<std::ffi::OsString> {
     let rest = env::var_os("PATH").unwrap_or_default();
     env::join_paths(folders.iter().cloned().chain(env::split_paths(&rest)))
         .map_err(|error| format!("cannot extend PATH: {error}"))

@@ -11,7 +11,7 @@ pub(crate) fn find_or_install(workspace: &Workspace) -> TaskResult<PathBuf> {
 }
 
 pub(crate) fn check(workspace: &Workspace) -> TaskResult {
-    let path = tools::path_with(&[
+    let path = tools::prepend_to_path(&[
         workspace.tools_dir().join("bin"),
         workspace.npm_package().join("node_modules/.bin"),
     ])?;

@@ -27,7 +27,7 @@ struct Reference {
 }
 
 struct Scanner<'a> {
-    read: &'a dyn Fn(&Path) -> Option<String>,
+    read_source: &'a dyn Fn(&Path) -> Option<String>,
     references: Vec<Reference>,
     /// `use` declarations, by the path they define. A glob defines `*`.
     imports: BTreeMap<ItemPath, Vec<Reference>>,
@@ -78,6 +78,7 @@ fn item_length(tokens: &[TokenTree]) -> usize {
     end.map_or(tokens.len(), |end| end + 1)
 }
 
+/// Whether the attribute marks test code or an exported macro, whose imports do not count.
 fn is_exempt(attribute: &TokenStream) -> bool {
     let text = attribute.to_string().replace(' ', "");
     text == "cfg(test)" || text.starts_with("cfg(all(test,") || text == "macro_export"
@@ -87,7 +88,7 @@ impl Scanner<'_> {
     fn scan_file(&mut self, candidates: [PathBuf; 2], module: &[String]) {
         let found = candidates
             .iter()
-            .find_map(|file| Some((file, (self.read)(file)?)));
+            .find_map(|file| Some((file, (self.read_source)(file)?)));
         let (file, source) = found.unwrap_or_else(|| panic!("cannot read any of {candidates:?}"));
         self.scan(source.parse().expect("valid Rust tokens"), file, module);
     }
@@ -165,7 +166,7 @@ impl Scanner<'_> {
     }
 
     /// Records the edge of `reference`, and those of the imports that its path goes through.
-    fn follow(
+    fn record_edges(
         &self,
         reference: &Reference,
         suffix: &[String],
@@ -198,7 +199,7 @@ impl Scanner<'_> {
                         target: import.target.clone(),
                         ..importer.clone()
                     };
-                    self.follow(&next, suffix, seen, edges);
+                    self.record_edges(&next, suffix, seen, edges);
                 }
             }
         }
@@ -213,10 +214,10 @@ fn is_reachable<'a>(edges: &'a Edges, from: &'a str, goal: &str, seen: &mut BTre
                 .any(|(importer, imported)| importer == from && is_reachable(edges, imported, goal, seen))
 }
 
-/// Lists the imports that are part of a cycle. `read` takes a path relative to the crate's `src`.
-fn cyclic_imports(read: &dyn Fn(&Path) -> Option<String>) -> Vec<String> {
+/// Lists the imports that are part of a cycle. `read_source` takes a path relative to the crate's `src`.
+fn cyclic_imports(read_source: &dyn Fn(&Path) -> Option<String>) -> Vec<String> {
     let mut scanner = Scanner {
-        read,
+        read_source,
         references: Vec::new(),
         imports: BTreeMap::new(),
     };
@@ -224,7 +225,7 @@ fn cyclic_imports(read: &dyn Fn(&Path) -> Option<String>) -> Vec<String> {
     let mut edges = Edges::new();
     // Most paths occur many times in a file.
     for reference in BTreeSet::from_iter(&scanner.references) {
-        scanner.follow(reference, &[], &mut BTreeSet::new(), &mut edges);
+        scanner.record_edges(reference, &[], &mut BTreeSet::new(), &mut edges);
     }
     let mut lines = Vec::new();
     for ((from, to), files) in &edges {
@@ -255,8 +256,8 @@ fn workspace_crates_have_no_module_cycles() {
     assert!(report.is_empty(), "these imports form cycles:\n{report}");
 }
 
-/// Checks a crate in which `a` imports `b`, `b` imports `c`, and `c.rs` has the given source.
-fn check_example(source: &str) -> Vec<String> {
+/// The cyclic imports of a crate in which `a` imports `b`, `b` imports `c`, and `c.rs` has the given source.
+fn cyclic_imports_in_example(source: &str) -> Vec<String> {
     let root =
         "pub use a::A as Root; mod a { use crate::b::B; } mod b { use crate::c; fn f(_: c::C) {} } mod c;";
     cyclic_imports(&|file| Some(if file == "lib.rs" { root } else { source }.to_owned()))
@@ -275,7 +276,7 @@ fn every_form_of_import_is_detected() {
         "pub use crate::a::A; mod inner { use super::*; fn f(_: A) {} }",
         "#[cfg(test)] mod tests; use crate::a::A;",
     ] {
-        let lines = check_example(source);
+        let lines = cyclic_imports_in_example(source);
         assert_eq!(lines.len(), 3, "{source}: {lines:?}");
         assert!(lines[2].starts_with("c -> a in c.rs: "), "{source}: {lines:?}");
     }
@@ -289,6 +290,6 @@ fn tests_comments_and_compatibility_exports_are_ignored() {
         "pub use crate::a::A;",
         "mod a {} mod inner { use super::a::A; }",
     ] {
-        assert_eq!(check_example(source), [""; 0], "{source}");
+        assert_eq!(cyclic_imports_in_example(source), [""; 0], "{source}");
     }
 }

@@ -3,7 +3,7 @@
 //! If the request names a [`RejectedNode`], each node in the output is preceded by its position, encoded as an
 //! [`Event::Fault`]. [`locate_rejected_node`] uses these positions and removes them.
 
-use crate::event::{Event, Events, Fault, write};
+use crate::event::{Event, Events, Fault, write_event};
 use crate::mapping::{self, Entry, without_position};
 use crate::request::{Bounds, RejectedNode, Request};
 use crate::scalar::{Scalar, to_json_key};
@@ -96,6 +96,7 @@ struct Key {
 struct AnchoredNode {
     bytes: Vec<u8>,
     value_count: u64,
+    /// The levels of nesting in the node: 0 for a scalar.
     height: usize,
 }
 
@@ -122,7 +123,7 @@ impl Builder {
         }
     }
 
-    pub(crate) fn scalar(
+    pub(crate) fn add_scalar(
         &mut self,
         position: Position,
         anchor: usize,
@@ -137,23 +138,23 @@ impl Builder {
             None => scalar.resolve().map_err(syntax_error)?,
         };
         match event {
-            Event::Text(_) => write(&mut self.out, event),
-            _ if is_key => write(
+            Event::Text(_) => write_event(&mut self.out, event),
+            _ if is_key => write_event(
                 &mut self.out,
                 to_json_key(event).as_deref().map_or(event, Event::Text),
             ),
             _ => {
                 if scalar.is_accepted_as_string() {
-                    write(&mut self.out, Event::Spelled(scalar.text));
+                    write_event(&mut self.out, Event::Spelled(scalar.text));
                 }
-                write(&mut self.out, event);
+                write_event(&mut self.out, event);
             }
         }
         self.written_values += 1 + (scalar.text.len() / BYTES_PER_VALUE) as u64;
         self.end_node(start, 0)
     }
 
-    pub(crate) fn alias(&mut self, position: Position, anchor: usize) -> Result<(), ParseError> {
+    pub(crate) fn add_alias(&mut self, position: Position, anchor: usize) -> Result<(), ParseError> {
         self.alias_count += 1;
         check_bound(
             self.alias_count.into(),
@@ -180,7 +181,7 @@ impl Builder {
         self.end_node(start, height)
     }
 
-    pub(crate) fn open(
+    pub(crate) fn open_collection(
         &mut self,
         position: Position,
         anchor: usize,
@@ -194,7 +195,7 @@ impl Builder {
         )?;
         let start = self.begin_node(position, anchor, false);
         let event = if is_mapping { Event::Mapping } else { Event::List };
-        write(&mut self.out, event);
+        write_event(&mut self.out, event);
         self.written_values += 1;
         self.open_collections.push(Collection {
             start,
@@ -206,15 +207,15 @@ impl Builder {
         Ok(())
     }
 
-    pub(crate) fn close(&mut self) -> Result<(), ParseError> {
+    pub(crate) fn close_collection(&mut self) -> Result<(), ParseError> {
         let Some(collection) = self.open_collections.pop() else {
             return Ok(());
         };
-        if self.may_override(collection.first_key) {
+        if self.any_key_may_override(collection.first_key) {
             self.resolve_keys(collection.first_key)?;
         }
         self.keys.truncate(collection.first_key);
-        write(&mut self.out, Event::Close);
+        write_event(&mut self.out, Event::Close);
         self.end_node(collection.start, collection.height + 1)
     }
 
@@ -229,7 +230,7 @@ impl Builder {
         }
         match outcome {
             Ok(()) => {
-                write(&mut self.out, Event::End);
+                write_event(&mut self.out, Event::End);
                 self.out.append(&mut self.duplicates);
             }
             Err(ParseError { position, cause }) => {
@@ -312,9 +313,9 @@ impl Builder {
         Ok(())
     }
 
-    /// Whether any key in `self.keys[first..]` may override another key in that range.
-    fn may_override(&self, first: usize) -> bool {
-        let keys = &self.keys[first..];
+    /// Whether any key in `self.keys[first_key..]` may override another key in that range.
+    fn any_key_may_override(&self, first_key: usize) -> bool {
+        let keys = &self.keys[first_key..];
         let name = |key: &Key| &self.out[key.name_start..key.end];
         keys.len() > MAX_PAIRWISE_KEYS
             || keys.iter().enumerate().any(|(index, key)| {
@@ -323,8 +324,8 @@ impl Builder {
     }
 
     #[cold]
-    fn resolve_keys(&mut self, first: usize) -> Result<(), ParseError> {
-        let keys = &self.keys[first..];
+    fn resolve_keys(&mut self, first_key: usize) -> Result<(), ParseError> {
+        let keys = &self.keys[first_key..];
         let ends = keys[1..].iter().map(|key| key.start).chain([self.out.len()]);
         let entry = |(key, end): (&Key, usize)| Entry {
             key: without_position(&self.out[key.start..key.end]),
@@ -359,7 +360,7 @@ fn check_bound(count: u64, bound: u32, position: Position, fault: Fault<'static>
 }
 
 fn write_fault(out: &mut Vec<u8>, (line, column): Position, fault: Fault<'_>) {
-    write(out, Event::Fault { line, column, fault });
+    write_event(out, Event::Fault { line, column, fault });
 }
 
 /// Copies the events without their positions, and ends the copy with a fault at the rejected node. Also returns whether
@@ -370,7 +371,7 @@ fn locate_rejected_node(events_with_positions: &[u8], rejected: RejectedNode) ->
     let mut node_index = 0_u32;
     while let Ok(event) = events.read() {
         let Event::Fault { line, column, .. } = event else {
-            write(&mut out, event);
+            write_event(&mut out, event);
             continue;
         };
         if node_index == rejected.node {

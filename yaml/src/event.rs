@@ -33,6 +33,7 @@ pub enum Event<'a> {
         line: u64,
         /// The column, from 1, or 0 if it is unknown.
         column: u64,
+        /// The cause of the error.
         fault: Fault<'a>,
     },
 }
@@ -185,16 +186,16 @@ impl<'a> Events<'a> {
 
 /// Appends the encoding of an event.
 #[cfg(feature = "parser")]
-pub(crate) fn write(out: &mut Vec<u8>, event: Event<'_>) {
+pub(crate) fn write_event(out: &mut Vec<u8>, event: Event<'_>) {
     match event {
         Event::Null => out.push(NULL),
         Event::Bool(value) => out.push(if value { TRUE } else { FALSE }),
-        Event::Unsigned(value) => write_number(out, UNSIGNED, value),
-        Event::Signed(value) => write_number(out, SIGNED, value.cast_unsigned()),
-        Event::Float(value) => write_number(out, FLOAT, value.to_bits()),
-        Event::Text(text) => write_text(out, TEXT, text),
-        Event::Unquoted(text) => write_text(out, NON_FINITE, text),
-        Event::Spelled(text) => write_text(out, NUMBER_SOURCE_TEXT, text),
+        Event::Unsigned(value) => write_code_and_number(out, UNSIGNED, value),
+        Event::Signed(value) => write_code_and_number(out, SIGNED, value.cast_unsigned()),
+        Event::Float(value) => write_code_and_number(out, FLOAT, value.to_bits()),
+        Event::Text(text) => write_code_and_text(out, TEXT, text),
+        Event::Unquoted(text) => write_code_and_text(out, NON_FINITE, text),
+        Event::Spelled(text) => write_code_and_text(out, NUMBER_SOURCE_TEXT, text),
         Event::List => out.push(LIST),
         Event::Mapping => out.push(MAPPING),
         Event::Close => out.push(CLOSE),
@@ -209,7 +210,7 @@ pub(crate) fn write(out: &mut Vec<u8>, event: Event<'_>) {
                 Fault::Truncated => TRUNCATED,
                 Fault::Syntax(_) => SYNTAX,
             };
-            write_number(out, code, line);
+            write_code_and_number(out, code, line);
             push_number(out, column);
             if let Fault::Syntax(message) = fault {
                 push_text(out, message);
@@ -219,13 +220,13 @@ pub(crate) fn write(out: &mut Vec<u8>, event: Event<'_>) {
 }
 
 #[cfg(feature = "parser")]
-fn write_number(out: &mut Vec<u8>, code: u8, number: u64) {
+fn write_code_and_number(out: &mut Vec<u8>, code: u8, number: u64) {
     out.push(code);
     push_number(out, number);
 }
 
 #[cfg(feature = "parser")]
-fn write_text(out: &mut Vec<u8>, code: u8, text: &str) {
+fn write_code_and_text(out: &mut Vec<u8>, code: u8, text: &str) {
     out.push(code);
     push_text(out, text);
 }
@@ -291,7 +292,9 @@ mod tests {
     #[test]
     fn events_round_trip() {
         let mut bytes = Vec::new();
-        ALL_EVENTS.iter().for_each(|event| write(&mut bytes, *event));
+        ALL_EVENTS
+            .iter()
+            .for_each(|event| write_event(&mut bytes, *event));
         let mut events = Events::new(&bytes);
         for event in ALL_EVENTS {
             assert_eq!(events.read(), Ok(event));
@@ -303,7 +306,7 @@ mod tests {
     fn truncated_or_corrupted_bytes_never_panic() {
         for event in ALL_EVENTS {
             let mut bytes = Vec::new();
-            write(&mut bytes, event);
+            write_event(&mut bytes, event);
             for end in 0..bytes.len() {
                 assert_eq!(Events::new(&bytes[..end]).read(), Err(DecodeError), "{event:?}");
             }

@@ -96,17 +96,17 @@ fn parse_with_granit(input: Input<'_>, builder: &mut Builder) -> Result<(), Pars
                     plain: style == ScalarStyle::Plain,
                     tag: tag.as_deref(),
                 };
-                builder.scalar(position, anchor, scalar)?;
+                builder.add_scalar(position, anchor, scalar)?;
             }
-            Event::Alias(anchor) => builder.alias(position, anchor)?,
-            Event::SequenceStart(_, anchor, _) => builder.open(position, anchor, false)?,
-            Event::MappingStart(_, anchor, _) => builder.open(position, anchor, true)?,
-            Event::SequenceEnd | Event::MappingEnd => builder.close()?,
+            Event::Alias(anchor) => builder.add_alias(position, anchor)?,
+            Event::SequenceStart(_, anchor, _) => builder.open_collection(position, anchor, false)?,
+            Event::MappingStart(_, anchor, _) => builder.open_collection(position, anchor, true)?,
+            Event::SequenceEnd | Event::MappingEnd => builder.close_collection()?,
             Event::DocumentStart(..) if document_count > 0 => {
                 return Err(ParseError::syntax(position, MULTIPLE_DOCUMENTS_MESSAGE));
             }
             Event::DocumentStart(..) => document_count += 1,
-            Event::StreamEnd if document_count == 0 => builder.scalar(position, 0, EMPTY_SCALAR)?,
+            Event::StreamEnd if document_count == 0 => builder.add_scalar(position, 0, EMPTY_SCALAR)?,
             _ => {}
         }
     }
@@ -151,21 +151,23 @@ fn parse_with_libyaml(input: Input<'_>, builder: &mut Builder) -> Result<(), Par
                     plain: style == ScalarStyle::Plain,
                     tag: tag.as_deref(),
                 };
-                builder.scalar(position, define_anchor(anchor), scalar)?;
+                builder.add_scalar(position, define_anchor(anchor), scalar)?;
             }
             EventData::SequenceStart { anchor, .. } => {
-                builder.open(position, define_anchor(anchor), false)?
+                builder.open_collection(position, define_anchor(anchor), false)?
             }
-            EventData::MappingStart { anchor, .. } => builder.open(position, define_anchor(anchor), true)?,
-            EventData::SequenceEnd | EventData::MappingEnd => builder.close()?,
+            EventData::MappingStart { anchor, .. } => {
+                builder.open_collection(position, define_anchor(anchor), true)?
+            }
+            EventData::SequenceEnd | EventData::MappingEnd => builder.close_collection()?,
             EventData::Alias { anchor } => {
-                builder.alias(position, anchors.get(&anchor).copied().unwrap_or(0))?
+                builder.add_alias(position, anchors.get(&anchor).copied().unwrap_or(0))?
             }
             EventData::DocumentStart { .. } if document_count > 0 => {
                 return Err(ParseError::syntax(position, MULTIPLE_DOCUMENTS_MESSAGE));
             }
             EventData::DocumentStart { .. } => document_count += 1,
-            EventData::StreamEnd if document_count == 0 => builder.scalar(position, 0, EMPTY_SCALAR)?,
+            EventData::StreamEnd if document_count == 0 => builder.add_scalar(position, 0, EMPTY_SCALAR)?,
             EventData::StreamStart { .. } | EventData::StreamEnd | EventData::DocumentEnd { .. } => {}
         }
     }

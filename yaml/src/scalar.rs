@@ -124,8 +124,8 @@ fn parse_number(text: &str) -> Option<Event<'_>> {
         digits = text.replace('_', "").into();
     }
     // A float that overflows, such as the commit id `123e456`, stays a string.
-    let float = || digits.parse().ok().filter(|value: &f64| value.is_finite());
-    parse_integer(&digits).or_else(|| float().map(Event::Float))
+    let parse_float = || digits.parse().ok().filter(|value: &f64| value.is_finite());
+    parse_integer(&digits).or_else(|| parse_float().map(Event::Float))
 }
 
 /// Go's `strconv.ParseInt` and `ParseUint` with base 0.

@@ -53,7 +53,7 @@ fn parse_to_json(text: &str) -> Option<Value> {
     json_of(events.read().ok()?, &mut events).filter(|_| events.read() == Ok(Event::End))
 }
 
-/// The fault that the events end with.
+/// The line, column and debug text of the fault that the events end with, if any.
 fn find_fault(text: &str, rejected_node: Option<RejectedNode>) -> Option<(u64, u64, String)> {
     let bytes = parse(text, rejected_node);
     let mut events = Events::new(&bytes);
@@ -70,15 +70,16 @@ fn find_fault(text: &str, rejected_node: Option<RejectedNode>) -> Option<(u64, u
 /// -o json` (1.33.1) printed for it. `null` means that kubectl rejected the input.
 #[test]
 fn documents_are_read_as_kubectl_reads_them() {
-    let recorded: Vec<(String, Option<Value>)> = serde_json::from_str(include_str!("kubectl.json")).unwrap();
-    assert!(recorded.len() > 150);
+    let recordings: Vec<(String, Option<Value>)> =
+        serde_json::from_str(include_str!("kubectl.json")).unwrap();
+    assert!(recordings.len() > 150);
     let mut differences = Vec::new();
-    for (spec, expected) in recorded {
+    for (spec, expected) in recordings {
         let text: String = spec.lines().flat_map(|line| ["  ", line, "\n"]).collect();
         let found = parse_to_json(&format!("spec:\n{text}")).map(|document| document["spec"].clone());
         // kubectl rejects `?` in a flow scalar. It is valid YAML 1.2, which scenario files may use.
-        let is_extension = spec == "a: [http://x/y?z]";
-        if (found != expected) != is_extension {
+        let is_known_difference = spec == "a: [http://x/y?z]";
+        if (found != expected) != is_known_difference {
             differences.push(format!("{spec:?}: {found:?}, expected {expected:?}"));
         }
     }
@@ -104,7 +105,7 @@ fn duplicate_keys_are_listed_but_merged_ones_are_not() {
 }
 
 #[test]
-fn redaction_marks_are_strings() {
+fn redaction_markers_are_strings() {
     let found = parse_to_json("ip: ***HIDDEN***\n***HIDDEN***:80: a\nb: '***HIDDEN***'\n");
     let expected = json!({"ip": "***HIDDEN***", "***HIDDEN***:80": "a", "b": "***HIDDEN***"});
     assert_eq!(found, Some(expected));
@@ -124,7 +125,7 @@ fn invalid_documents_end_with_a_fault() {
 #[test]
 fn a_rejected_node_is_located() {
     let text = "a: 1\nb:\n  - x: &x [yes]\n  - *x\nc: {d: 1, d: 2, <<: {e: 3}}\n";
-    for (node, as_text, line, column, cause) in [
+    for (node, as_text, line, column, fault) in [
         (2, false, 1, 4, Fault::Syntax("")),
         (2, true, 1, 4, Fault::Number),
         (5, false, 3, 5, Fault::Syntax("")),
@@ -135,7 +136,7 @@ fn a_rejected_node_is_located() {
         (16, true, 5, 25, Fault::Number),
     ] {
         let found = find_fault(text, Some(RejectedNode { node, as_text }));
-        assert_eq!(found, Some((line, column, format!("{cause:?}"))), "node {node}");
+        assert_eq!(found, Some((line, column, format!("{fault:?}"))), "node {node}");
     }
     let (node, as_text) = (99, false);
     assert_eq!(find_fault(text, Some(RejectedNode { node, as_text })), None);

@@ -1,4 +1,5 @@
-//! Simplified, timer-driven actors: the scheduler, kubelets, controllers of custom finalizers, and CRD cleanup.
+//! *Agents* are simplified, timer-driven actors: the scheduler, kubelets, controllers of custom finalizers, and CRD
+//! cleanup.
 //!
 //! Like the controllers, they observe watch events and send API requests.
 

@@ -45,7 +45,7 @@ pub(super) fn start(
     cluster: &Cluster,
     key: ObjectKey,
     uid: Name,
-    nodes: NodeHooks<'_>,
+    node_hooks: NodeHooks<'_>,
     now: Time,
     send: SendRequest<'_>,
 ) -> StartOutcome {
@@ -64,13 +64,13 @@ pub(super) fn start(
         return StartOutcome::Done;
     };
     let node = match facts.node {
-        Name::EMPTY => (nodes.choose_node)(facts),
+        Name::EMPTY => (node_hooks.choose_node)(facts),
         node => Some(node),
     };
     let Some(node) = node else {
         return StartOutcome::Unschedulable;
     };
-    let is_node_down = (nodes.is_unresponsive)(node);
+    let is_node_down = (node_hooks.is_unresponsive)(node);
     let mut updated_facts = PodFacts {
         node,
         ..facts.clone()

@@ -129,13 +129,13 @@ impl Agents {
 
     /// Retries the start of the pods that have a node but are not ready.
     pub(crate) fn resume_bound_pods(&mut self, now: Time) {
-        let nodes = self.suspended.iter().filter(|(node, agents)| {
+        let waiting_by_node = self.suspended.iter().filter(|(node, agents)| {
             **node != Name::EMPTY
                 && agents
                     .iter()
                     .all(|(agent, _)| matches!(agent, Agent::PodStart(_)))
         });
-        for node in nodes.map(|(node, _)| *node).collect::<Vec<Name>>() {
+        for node in waiting_by_node.map(|(node, _)| *node).collect::<Vec<Name>>() {
             self.resume(node, now);
         }
     }
@@ -186,16 +186,16 @@ impl Agents {
             }
             Agent::CrdCleanup(key) => crd_cleanup::clean_up_crd(cluster, key, send),
             Agent::PodStart(key) => {
-                let nodes = NodeHooks {
+                let node_hooks = NodeHooks {
                     choose_node: &mut |pod| self.scheduler.choose_node(cluster, pod),
                     is_unresponsive,
                 };
-                let node = match pod_start::start(cluster, key, uid, nodes, now, send) {
+                let awaited_node = match pod_start::start(cluster, key, uid, node_hooks, now, send) {
                     StartOutcome::Done => return true,
                     StartOutcome::Unschedulable => Name::EMPTY,
                     StartOutcome::NodeDown(node) => node,
                 };
-                self.suspended.entry(node).or_default().push((agent, uid));
+                self.suspended.entry(awaited_node).or_default().push((agent, uid));
             }
         }
         true

@@ -84,7 +84,7 @@ pub enum Concern {
     /// The new pod needs a ConfigMap or Secret that is deleted or does not exist.
     ConfigurationMissing,
     /// The new pod is assumed not to become ready, because no existing pod with the same template is ready.
-    TemplateStalled,
+    TemplateUnready,
     /// The claim's data is stored on a Node that is deleted.
     VolumeStranded,
     /// A pod on a deleted Node uses the claim, and the snapshot lacks its volume.
@@ -136,7 +136,7 @@ impl Caveat {
                 | Concern::NodeUnresponsive
                 | Concern::VolumeUnreachable
                 | Concern::ConfigurationMissing
-                | Concern::TemplateStalled,
+                | Concern::TemplateUnready,
                 pod,
             ) => Some(pod),
             _ => None,
@@ -166,7 +166,7 @@ impl Caveat {
     }
 }
 
-/// Adds the caveats, outages and limits of a finished run to `impact`.
+/// Adds the caveats and outages of a finished run to `impact`, and the limits of the simulation that affect it.
 pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
     let mut concerns = Set::default();
     let (query, starts_pods) = (&impact.forecast.question, world.config().pod_start.is_some());
@@ -220,14 +220,14 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
 /// Why a new pod is still pending at the end of the run.
 fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Concern> {
     let pod = cx
-        .active(key)
+        .get_active(key)
         .filter(|pod| pods::phase(pod) == PodPhase::Pending)?;
     Some(match startup::startup_blocker(cx, pod) {
-        None if pods::node(pod) != Name::EMPTY => Concern::NodeUnresponsive,
+        None if pods::node_name(pod) != Name::EMPTY => Concern::NodeUnresponsive,
         None | Some(StartupBlocker::Unschedulable) => Concern::Unschedulable,
         Some(StartupBlocker::VolumeUnreachable) => Concern::VolumeUnreachable,
         Some(StartupBlocker::ConfigurationMissing) => Concern::ConfigurationMissing,
-        Some(StartupBlocker::TemplateUnready { .. }) => Concern::TemplateStalled,
+        Some(StartupBlocker::TemplateUnready { .. }) => Concern::TemplateUnready,
     })
 }
 
@@ -252,7 +252,7 @@ fn collect_concerns(
     ) {
         return None;
     }
-    if cx.is(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
+    if cx.is_kind(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
         concerns.insert((Concern::NamespaceAssumed, key));
     }
     if let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts
@@ -266,14 +266,14 @@ fn collect_concerns(
     {
         concerns.insert((Concern::DependentsMissing, key));
     }
-    if !orphans_dependents && cx.is(key.kind, STATEFUL_SET) {
+    if !orphans_dependents && cx.is_kind(key.kind, STATEFUL_SET) {
         concerns.extend(
             stateful_set::missing_claims(cx, object)
                 .into_iter()
                 .map(|claim| (Concern::VolumeUnknown, claim)),
         );
     }
-    if cx.is(key.kind, NAMESPACE) {
+    if cx.is_kind(key.kind, NAMESPACE) {
         if cx.list_including_deleted(CLAIM, None).next().is_none() {
             concerns.insert((Concern::ClaimsNotDumped, key));
         }
@@ -308,14 +308,14 @@ fn collect_concerns(
     {
         concerns.insert((Concern::InventoryIncomplete, key));
         for missing in inventory.missing {
-            if cx.is(missing.kind, CLAIM) {
+            if cx.is_kind(missing.kind, CLAIM) {
                 concerns.insert((Concern::VolumeUnknown, missing));
-            } else if cx.is(missing.kind, NAMESPACE) {
+            } else if cx.is_kind(missing.kind, NAMESPACE) {
                 concerns.insert((Concern::NamespaceUnknown, missing));
             }
         }
     }
-    if cx.is(key.kind, CLAIM) {
+    if cx.is_kind(key.kind, CLAIM) {
         concerns.extend(claim_concern(cx, object).map(|concern| (concern, key)));
     }
     // Report the claims that are deleted with this pod, but are not in the snapshot.
@@ -348,15 +348,15 @@ pub(super) fn claim_concern(cx: &mut ReconcileContext<'_>, claim: &Object) -> Op
         return (fields["status"]["phase"] != "Pending").then_some(Concern::VolumeUnknown);
     };
     let volume = cx.key_named(VOLUME, Name::EMPTY, name)?;
-    let volume = cx
+    let volume_fields = cx
         .last_known(volume)
         .map(|volume| cx.fields(volume))
         .unwrap_or_default();
-    match volume["spec"]["persistentVolumeReclaimPolicy"].as_str() {
+    match volume_fields["spec"]["persistentVolumeReclaimPolicy"].as_str() {
         None => Some(Concern::VolumeUnknown),
         Some("Retain") => None,
         Some(_) if remaining_claim.is_some() => Some(Concern::DataLossDeferred),
-        Some(_) => matches!(volume["status"]["phase"].as_str(), None | Some("Bound"))
+        Some(_) => matches!(volume_fields["status"]["phase"].as_str(), None | Some("Bound"))
             .then_some(Concern::VolumeNotReclaimed),
     }
 }

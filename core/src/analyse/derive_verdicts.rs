@@ -1,4 +1,4 @@
-//! Derives the verdict for each object from the history and final state of a run.
+//! Derives each object's verdict (its outcome, with an explanation) from the history and final state of a run.
 
 use super::object_id::{ObjectId, Uids};
 use super::ownership::{owner_of, rootless_objects};
@@ -366,24 +366,25 @@ impl FinalState<'_> {
             }
         }
         if let Facts::Pod(facts) = &object.facts {
-            let graceful = facts.node != Name::EMPTY && !facts.phase.is_finished();
+            let has_grace_period = facts.node != Name::EMPTY && !facts.phase.is_finished();
             let is_deleted = matches!(
                 outcome,
                 ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
             );
             let config = self.world.config();
             let kubelet_responds = config.kubelet && !self.world.is_silent(facts.node);
-            if graceful
+            if has_grace_period
                 && is_deleted
                 && kubelet_responds
                 && !config.unconfirmed_pods.contains(&object.meta.uid)
             {
-                let requested_s = self.history(object).and_then(|history| history.grace_s);
-                let grace_s = requested_s.or(object.meta.deletion_grace_period_s);
+                let requested_grace_period_s =
+                    self.history(object).and_then(|history| history.grace_period_s);
+                let grace_period_s = requested_grace_period_s.or(object.meta.deletion_grace_period_s);
                 assumptions.insert(Assumption::PodUsesGrace(
-                    grace_s.unwrap_or(facts.termination_grace_period_s),
+                    grace_period_s.unwrap_or(facts.termination_grace_period_s),
                 ));
-            } else if graceful && is_deleted {
+            } else if has_grace_period && is_deleted {
                 assumptions.insert(Assumption::NoKubelet);
             }
         }

@@ -14,15 +14,17 @@ pub(super) fn add_endangered_claims(
     changes: &Changes<'_>,
     concerns: &mut Set<(Concern, ObjectKey)>,
 ) {
-    let nodes = changes
+    let removed_nodes = changes
         .removed
         .iter()
         .copied()
-        .filter(|object| cx.is(object.kind, NODE));
-    let nodes: Vec<&Object> = nodes.collect();
-    if !nodes.is_empty() {
+        .filter(|object| cx.is_kind(object.kind, NODE));
+    let removed_nodes: Vec<&Object> = removed_nodes.collect();
+    if !removed_nodes.is_empty() {
         for volume in cx.list(VOLUME, None) {
-            concerns.extend(stranded_claim(cx, volume, &nodes).map(|claim| (Concern::VolumeStranded, claim)));
+            concerns.extend(
+                stranded_claim(cx, volume, &removed_nodes).map(|claim| (Concern::VolumeStranded, claim)),
+            );
         }
     }
     // Some operators delete claims during finalization instead of owning them. A finalizer with `pvc` in its name
@@ -32,9 +34,9 @@ pub(super) fn add_endangered_claims(
         cx.cluster.kinds.get(object.kind).custom
             && finalizers.any(|finalizer| finalizer.contains("pvc") && is_operator_finalizer(finalizer))
     };
-    let operator_namespaces = changes.removed.iter().filter(deletes_claims);
-    let operator_namespaces: Set<Name> = operator_namespaces.map(|object| object.meta.namespace).collect();
-    if nodes.is_empty() && operator_namespaces.is_empty() {
+    let custom_resources = changes.removed.iter().filter(deletes_claims);
+    let operator_namespaces: Set<Name> = custom_resources.map(|object| object.meta.namespace).collect();
+    if removed_nodes.is_empty() && operator_namespaces.is_empty() {
         return;
     }
     for pod in &changes.deleted {
@@ -42,23 +44,27 @@ pub(super) fn add_endangered_claims(
             let claim = cx.last_known(mount.claim);
             // Skip ephemeral and new claims, and those that are already reported as deleted.
             if mount.template.is_some()
-                || claim.is_some_and(|claim| cx.active(claim.key()).is_none() || !cx.is_from_snapshot(claim))
+                || claim
+                    .is_some_and(|claim| cx.get_active(claim.key()).is_none() || !cx.is_from_snapshot(claim))
             {
                 continue;
             }
             let volume = claim.and_then(|claim| startup::volume_of(cx, claim));
-            let spec = &volume.map(|volume| cx.fields(volume)).unwrap_or_default()["spec"];
-            if nodes.iter().any(|node| node.meta.name == pods::node(pod)) {
-                if spec["hostPath"].is_object() {
+            let volume_spec = &volume.map(|volume| cx.fields(volume)).unwrap_or_default()["spec"];
+            if removed_nodes
+                .iter()
+                .any(|node| node.meta.name == pods::node_name(pod))
+            {
+                if volume_spec["hostPath"].is_object() {
                     concerns.insert((Concern::VolumeStranded, mount.claim));
-                } else if spec.is_null()
+                } else if volume_spec.is_null()
                     && claim.is_none_or(|claim| cx.fields(claim)["status"]["phase"] != "Pending")
                 {
                     concerns.insert((Concern::VolumeMayBeLocal, mount.claim));
                 }
             }
             if operator_namespaces.contains(&pod.meta.namespace)
-                && spec["persistentVolumeReclaimPolicy"] != "Retain"
+                && volume_spec["persistentVolumeReclaimPolicy"] != "Retain"
             {
                 concerns.insert((Concern::OperatorMayDeleteClaim, mount.claim));
             }
@@ -66,9 +72,13 @@ pub(super) fn add_endangered_claims(
     }
 }
 
-/// The volume's claim, if the volume is on one of the removed `nodes` and no other node can reach the volume. A volume
-/// that is tied only to a zone or region is network storage, which outlives its nodes.
-fn stranded_claim(cx: &mut ReconcileContext<'_>, volume: &Object, nodes: &[&Object]) -> Option<ObjectKey> {
+/// The volume's claim, if the volume is on one of `removed_nodes` and no other node can reach the volume. A volume that
+/// is tied only to a zone or region is network storage, which outlives its nodes.
+fn stranded_claim(
+    cx: &mut ReconcileContext<'_>,
+    volume: &Object,
+    removed_nodes: &[&Object],
+) -> Option<ObjectKey> {
     let fields = cx.fields(volume);
     let selector = startup::node_affinity(&fields);
     let terms = selector.get("nodeSelectorTerms")?;
@@ -78,7 +88,7 @@ fn stranded_claim(cx: &mut ReconcileContext<'_>, volume: &Object, nodes: &[&Obje
         && select(terms, "matchExpressions.key").iter().all(is_zonal);
     let matches_affinity = |node: &Object| placement::matches_terms(cx, selector, node);
     let is_stranded = !is_network_storage
-        && nodes.iter().copied().any(matches_affinity)
+        && removed_nodes.iter().copied().any(matches_affinity)
         && !cx
             .list(NODE, None)
             .any(|node| !node.meta.is_deleting() && matches_affinity(node));

@@ -81,17 +81,18 @@ fn exemptions(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Caveat> {
 
 /// The claims whose data may be destroyed if the objects in `deleted_keys` are deleted.
 fn claims_deleted_with(world: &mut World, mut deleted_keys: Vec<ObjectKey>) -> Vec<ObjectKey> {
-    let (mut keys, mut namespaces, mut kinds) = (Set::default(), Set::<Name>::default(), Vec::new());
+    let (mut all_deleted_keys, mut deleted_namespaces, mut deleted_kinds) =
+        (Set::default(), Set::<Name>::default(), Vec::new());
     let mut claims = world.with_reconcile_context(|cx| {
         while let Some(key) = deleted_keys.pop() {
-            let Some(object) = cx.get(key).filter(|_| keys.insert(key)) else {
+            let Some(object) = cx.get(key).filter(|_| all_deleted_keys.insert(key)) else {
                 continue;
             };
-            if cx.is(key.kind, NAMESPACE) {
-                namespaces.insert(key.name);
+            if cx.is_kind(key.kind, NAMESPACE) {
+                deleted_namespaces.insert(key.name);
             }
             if let Facts::Crd(CrdFacts { defines }) = object.facts {
-                kinds.extend(defines);
+                deleted_kinds.extend(defines);
             }
             if let Some(nested_inventory) = operators::inventory(cx, object) {
                 deleted_keys.extend(nested_inventory.objects.into_iter().map(Object::key));
@@ -105,7 +106,10 @@ fn claims_deleted_with(world: &mut World, mut deleted_keys: Vec<ObjectKey>) -> V
     claims.retain(|&claim| {
         let (mut ancestors, mut seen) = (alloc::vec![claim], Set::default());
         while let Some(key) = ancestors.pop() {
-            if keys.contains(&key) || namespaces.contains(&key.namespace) || kinds.contains(&key.kind) {
+            if all_deleted_keys.contains(&key)
+                || deleted_namespaces.contains(&key.namespace)
+                || deleted_kinds.contains(&key.kind)
+            {
                 return true;
             }
             let object = api.get(&key).filter(|_| seen.insert(key));

@@ -27,7 +27,8 @@ pub struct Impact {
     /// What stops working.
     #[doc(hidden)]
     pub outages: Vec<Outage>,
-    /// The id of each [limit](crate::controllers::LIMITS) that affects the result, with the objects involved.
+    /// The id of each [limit of the simulation](crate::controllers::LIMITS) that affects the result, with the objects
+    /// involved.
     #[doc(hidden)]
     pub limits: Vec<(&'static str, Vec<ObjectKey>)>,
 }
@@ -203,8 +204,8 @@ impl ImpactRun {
         if self.run.world().config().is_snapshot() {
             impact.caveats = removed_operator_caveats(self.run.view().initial_objects, &impact);
             assess_impact(self.run.resume(), &mut impact);
-            let exemptions = super::gitops::caveats(self.run.resume(), &impact);
-            impact.caveats.extend(exemptions);
+            let gitops_caveats = super::gitops::caveats(self.run.resume(), &impact);
+            impact.caveats.extend(gitops_caveats);
             impact.cluster = self.run.initial_cluster();
         }
         impact

@@ -1,4 +1,7 @@
 //! Forecasts what happens to each object after a deletion, explains why, and diagnoses stuck objects.
+//!
+//! A *run* simulates the controllers, often starting from a *snapshot* (a dump of a real cluster). It yields a
+//! *verdict* for each affected object: the outcome, with an explanation. The *baseline* is a run without the deletion.
 
 mod assumptions;
 mod caveats;

@@ -1,4 +1,5 @@
-//! Reduces the verdicts of a run on a snapshot to its net effect: status updates and short-lived objects are omitted.
+//! Reduces the verdicts of a run on a snapshot (a dump of a cluster) to the run's net effect: status updates and
+//! short-lived objects are omitted.
 
 use super::object_id::{ObjectId, Uids};
 use super::{Baseline, ExplanationStep, ObjectOutcome, Reason, Verdict, WaitsFor};
@@ -13,10 +14,10 @@ use alloc::vec::Vec;
 pub(super) type Origin = (KindId, Name, Option<Name>);
 
 pub(super) fn origin(object: &Object, initial_uids: &Uids) -> Origin {
-    let owner = controller_of(object)
+    let controller_uid = controller_of(object)
         .map(|owner| owner.uid)
         .filter(|uid| initial_uids.contains(uid));
-    (object.kind, object.meta.namespace, owner)
+    (object.kind, object.meta.namespace, controller_uid)
 }
 
 /// Removes the verdicts that have no net effect. Sets the outcome of new objects to [`ObjectOutcome::Created`], and
@@ -96,7 +97,7 @@ pub(super) fn add_claim_users(world: &mut World, verdicts: &mut [Verdict]) {
     world.with_reconcile_context(|cx| {
         let stuck_claims = verdicts
             .iter_mut()
-            .filter(|verdict| verdict.fate == ObjectOutcome::Stuck && cx.is(verdict.object.kind, CLAIM));
+            .filter(|verdict| verdict.fate == ObjectOutcome::Stuck && cx.is_kind(verdict.object.kind, CLAIM));
         let mut claims: crate::Map<_, _> = stuck_claims
             .map(|verdict| (verdict.object.key(), verdict))
             .collect();

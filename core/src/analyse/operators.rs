@@ -172,7 +172,7 @@ fn name_suggests_operator(cluster: &Cluster, workload: &Object, kind: KindId, fi
     if finalizer.contains("argocd.argoproj.io") {
         return name.ends_with("application-controller");
     }
-    let is_operator = ["operator", "controller", "manager"]
+    let has_operator_word = ["operator", "controller", "manager"]
         .iter()
         .any(|word| name.contains(word));
     let domain = finalizer.split('/').next().unwrap_or_default();
@@ -184,5 +184,5 @@ fn name_suggests_operator(cluster: &Cluster, workload: &Object, kind: KindId, fi
         |keyword: &str| alloc::format!("-{name}-").contains(&alloc::format!("-{}-", keyword.to_lowercase()));
     keywords
         .chain(kind.custom.then(|| names.text(kind.kind)))
-        .any(|keyword| name == keyword || is_operator && name_contains(keyword))
+        .any(|keyword| name == keyword || has_operator_word && name_contains(keyword))
 }

@@ -66,11 +66,11 @@ pub(super) fn outages(
     let mut outages = Vec::new();
     // `serving_workloads` has the workloads in `examined_namespaces` that have a ready pod.
     let (mut examined_namespaces, mut serving_workloads) = (Set::default(), Set::default());
-    for (&key, workload) in changes.disrupted.iter() {
-        if cx.is(key.kind, JOB) {
+    for (&key, workload) in changes.disrupted_workloads.iter() {
+        if cx.is_kind(key.kind, JOB) {
             let (before, after) = (cx.initial_fields(workload.object), cx.fields(workload.object));
-            let loses_index = before["status"]["failedIndexes"] != after["status"]["failedIndexes"];
-            if loses_index || has_failed(&after) && !has_failed(&before) {
+            let has_new_failed_index = before["status"]["failedIndexes"] != after["status"]["failedIndexes"];
+            if has_new_failed_index || has_failed(&after) && !has_failed(&before) {
                 outages.push(Outage::new(key, "job-fails"));
             }
         } else if workload.loses_ready_pod && !workload.is_incomplete && is_simulated(cx, key, controllers) {
@@ -124,7 +124,7 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
                 // An old ReplicaSet that still has pods can refer to objects that its Deployment no longer refers to.
                 let referrer = cx
                     .self_or_controller(object, DEPLOYMENT)
-                    .filter(|key| cx.active(*key).is_some());
+                    .filter(|key| cx.get_active(*key).is_some());
                 let referrer = referrer.unwrap_or(object.key());
                 for (missing, purpose) in references::required_objects(cx, object, None) {
                     if removed_keys.contains(&missing) && reported.insert((referrer, missing)) {
@@ -139,9 +139,9 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
 /// Whether the object remains and still needs the objects that it refers to. A finished Job and a ReplicaSet without
 /// replicas do not need them.
 fn uses_references(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
-    let is_idle = cx.is(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0
-        || cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object));
-    !is_idle && cx.active(object.key()).is_some() && !cx.is_terminating(object.meta.namespace)
+    let is_idle = cx.is_kind(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0
+        || cx.is_kind(object.kind, JOB) && job::is_finished(&cx.fields(object));
+    !is_idle && cx.get_active(object.key()).is_some() && !cx.is_terminating(object.meta.namespace)
 }
 
 /// Whether `controllers` includes every controller that is needed to replace the workload's pods. A workload controller
@@ -149,7 +149,7 @@ fn uses_references(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
 fn is_simulated(cx: &ReconcileContext<'_>, workload: ObjectKey, controllers: ControllerSet) -> bool {
     let kind = cx.text(cx.cluster.kinds.get(workload.kind).kind);
     controllers.names().any(|name| name.eq_ignore_ascii_case(kind))
-        && (!cx.is(workload.kind, DEPLOYMENT) || controllers.contains("replicaset"))
+        && (!cx.is_kind(workload.kind, DEPLOYMENT) || controllers.contains("replicaset"))
         && controllers.contains("kubelet")
 }
 

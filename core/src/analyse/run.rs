@@ -207,7 +207,7 @@ impl ForecastRun {
     fn send_deletes(&mut self) {
         // Wait until the garbage collector's rate limiter has regained the tokens used while settling. In a real
         // cluster, an idle collector has a full token bucket.
-        let refill_duration = self.world.throttle().fills_in(self.world.now());
+        let refill_duration = self.world.throttle().time_until_full(self.world.now());
         if refill_duration > Duration::ZERO && !self.query.delete.is_empty() {
             let refilled_at = self.world.now() + refill_duration;
             self.apply(&Action::Fault(Fault::Sleep(refilled_at)));

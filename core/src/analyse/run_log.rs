@@ -31,7 +31,7 @@ pub(super) struct ObjectHistory {
     /// When the object last lost an owner reference.
     pub(super) reference_removed_at: Option<Time>,
     /// The grace period at the start of the deletion, in seconds.
-    pub(super) grace_s: Option<i64>,
+    pub(super) grace_period_s: Option<i64>,
     pub(super) written_at: Option<Time>,
     /// When the garbage collector last decided to keep the object.
     pub(super) kept_at: Option<Time>,
@@ -254,7 +254,7 @@ impl RunLog {
 
     fn record_deletion_start(&mut self, id: ObjectId, actor: Actor, after: &Object, at: Time) {
         self.record_delete_request(id, actor, after, at);
-        self.history_mut(id).grace_s = after.meta.deletion_grace_period_s;
+        self.history_mut(id).grace_period_s = after.meta.deletion_grace_period_s;
         if !after.meta.grace_period_is_zero() {
             self.add_reason(id, Rule("API-12"), Reason::GracePeriod, Vec::new(), at);
         }

@@ -37,6 +37,7 @@ pub struct ExplanationStep {
     pub reason: Reason,
     /// The other objects involved.
     pub refs: Vec<Identity>,
+    /// When the step happened.
     pub at: Time,
 }
 

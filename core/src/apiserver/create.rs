@@ -93,7 +93,7 @@ impl ApiServer {
         match self.namespace(cx.cluster, namespace) {
             None if self.namespaces_assumed => Ok(()),
             None => Err(Response::failure(Reason::NotFound)),
-            Some(found) => match &found.facts {
+            Some(namespace_object) => match &namespace_object.facts {
                 Facts::Namespace(facts) if facts.phase == NamespacePhase::Terminating => {
                     let cause = Cause {
                         reason: CauseReason::NamespaceTerminating,

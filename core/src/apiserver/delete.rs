@@ -90,25 +90,25 @@ impl ApiServer {
         let kind = cx.cluster.kinds.get(stored.kind);
         let finalizers = finalizers_for_policy(kind, &stored.meta, options);
         let meta = &stored.meta;
-        let has_grace = kind.graceful && !(meta.is_deleting() && meta.grace_period_is_zero());
-        if !has_grace && meta.finalizers.is_empty() && finalizers.is_none() {
+        let has_grace_period = kind.graceful && !(meta.is_deleting() && meta.grace_period_is_zero());
+        if !has_grace_period && meta.finalizers.is_empty() && finalizers.is_none() {
             return self.remove_from_storage(cx, stored, options);
         }
         let dry_run = options.is_dry_run();
         let mut object = Object::clone(stored);
-        let grace = begin_graceful_deletion(cx, &mut object, options);
-        if grace == GracefulDeletion::Pending {
+        let graceful_deletion = begin_graceful_deletion(cx, &mut object, options);
+        if graceful_deletion == GracefulDeletion::Pending {
             return Ok(Response::object(status_code(options, false), stored.clone()));
         }
         if let Some(finalizers) = finalizers {
             object.meta.finalizers = finalizers;
         }
         let has_finalizers = !object.meta.finalizers.is_empty();
-        let (rule, object_remains) = match grace {
+        let (rule, object_remains) = match graceful_deletion {
             GracefulDeletion::Graceful(seconds) => (Rule("API-12"), has_finalizers || seconds > 0),
             _ => (Rule("API-14"), has_finalizers),
         };
-        if grace == GracefulDeletion::None {
+        if graceful_deletion == GracefulDeletion::None {
             if !has_finalizers {
                 return self.remove_without_update(cx, stored, options);
             }
@@ -273,13 +273,11 @@ fn pod_grace_period(object: &Object, requested_seconds: Option<i64>) -> i64 {
 /// Reproduces a `deletecollection` bug in 1.21 and earlier: all objects share one `DeleteOptions`, so the grace period
 /// computed for one pod applies to the following pods (API-19).
 fn carry_over_grace_period(options: &mut DeleteOptions, before: &Object, response: &Response) {
-    let has_grace = matches!(before.facts, Facts::Pod(_));
+    let is_pod = matches!(before.facts, Facts::Pod(_));
     let is_terminating = before.meta.is_deleting();
     // The grace period of a pod that is already terminating carries over only if that period is not 0 and the options
     // specify no grace period.
-    if !has_grace
-        || is_terminating && (before.meta.grace_period_is_zero() || options.grace_period_s.is_some())
-    {
+    if !is_pod || is_terminating && (before.meta.grace_period_is_zero() || options.grace_period_s.is_some()) {
         return;
     }
     if let Some(pod) = response.as_object() {
@@ -327,16 +325,21 @@ fn finalizers_for_policy(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions
         (DefaultPolicy::OrphanDependents, None, None, None) => Some(Name::ORPHAN),
         (DefaultPolicy::DeleteDependents, None, None, None) => None,
     };
-    let same_set = gc_finalizers
+    let is_unchanged = gc_finalizers
         .iter()
         .all(|&finalizer| meta.has_finalizer(finalizer) == (requested_finalizer == Some(finalizer)));
-    if same_set {
+    if is_unchanged {
         return None;
     }
-    let others = meta
+    let other_finalizers = meta
         .finalizers
         .iter()
         .copied()
         .filter(|finalizer| !gc_finalizers.contains(finalizer));
-    Some(others.chain(requested_finalizer).collect::<Vec<Name>>().into())
+    Some(
+        other_finalizers
+            .chain(requested_finalizer)
+            .collect::<Vec<Name>>()
+            .into(),
+    )
 }

@@ -9,10 +9,10 @@ pub(super) fn with_changes(
 ) -> List<(Name, Name)> {
     let mut list: Vec<(Name, Name)> = labels.to_vec();
     for (key, value) in changes {
-        let index = list.binary_search_by(|&(other, _)| names.compare(other, key));
-        match (index, value) {
-            (Ok(found), Some(value)) => list[found].1 = value,
-            (Ok(found), None) => drop(list.remove(found)),
+        let search_result = list.binary_search_by(|&(other, _)| names.compare(other, key));
+        match (search_result, value) {
+            (Ok(index), Some(value)) => list[index].1 = value,
+            (Ok(index), None) => drop(list.remove(index)),
             (Err(index), Some(value)) => list.insert(index, (key, value)),
             (Err(_), None) => {}
         }

@@ -131,20 +131,20 @@ impl ApiServer {
         &self,
         cx: &Context<'_>,
         target: &Target,
-        version: u64,
+        resource_version: u64,
     ) -> ApiResult<Arc<Object>> {
         let Some(stored) = self.get(&target.key()) else {
             // The request body includes the namespace's UID, which acts as a precondition. Older Kubernetes versions
             // therefore return Conflict instead of NotFound.
-            let not_found = cx.cluster.has(Switch::ApiPutMissingWithUidNotFound);
-            return Err(Response::failure(if not_found {
+            let returns_not_found = cx.cluster.has(Switch::ApiPutMissingWithUidNotFound);
+            return Err(Response::failure(if returns_not_found {
                 Reason::NotFound
             } else {
                 Reason::Conflict
             }));
         };
         // An update without a resourceVersion is unconditional.
-        if version != 0 && stored.meta.resource_version != version {
+        if resource_version != 0 && stored.meta.resource_version != resource_version {
             return Err(Response::failure(Reason::Conflict));
         }
         Ok(stored.clone())
@@ -154,6 +154,7 @@ impl ApiServer {
 /// Applies the propagation policy to a namespace's own finalizers (NS-1). Unlike for other kinds,
 /// `orphanDependents: false` means Foreground.
 fn finalizers_for_policy(stored: &List<Name>, options: &DeleteOptions) -> List<Name> {
+    // `orphan_dependents` and `policy` are the values of the delete options that select `finalizer`.
     let should_have = |finalizer: Name, orphan_dependents: bool, policy: Policy| {
         if let Some(orphan) = options.orphan_dependents {
             orphan == orphan_dependents
@@ -163,20 +164,20 @@ fn finalizers_for_policy(stored: &List<Name>, options: &DeleteOptions) -> List<N
             stored.contains(&finalizer)
         }
     };
-    let mut list: Vec<Name> = stored.to_vec();
-    for (finalizer, should_have) in [
+    let mut finalizers: Vec<Name> = stored.to_vec();
+    for (finalizer, is_required) in [
         (Name::ORPHAN, should_have(Name::ORPHAN, true, Policy::Orphan)),
         (
             Name::FOREGROUND_DELETION,
             should_have(Name::FOREGROUND_DELETION, false, Policy::Foreground),
         ),
     ] {
-        if !should_have {
-            list.retain(|&other| other != finalizer);
-        } else if !list.contains(&finalizer) {
+        if !is_required {
+            finalizers.retain(|&other| other != finalizer);
+        } else if !finalizers.contains(&finalizer) {
             // Upstream uses Go's random map order. Appending keeps the result deterministic.
-            list.push(finalizer);
+            finalizers.push(finalizer);
         }
     }
-    list.into()
+    finalizers.into()
 }

@@ -11,7 +11,7 @@ const DEFAULT_GRACE_PERIOD_S: i64 = 30;
 ///
 /// Scenario files may omit most fields of a pod. So a body without a node keeps the stored node, and a body with no
 /// node, no tolerations and the default grace period keeps the whole stored spec.
-pub(super) fn with_spec(stored: &PodFacts, body: &PodFacts, adds_defaults: bool) -> Option<Facts> {
+pub(super) fn with_spec(stored: &PodFacts, body: &PodFacts, adds_default_tolerations: bool) -> Option<Facts> {
     let mut pod = stored.clone();
     let has_spec = body.node != Name::EMPTY
         || body.termination_grace_period_s != DEFAULT_GRACE_PERIOD_S
@@ -27,9 +27,10 @@ pub(super) fn with_spec(stored: &PodFacts, body: &PodFacts, adds_defaults: bool)
         if !is_valid {
             return None;
         }
-        let new = tolerations(if adds_defaults { admitted } else { body });
-        if new != tolerations(stored) {
-            Arc::make_mut(pod.detail.get_or_insert_default()).tolerations = new.iter().copied().collect();
+        let new_tolerations = tolerations(if adds_default_tolerations { admitted } else { body });
+        if new_tolerations != tolerations(stored) {
+            Arc::make_mut(pod.detail.get_or_insert_default()).tolerations =
+                new_tolerations.iter().copied().collect();
         }
     }
     let deletion_cost = |pod: &PodFacts| pod.detail.as_ref().map_or(0, |detail| detail.deletion_cost);
@@ -43,10 +44,10 @@ pub(super) fn tolerations(pod: &PodFacts) -> &[Toleration] {
     pod.detail.as_deref().map_or(&[], |detail| &detail.tolerations)
 }
 
-/// Whether `new` contains the toleration `old`. Only its `tolerationSeconds` may differ (upstream:
+/// Whether `new_tolerations` contains the toleration `old`. Only its `tolerationSeconds` may differ (upstream:
 /// `validateOnlyAddedTolerations`).
-fn is_preserved(old: &Toleration, new: &[Toleration]) -> bool {
-    new.iter().any(|new| {
+fn is_preserved(old: &Toleration, new_tolerations: &[Toleration]) -> bool {
+    new_tolerations.iter().any(|new| {
         *new == Toleration {
             seconds: new.seconds,
             ..*old

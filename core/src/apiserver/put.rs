@@ -35,9 +35,9 @@ impl ApiServer {
             if !is_status_update && body.meta.uid == Name::EMPTY && CREATED_BY_PUT.contains(&kind) {
                 return self.create_by_put(cx, target, body);
             }
-            let conflict =
+            let is_conflict =
                 !cx.cluster.has(Switch::ApiPutMissingWithUidNotFound) && body.meta.uid != Name::EMPTY;
-            return Err(Response::failure(if conflict {
+            return Err(Response::failure(if is_conflict {
                 Reason::Conflict
             } else {
                 Reason::NotFound

@@ -7,16 +7,18 @@ use crate::object::{Facts, Name, Object, Reason};
 
 impl ApiServer {
     /// Sets the maximum number of unfinished pods in a namespace. `None` removes the limit.
-    pub fn set_quota(&mut self, namespace: Name, pods: Option<u32>) {
-        match pods {
-            Some(pods) => drop(self.quotas.insert(namespace, pods)),
+    pub fn set_quota(&mut self, namespace: Name, max_pods: Option<u32>) {
+        match max_pods {
+            Some(max_pods) => drop(self.quotas.insert(namespace, max_pods)),
             None => drop(self.quotas.remove(&namespace)),
         }
     }
 
     /// The pod limit of each namespace that has one.
     pub fn quotas(&self) -> impl Iterator<Item = (Name, u32)> {
-        self.quotas.iter().map(|(&namespace, &pods)| (namespace, pods))
+        self.quotas
+            .iter()
+            .map(|(&namespace, &max_pods)| (namespace, max_pods))
     }
 
     /// Rejects a new pod with 403 if its namespace is at its limit.

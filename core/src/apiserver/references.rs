@@ -45,15 +45,15 @@ fn strategic_merge(references: &List<OwnerReference>, directives: &[OwnerDirecti
             OwnerDirective::Set(reference) => patch_entries.push(*reference),
         }
     }
-    let live: Vec<OwnerReference> = references
+    let stored_entries: Vec<OwnerReference> = references
         .iter()
         .filter(|reference| !deleted_uids.contains(&reference.uid))
         .copied()
         .collect();
     if patch_entries.is_empty() {
-        return live.into();
+        return stored_entries.into();
     }
-    let mut entries = live.clone();
+    let mut entries = stored_entries.clone();
     for reference in &patch_entries {
         match entries.iter_mut().find(|entry| entry.uid == reference.uid) {
             Some(entry) => overlay(entry, reference),
@@ -64,7 +64,7 @@ fn strategic_merge(references: &List<OwnerReference>, directives: &[OwnerDirecti
     let (mut from_patch, unpatched): (Vec<_>, Vec<_>) =
         entries.into_iter().partition(|entry| rank(entry.uid).is_some());
     sort_by_key(&mut from_patch, |entry| rank(entry.uid));
-    interleaved(&unpatched, &from_patch, &live).into()
+    interleaved(&unpatched, &from_patch, &stored_entries).into()
 }
 
 /// Copies the fields that are set in `patch`.
@@ -83,17 +83,17 @@ fn overlay(entry: &mut OwnerReference, patch: &OwnerReference) {
 }
 
 /// Merges two lists, preserving the order of each. An `unpatched` entry goes before the next `from_patch` entry only if
-/// the two are in that order in `live`.
+/// the two are in that order in `stored_entries`.
 fn interleaved(
     unpatched: &[OwnerReference],
     from_patch: &[OwnerReference],
-    live: &[OwnerReference],
+    stored_entries: &[OwnerReference],
 ) -> Vec<OwnerReference> {
-    let position = |entry: &OwnerReference| live.iter().position(|other| other.uid == entry.uid);
+    let position = |entry: &OwnerReference| stored_entries.iter().position(|other| other.uid == entry.uid);
     let mut merged = Vec::with_capacity(unpatched.len() + from_patch.len());
-    let (mut left, mut right) = (unpatched.iter().peekable(), from_patch.iter().peekable());
+    let (mut unpatched_iter, mut patch_iter) = (unpatched.iter().peekable(), from_patch.iter().peekable());
     loop {
-        let unpatched_first = match (left.peek(), right.peek()) {
+        let unpatched_first = match (unpatched_iter.peek(), patch_iter.peek()) {
             (None, None) => return merged,
             (Some(_), None) => true,
             (None, Some(_)) => false,
@@ -102,9 +102,9 @@ fn interleaved(
             }
         };
         merged.extend(if unpatched_first {
-            left.next()
+            unpatched_iter.next()
         } else {
-            right.next()
+            patch_iter.next()
         });
     }
 }

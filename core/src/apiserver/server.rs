@@ -236,13 +236,13 @@ fn route(cluster: &Cluster, request: &Request) -> ApiResult<()> {
         namespace,
         name,
     } = request.target;
-    let info = cluster.kinds.get(kind);
-    let served = info
+    let kind_info = cluster.kinds.get(kind);
+    let served = kind_info
         .versions
         .iter()
         .any(|version| version.api_version == api_version && version.served);
     let is_namespace = namespace::is_namespace(cluster, kind);
-    let namespaced = info.is_namespaced();
+    let namespaced = kind_info.is_namespaced();
     let in_namespace = namespace != Name::EMPTY;
     let path_exists = match request.verb {
         Verb::List | Verb::Create(_) | Verb::DeleteCollection(_) => namespaced || !in_namespace,

@@ -101,10 +101,10 @@ impl Store {
 
     /// Drops up to `limit` slots, and returns the number dropped. Lookups fail after the first call.
     pub(super) fn unload(&mut self, limit: usize) -> usize {
-        let before = self.slots.len();
-        self.slots.truncate(before.saturating_sub(limit));
+        let len_before = self.slots.len();
+        self.slots.truncate(len_before.saturating_sub(limit));
         self.by_key = Map::default();
-        before - self.slots.len()
+        len_before - self.slots.len()
     }
 
     pub(super) fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
@@ -176,15 +176,18 @@ impl Store {
     }
 
     fn get_or_create_collection(&mut self, kind: KindId, namespace: Name) -> u32 {
-        let new = to_index(self.collections.len());
-        let collection = *self.collection_by_key.entry((kind, namespace)).or_insert(new);
-        if collection == new {
+        let new_collection = to_index(self.collections.len());
+        let collection = *self
+            .collection_by_key
+            .entry((kind, namespace))
+            .or_insert(new_collection);
+        if collection == new_collection {
             self.collections.push(Vec::new());
             let kind = kind.0 as usize;
             if self.collections_by_kind.len() <= kind {
                 self.collections_by_kind.resize(kind + 1, Vec::new());
             }
-            self.collections_by_kind[kind].push(new);
+            self.collections_by_kind[kind].push(new_collection);
         }
         collection
     }
@@ -232,7 +235,7 @@ mod tests {
         })
     }
 
-    fn paths(names: &Names, store: &Store, kind: u32, namespace: &str) -> Vec<String> {
+    fn listed_keys(names: &Names, store: &Store, kind: u32, namespace: &str) -> Vec<String> {
         let namespace = names.find(namespace).expect("interned");
         let objects = store.list(names, KindId(kind), namespace);
         objects
@@ -249,8 +252,8 @@ mod tests {
             store.insert(object(&mut names, 0, namespace, name));
         }
         store.insert(object(&mut names, 1, "a", "other-kind"));
-        assert_eq!(paths(&names, &store, 0, ""), ["a-b/x", "a/y", "a/z", "b/x"]);
-        assert_eq!(paths(&names, &store, 0, "a"), ["a/y", "a/z"]);
+        assert_eq!(listed_keys(&names, &store, 0, ""), ["a-b/x", "a/y", "a/z", "b/x"]);
+        assert_eq!(listed_keys(&names, &store, 0, "a"), ["a/y", "a/z"]);
     }
 
     #[test]

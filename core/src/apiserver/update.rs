@@ -59,9 +59,9 @@ impl ApiServer {
     ) -> ApiResult<Response> {
         let should_remove =
             new.meta.finalizers.is_empty() && stored.meta.is_deleting() && stored.meta.grace_period_is_zero();
-        let is_blocked = namespace::has_spec_finalizers(&new);
+        let has_spec_finalizers = namespace::has_spec_finalizers(&new);
         let new = Arc::new(new);
-        if should_remove && !is_blocked {
+        if should_remove && !has_spec_finalizers {
             if !dry_run {
                 let rule = if namespace::is_namespace(cx.cluster, new.kind) {
                     Rule("NS-3")

@@ -143,23 +143,24 @@ fn count_key_errors(key: &str) -> usize {
 fn validate_owner_references(cluster: &Cluster, references: &[OwnerReference], causes: &mut Vec<Cause>) {
     use CauseReason::{FieldValueInvalid, FieldValueRequired};
     let names = &cluster.names;
-    let indexed = cluster.has(Switch::ApiOwnerReferenceIndexedCauses);
-    let missing_field_reason = if indexed {
+    let paths_have_index = cluster.has(Switch::ApiOwnerReferenceIndexedCauses);
+    let missing_field_reason = if paths_have_index {
         FieldValueRequired
     } else {
         FieldValueInvalid
     };
-    let field_path = |index: usize, field: fn(u32) -> Field, unindexed: Field| match u32::try_from(index) {
-        Ok(index) if indexed => field(index),
-        _ => unindexed,
-    };
+    let field_path =
+        |index: usize, indexed_field: fn(u32) -> Field, unindexed_field: Field| match u32::try_from(index) {
+            Ok(index) if paths_have_index => indexed_field(index),
+            _ => unindexed_field,
+        };
     let mut has_controller = false;
     for (index, reference) in references.iter().enumerate() {
-        let api_version = field_path(index, Field::OwnerApiVersion, Field::AnyOwnerApiVersion);
+        let api_version_field = field_path(index, Field::OwnerApiVersion, Field::AnyOwnerApiVersion);
         if reference.api_version == Name::EMPTY {
-            causes.push(cause(missing_field_reason, api_version));
+            causes.push(cause(missing_field_reason, api_version_field));
         } else if !is_api_version(names.text(reference.api_version)) {
-            causes.push(invalid(api_version));
+            causes.push(invalid(api_version_field));
         }
         for (value, field) in [
             (
@@ -197,11 +198,11 @@ fn validate_owner_references(cluster: &Cluster, references: &[OwnerReference], c
 
 /// Validates finalizer names, and rejects `orphan` together with `foregroundDeletion` (API-3).
 fn validate_finalizers(cluster: &Cluster, kind: KindId, finalizers: &[Name], causes: &mut Vec<Cause>) {
-    let custom = cluster.kinds.get(kind).custom;
+    let is_custom_resource = cluster.kinds.get(kind).custom;
     for (index, &finalizer) in (0..).zip(finalizers) {
         let text = cluster.names.text(finalizer);
         let is_standard = [Name::ORPHAN, Name::FOREGROUND_DELETION, Name::KUBERNETES].contains(&finalizer);
-        if !is_qualified_name(text) || !(custom || is_standard || text.contains('/')) {
+        if !is_qualified_name(text) || !(is_custom_resource || is_standard || text.contains('/')) {
             causes.push(invalid(Field::Finalizer(index)));
         }
     }

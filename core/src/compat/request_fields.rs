@@ -1,8 +1,8 @@
 //! Passes the fields that reconcilers read (see [`fields_read`](crate::controllers::fields_read)) from a client's POST,
 //! PUT or PATCH to the reconcilers.
 //!
-//! Fields are looked up by uid, and a request body has no uid of its own. So the body gets a placeholder uid. The world
-//! restores the body's original `uid` value, which may be empty, before the API server sees the request.
+//! Fields are looked up by UID, and a request body has no UID of its own, so the body gets a placeholder UID. The
+//! simulation restores the body's original `uid` value, which may be empty, before the API server sees the request.
 
 use crate::model::{Patch, Request, Verb};
 use crate::object::{Name, Names, Object};

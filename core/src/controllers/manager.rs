@@ -9,7 +9,7 @@ use crate::object::Time;
 use crate::workloads::Workloads;
 use alloc::boxed::Box;
 
-/// Owns the controllers of a world and routes queues and informers to them.
+/// Owns the controllers of a simulated cluster, and routes queues and informers to them.
 ///
 /// Add new controllers only at the end of [`Manager::all`]. The order of that array determines the order of steps,
 /// which permalinks depend on.
@@ -19,6 +19,7 @@ pub(crate) struct Manager {
     pub(crate) workloads: Workloads,
     pub(crate) namespaces: NamespaceController,
     pub(crate) nodes: Option<Box<Nodes>>,
+    /// The timers of the timer-driven actors, such as kubelets; see [`Agent`](crate::model::Agent).
     pub(crate) agents: Agents,
     pub(crate) reconcilers: Reconcilers,
 }

@@ -1,7 +1,7 @@
 //! The controller interface, the selection of controllers, and the reconcilers.
 //!
-//! The world drives every controller through the `Controller` trait. Most controllers do not implement it themselves:
-//! they are a `Reconciler` in `builtin/`, a pair of functions that the runtime in `reconcile/` schedules.
+//! The simulation drives every controller through the `Controller` trait. Most controllers do not implement it
+//! themselves: they are a `Reconciler` in `builtin/`, a pair of functions that the runtime in `reconcile/` schedules.
 
 mod builtin;
 pub(crate) mod limits;

@@ -36,6 +36,7 @@ pub struct ControllerSet(u64);
 impl ControllerSet {
     /// Every controller.
     pub fn all() -> Self {
+        // Bit `i` selects `NAMES[i]`. Bit 0 would select the wildcard, and is never set.
         ControllerSet((1 << NAMES.len()) - 2)
     }
 

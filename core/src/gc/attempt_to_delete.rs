@@ -52,7 +52,7 @@ struct Attempt {
 enum Step {
     ReadItem,
     ReadOwner {
-        reference: usize,
+        reference_index: usize,
     },
     /// Removes the references to dangling and waiting owners.
     Strip(ReferencePatch),
@@ -70,7 +70,7 @@ enum Step {
 }
 
 /// What an attempt does next: send a request, now or at a later time, or finish.
-enum Next {
+enum NextAction {
     Call(Step, Request),
     CallAt(Time, Step, Request),
     End(Outcome),
@@ -82,6 +82,7 @@ struct RunningAttempt<'a> {
     identity: Identity,
     live: Option<Arc<Object>>,
     solid_owners: u32,
+    /// The version-dependent behaviours that are enabled.
     switches: Switches,
     dangling: &'a mut Vec<Name>,
     waiting: &'a mut Vec<Name>,
@@ -146,14 +147,14 @@ impl DeleteWorker {
         shared.graph.digest_id(attempt.node, cluster, digester);
         digester.number(match attempt.step {
             Step::ReadItem => 1,
-            Step::ReadOwner { reference } => 0x100 + reference as u64,
+            Step::ReadOwner { reference_index } => 0x100 + reference_index as u64,
             Step::Strip(patch) => 0x10 + patch.digest_state(),
             Step::Unblock(patch) => 0x20 + patch.digest_state(),
             Step::Delete { with_version, .. } => 0x30 + u64::from(with_version),
             Step::ReadAfterConflict { .. } => 0x40,
             Step::RemoveFinalizer(removal) => {
-                let (conflicts, patching) = removal.digest_state();
-                0x50 + 2 * conflicts as u64 + u64::from(patching)
+                let (conflict_count, patching) = removal.digest_state();
+                0x50 + 2 * conflict_count as u64 + u64::from(patching)
             }
         });
         if let Some(live) = &attempt.live {
@@ -172,11 +173,16 @@ impl DeleteWorker {
 
 impl RunningAttempt<'_> {
     /// Returns the suspended attempt if it has another request to send. Otherwise finishes the queue item.
-    fn suspend_or_finish(self, next: Next, shared: &mut SharedState, cx: &mut GcContext) -> Option<Attempt> {
+    fn suspend_or_finish(
+        self,
+        next: NextAction,
+        shared: &mut SharedState,
+        cx: &mut GcContext,
+    ) -> Option<Attempt> {
         let (backoff_until, step, request) = match next {
-            Next::Call(step, request) => (None, step, request),
-            Next::CallAt(time, step, request) => (Some(time), step, request),
-            Next::End(outcome) => {
+            NextAction::Call(step, request) => (None, step, request),
+            NextAction::CallAt(time, step, request) => (Some(time), step, request),
+            NextAction::End(outcome) => {
                 shared.finish(QUEUE, self.node, outcome, cx);
                 return None;
             }
@@ -199,19 +205,19 @@ impl RunningAttempt<'_> {
         })
     }
 
-    fn begin(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> Next {
+    fn begin(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         let node = &shared.graph[self.node];
         if node.is_virtual() {
             let current = shared.graph.find(self.identity.uid);
             if current.is_none_or(|current| !shared.graph[current].is_virtual()) {
-                return Next::End(Outcome::Forget(QueueReason::StaleVirtual, Rule("GC-31")));
+                return NextAction::End(Outcome::Forget(QueueReason::StaleVirtual, Rule("GC-31")));
             }
         }
         if node.is_being_deleted() && !node.is_deleting_dependents() {
-            return Next::End(Outcome::Success(QueueReason::AlreadyDeleting, Rule("GC-32")));
+            return NextAction::End(Outcome::Success(QueueReason::AlreadyDeleting, Rule("GC-32")));
         }
         match request_target(&self.identity, cx.mapper) {
-            Ok(target) => Next::Call(
+            Ok(target) => NextAction::Call(
                 Step::ReadItem,
                 Request {
                     target,
@@ -221,7 +227,7 @@ impl RunningAttempt<'_> {
             Err(error) => {
                 const RULE: Rule = Rule("GC-33");
                 self.record_decision(Decision::Unreadable, RULE, cx);
-                Next::End(match error {
+                NextAction::End(match error {
                     TargetError::Unmapped => Outcome::Retry(QueueReason::UnmappedKind, RULE),
                     TargetError::MissingNamespace => Outcome::Forget(QueueReason::ScopeMismatch, RULE),
                 })
@@ -235,10 +241,10 @@ impl RunningAttempt<'_> {
         response: &Response,
         shared: &mut SharedState,
         cx: &mut GcContext,
-    ) -> Next {
+    ) -> NextAction {
         match step {
             Step::ReadItem => self.on_item_read(response, shared, cx),
-            Step::ReadOwner { reference } => self.on_owner_read(reference, response, shared, cx),
+            Step::ReadOwner { reference_index } => self.on_owner_read(reference_index, response, shared, cx),
             Step::Strip(mut patch) => {
                 let progress = patch.handle_response(response, ReferenceChange::Strip(self.dangling), cx);
                 self.continue_strip(patch, progress)
@@ -259,12 +265,17 @@ impl RunningAttempt<'_> {
         }
     }
 
-    fn on_item_read(&mut self, response: &Response, shared: &mut SharedState, cx: &mut GcContext) -> Next {
+    fn on_item_read(
+        &mut self,
+        response: &Response,
+        shared: &mut SharedState,
+        cx: &mut GcContext,
+    ) -> NextAction {
         if response.code == 404 {
             return self.report_missing(Rule("GC-34"), shared, cx);
         }
         let Some(live) = response.as_object().filter(|_| response.is_success()) else {
-            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
+            return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
         };
         if live.meta.uid != self.identity.uid {
             return self.report_missing(Rule("GC-34"), shared, cx);
@@ -274,21 +285,21 @@ impl RunningAttempt<'_> {
         }
         if live.meta.owner_references.is_empty() {
             self.record_decision(Decision::NoOwners, Rule("GC-37"), cx);
-            return Next::End(Outcome::Success(QueueReason::Done, Rule("GC-37")));
+            return NextAction::End(Outcome::Success(QueueReason::Done, Rule("GC-37")));
         }
         self.live = Some(live.clone());
         self.classify(0, shared, cx)
     }
 
     /// Reports a missing object to the graph builder with a virtual delete event (GC-35).
-    fn report_missing(&mut self, rule: Rule, shared: &mut SharedState, cx: &mut GcContext) -> Next {
+    fn report_missing(&mut self, rule: Rule, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         shared.queue_virtual_delete(self.identity, Rule("GC-35"), cx);
-        Next::End(Outcome::Forget(QueueReason::Gone, rule))
+        NextAction::End(Outcome::Forget(QueueReason::Gone, rule))
     }
 
     /// Removes the `foregroundDeletion` finalizer if no dependent blocks the owner, and otherwise queues the blocking
     /// dependents (upstream: `processDeletingDependentsItem`; GC-50).
-    fn process_deleting_dependents(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> Next {
+    fn process_deleting_dependents(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         const RULE: Rule = Rule("GC-50");
         let uid = self.identity.uid;
         let Blockers {
@@ -312,32 +323,39 @@ impl RunningAttempt<'_> {
         if !skips_terminating || terminating < blocking {
             shared.add_dependents_to_delete(self.node, should_enqueue, QueueReason::OwnerWaits, RULE, cx);
         }
-        Next::End(Outcome::Success(QueueReason::Done, RULE))
+        NextAction::End(Outcome::Success(QueueReason::Done, RULE))
     }
 
     /// Classifies the references starting at index `first`, stopping at the first owner that needs a GET (upstream:
     /// `classifyReferences`; GC-38).
-    fn classify(&mut self, first: usize, shared: &mut SharedState, cx: &mut GcContext) -> Next {
+    fn classify(&mut self, first: usize, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         const RULE: Rule = Rule("GC-39");
         let Some(live) = self.live.clone() else {
-            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
+            return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
         };
         for (index, reference) in live.meta.owner_references.iter().enumerate().skip(first) {
             let item_namespace = self.identity.namespace;
-            let cached = [Name::EMPTY, item_namespace].into_iter().find_map(|namespace| {
+            let absent_owner = [Name::EMPTY, item_namespace].into_iter().find_map(|namespace| {
                 let owner = Identity::of_reference(reference, namespace);
                 shared.absent_owners.has(&owner).then_some(owner)
             });
-            if let Some(owner) = cached {
+            if let Some(owner) = absent_owner {
                 shared.cache_hits += 1;
                 cx.fx.push(|| Effect::CacheHit { owner, rule: RULE });
-                self.record_class(reference, ReferenceClass::Dangling, ClassReason::CachedAbsent, cx);
+                self.record_classification(
+                    reference,
+                    ReferenceClass::Dangling,
+                    ClassReason::CachedAbsent,
+                    cx,
+                );
                 continue;
             }
             shared.cache_misses += 1;
             return match request_target(&Identity::of_reference(reference, item_namespace), cx.mapper) {
-                Ok(target) => Next::Call(
-                    Step::ReadOwner { reference: index },
+                Ok(target) => NextAction::Call(
+                    Step::ReadOwner {
+                        reference_index: index,
+                    },
                     Request {
                         target,
                         verb: Verb::Get,
@@ -351,7 +369,7 @@ impl RunningAttempt<'_> {
                         RULE,
                         cx,
                     );
-                    Next::End(Outcome::Retry(QueueReason::UnmappedKind, RULE))
+                    NextAction::End(Outcome::Retry(QueueReason::UnmappedKind, RULE))
                 }
                 Err(TargetError::MissingNamespace) => {
                     self.record_decision(
@@ -361,7 +379,7 @@ impl RunningAttempt<'_> {
                         RULE,
                         cx,
                     );
-                    Next::End(Outcome::Forget(QueueReason::ScopeMismatch, RULE))
+                    NextAction::End(Outcome::Forget(QueueReason::ScopeMismatch, RULE))
                 }
             };
         }
@@ -374,7 +392,7 @@ impl RunningAttempt<'_> {
         response: &Response,
         shared: &mut SharedState,
         cx: &mut GcContext,
-    ) -> Next {
+    ) -> NextAction {
         let reference = self
             .live
             .as_ref()
@@ -382,7 +400,7 @@ impl RunningAttempt<'_> {
             .copied();
         let owner = response.as_object().filter(|_| response.is_success());
         let (Some(reference), true) = (reference, owner.is_some() || response.code == 404) else {
-            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-39")));
+            return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-39")));
         };
         let (class, reason) = match owner {
             None => (ReferenceClass::Dangling, ClassReason::NotFound),
@@ -405,11 +423,11 @@ impl RunningAttempt<'_> {
             };
             shared.remember_absent(Identity::of_reference(&reference, namespace), Rule("GC-39"), cx);
         }
-        self.record_class(&reference, class, reason, cx);
+        self.record_classification(&reference, class, reason, cx);
         self.classify(index + 1, shared, cx)
     }
 
-    fn record_class(
+    fn record_classification(
         &mut self,
         reference: &OwnerReference,
         class: ReferenceClass,
@@ -432,13 +450,13 @@ impl RunningAttempt<'_> {
     }
 
     /// Decides whether to keep, patch or delete the object once all its references are classified (GC-41).
-    fn decide(&mut self, live: &Object, shared: &mut SharedState, cx: &mut GcContext) -> Next {
+    fn decide(&mut self, live: &Object, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         const RULE: Rule = Rule("GC-41");
         if self.solid_owners > 0 {
             self.dangling.append(self.waiting);
             if self.dangling.is_empty() {
                 self.record_decision(Decision::Keep, RULE, cx);
-                return Next::End(Outcome::Success(QueueReason::Done, RULE));
+                return NextAction::End(Outcome::Success(QueueReason::Done, RULE));
             }
             let item = self.identity;
             let uids = &*self.dangling;
@@ -473,23 +491,28 @@ impl RunningAttempt<'_> {
         self.delete(policy, cx)
     }
 
-    fn continue_strip(&mut self, patch: ReferencePatch, progress: Progress) -> Next {
+    fn continue_strip(&mut self, patch: ReferencePatch, progress: Progress) -> NextAction {
         match progress {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
-                Next::Call(Step::Strip(patch), request)
+                NextAction::Call(Step::Strip(patch), request)
             }
-            Progress::Done => Next::End(Outcome::Success(QueueReason::Done, Rule("GC-41"))),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-58"))),
+            Progress::Done => NextAction::End(Outcome::Success(QueueReason::Done, Rule("GC-41"))),
+            Progress::Failed { .. } => NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-58"))),
         }
     }
 
-    fn continue_unblock(&mut self, patch: ReferencePatch, progress: Progress, cx: &mut GcContext) -> Next {
+    fn continue_unblock(
+        &mut self,
+        patch: ReferencePatch,
+        progress: Progress,
+        cx: &mut GcContext,
+    ) -> NextAction {
         match progress {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
-                Next::Call(Step::Unblock(patch), request)
+                NextAction::Call(Step::Unblock(patch), request)
             }
             Progress::Done => self.delete(Policy::Foreground, cx),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-59"))),
+            Progress::Failed { .. } => NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-59"))),
         }
     }
 
@@ -498,39 +521,39 @@ impl RunningAttempt<'_> {
         removal: FinalizerRemoval,
         progress: Progress,
         cx: &mut GcContext,
-    ) -> Next {
+    ) -> NextAction {
         match progress {
-            Progress::Call(request) => Next::Call(Step::RemoveFinalizer(removal), request),
+            Progress::Call(request) => NextAction::Call(Step::RemoveFinalizer(removal), request),
             Progress::CallAfter(delay, request) => {
-                Next::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
+                NextAction::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
             }
-            Progress::Done => Next::End(Outcome::Success(QueueReason::Done, Rule("GC-52"))),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-52"))),
+            Progress::Done => NextAction::End(Outcome::Success(QueueReason::Done, Rule("GC-52"))),
+            Progress::Failed { .. } => NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-52"))),
         }
     }
 
-    fn delete(&mut self, policy: Policy, cx: &mut GcContext) -> Next {
+    fn delete(&mut self, policy: Policy, cx: &mut GcContext) -> NextAction {
         self.record_decision(Decision::Delete(policy), Rule("GC-41"), cx);
         self.delete_request(policy, self.switches.has(Switch::GcDeleteUsesResourceVersion), cx)
     }
 
     /// Builds the DELETE, with a UID precondition and optionally a resourceVersion precondition (GC-43).
-    fn delete_request(&mut self, policy: Policy, with_version: bool, cx: &mut GcContext) -> Next {
+    fn delete_request(&mut self, policy: Policy, with_version: bool, cx: &mut GcContext) -> NextAction {
         let Ok(target) = request_target(&self.identity, cx.mapper) else {
-            return Next::End(Outcome::Retry(QueueReason::UnmappedKind, Rule("GC-43")));
+            return NextAction::End(Outcome::Retry(QueueReason::UnmappedKind, Rule("GC-43")));
         };
-        let version = self.live.as_ref().map(|live| live.meta.resource_version);
+        let resource_version = self.live.as_ref().map(|live| live.meta.resource_version);
         let options = DeleteOptions {
             policy: Some(policy),
             uid: Some(self.identity.uid),
-            resource_version: version.filter(|_| with_version),
+            resource_version: resource_version.filter(|_| with_version),
             ..DeleteOptions::default()
         };
         let request = Request {
             target,
             verb: Verb::Delete(options),
         };
-        Next::Call(Step::Delete { policy, with_version }, request)
+        NextAction::Call(Step::Delete { policy, with_version }, request)
     }
 
     fn on_delete_response(
@@ -540,9 +563,9 @@ impl RunningAttempt<'_> {
         response: &Response,
         shared: &mut SharedState,
         cx: &mut GcContext,
-    ) -> Next {
+    ) -> NextAction {
         if response.is_success() {
-            return Next::End(Outcome::Success(QueueReason::Done, Rule("GC-43")));
+            return NextAction::End(Outcome::Success(QueueReason::Done, Rule("GC-43")));
         }
         if response.code == 404 {
             return self.on_delete_not_found(shared, cx);
@@ -551,7 +574,7 @@ impl RunningAttempt<'_> {
             && with_version
             && let Ok(target) = request_target(&self.identity, cx.mapper)
         {
-            return Next::Call(
+            return NextAction::Call(
                 Step::ReadAfterConflict { policy },
                 Request {
                     target,
@@ -559,7 +582,7 @@ impl RunningAttempt<'_> {
                 },
             );
         }
-        Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-43")))
+        NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-43")))
     }
 
     /// Handles the GET that follows a DELETE conflict. If the owner references are unchanged, the DELETE is retried
@@ -570,13 +593,13 @@ impl RunningAttempt<'_> {
         response: &Response,
         shared: &mut SharedState,
         cx: &mut GcContext,
-    ) -> Next {
+    ) -> NextAction {
         const RULE: Rule = Rule("GC-44");
         if response.code == 404 {
             if self.switches.has(Switch::GcConflictGoneIsNotFound) {
                 return self.on_delete_not_found(shared, cx);
             }
-            return Next::End(Outcome::Success(QueueReason::Gone, RULE));
+            return NextAction::End(Outcome::Success(QueueReason::Gone, RULE));
         }
         let current = response.as_object().filter(|_| response.is_success());
         let owners_unchanged = current.zip(self.live.as_ref()).is_some_and(|(current, live)| {
@@ -588,15 +611,15 @@ impl RunningAttempt<'_> {
             self.record_decision(Decision::RetryWithUidOnly, RULE, cx);
             return self.delete_request(policy, false, cx);
         }
-        Next::End(Outcome::Retry(QueueReason::Failed, RULE))
+        NextAction::End(Outcome::Retry(QueueReason::Failed, RULE))
     }
 
     /// Handles a 404 response to the DELETE (GC-45).
-    fn on_delete_not_found(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> Next {
+    fn on_delete_not_found(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         if self.switches.has(Switch::GcDeleteNotFoundIsVirtualDelete) {
             self.report_missing(Rule("GC-45"), shared, cx)
         } else {
-            Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-45")))
+            NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-45")))
         }
     }
 

@@ -41,14 +41,14 @@ struct Attempt {
 enum Step {
     /// Removes the reference to the owner from the dependent with this index.
     Strip {
-        dependent: usize,
+        dependent_index: usize,
         patch: ReferencePatch,
     },
     RemoveFinalizer(FinalizerRemoval),
 }
 
 /// What an attempt does next: send a request, now or at a later time, or finish.
-enum Next {
+enum NextAction {
     Call(Step, Request),
     CallAt(Time, Step, Request),
     End(Outcome),
@@ -106,7 +106,7 @@ impl OrphanWorker {
             failed: false,
             dependents: &self.dependents,
         };
-        let next = running.strip_from(0, cx);
+        let next = running.patch_dependents_from(0, cx);
         self.attempt = running.suspend_or_finish(next, shared, cx);
     }
 
@@ -132,9 +132,12 @@ impl OrphanWorker {
             dependents: &self.dependents,
         };
         let next = match attempt.step {
-            Step::Strip { dependent, mut patch } => {
+            Step::Strip {
+                dependent_index,
+                mut patch,
+            } => {
                 let progress = patch.handle_response(response, ReferenceChange::Strip(&[identity.uid]), cx);
-                running.continue_strip(dependent, patch, progress, cx)
+                running.continue_strip(dependent_index, patch, progress, cx)
             }
             Step::RemoveFinalizer(mut removal) => {
                 let progress = removal.handle_response(response, cx);
@@ -149,7 +152,11 @@ impl OrphanWorker {
         let Some(attempt) = &mut self.attempt else {
             return false;
         };
-        let Step::Strip { dependent: 0, patch } = attempt.step else {
+        let Step::Strip {
+            dependent_index: 0,
+            patch,
+        } = attempt.step
+        else {
             return false;
         };
         if !patch.is_at_first_request() || !is_permutation(&self.dependents, order) {
@@ -163,7 +170,7 @@ impl OrphanWorker {
             failed: false,
             dependents: &self.dependents,
         };
-        let Some(Next::Call(step, request)) = running.next_patch(0, mapper) else {
+        let Some(NextAction::Call(step, request)) = running.next_patch(0, mapper) else {
             return false;
         };
         (attempt.step, attempt.request, attempt.failed) = (step, request, running.failed);
@@ -176,10 +183,13 @@ impl OrphanWorker {
         };
         shared.graph.digest_id(attempt.node, cluster, digester);
         digester.number(match attempt.step {
-            Step::Strip { dependent, patch } => 0x10 + 4 * dependent as u64 + patch.digest_state(),
+            Step::Strip {
+                dependent_index,
+                patch,
+            } => 0x10 + 4 * dependent_index as u64 + patch.digest_state(),
             Step::RemoveFinalizer(removal) => {
-                let (conflicts, patching) = removal.digest_state();
-                1 + 2 * conflicts as u64 + u64::from(patching)
+                let (conflict_count, patching) = removal.digest_state();
+                1 + 2 * conflict_count as u64 + u64::from(patching)
             }
         });
         digester.number(u64::from(attempt.failed));
@@ -207,11 +217,16 @@ fn is_permutation(list: &[Identity], order: &[Identity]) -> bool {
 
 impl RunningAttempt<'_> {
     /// Returns the suspended attempt if it has another request to send. Otherwise finishes the queue item.
-    fn suspend_or_finish(self, next: Next, shared: &mut SharedState, cx: &mut GcContext) -> Option<Attempt> {
+    fn suspend_or_finish(
+        self,
+        next: NextAction,
+        shared: &mut SharedState,
+        cx: &mut GcContext,
+    ) -> Option<Attempt> {
         let (backoff_until, step, request) = match next {
-            Next::Call(step, request) => (None, step, request),
-            Next::CallAt(time, step, request) => (Some(time), step, request),
-            Next::End(outcome) => {
+            NextAction::Call(step, request) => (None, step, request),
+            NextAction::CallAt(time, step, request) => (Some(time), step, request),
+            NextAction::End(outcome) => {
                 shared.finish(QUEUE, self.node, outcome, cx);
                 return None;
             }
@@ -234,12 +249,18 @@ impl RunningAttempt<'_> {
 
     /// Starts patching the next dependent, searching from index `first`. A dependent whose kind the REST mapper no
     /// longer knows is skipped and counts as a failure.
-    fn next_patch(&mut self, first: usize, mapper: &RestMapper) -> Option<Next> {
-        for dependent in first..self.dependents.len() {
+    fn next_patch(&mut self, first: usize, mapper: &RestMapper) -> Option<NextAction> {
+        for dependent_index in first..self.dependents.len() {
             let change = ReferenceChange::Strip(&[self.identity.uid]);
-            match ReferencePatch::begin(self.dependents[dependent], change, mapper) {
+            match ReferencePatch::begin(self.dependents[dependent_index], change, mapper) {
                 (patch, Progress::Call(request)) => {
-                    return Some(Next::Call(Step::Strip { dependent, patch }, request));
+                    return Some(NextAction::Call(
+                        Step::Strip {
+                            dependent_index,
+                            patch,
+                        },
+                        request,
+                    ));
                 }
                 _ => self.failed = true,
             }
@@ -248,12 +269,12 @@ impl RunningAttempt<'_> {
     }
 
     /// Patches the dependents from index `first`, then removes the owner's `orphan` finalizer.
-    fn strip_from(&mut self, first: usize, cx: &mut GcContext) -> Next {
+    fn patch_dependents_from(&mut self, first: usize, cx: &mut GcContext) -> NextAction {
         if let Some(next) = self.next_patch(first, cx.mapper) {
             return next;
         }
         if self.failed {
-            return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-55")));
+            return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-55")));
         }
         let finalizer = Name::ORPHAN;
         let item = self.identity;
@@ -268,20 +289,26 @@ impl RunningAttempt<'_> {
 
     fn continue_strip(
         &mut self,
-        dependent: usize,
+        dependent_index: usize,
         patch: ReferencePatch,
         progress: Progress,
         cx: &mut GcContext,
-    ) -> Next {
+    ) -> NextAction {
         match progress {
             Progress::Call(request) | Progress::CallAfter(_, request) => {
-                return Next::Call(Step::Strip { dependent, patch }, request);
+                return NextAction::Call(
+                    Step::Strip {
+                        dependent_index,
+                        patch,
+                    },
+                    request,
+                );
             }
             // A deleted dependent has no reference to remove.
             Progress::Done | Progress::Failed { not_found: true } => {}
             Progress::Failed { not_found: false } => self.failed = true,
         }
-        self.strip_from(dependent + 1, cx)
+        self.patch_dependents_from(dependent_index + 1, cx)
     }
 
     fn continue_finalizer_removal(
@@ -289,14 +316,14 @@ impl RunningAttempt<'_> {
         removal: FinalizerRemoval,
         progress: Progress,
         cx: &mut GcContext,
-    ) -> Next {
+    ) -> NextAction {
         match progress {
-            Progress::Call(request) => Next::Call(Step::RemoveFinalizer(removal), request),
+            Progress::Call(request) => NextAction::Call(Step::RemoveFinalizer(removal), request),
             Progress::CallAfter(delay, request) => {
-                Next::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
+                NextAction::CallAt(cx.now + delay, Step::RemoveFinalizer(removal), request)
             }
-            Progress::Done => Next::End(Outcome::Forget(QueueReason::Done, Rule("GC-55"))),
-            Progress::Failed { .. } => Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-52"))),
+            Progress::Done => NextAction::End(Outcome::Forget(QueueReason::Done, Rule("GC-55"))),
+            Progress::Failed { .. } => NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-52"))),
         }
     }
 }

@@ -53,13 +53,18 @@ impl SharedState {
     ///
     /// A node's identity is immutable, so a node whose identity was wrong is replaced. The replaced node may still be
     /// in a work queue (GC-31).
-    fn observe_virtual_node(&mut self, node: NodeId, observed: Identity, cx: &mut GcContext) -> NodeId {
+    fn observe_virtual_node(
+        &mut self,
+        node: NodeId,
+        observed_identity: Identity,
+        cx: &mut GcContext,
+    ) -> NodeId {
         const RULE: Rule = Rule("GC-13");
         let previous_identity = self.graph[node].identity();
-        if previous_identity == observed {
+        if previous_identity == observed_identity {
             self.graph.node_mut(node).set_observed();
             cx.fx.push(|| Effect::NodeObserved {
-                node: observed,
+                node: observed_identity,
                 was: None,
                 rule: RULE,
             });
@@ -68,17 +73,20 @@ impl SharedState {
         if cx.fx.is_on() {
             for dependent in self.graph.dependents(node) {
                 let dependent = &self.graph[dependent];
-                if match_owner(dependent, &observed).mismatch && is_cross_namespace(dependent, &observed) {
-                    warn_invalid_namespace(dependent, observed.uid, cx);
+                if match_owner(dependent, &observed_identity).has_mismatch
+                    && is_cross_namespace(dependent, &observed_identity)
+                {
+                    warn_invalid_namespace(dependent, observed_identity.uid, cx);
                 }
             }
         }
-        let mismatches = |graph: &Graph, dependent| match_owner(&graph[dependent], &observed).mismatch;
+        let mismatches =
+            |graph: &Graph, dependent| match_owner(&graph[dependent], &observed_identity).has_mismatch;
         self.add_dependents_to_delete(node, mismatches, QueueReason::BadCoordinates, RULE, cx);
-        let new_node = self.replace(node, observed);
+        let new_node = self.replace(node, observed_identity);
         self.graph.node_mut(new_node).set_observed();
         cx.fx.push(|| Effect::NodeObserved {
-            node: observed,
+            node: observed_identity,
             was: Some(previous_identity),
             rule: RULE,
         });
@@ -100,7 +108,7 @@ impl SharedState {
     /// Adds a node for a newly observed object (GC-14).
     fn insert(&mut self, identity: Identity, object: &Object, cx: &mut GcContext) -> NodeId {
         let meta = &object.meta;
-        let mut node = Node::observed(identity, meta.owner_references.clone());
+        let mut node = Node::new_observed(identity, meta.owner_references.clone());
         if meta.is_deleting() {
             node.set_being_deleted();
             if meta.has_finalizer(Name::FOREGROUND_DELETION) {
@@ -162,12 +170,19 @@ impl SharedState {
         node
     }
 
-    /// Queues work when orphan or foreground deletion starts (upstream: `processTransitions`; GC-16).
-    fn process_transitions(&mut self, node: NodeId, orphaning: bool, waiting: bool, cx: &mut GcContext) {
+    /// Queues work when an object starts to orphan its dependents, or starts to wait for them in foreground deletion
+    /// (upstream: `processTransitions`; GC-16).
+    fn process_transitions(
+        &mut self,
+        node: NodeId,
+        starts_orphaning: bool,
+        starts_waiting: bool,
+        cx: &mut GcContext,
+    ) {
         const RULE: Rule = Rule("GC-16");
-        if orphaning {
+        if starts_orphaning {
             self.add_to_orphan(node, QueueReason::StartsOrphaning, RULE, cx);
-        } else if waiting {
+        } else if starts_waiting {
             self.graph.node_mut(node).set_deleting_dependents();
             self.add_dependents_to_delete(node, |_, _| true, QueueReason::OwnerWaits, RULE, cx);
             self.add_to_delete(node, QueueReason::StartsWaiting, RULE, cx);
@@ -185,12 +200,12 @@ impl SharedState {
         let mut has_invalid_owner = false;
         for reference in references {
             let Some(owner) = self.graph.find(reference.uid) else {
-                let claimed = Identity::of_reference(reference, dependent_identity.namespace);
-                let owner = self.graph.insert(Node::virtual_owner(claimed));
+                let referenced_identity = Identity::of_reference(reference, dependent_identity.namespace);
+                let owner = self.graph.insert(Node::new_virtual(referenced_identity));
                 self.graph.link(owner, node);
                 let rule = Rule("GC-10");
                 cx.fx.push(|| Effect::VirtualAdded {
-                    node: claimed,
+                    node: referenced_identity,
                     dependent: dependent_identity,
                     rule,
                 });
@@ -208,8 +223,8 @@ impl SharedState {
                     warn_invalid_namespace(&self.graph[node], reference.uid, cx);
                 }
             } else {
-                let claimed = Identity::of_reference(reference, dependent_identity.namespace);
-                has_invalid_owner = !claimed.same_coordinates(&owner_identity)
+                let referenced_identity = Identity::of_reference(reference, dependent_identity.namespace);
+                has_invalid_owner = !referenced_identity.same_coordinates(&owner_identity)
                     || (is_virtual && owner_identity.namespace != dependent_identity.namespace);
             }
         }
@@ -219,14 +234,14 @@ impl SharedState {
     }
 
     /// Removes a node after a delete event (GC-17) or a virtual delete event (GC-18).
-    fn remove(&mut self, node: NodeId, event: Identity, rule: Rule, cx: &mut GcContext) {
+    fn remove(&mut self, node: NodeId, event_identity: Identity, rule: Rule, cx: &mut GcContext) {
         self.graph.detach(node);
         cx.fx.push(|| Effect::NodeRemoved {
             node: self.graph[node].identity(),
             rule,
         });
         if self.graph.dependents_len(node) > 0 {
-            self.remember_absent(event, rule, cx);
+            self.remember_absent(event_identity, rule, cx);
         }
         self.add_dependents_to_delete(node, |_, _| true, QueueReason::OwnerRemoved, rule, cx);
         let owners = self.graph[node].owners().clone();
@@ -249,36 +264,38 @@ impl SharedState {
     }
 
     /// Processes a worker's report that no object has this identity (GC-18).
-    fn virtual_delete(&mut self, absent: Identity, cx: &mut GcContext) {
+    fn virtual_delete(&mut self, absent_identity: Identity, cx: &mut GcContext) {
         const RULE: Rule = Rule("GC-18");
-        let Some(node) = self.graph.find(absent.uid) else {
+        let Some(node) = self.graph.find(absent_identity.uid) else {
             return;
         };
         let (owner_identity, is_virtual) = (self.graph[node].identity(), self.graph[node].is_virtual());
-        let (mut matching, mut mismatching) = (false, false);
-        if is_virtual || owner_identity != absent {
+        let (mut has_match, mut has_mismatch) = (false, false);
+        if is_virtual || owner_identity != absent_identity {
             for dependent in self.graph.dependents(node) {
-                let owner_match = match_owner(&self.graph[dependent], &absent);
-                matching |= owner_match.matching;
-                mismatching |= owner_match.mismatch;
+                let owner_match = match_owner(&self.graph[dependent], &absent_identity);
+                has_match |= owner_match.has_match;
+                has_mismatch |= owner_match.has_mismatch;
             }
         }
         let should_remove = if is_virtual {
-            !mismatching
+            !has_mismatch
         } else {
-            owner_identity == absent
+            owner_identity == absent_identity
         };
         if should_remove {
-            return self.remove(node, absent, RULE, cx);
+            return self.remove(node, absent_identity, RULE, cx);
         }
-        if matching {
-            self.remember_absent(absent, RULE, cx);
-            let matches = |graph: &Graph, dependent| match_owner(&graph[dependent], &absent).matching;
+        if has_match {
+            self.remember_absent(absent_identity, RULE, cx);
+            let matches =
+                |graph: &Graph, dependent| match_owner(&graph[dependent], &absent_identity).has_match;
             self.add_dependents_to_delete(node, matches, QueueReason::OwnerRemoved, RULE, cx);
         }
         if is_virtual
-            && owner_identity == absent
-            && let Some(candidate) = alternate_identity(&self.graph, node, &absent, &cx.cluster.names)
+            && owner_identity == absent_identity
+            && let Some(candidate) =
+                alternate_identity(&self.graph, node, &absent_identity, &cx.cluster.names)
         {
             let rule = Rule("GC-25");
             let new_node = self.replace(node, candidate);
@@ -355,24 +372,24 @@ impl ReferenceDiff {
 ///
 /// Both fields can be true if the dependent references the UID twice.
 struct OwnerMatch {
-    matching: bool,
-    mismatch: bool,
+    has_match: bool,
+    has_mismatch: bool,
 }
 
 fn match_owner(dependent: &Node, owner: &Identity) -> OwnerMatch {
     let mut result = OwnerMatch {
-        matching: false,
-        mismatch: is_cross_namespace(dependent, owner),
+        has_match: false,
+        has_mismatch: is_cross_namespace(dependent, owner),
     };
-    if !result.mismatch {
+    if !result.has_mismatch {
         for reference in dependent
             .owners()
             .iter()
             .filter(|reference| reference.uid == owner.uid)
         {
             let matches = Identity::of_reference(reference, owner.namespace).same_coordinates(owner);
-            result.matching |= matches;
-            result.mismatch |= !matches;
+            result.has_match |= matches;
+            result.has_mismatch |= !matches;
         }
     }
     result
@@ -396,29 +413,36 @@ fn warn_invalid_namespace(dependent: &Node, uid: Name, cx: &mut GcContext) {
     });
 }
 
-/// Picks the next identity to try for a UID, from the references that disagree with `absent`. The result is the
-/// smallest identity that sorts after `absent`, or else the smallest of all (upstream: `getAlternateOwnerIdentity`;
-/// GC-25).
-fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Names) -> Option<Identity> {
-    let is_cluster_scoped = absent.namespace == Name::EMPTY;
+/// Picks the next identity to try for a UID, from the references that disagree with `absent_identity`. The result is
+/// the smallest identity that sorts after `absent_identity`, or else the smallest of all (upstream:
+/// `getAlternateOwnerIdentity`; GC-25).
+fn alternate_identity(
+    graph: &Graph,
+    node: NodeId,
+    absent_identity: &Identity,
+    names: &Names,
+) -> Option<Identity> {
+    let is_cluster_scoped = absent_identity.namespace == Name::EMPTY;
     let (mut next_larger, mut smallest): (Option<Identity>, Option<Identity>) = (None, None);
     for dependent in graph.dependents(node) {
         let dependent = &graph[dependent];
-        if !match_owner(dependent, absent).mismatch {
+        if !match_owner(dependent, absent_identity).has_mismatch {
             continue;
         }
         for reference in dependent
             .owners()
             .iter()
-            .filter(|reference| reference.uid == absent.uid)
+            .filter(|reference| reference.uid == absent_identity.uid)
         {
             let mut candidate = Identity::of_reference(reference, dependent.identity().namespace);
-            if candidate == *absent || (is_cluster_scoped && candidate.same_coordinates(absent)) {
+            if candidate == *absent_identity
+                || (is_cluster_scoped && candidate.same_coordinates(absent_identity))
+            {
                 continue;
             }
             if is_cluster_scoped
-                && candidate.api_version == absent.api_version
-                && candidate.kind == absent.kind
+                && candidate.api_version == absent_identity.api_version
+                && candidate.kind == absent_identity.kind
             {
                 candidate.namespace = Name::EMPTY;
             }
@@ -428,7 +452,9 @@ fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Na
             if is_smaller(smallest) {
                 smallest = Some(candidate);
             }
-            if compare_identities(&candidate, absent, names) == Ordering::Greater && is_smaller(next_larger) {
+            if compare_identities(&candidate, absent_identity, names) == Ordering::Greater
+                && is_smaller(next_larger)
+            {
                 next_larger = Some(candidate);
             }
         }
@@ -437,7 +463,7 @@ fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Na
 }
 
 fn compare_identities(left: &Identity, right: &Identity, names: &Names) -> Ordering {
-    let parts = |identity: &Identity| {
+    let sort_key = |identity: &Identity| {
         [
             identity.kind,
             identity.api_version,
@@ -446,7 +472,7 @@ fn compare_identities(left: &Identity, right: &Identity, names: &Names) -> Order
             identity.uid,
         ]
     };
-    let pairs = parts(left).into_iter().zip(parts(right));
+    let pairs = sort_key(left).into_iter().zip(sort_key(right));
     pairs
         .map(|(left, right)| names.compare(left, right))
         .find(|order| order.is_ne())

@@ -1,6 +1,6 @@
 use super::attempt_to_delete::DeleteWorker;
 use super::attempt_to_orphan::OrphanWorker;
-use super::shared::{SharedState, item};
+use super::shared::{SharedState, node_item};
 use super::{AbsentOwnerCache, Graph, GraphViolation};
 use crate::informer::MonitorStores;
 use crate::job::{Pace, complete};
@@ -71,7 +71,7 @@ impl GarbageCollector {
         }
     }
 
-    /// Sets whether the collector may omit attempts that change nothing, which speeds up an analysis.
+    /// Sets whether the collector may omit attempts that change nothing, which speeds up a forecast or diagnosis.
     pub(crate) fn set_skips_no_ops(&mut self, enabled: bool) {
         self.shared.skips_no_ops = enabled;
     }
@@ -111,22 +111,24 @@ impl GarbageCollector {
         if self.request(worker).is_some() {
             return;
         }
-        let number = worker.number as usize;
+        let worker_index = worker.number as usize;
         match worker.queue {
             QueueName::AttemptToDelete => {
-                if self.delete_workers.len() <= number {
-                    self.delete_workers.resize_with(number + 1, DeleteWorker::default);
+                if self.delete_workers.len() <= worker_index {
+                    self.delete_workers
+                        .resize_with(worker_index + 1, DeleteWorker::default);
                 }
                 if let Some(node) = self.shared.take(worker.queue, cx) {
-                    self.delete_workers[number].begin(node, &mut self.shared, cx);
+                    self.delete_workers[worker_index].begin(node, &mut self.shared, cx);
                 }
             }
             QueueName::AttemptToOrphan => {
-                if self.orphan_workers.len() <= number {
-                    self.orphan_workers.resize_with(number + 1, OrphanWorker::default);
+                if self.orphan_workers.len() <= worker_index {
+                    self.orphan_workers
+                        .resize_with(worker_index + 1, OrphanWorker::default);
                 }
                 if let Some(node) = self.shared.take(worker.queue, cx) {
-                    self.orphan_workers[number].begin(node, &mut self.shared, cx);
+                    self.orphan_workers[worker_index].begin(node, &mut self.shared, cx);
                 }
             }
             QueueName::GraphChanges
@@ -140,10 +142,10 @@ impl GarbageCollector {
 
     /// The worker's pending request, or `None` if it is idle.
     pub fn request(&self, worker: WorkerId) -> Option<&Request> {
-        let number = worker.number as usize;
+        let worker_index = worker.number as usize;
         match worker.queue {
-            QueueName::AttemptToDelete => self.delete_workers.get(number)?.request(),
-            QueueName::AttemptToOrphan => self.orphan_workers.get(number)?.request(),
+            QueueName::AttemptToDelete => self.delete_workers.get(worker_index)?.request(),
+            QueueName::AttemptToOrphan => self.orphan_workers.get(worker_index)?.request(),
             QueueName::GraphChanges
             | QueueName::Namespace
             | QueueName::ReplicaSet
@@ -155,10 +157,10 @@ impl GarbageCollector {
 
     /// The earliest time at which the worker may send its pending request, if it is backing off.
     pub fn backoff_until(&self, worker: WorkerId) -> Option<Time> {
-        let number = worker.number as usize;
+        let worker_index = worker.number as usize;
         match worker.queue {
-            QueueName::AttemptToDelete => self.delete_workers.get(number)?.backoff_until(),
-            QueueName::AttemptToOrphan => self.orphan_workers.get(number)?.backoff_until(),
+            QueueName::AttemptToDelete => self.delete_workers.get(worker_index)?.backoff_until(),
+            QueueName::AttemptToOrphan => self.orphan_workers.get(worker_index)?.backoff_until(),
             QueueName::GraphChanges
             | QueueName::Namespace
             | QueueName::ReplicaSet
@@ -182,15 +184,15 @@ impl GarbageCollector {
     /// Resumes a worker with the response to its request, and runs it until it needs to send another request or
     /// finishes.
     pub fn handle_response(&mut self, worker: WorkerId, response: &Response, cx: &mut GcContext) {
-        let number = worker.number as usize;
+        let worker_index = worker.number as usize;
         match worker.queue {
             QueueName::AttemptToDelete => {
-                if let Some(worker) = self.delete_workers.get_mut(number) {
+                if let Some(worker) = self.delete_workers.get_mut(worker_index) {
                     worker.handle_response(response, &mut self.shared, cx);
                 }
             }
             QueueName::AttemptToOrphan => {
-                if let Some(worker) = self.orphan_workers.get_mut(number) {
+                if let Some(worker) = self.orphan_workers.get_mut(worker_index) {
                     worker.handle_response(response, &mut self.shared, cx);
                 }
             }
@@ -230,7 +232,7 @@ impl GarbageCollector {
             while let Some((node, _)) = queue.add_due(cx.now) {
                 cx.fx.push(|| Effect::Due {
                     queue: name,
-                    item: item(graph, node),
+                    item: node_item(graph, node),
                 });
             }
         }
@@ -291,10 +293,10 @@ impl GarbageCollector {
 
     /// The item that a worker is processing, or `None` if the worker is idle.
     pub fn item_of(&self, worker: WorkerId) -> Option<Item> {
-        let number = worker.number as usize;
+        let worker_index = worker.number as usize;
         let node = match worker.queue {
-            QueueName::AttemptToDelete => self.delete_workers.get(number)?.node(),
-            QueueName::AttemptToOrphan => self.orphan_workers.get(number)?.node(),
+            QueueName::AttemptToDelete => self.delete_workers.get(worker_index)?.node(),
+            QueueName::AttemptToOrphan => self.orphan_workers.get(worker_index)?.node(),
             QueueName::GraphChanges
             | QueueName::Namespace
             | QueueName::ReplicaSet
@@ -362,6 +364,7 @@ impl GarbageCollector {
         complete(self.digest_in_slices(cluster, digester, &mut Pace::default()));
     }
 
+    /// Like [`digest`](Self::digest), but pauses whenever `pace` has used up one slice (its budget of work).
     pub(crate) async fn digest_in_slices(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
         self.shared.graph.digest(cluster, digester, pace).await;
         self.shared.digest_queues(cluster, digester);

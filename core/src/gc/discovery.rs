@@ -43,17 +43,17 @@ pub struct Discovery {
 
 /// The part of a discovery result that the collector uses (upstream: `GetDeletableResources`).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Deletable {
+pub struct DeletableResources {
     /// The resources that support delete, list and watch (GC-70).
     pub resources: SortedSet<Resource>,
     /// The group versions for which discovery failed.
     pub failed: SortedSet<Name>,
 }
 
-impl Deletable {
+impl DeletableResources {
     /// Extracts the deletable resources and the failed group versions from a discovery result.
-    pub fn of(names: &Names, discovery: &Discovery) -> Self {
-        Deletable {
+    pub fn from_discovery(names: &Names, discovery: &Discovery) -> Self {
+        DeletableResources {
             resources: deletable_resources(names, discovery),
             failed: match &discovery.error {
                 DiscoveryError::GroupsFailed(failed) => failed.clone(),
@@ -66,7 +66,7 @@ impl Deletable {
 /// Returns the resources that support delete, list and watch (GC-70). If discovery returned an error, its partial
 /// results are used anyway.
 pub fn deletable_resources(names: &Names, discovery: &Discovery) -> SortedSet<Resource> {
-    let mut discovered = SortedSet::new();
+    let mut deletable = SortedSet::new();
     for list in &discovery.lists {
         if !is_group_version(names.text(list.group_version)) {
             continue;
@@ -74,14 +74,14 @@ pub fn deletable_resources(names: &Names, discovery: &Discovery) -> SortedSet<Re
         for (resource, verbs) in &list.resources {
             let supports = |verb| verbs.iter().any(|&supported| names.text(supported) == verb);
             if supports("delete") && supports("list") && supports("watch") {
-                discovered.insert(Resource {
+                deletable.insert(Resource {
                     api_version: list.group_version,
                     resource: *resource,
                 });
             }
         }
     }
-    discovered
+    deletable
 }
 
 /// Accepts `version` or `group/version`. Like upstream's `ParseGroupVersion`, it also accepts the empty string.

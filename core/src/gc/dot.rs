@@ -57,20 +57,20 @@ pub enum DotForm {
 /// Returns the nodes connected to `uids` through owners and dependents, as `/graph?uid=` does.
 ///
 /// The result keeps the order of `nodes`. Unknown UIDs are ignored.
-pub fn reached_from<'a>(nodes: &'a [DotNode], uids: &[Name]) -> Vec<&'a DotNode> {
+pub fn connected_nodes<'a>(nodes: &'a [DotNode], uids: &[Name]) -> Vec<&'a DotNode> {
     let by_uid: Map<Name, &DotNode> = nodes.iter().map(|node| (node.identity.uid, node)).collect();
-    let mut reached: Set<Name> = Set::default();
+    let mut visited: Set<Name> = Set::default();
     let mut stack: Vec<Name> = uids.to_vec();
     while let Some(uid) = stack.pop() {
         let Some(node) = by_uid.get(&uid) else { continue };
-        if reached.insert(uid) {
+        if visited.insert(uid) {
             stack.extend(node.owners.iter().map(|owner| owner.uid));
             stack.extend(&node.dependents);
         }
     }
     nodes
         .iter()
-        .filter(|node| reached.contains(&node.identity.uid))
+        .filter(|node| visited.contains(&node.identity.uid))
         .collect()
 }
 
@@ -109,22 +109,22 @@ struct Vertex {
 }
 
 fn vertices_and_edges(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<Vertex>, Vec<(Name, Name)>) {
-    let mut linked: Vec<&DotNode> = nodes
+    let mut linked_nodes: Vec<&DotNode> = nodes
         .iter()
         .copied()
         .filter(|node| !node.owners.is_empty() || !node.dependents.is_empty())
         .collect();
-    sort_by(&mut linked, |left, right| {
+    sort_by(&mut linked_nodes, |left, right| {
         names.compare(left.identity.uid, right.identity.uid)
     });
-    let mut vertices: Vec<Vertex> = linked.iter().map(|node| Vertex::from_node(node)).collect();
+    let mut vertices: Vec<Vertex> = linked_nodes.iter().map(|node| Vertex::from_node(node)).collect();
     // Maps a UID to the vertex that stands for that UID in edges.
-    let mut vertex_by_uid: Map<Name, Name> = linked
+    let mut vertex_by_uid: Map<Name, Name> = linked_nodes
         .iter()
         .map(|node| (node.identity.uid, node.identity.uid))
         .collect();
     let mut edges = Vec::new();
-    for node in linked {
+    for node in linked_nodes {
         let uid = node.identity.uid;
         let from = vertex_by_uid[&uid];
         for owner in &node.owners {

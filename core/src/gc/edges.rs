@@ -192,7 +192,7 @@ impl Edges {
         Some(self.edges[index as usize].next).filter(|&next| next != NO_EDGE)
     }
 
-    /// Moves all dependents of one node to `owner`, which must have none.
+    /// Moves all dependents from the links `from` to the links `to`, which belong to `owner` and must have no dependents.
     pub(super) fn move_dependents(&mut self, from: &mut Links, to: &mut Links, owner: NodeId) {
         let mut cursor = from.first_dependent;
         while cursor != NO_EDGE {

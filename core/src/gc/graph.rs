@@ -93,12 +93,12 @@ impl Graph {
         let mut next = self
             .get(id)
             .and_then(|node| self.edges.first_dependent(node.links));
-        let linked = core::iter::from_fn(move || {
+        let linked_dependents = core::iter::from_fn(move || {
             let edge = next?;
             next = self.edges.next_dependent(edge);
             Some(self.edges.dependent_of(edge))
         });
-        linked.chain(detached_dependents.iter().copied())
+        linked_dependents.chain(detached_dependents.iter().copied())
     }
 
     pub fn dependents_len(&self, id: NodeId) -> usize {
@@ -130,7 +130,7 @@ impl Graph {
 
     /// Checks that dependents reference their owners, and that owners list their dependents (GC-4).
     ///
-    /// As upstream, the second invariant covers only owners that are older than the dependent. If an owner is removed
+    /// As in upstream, the second invariant covers only owners that are older than the dependent. If an owner is removed
     /// and a new dependent references its UID, the new virtual node does not inherit the previous dependents.
     pub fn check(&self) -> Vec<GraphViolation> {
         let mut violations = Vec::new();
@@ -318,7 +318,7 @@ impl Graph {
         digester.number(u64::from(self.contains(id)));
     }
 
-    /// Adds all nodes to a digest, independently of creation order.
+    /// Adds all nodes to a digest, independently of creation order. Pauses whenever `pace` has used up its work budget.
     pub(super) async fn digest(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
         let mut sum: u128 = 0;
         for (id, node) in self.allocated_nodes() {

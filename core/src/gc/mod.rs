@@ -26,8 +26,10 @@ pub use crate::informer::MonitorStores;
 pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, Round};
 pub use absent_owner_cache::AbsentOwnerCache;
 pub use collector::{GarbageCollector, GcContext};
-pub use discovery::{Deletable, Discovery, DiscoveryError, Resource, ResourceList, deletable_resources};
-pub use dot::{DotForm, DotNode, dot_nodes, reached_from, write_dot};
+pub use discovery::{
+    DeletableResources, Discovery, DiscoveryError, Resource, ResourceList, deletable_resources,
+};
+pub use dot::{DotForm, DotNode, connected_nodes, dot_nodes, write_dot};
 pub use graph::{Graph, GraphViolation};
 pub use monitors::Monitors;
 pub use node::Node;

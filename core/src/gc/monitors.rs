@@ -22,24 +22,24 @@ impl Monitors {
         desired: &SortedSet<Resource>,
         mut is_mapped: impl FnMut(Resource) -> bool,
     ) -> Vec<Resource> {
-        let mut failed = Vec::new();
-        let mut retained = SortedMap::new();
+        let mut unmapped = Vec::new();
+        let mut new_monitors = SortedMap::new();
         for &resource in desired {
             if is_ignored(names, resource) {
                 continue;
             }
             match self.synced.get(&resource) {
                 Some(&synced) => {
-                    retained.insert(resource, synced);
+                    new_monitors.insert(resource, synced);
                 }
                 None if is_mapped(resource) => {
-                    retained.insert(resource, false);
+                    new_monitors.insert(resource, false);
                 }
-                None => failed.push(resource),
+                None => unmapped.push(resource),
             }
         }
-        self.synced = retained;
-        failed
+        self.synced = new_monitors;
+        unmapped
     }
 
     /// Records that the monitor of `resource`, if there is one, has received its initial list.

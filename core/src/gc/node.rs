@@ -16,7 +16,7 @@ pub struct Node {
 }
 
 impl Node {
-    pub(super) fn observed(identity: Identity, owners: List<OwnerReference>) -> Self {
+    pub(super) fn new_observed(identity: Identity, owners: List<OwnerReference>) -> Self {
         Node {
             identity,
             owners,
@@ -29,10 +29,10 @@ impl Node {
     }
 
     /// Creates a node for an owner that is known only from a reference (GC-1).
-    pub(super) fn virtual_owner(identity: Identity) -> Self {
+    pub(super) fn new_virtual(identity: Identity) -> Self {
         Node {
             is_virtual: true,
-            ..Node::observed(identity, List::EMPTY)
+            ..Node::new_observed(identity, List::EMPTY)
         }
     }
 

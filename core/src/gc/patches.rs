@@ -238,7 +238,7 @@ fn unblocked(reference: OwnerReference) -> OwnerReference {
 pub(super) struct FinalizerRemoval {
     identity: Identity,
     finalizer: Name,
-    conflicts: usize,
+    conflict_count: usize,
     /// Whether the pending request is the PATCH, rather than the GET that precedes it.
     patching: bool,
 }
@@ -248,13 +248,13 @@ impl FinalizerRemoval {
         let removal = FinalizerRemoval {
             identity,
             finalizer,
-            conflicts: 0,
+            conflict_count: 0,
             patching: false,
         };
-        (removal, removal.get_request(cx))
+        (removal, removal.read_request(cx))
     }
 
-    fn get_request(&self, cx: &GcContext) -> Progress {
+    fn read_request(&self, cx: &GcContext) -> Progress {
         match request_target(&self.identity, cx.mapper) {
             Ok(target) => Progress::Call(Request {
                 target,
@@ -307,12 +307,12 @@ impl FinalizerRemoval {
         if response.code != 409 {
             return failure_from_response(response);
         }
-        let Some(&delay) = BACKOFF.get(self.conflicts) else {
+        let Some(&delay) = BACKOFF.get(self.conflict_count) else {
             return failure_from_response(response);
         };
-        self.conflicts += 1;
+        self.conflict_count += 1;
         self.patching = false;
-        match self.get_request(cx) {
+        match self.read_request(cx) {
             Progress::Call(request) => {
                 let actor = Actor::GarbageCollector;
                 cx.fx.push(|| Effect::Waits {
@@ -328,6 +328,6 @@ impl FinalizerRemoval {
 
     /// The progress of the removal, for digests.
     pub(super) fn digest_state(&self) -> (usize, bool) {
-        (self.conflicts, self.patching)
+        (self.conflict_count, self.patching)
     }
 }

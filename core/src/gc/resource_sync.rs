@@ -1,6 +1,6 @@
 //! Starts and stops the collector's informers (monitors) to match discovery, and decides when the workers may run.
 
-use super::{Deletable, Monitors, Resource};
+use super::{DeletableResources, Monitors, Resource};
 use crate::model::Round;
 use crate::object::{Duration, Names, Time};
 use crate::sorted::SortedSet;
@@ -17,6 +17,7 @@ const RETRY_PERIOD: Duration = Duration::from_millis(100);
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ResourceSync {
     period: Duration,
+    /// The version-dependent behaviours that are enabled.
     switches: Switches,
     /// The resources of the last round that ended with [`Round::Accepted`].
     accepted: SortedSet<Resource>,
@@ -26,7 +27,7 @@ pub struct ResourceSync {
     resyncing: bool,
     next_round: Time,
     repeating_failure: Option<RepeatingFailure>,
-    errors: u64,
+    error_count: u64,
 }
 
 /// When the last round failed, and the interval at which it would keep failing.
@@ -55,7 +56,7 @@ impl ResourceSync {
             resyncing: false,
             next_round: now,
             repeating_failure: None,
-            errors: 0,
+            error_count: 0,
         }
     }
 
@@ -63,7 +64,7 @@ impl ResourceSync {
     pub fn round(
         &mut self,
         names: &Names,
-        discovered: &Deletable,
+        discovered: &DeletableResources,
         is_mapped: impl FnMut(Resource) -> bool,
         now: Time,
     ) -> Round {
@@ -72,11 +73,12 @@ impl ResourceSync {
         }
         let mut resources = discovered.resources.clone();
         if resources.is_empty() {
-            self.errors += 1;
+            self.error_count += 1;
             self.schedule_next_round(now, true);
             self.record_failure(now, self.next_round - now);
             return Round::NothingFound;
         }
+        // Keep monitoring a synced resource if discovery failed for its group version.
         let retained = self.accepted.iter().copied().filter(|resource| {
             discovered.failed.contains(&resource.api_version) && self.monitors.is_resource_synced(*resource)
         });
@@ -87,7 +89,7 @@ impl ResourceSync {
         }
         self.resyncing = self.pauses_workers();
         if !self.monitors.sync(names, &resources, is_mapped).is_empty() {
-            self.errors += 1;
+            self.error_count += 1;
             self.schedule_next_round(now, true);
             self.record_failure(now, self.next_round - now);
             return Round::MonitorsFailed;
@@ -110,7 +112,7 @@ impl ResourceSync {
             return Round::Waiting;
         }
         if !synced {
-            self.errors += 1;
+            self.error_count += 1;
             if self.pauses_workers() {
                 self.schedule_next_round(now, true);
                 // The next round will also wait for the full timeout.
@@ -154,8 +156,8 @@ impl ResourceSync {
             .map_or(self.period, |failure| failure.interval)
             .0
             .max(1);
-        let skipped = overdue / interval + i64::from(overdue % interval > 0);
-        self.next_round + Duration(skipped.saturating_mul(interval))
+        let skipped_rounds = overdue / interval + i64::from(overdue % interval > 0);
+        self.next_round + Duration(skipped_rounds.saturating_mul(interval))
     }
 
     /// The time at which the current wait for monitors times out, or `None` if the loop is not waiting.
@@ -189,14 +191,14 @@ impl ResourceSync {
 
     /// The value of `garbagecollector_controller_resources_sync_error_total` (GC-61), excluding skipped rounds.
     pub fn errors(&self) -> u64 {
-        self.errors
+        self.error_count
     }
 
     /// Like [`errors`](Self::errors), but includes the rounds skipped until `now`, which would have failed again.
     pub fn errors_at(&self, now: Time) -> u64 {
         let repeat_count =
             |failure: RepeatingFailure| (now - failure.since).0.max(0) / failure.interval.0.max(1);
-        self.errors + self.repeating_failure.map_or(0, repeat_count).cast_unsigned()
+        self.error_count + self.repeating_failure.map_or(0, repeat_count).cast_unsigned()
     }
 }
 

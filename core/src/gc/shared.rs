@@ -21,8 +21,9 @@ pub(super) struct SharedState {
     /// Counters of `graph_changes`, for its queue metrics.
     pub(super) changes_added: u64,
     pub(super) changes_taken: u64,
+    /// The version-dependent behaviours that are enabled.
     pub(super) switches: Switches,
-    /// Set during the steps of an analysis, which may omit attempts that change nothing.
+    /// Set during the steps of a forecast or diagnosis, which may omit attempts that change nothing.
     pub(super) skips_no_ops: bool,
 }
 
@@ -44,7 +45,7 @@ impl SharedState {
     }
 
     pub(super) fn item(&self, node: NodeId) -> Item {
-        item(&self.graph, node)
+        node_item(&self.graph, node)
     }
 
     fn queue_mut(&mut self, queue: QueueName) -> &mut WorkQueue<NodeId> {
@@ -241,7 +242,7 @@ impl SharedState {
     }
 }
 
-pub(super) fn item(graph: &Graph, node: NodeId) -> Item {
+pub(super) fn node_item(graph: &Graph, node: NodeId) -> Item {
     Item::Node {
         node,
         identity: graph[node].identity(),
@@ -255,12 +256,12 @@ fn enqueue(
     node: NodeId,
     reason: QueueReason,
     rule: Rule,
-    fx: &mut Effects,
+    effects: &mut Effects,
 ) {
     if queue.add(node) == Added::Queued {
-        fx.push(|| Effect::Enqueued {
+        effects.push(|| Effect::Enqueued {
             queue: name,
-            item: item(graph, node),
+            item: node_item(graph, node),
             due: None,
             failures: None,
             why: reason,

@@ -23,12 +23,12 @@ struct Page {
 impl Slab {
     pub(super) fn insert(&mut self, node: Node) -> NodeId {
         let id = NodeId(u32::try_from(self.next_id).expect("fewer than four billion nodes"));
-        let (page, offset) = (self.next_id / PAGE_SIZE, self.next_id % PAGE_SIZE);
+        let (page_index, offset) = (self.next_id / PAGE_SIZE, self.next_id % PAGE_SIZE);
         if offset == 0 {
             let nodes = core::iter::repeat_with(|| None).take(PAGE_SIZE).collect();
             self.pages.push(Page { nodes, len: 0 });
         }
-        let page = &mut self.pages[page];
+        let page = &mut self.pages[page_index];
         Arc::make_mut(&mut page.nodes)[offset] = Some(node);
         page.len += 1;
         self.next_id += 1;
@@ -67,9 +67,9 @@ impl Slab {
 
     /// The nodes in creation order.
     pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Node)> {
-        self.pages.iter().enumerate().flat_map(|(page_index, slab_page)| {
-            let numbered = slab_page.nodes.iter().enumerate();
-            numbered.filter_map(move |(offset, node)| {
+        self.pages.iter().enumerate().flat_map(|(page_index, page)| {
+            let slots = page.nodes.iter().enumerate();
+            slots.filter_map(move |(offset, node)| {
                 // `insert` checked that every ID fits in a `u32`.
                 node.as_ref()
                     .map(|node| (NodeId((page_index * PAGE_SIZE + offset) as u32), node))

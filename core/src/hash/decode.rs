@@ -14,14 +14,14 @@ use alloc::vec::Vec;
 /// Zero-valued fields are omitted, and nil differs from empty. Quantities are strings (`null` if unset), and times are
 /// in the API's format.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Decoded {
+pub(super) struct DecodedTemplate {
     pub(super) value: Value,
     /// The paths of the fields that were dropped because the version does not have them (DF-27).
     pub(super) unknown_fields: Vec<String>,
 }
 
 /// Decodes a template as Go's JSON decoder does in version `1.minor`.
-pub(super) fn decode(template: &Value, minor: u32) -> Result<Decoded, HashError> {
+pub(super) fn decode(template: &Value, minor: u32) -> Result<DecodedTemplate, HashError> {
     if !(OLDEST_MINOR..=NEWEST_MINOR).contains(&minor) {
         return Err(HashError::Version(minor));
     }
@@ -34,7 +34,7 @@ pub(super) fn decode(template: &Value, minor: u32) -> Result<Decoded, HashError>
         unknown_fields: Vec::new(),
     };
     let value = decoder.decode_value(type_at(schema::ROOT), template)?;
-    Ok(Decoded {
+    Ok(DecodedTemplate {
         value: value.unwrap_or_else(|| Value::Map(ValueMap::default())),
         unknown_fields: decoder.unknown_fields,
     })

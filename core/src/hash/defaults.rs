@@ -17,18 +17,20 @@ pub(super) fn set_defaults(template: &mut Value, minor: u32) {
     set_default(spec, "securityContext", Value::Map(ValueMap::default()));
     set_default(spec, "terminationGracePeriodSeconds", Value::Int(30));
     // DF-22: before 1.28, `hostPort` defaults to `containerPort` if the pod uses the host network.
-    let default_host_ports = minor < 28 && spec.get("hostNetwork") == Some(&Value::Bool(true));
+    let sets_host_ports = minor < 28 && spec.get("hostNetwork") == Some(&Value::Bool(true));
     for list in CONTAINER_LISTS {
-        let default_host_ports = default_host_ports && list != "ephemeralContainers";
+        let sets_host_ports = sets_host_ports && list != "ephemeralContainers";
         for_each(spec, list, |container| {
-            default_container(container, default_host_ports)
+            set_container_defaults(container, sets_host_ports)
         });
     }
     let sources = volume_sources(minor);
-    for_each(spec, "volumes", |volume| default_volume(volume, &sources, minor));
+    for_each(spec, "volumes", |volume| {
+        set_volume_defaults(volume, &sources, minor)
+    });
 }
 
-fn default_container(container: &mut ValueMap, default_host_ports: bool) {
+fn set_container_defaults(container: &mut ValueMap, sets_host_ports: bool) {
     let image = container
         .get("image")
         .and_then(Value::as_text)
@@ -39,17 +41,17 @@ fn default_container(container: &mut ValueMap, default_host_ports: bool) {
     set_default_text(container, "terminationMessagePolicy", "File");
     for_each(container, "ports", |port| {
         set_default_text(port, "protocol", "TCP");
-        if default_host_ports && let Some(number) = port.get("containerPort").cloned() {
-            set_default(port, "hostPort", number);
+        if sets_host_ports && let Some(container_port) = port.get("containerPort").cloned() {
+            set_default(port, "hostPort", container_port);
         }
     });
     for name in ["livenessProbe", "readinessProbe", "startupProbe"] {
-        if_present(container, name, default_probe);
+        if_present(container, name, set_probe_defaults);
     }
     if_present(container, "lifecycle", |lifecycle| {
         for hook in ["postStart", "preStop"] {
             if_present(lifecycle, hook, |hook| {
-                if_present(hook, "httpGet", default_http_get)
+                if_present(hook, "httpGet", set_http_get_defaults)
             });
         }
     });
@@ -58,7 +60,7 @@ fn default_container(container: &mut ValueMap, default_host_ports: bool) {
             if_present(source, "fieldRef", |field| {
                 set_default_text(field, "apiVersion", "v1")
             });
-            if_present(source, "resourceFieldRef", default_divisor);
+            if_present(source, "resourceFieldRef", set_default_divisor);
             if_present(source, "fileKeyRef", |key| {
                 set_default(key, "optional", Value::Bool(false))
             });
@@ -66,7 +68,7 @@ fn default_container(container: &mut ValueMap, default_host_ports: bool) {
     });
 }
 
-fn default_probe(probe: &mut ValueMap) {
+fn set_probe_defaults(probe: &mut ValueMap) {
     for (name, value) in [
         ("timeoutSeconds", 1),
         ("periodSeconds", 10),
@@ -75,13 +77,13 @@ fn default_probe(probe: &mut ValueMap) {
     ] {
         set_default(probe, name, Value::Int(value));
     }
-    if_present(probe, "httpGet", default_http_get);
+    if_present(probe, "httpGet", set_http_get_defaults);
     if_present(probe, "grpc", |grpc| {
         set_default(grpc, "service", Value::text(""))
     });
 }
 
-fn default_http_get(action: &mut ValueMap) {
+fn set_http_get_defaults(action: &mut ValueMap) {
     set_default_text(action, "path", "/");
     set_default_text(action, "scheme", "HTTP");
 }
@@ -102,24 +104,26 @@ fn volume_sources(minor: u32) -> alloc::vec::Vec<&'static str> {
         .collect()
 }
 
-fn default_volume(volume: &mut ValueMap, sources: &[&str], minor: u32) {
+fn set_volume_defaults(volume: &mut ValueMap, sources: &[&str], minor: u32) {
     // DF-13: a volume without a source is an `emptyDir`.
     if !sources.iter().any(|source| volume.get(source).is_some()) {
         volume.set("emptyDir", Value::Map(ValueMap::default()));
     }
-    const MODE: Value = Value::Int(0o644);
+    const DEFAULT_MODE: Value = Value::Int(0o644);
     for name in ["secret", "configMap"] {
-        if_present(volume, name, |source| set_default(source, "defaultMode", MODE));
+        if_present(volume, name, |source| {
+            set_default(source, "defaultMode", DEFAULT_MODE)
+        });
     }
     if_present(volume, "downwardAPI", |source| {
-        set_default(source, "defaultMode", MODE);
-        for_each(source, "items", default_downward_item);
+        set_default(source, "defaultMode", DEFAULT_MODE);
+        for_each(source, "items", set_downward_api_item_defaults);
     });
     if_present(volume, "projected", |source| {
-        set_default(source, "defaultMode", MODE);
+        set_default(source, "defaultMode", DEFAULT_MODE);
         for_each(source, "sources", |source| {
             if_present(source, "downwardAPI", |source| {
-                for_each(source, "items", default_downward_item)
+                for_each(source, "items", set_downward_api_item_defaults)
             });
             if_present(source, "serviceAccountToken", |token| {
                 set_default(token, "expirationSeconds", Value::Int(3_600));
@@ -162,16 +166,16 @@ fn default_volume(volume: &mut ValueMap, sources: &[&str], minor: u32) {
     }
 }
 
-fn default_downward_item(item: &mut ValueMap) {
+fn set_downward_api_item_defaults(item: &mut ValueMap) {
     if_present(item, "fieldRef", |field| {
         set_default_text(field, "apiVersion", "v1")
     });
-    if_present(item, "resourceFieldRef", default_divisor);
+    if_present(item, "resourceFieldRef", set_default_divisor);
 }
 
 /// DF-11: a missing divisor is stored as `0`, which go-spew prints differently from an unset quantity, so the hash
 /// differs.
-fn default_divisor(field: &mut ValueMap) {
+fn set_default_divisor(field: &mut ValueMap) {
     set_default_text(field, "divisor", "0");
 }
 

@@ -43,7 +43,7 @@ pub(super) struct DumpOptions {
     pub(super) minor: u32,
     /// Whether the object has been encoded. Encoding caches the string of each quantity that is not a map value
     /// (QT-10).
-    pub(super) encoded: bool,
+    pub(super) was_encoded: bool,
     pub(super) time_zone: LocalTimeZone,
 }
 
@@ -166,7 +166,7 @@ impl<S: Sink> Dumper<'_, S> {
             Leaf::Quantity => dump_quantity(
                 text,
                 self.options.minor,
-                self.options.encoded && addressable,
+                self.options.was_encoded && addressable,
                 &mut write,
             ),
             Leaf::Time => dump_time(

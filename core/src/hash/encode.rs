@@ -2,7 +2,7 @@
 
 use super::decode::ZERO_TIME;
 use super::leaf::{Leaf, leaf};
-use super::prepare::Prepared;
+use super::prepare::PreparedTemplate;
 use super::schema::{self, Kind, Type, type_at};
 use super::{Quantity, Value, ValueMap};
 use alloc::boxed::Box;
@@ -20,7 +20,7 @@ pub enum Integers {
     Float64,
 }
 
-impl Prepared {
+impl PreparedTemplate {
     /// Returns the template as Go's JSON encoder writes it in this version, which is the form that the API serves.
     pub fn encoded(&self) -> Value {
         let encoder = Encoder { minor: self.minor };
@@ -68,7 +68,7 @@ impl Encoder {
     fn encode_value(&self, ty: &Type, value: Option<&Value>) -> Value {
         match leaf(ty) {
             Some(Leaf::Quantity) => {
-                let quantity = Quantity::decoded(value.and_then(Value::as_text), self.minor);
+                let quantity = Quantity::decode(value.and_then(Value::as_text), self.minor);
                 return Value::text(&quantity.canonical());
             }
             Some(Leaf::IntOrString) => return value.cloned().unwrap_or(Value::Int(0)),
@@ -95,9 +95,9 @@ impl Encoder {
             }
             (Kind::Map(_, element), Some(Value::Map(entries))) => {
                 let element = type_at(element);
-                let entry =
+                let encode_entry =
                     |(key, value): &(Box<str>, Value)| (key.clone(), self.encode_value(element, Some(value)));
-                Value::from(entries.iter().map(entry).collect::<Vec<_>>())
+                Value::from(entries.iter().map(encode_entry).collect::<Vec<_>>())
             }
             (Kind::Pointer(_) | Kind::Slice(_) | Kind::Map(..) | Kind::Opaque, _) => Value::Null,
             // The remaining kinds are integers.
@@ -124,11 +124,11 @@ fn is_empty(ty: &Type, value: Option<&Value>) -> bool {
 /// Serializes a value as Go's `json.Marshal` does: no whitespace, keys in byte order, and HTML characters escaped.
 pub fn go_json(value: &Value, integers: Integers) -> String {
     let mut text = String::new();
-    write(value, integers, &mut text);
+    write_value(value, integers, &mut text);
     text
 }
 
-fn write(value: &Value, integers: Integers, out: &mut String) {
+fn write_value(value: &Value, integers: Integers, out: &mut String) {
     match value {
         Value::Null => out.push_str("null"),
         Value::Bool(true) => out.push_str("true"),
@@ -148,7 +148,7 @@ fn write(value: &Value, integers: Integers, out: &mut String) {
                 if index > 0 {
                     out.push(',');
                 }
-                write(element, integers, out);
+                write_value(element, integers, out);
             }
             out.push(']');
         }
@@ -160,7 +160,7 @@ fn write(value: &Value, integers: Integers, out: &mut String) {
                 }
                 write_string(name, out);
                 out.push(':');
-                write(value, integers, out);
+                write_value(value, integers, out);
             }
             out.push('}');
         }

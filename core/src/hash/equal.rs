@@ -3,18 +3,18 @@
 use super::decode::json_field_type;
 use super::leaf::{Leaf, leaf};
 use super::normalise::drop_hash_label;
-use super::prepare::Prepared;
+use super::prepare::PreparedTemplate;
 use super::schema::{self, Kind, Type, type_at};
 use super::{Quantity, Value};
 use alloc::string::String;
 use core::fmt::Write as _;
 
-impl Prepared {
+impl PreparedTemplate {
     /// Whether the templates are equal apart from the `pod-template-hash` label (upstream: `EqualIgnoreHash`, HS-6).
     ///
     /// Quantities are compared by value. A nil list or map equals an empty one, but a nil pointer does not equal a
     /// pointer to a zero value.
-    pub fn equals_ignoring_hash(&self, other: &Prepared) -> bool {
+    pub fn equals_ignoring_hash(&self, other: &PreparedTemplate) -> bool {
         let without_hash_label = |value: &Value| {
             let mut value = value.clone();
             drop_hash_label(&mut value);
@@ -136,11 +136,11 @@ pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32)
         Kind::Struct(..) => {
             let (a, b) = (entries(a), entries(b));
             a.iter().chain(b).all(|(name, _)| {
-                let field = |entries: &[(alloc::boxed::Box<str>, Value)]| {
+                let field_value = |entries: &[(alloc::boxed::Box<str>, Value)]| {
                     let index = entries.iter().position(|(other, _)| other == name);
                     index.map(|index| entries[index].1.clone())
                 };
-                let (a, b) = (field(a), field(b));
+                let (a, b) = (field_value(a), field_value(b));
                 json_field_type(ty, name, minor).is_none_or(|ty| equal(ty, a.as_ref(), b.as_ref(), minor))
             })
         }

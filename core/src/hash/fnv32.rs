@@ -1,6 +1,6 @@
 //! The two 32-bit FNV hashes. `ComputeHash` uses FNV-1a, and StatefulSet revisions use FNV-1 (HS-2, HS-17).
 
-const OFFSET: u32 = 0x811c_9dc5;
+const OFFSET_BASIS: u32 = 0x811c_9dc5;
 const PRIME: u32 = 0x0100_0193;
 /// The multiplicative inverse of [`PRIME`] modulo 2^32.
 const PRIME_INVERSE: u32 = 0x359c_449b;
@@ -15,13 +15,13 @@ pub struct Fnv1(pub u32);
 
 impl Default for Fnv1a {
     fn default() -> Self {
-        Fnv1a(OFFSET)
+        Fnv1a(OFFSET_BASIS)
     }
 }
 
 impl Default for Fnv1 {
     fn default() -> Self {
-        Fnv1(OFFSET)
+        Fnv1(OFFSET_BASIS)
     }
 }
 
@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn known_values() {
+    fn hashes_match_published_test_vectors() {
         let fnv1a = |bytes: &[u8]| {
             let mut hash = Fnv1a::default();
             hash.write(bytes);
@@ -70,7 +70,6 @@ mod tests {
             hash.write(bytes);
             hash.0
         };
-        // From the published test vectors of the two hashes.
         assert_eq!((fnv1a(b""), fnv1(b"")), (0x811c_9dc5, 0x811c_9dc5));
         assert_eq!((fnv1a(b"a"), fnv1(b"a")), (0xe40c_292c, 0x050c_5d7e));
         assert_eq!((fnv1a(b"foobar"), fnv1(b"foobar")), (0xbf9c_f968, 0x31f0_b262));

@@ -116,12 +116,12 @@ pub(super) fn drop_gated_fields(template: &mut Value, minor: u32) -> Vec<String>
     let mut changed_paths = Vec::new();
     for (pattern, minors) in DROPPED_FIELDS {
         if minors.contains(&minor) {
-            let mut drop = |map: &mut ValueMap, name: &str| map.remove(name).is_some();
+            let mut drop_field = |map: &mut ValueMap, name: &str| map.remove(name).is_some();
             walk(
                 template,
                 pattern,
                 &mut String::new(),
-                &mut drop,
+                &mut drop_field,
                 &mut changed_paths,
             );
         }
@@ -148,7 +148,7 @@ pub(super) fn drop_gated_fields(template: &mut Value, minor: u32) -> Vec<String>
     }
     if STOP_SIGNAL_DROPPED.contains(&minor) {
         // A lifecycle with only `stopSignal` becomes nil. A lifecycle that was already empty is kept.
-        let mut drop = |map: &mut ValueMap, name: &str| {
+        let mut drop_stop_signal = |map: &mut ValueMap, name: &str| {
             let Some(Value::Map(lifecycle)) = map.get_mut(name) else {
                 return false;
             };
@@ -158,20 +158,26 @@ pub(super) fn drop_gated_fields(template: &mut Value, minor: u32) -> Vec<String>
             }
             had_stop_signal
         };
-        let mut lifecycles = Vec::new();
+        let mut lifecycle_paths = Vec::new();
         let pattern = "spec.*[].lifecycle";
-        walk(template, pattern, &mut String::new(), &mut drop, &mut lifecycles);
-        changed_paths.extend(lifecycles.into_iter().map(|field| field + ".stopSignal"));
+        walk(
+            template,
+            pattern,
+            &mut String::new(),
+            &mut drop_stop_signal,
+            &mut lifecycle_paths,
+        );
+        changed_paths.extend(lifecycle_paths.into_iter().map(|path| path + ".stopSignal"));
     }
     if DEFAULT_POD_NETWORK_DROPPED.contains(&minor) {
-        let mut drop = |map: &mut ValueMap, name: &str| {
+        let mut drop_default_network = |map: &mut ValueMap, name: &str| {
             map.get(name).and_then(Value::as_text) == Some("Default") && map.remove(name).is_some()
         };
         walk(
             template,
             "spec.podNetwork",
             &mut String::new(),
-            &mut drop,
+            &mut drop_default_network,
             &mut changed_paths,
         );
     }
@@ -191,13 +197,13 @@ fn walk(
     changed_paths: &mut Vec<String>,
 ) {
     let Value::Map(map) = value else { return };
-    let (step, rest) = match pattern.split_once('.') {
-        Some((step, rest)) => (step, Some(rest)),
+    let (segment, rest) = match pattern.split_once('.') {
+        Some((segment, rest)) => (segment, Some(rest)),
         None => (pattern, None),
     };
-    let (name, is_list) = match step.strip_suffix("[]") {
+    let (name, is_list) = match segment.strip_suffix("[]") {
         Some(name) => (name, true),
-        None => (step, false),
+        None => (segment, false),
     };
     let literal_name = [name];
     let names: &[&str] = match name {
@@ -207,7 +213,7 @@ fn walk(
         _ => &literal_name,
     };
     for name in names {
-        let length = path.len();
+        let parent_path_len = path.len();
         append(path, Step::Field(name));
         match rest {
             None => {
@@ -218,10 +224,10 @@ fn walk(
             Some(rest) if is_list => {
                 if let Some(Value::List(elements)) = map.get_mut(name) {
                     for (index, element) in elements.iter_mut().enumerate() {
-                        let length = path.len();
+                        let list_path_len = path.len();
                         append(path, Step::Index(index));
                         walk(element, rest, path, apply, changed_paths);
-                        path.truncate(length);
+                        path.truncate(list_path_len);
                     }
                 }
             }
@@ -231,7 +237,7 @@ fn walk(
                 }
             }
         }
-        path.truncate(length);
+        path.truncate(parent_path_len);
     }
 }
 

@@ -78,13 +78,13 @@ fn is_valid_host(host: &str) -> bool {
 /// Whether `component` consists of runs of lower-case letters and digits, joined by a dot, one or two underscores, or
 /// dashes.
 fn is_path_component(component: &str) -> bool {
-    let alphanumeric = |byte: &u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9');
+    let is_alphanumeric = |byte: &u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9');
     let bytes = component.as_bytes();
     let mut position = 0;
     loop {
         let run_len = bytes[position..]
             .iter()
-            .take_while(|byte| alphanumeric(byte))
+            .take_while(|byte| is_alphanumeric(byte))
             .count();
         if run_len == 0 {
             return false;
@@ -95,7 +95,7 @@ fn is_path_component(component: &str) -> bool {
         }
         let separator_len = bytes[position..]
             .iter()
-            .take_while(|byte| !alphanumeric(byte))
+            .take_while(|byte| !is_alphanumeric(byte))
             .count();
         let allowed = match &bytes[position..position + separator_len] {
             b"." | b"_" | b"__" => true,

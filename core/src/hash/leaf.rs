@@ -32,11 +32,11 @@ pub(super) fn leaf(ty: &Type) -> Option<Leaf> {
     }
 }
 
-/// Dumps a quantity's internal state. `text` is `None` for an unset quantity. `encoded` means that encoding has cached
-/// the quantity's string (QT-10).
-pub(super) fn dump_quantity(text: Option<&str>, minor: u32, encoded: bool, write: &mut impl FnMut(&str)) {
-    let mut quantity = Quantity::decoded(text, minor);
-    if encoded {
+/// Dumps a quantity's internal state. `text` is `None` for an unset quantity. `was_encoded` means that encoding has
+/// cached the quantity's string (QT-10).
+pub(super) fn dump_quantity(text: Option<&str>, minor: u32, was_encoded: bool, write: &mut impl FnMut(&str)) {
+    let mut quantity = Quantity::decode(text, minor);
+    if was_encoded {
         quantity.cache_string();
     }
     quantity.dump(write);
@@ -57,7 +57,7 @@ pub(super) fn dump_time(text: Option<&str>, time_zone: LocalTimeZone, write: &mu
     const UNIX_TO_YEAR_1_S: i64 = 62_135_596_800;
     let seconds = text
         .and_then(parse_api_time)
-        .map_or(0, |unix| unix + UNIX_TO_YEAR_1_S);
+        .map_or(0, |unix_s| unix_s + UNIX_TO_YEAR_1_S);
     write("{Time:(time.Time){wall:(uint64)0 ext:(int64)");
     super::quantity::write_int(seconds, write);
     write(" loc:(*time.Location)");

@@ -7,7 +7,8 @@
 //! 1. [`Template`] holds the JSON value.
 //! 2. [`prepare`] decodes it into the types of one version. For a manifest, it also applies defaults and drops
 //!    feature-gated fields.
-//! 3. [`Prepared::hash`] streams the dump into the hash. [`Prepared::dump`] returns the dump as a string.
+//! 3. [`PreparedTemplate::hash`] streams the dump into the hash. [`PreparedTemplate::dump`] returns the dump as a
+//!    string.
 //!
 //! A controller needs only [`pod_template_hash`] and [`replica_set_name`].
 
@@ -46,7 +47,7 @@ pub use fnv32::{Fnv1, Fnv1a};
 pub use leaf::LocalTimeZone;
 pub use names::{controller_revision_name, pod_generate_name, replica_set_name, truncates_replica_set_names};
 pub use pod_template_hash::{HASH_LABEL, PodTemplateHash, pod_template_hash, with_collision_count};
-pub use prepare::{Certainty, Form, Prepared, form_of, prepare, unknown_fields};
+pub use prepare::{Certainty, Form, PreparedTemplate, form_of, prepare, unknown_fields};
 pub use quantity::{Format, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, Quantity, QuantityError};
 pub use revision::{
     CONTROLLER_REVISION_HASH_LABEL, REVISION_HASH_LABEL, hash_labels_differ, revision_data, revision_hash,

@@ -22,7 +22,7 @@ pub(super) fn canonicalise_quantities(template: &mut Value, minor: u32) {
 fn canonicalise_in(ty: &Type, value: &mut Value, minor: u32, in_resource_list: bool) {
     if leaf(ty) == Some(Leaf::Quantity) {
         // An unset quantity becomes 0.
-        let mut quantity = Quantity::decoded(value.as_text(), minor);
+        let mut quantity = Quantity::decode(value.as_text(), minor);
         if in_resource_list {
             quantity.round_up_to_milli();
         }

@@ -1,6 +1,6 @@
 use super::dump::{DumpOptions, dump};
 use super::fnv32::Fnv1a;
-use super::prepare::{Form, Prepared, prepare};
+use super::prepare::{Form, PreparedTemplate, prepare};
 use super::{HashError, Template, safe_encode};
 use alloc::string::{String, ToString};
 
@@ -44,7 +44,7 @@ pub fn pod_template_hash(
     Ok(prepare(template, Form::Stored, minor)?.hash(collision_count))
 }
 
-impl Prepared {
+impl PreparedTemplate {
     /// Hashes the template. `None` and `Some(0)` give different hashes (HS-3).
     pub fn hash(&self, collision_count: Option<i32>) -> PodTemplateHash {
         with_collision_count(self.dump_state(), collision_count)
@@ -54,7 +54,7 @@ impl Prepared {
     pub fn hash_after_encoding(&self, collision_count: Option<i32>) -> PodTemplateHash {
         let mut state = Fnv1a::default();
         let options = DumpOptions {
-            encoded: true,
+            was_encoded: true,
             ..self.dump_options()
         };
         dump(&self.value, options, &mut state);
@@ -72,7 +72,7 @@ impl Prepared {
     pub(super) fn dump_options(&self) -> DumpOptions {
         DumpOptions {
             minor: self.minor,
-            encoded: false,
+            was_encoded: false,
             time_zone: self.zone,
         }
     }

@@ -1,6 +1,6 @@
 //! Converts a template to the form that the controllers of one version see.
 
-use super::decode::{Decoded, decode};
+use super::decode::{DecodedTemplate, decode};
 use super::defaults::set_defaults;
 use super::gates::{drop_gated_fields, has_recordings};
 use super::leaf::LocalTimeZone;
@@ -34,7 +34,7 @@ pub enum Certainty {
 
 /// A template decoded into the types of one version, ready to be hashed or printed in go-spew's format.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Prepared {
+pub struct PreparedTemplate {
     /// The version `1.minor`.
     pub minor: u32,
     /// The form that the input was assumed to have.
@@ -52,8 +52,8 @@ pub struct Prepared {
 ///
 /// # Errors
 /// Returns an error if the API server would fail to decode the template, or if the template has an unsupported field.
-pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, HashError> {
-    let Decoded {
+pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<PreparedTemplate, HashError> {
+    let DecodedTemplate {
         mut value,
         unknown_fields: unknown,
     } = decode(template.value(), minor)?;
@@ -72,7 +72,7 @@ pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, 
             canonicalise_quantities(&mut value, minor);
         }
     }
-    Ok(Prepared {
+    Ok(PreparedTemplate {
         minor,
         form,
         unknown,
@@ -91,7 +91,7 @@ pub fn form_of(template: &Template) -> Form {
             .iter()
             .all(|name| !matches!(value.get(name), None | Some(Value::Null)))
     };
-    let defaulted = has_all(
+    let has_all_defaults = has_all(
         spec,
         &[
             "dnsPolicy",
@@ -113,7 +113,11 @@ pub fn form_of(template: &Template) -> Form {
             )
         })
     });
-    if defaulted { Form::Stored } else { Form::Manifest }
+    if has_all_defaults {
+        Form::Stored
+    } else {
+        Form::Manifest
+    }
 }
 
 /// Returns the fields that no Kubernetes version has. These are probably misspelt.
@@ -143,7 +147,7 @@ fn is_inside(field: &str, ancestor: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
-impl Prepared {
+impl PreparedTemplate {
     pub fn certainty(&self) -> Certainty {
         if self.form == Form::Manifest && !has_recordings(self.minor) {
             Certainty::DefaultsNotRecorded

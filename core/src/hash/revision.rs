@@ -2,7 +2,7 @@
 
 use super::encode::{Integers, go_json};
 use super::fnv32::Fnv1;
-use super::prepare::Prepared;
+use super::prepare::PreparedTemplate;
 use super::{Value, safe_encode};
 use alloc::string::{String, ToString};
 use alloc::vec;
@@ -14,7 +14,7 @@ pub const REVISION_HASH_LABEL: &str = "controller.kubernetes.io/hash";
 pub const CONTROLLER_REVISION_HASH_LABEL: &str = "controller-revision-hash";
 
 /// Returns the exact bytes of a revision's `data`: a patch that replaces the template (HS-19).
-pub fn revision_data(template: &Prepared, integers: Integers) -> String {
+pub fn revision_data(template: &PreparedTemplate, integers: Integers) -> String {
     let mut encoded = template.encoded();
     encoded.as_map_mut().set("$patch", Value::text("replace"));
     let spec = Value::from(vec![("template".into(), encoded)]);
@@ -35,8 +35,8 @@ pub fn revision_hash(data: &str, probe: Option<i32>) -> String {
 /// Whether two hash labels both parse as `i32` and differ. Some versions treat such revisions as unequal even if their
 /// data is the same (HS-23, [`crate::versions::Switch::RevisionEqualityIgnoresLabels`]).
 pub fn hash_labels_differ(left: &str, right: &str) -> bool {
-    let number = |label: &str| label.parse::<i32>().ok();
-    match (number(left), number(right)) {
+    let parse_label = |label: &str| label.parse::<i32>().ok();
+    match (parse_label(left), parse_label(right)) {
         (Some(left), Some(right)) => left != right,
         _ => false,
     }

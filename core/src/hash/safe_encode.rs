@@ -27,8 +27,8 @@ pub fn safe_decode(hash: &str) -> Option<u32> {
         let digit = (b'0'..=b'9').find(|digit| ALPHABET[usize::from(*digit) % ALPHABET.len()] == byte)?;
         number = number.checked_mul(10)?.checked_add(u32::from(digit - b'0'))?;
     }
-    let zero = ALPHABET[usize::from(b'0') % ALPHABET.len()];
-    let is_canonical = hash.len() == 1 || hash.bytes().next().is_some_and(|first| first != zero);
+    let encoded_zero = ALPHABET[usize::from(b'0') % ALPHABET.len()];
+    let is_canonical = hash.len() == 1 || hash.bytes().next().is_some_and(|first| first != encoded_zero);
     is_canonical.then_some(number)
 }
 
@@ -38,7 +38,7 @@ mod tests {
     use alloc::string::ToString;
 
     #[test]
-    fn known_values() {
+    fn encodes_and_decodes_known_hashes() {
         assert_eq!(safe_encode("2355974484"), "6799fc88d8");
         assert_eq!(safe_encode("3706112918"), "7c4b556f5d");
         assert_eq!(safe_decode("6799fc88d8"), Some(2_355_974_484));

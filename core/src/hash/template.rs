@@ -75,7 +75,7 @@ impl Template {
     ///
     /// # Errors
     /// Returns the same errors as [`Template::new`].
-    pub fn changed(&self, change: impl FnOnce(&mut Value)) -> Result<Template, HashError> {
+    pub fn with_change(&self, change: impl FnOnce(&mut Value)) -> Result<Template, HashError> {
         let mut value = Value::clone(&self.0);
         change(&mut value);
         Template::new(value)
@@ -89,19 +89,21 @@ struct Budget {
 }
 
 impl Budget {
-    fn spend(&mut self, value: &Value, depth: usize) -> Result<(), TemplateLimit> {
+    fn spend(&mut self, value: &Value, remaining_depth: usize) -> Result<(), TemplateLimit> {
         self.values = self.values.checked_sub(1).ok_or(TemplateLimit::Values)?;
-        let depth = match value {
-            Value::List(_) | Value::Map(_) => depth.checked_sub(1).ok_or(TemplateLimit::Depth)?,
-            _ => depth,
+        let remaining_depth = match value {
+            Value::List(_) | Value::Map(_) => remaining_depth.checked_sub(1).ok_or(TemplateLimit::Depth)?,
+            _ => remaining_depth,
         };
         match value {
             Value::Null | Value::Bool(_) | Value::Int(_) => Ok(()),
             Value::Number(text) | Value::Text(text) => self.spend_text(text),
-            Value::List(elements) => elements.iter().try_for_each(|element| self.spend(element, depth)),
+            Value::List(elements) => elements
+                .iter()
+                .try_for_each(|element| self.spend(element, remaining_depth)),
             Value::Map(entries) => entries.iter().try_for_each(|(name, value)| {
                 self.spend_text(name)?;
-                self.spend(value, depth)
+                self.spend(value, remaining_depth)
             }),
         }
     }
@@ -124,21 +126,27 @@ mod tests {
     #[test]
     fn every_limit_is_checked() {
         let with_spec = |value| Value::from(vec![("spec".into(), value)]);
-        let limit = |value| match Template::new(with_spec(value)) {
+        let exceeded_limit = |value| match Template::new(with_spec(value)) {
             Err(HashError::Limit(limit)) => Some(limit),
             _ => None,
         };
-        assert_eq!(limit(Value::List(vec![Value::Null; MAX_VALUES - 2])), None);
         assert_eq!(
-            limit(Value::List(vec![Value::Null; MAX_VALUES - 1])),
+            exceeded_limit(Value::List(vec![Value::Null; MAX_VALUES - 2])),
+            None
+        );
+        assert_eq!(
+            exceeded_limit(Value::List(vec![Value::Null; MAX_VALUES - 1])),
             Some(TemplateLimit::Values)
         );
         let text = |bytes| Value::Text(String::from_utf8(vec![b'a'; bytes]).unwrap().into());
-        assert_eq!(limit(text(MAX_TEXT_BYTES - 4)), None);
-        assert_eq!(limit(text(MAX_TEXT_BYTES - 3)), Some(TemplateLimit::TextBytes));
+        assert_eq!(exceeded_limit(text(MAX_TEXT_BYTES - 4)), None);
+        assert_eq!(
+            exceeded_limit(text(MAX_TEXT_BYTES - 3)),
+            Some(TemplateLimit::TextBytes)
+        );
         let nested = |depth| (0..depth).fold(Value::Null, |inner, _| Value::List(vec![inner]));
-        assert_eq!(limit(nested(MAX_DEPTH - 1)), None);
-        assert_eq!(limit(nested(MAX_DEPTH)), Some(TemplateLimit::Depth));
+        assert_eq!(exceeded_limit(nested(MAX_DEPTH - 1)), None);
+        assert_eq!(exceeded_limit(nested(MAX_DEPTH)), Some(TemplateLimit::Depth));
         assert_eq!(
             Template::new(Value::List(vec![])),
             Err(HashError::NotATemplate(Shape::List))

@@ -9,7 +9,7 @@ pub enum Value {
     Null,
     Bool(bool),
     Int(i64),
-    /// A number that is not an `i64`, in its original spelling.
+    /// A number that is not an `i64`, as written in the input.
     Number(Box<str>),
     /// A string.
     Text(Box<str>),
@@ -192,8 +192,8 @@ mod tests {
 
     #[test]
     fn keys_are_sorted_and_the_last_duplicate_wins() {
-        let int = |name: &str, value| (name.into(), Value::Int(value));
-        let entries = ValueMap::new(vec![int("b", 1), int("a", 2), int("b", 3), int("aa", 4)]);
+        let entry = |name: &str, value| (name.into(), Value::Int(value));
+        let entries = ValueMap::new(vec![entry("b", 1), entry("a", 2), entry("b", 3), entry("aa", 4)]);
         let sorted_entries: Vec<(&str, &Value)> =
             entries.iter().map(|(name, value)| (&**name, value)).collect();
         assert_eq!(

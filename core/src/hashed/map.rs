@@ -119,8 +119,9 @@ impl<K: Eq + Hash, V> Map<K, V> {
         self.index.remove(hash, position);
         let (_, value) = self.entries.swap_remove(position);
         if let Some((moved_key, _)) = self.entries.get(position) {
-            let from = self.entries.len();
-            self.index.set_position(hash_of(moved_key), from, position);
+            let old_position = self.entries.len();
+            self.index
+                .set_position(hash_of(moved_key), old_position, position);
         }
         Some(value)
     }
@@ -177,11 +178,11 @@ impl<K: Eq + Hash, V> Map<K, V> {
 }
 
 impl<'m, K: Eq + Hash, V> Entry<'m, K, V> {
-    pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'m mut V {
+    pub fn or_insert_with(self, make_value: impl FnOnce() -> V) -> &'m mut V {
         let Entry { map, key } = self;
         let position = match map.locate(&key) {
             Some((_, position)) => position,
-            None => map.push(key, value()),
+            None => map.push(key, make_value()),
         };
         &mut map.entries[position].1
     }

@@ -7,7 +7,7 @@ use crate::sorted::{SortedMap, SortedSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// All informers of a world, with an index of their next events in order of arrival.
+/// All informers of a simulation, with an index of their next events in order of arrival.
 #[derive(Clone, Debug, Default)]
 pub struct Informers {
     informers: Vec<Informer>,
@@ -216,7 +216,8 @@ impl Informers {
         self.informers[position].set_paused(paused);
     }
 
-    /// Drops up to `limit` cached objects in total, to free a large world incrementally. Returns the number dropped.
+    /// Drops up to `limit` cached objects in total, to free a large simulation incrementally. Returns the number
+    /// dropped.
     pub fn unload(&mut self, limit: usize) -> usize {
         let remaining = self.informers.iter_mut().fold(limit, |remaining, informer| {
             remaining - informer.unload(remaining)
@@ -259,12 +260,14 @@ impl Informers {
         }
     }
 
+    /// Makes an informer lose its next `count` events.
     pub(crate) fn lose_events(&mut self, id: InformerId, count: u32) {
         if let Some(&position) = self.index.get(&id) {
             self.informers[position].events_to_drop = count;
         }
     }
 
+    /// Makes an informer lose the next events that match `loss`.
     pub(crate) fn lose_matching_events(&mut self, id: InformerId, loss: EventLoss) {
         if let Some(&position) = self.index.get(&id) {
             self.informers[position].loss_filter.pending_losses.push(loss);

@@ -25,6 +25,7 @@ pub struct DeliveryMode {
 }
 
 impl DeliveryMode {
+    /// Selects the mode from the version-dependent behaviours in `switches`.
     pub fn new(switches: Switches) -> Self {
         DeliveryMode {
             strict_order: switches.has(Switch::InformerStrictOrder),
@@ -145,7 +146,7 @@ impl Informer {
             .iter()
             .map(|object| (object.key(), object.meta.resource_version))
             .collect();
-        let event = |change, object: &Arc<Object>| WatchEvent {
+        let new_event = |change, object: &Arc<Object>| WatchEvent {
             change,
             object: object.clone(),
             at: now,
@@ -160,12 +161,14 @@ impl Informer {
                 object.meta.name,
             )
         });
-        let deletions = deleted.into_iter().map(|object| event(Change::Deleted, object));
-        let cached = |object: &Arc<Object>| self.store.get(&object.key());
-        let changes = objects.iter().filter_map(|object| match cached(object) {
-            None => Some(event(Change::Added, object)),
+        let deletions = deleted
+            .into_iter()
+            .map(|object| new_event(Change::Deleted, object));
+        let cached_object = |object: &Arc<Object>| self.store.get(&object.key());
+        let changes = objects.iter().filter_map(|object| match cached_object(object) {
+            None => Some(new_event(Change::Added, object)),
             Some(old) if old.meta.resource_version != object.meta.resource_version => {
-                Some(event(Change::Modified, object))
+                Some(new_event(Change::Modified, object))
             }
             Some(_) => None,
         });
@@ -210,9 +213,9 @@ impl Informer {
             batch_len = self.pending.iter().take_while(|pending| pending.relisted).count();
         } else if mode.batches {
             let mut seen = Set::default();
-            let mut arrived_events = self.pending.iter().take(MAX_BATCH);
-            batch_len = match arrived_events.clone().nth(1) {
-                Some(second) if second.due <= now => arrived_events
+            let mut candidates = self.pending.iter().take(MAX_BATCH);
+            batch_len = match candidates.clone().nth(1) {
+                Some(second) if second.due <= now => candidates
                     .position(|pending| pending.due > now || !seen.insert(pending.event.object.key()))
                     .unwrap_or(self.pending.len().min(MAX_BATCH))
                     .max(1),
@@ -234,9 +237,9 @@ impl Informer {
             return 0;
         };
         let (key, due, sequence) = (first.event.object.key(), first.due, first.sequence);
-        let total = self.pending_per_object.get(&key).copied().unwrap_or(1);
+        let object_event_count = self.pending_per_object.get(&key).copied().unwrap_or(1);
         let (mut group_len, mut position) = (1, 1);
-        while group_len < total {
+        while group_len < object_event_count {
             let Some(next) = self.pending.get(position).filter(|next| next.due <= now) else {
                 break;
             };
@@ -308,7 +311,7 @@ impl Informer {
         Some(delivery)
     }
 
-    /// Discards the first event that has not been popped.
+    /// Discards the first event that the queue has not handed out yet (see `popped_count`).
     pub(super) fn drop_next(&mut self) -> Option<WatchEvent> {
         let lost_event = self.pending.remove(self.popped_count)?;
         self.track_pending(lost_event.event.object.key(), false);

@@ -105,10 +105,10 @@ pub struct InjectedError {
 pub enum Agent {
     /// The kubelet that terminates this pod at the end of its grace period.
     Kubelet(ObjectKey),
-    /// The controller that removes `finalizer` from the object `key`. This variant also encodes a reconciler's sync of
-    /// `key`; see [`Action::kind`].
+    /// The controller that removes `finalizer` from the object `key`. This variant also encodes a sync of `key` by a
+    /// [reconciler](crate::controllers); see [`Action::kind`].
     Finalizer { key: ObjectKey, finalizer: Name },
-    /// The API server's cleanup of a CustomResourceDefinition's instances.
+    /// The API server's controller that deletes the custom resources of this terminating CustomResourceDefinition.
     CrdCleanup(ObjectKey),
     /// The scheduler and kubelet that bind and start this pod.
     PodStart(ObjectKey),
@@ -123,7 +123,8 @@ pub enum Fault {
     Sleep(Time),
     /// Discovery starts to fail in this way, or recovers if `None`. Namespaces cannot be finalized while it fails.
     Discovery(Option<DiscoveryFailure>),
-    /// The list and watch requests of the garbage collector's monitor for a kind start to fail, or recover.
+    /// The list and watch requests of the garbage collector's informer (monitor) for `kind` start to fail, or recover
+    /// if `fails` is `false`.
     Monitor { kind: KindId, fails: bool },
     /// Delays all future watch events of a kind on their way to the workload controllers.
     Lag {

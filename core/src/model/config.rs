@@ -58,7 +58,7 @@ pub struct Config {
     /// Recordings of real clusters show only the back-off.
     pub overall_rate_limit: bool,
     /// `kube-api-qps` in thousandths. The garbage collector's client uses twice this rate (C-15). 0 disables the limit,
-    /// as in the recordings.
+    /// as in the recordings of real clusters.
     pub kube_api_qps_milli: u32,
     /// `kube-api-burst`.
     pub kube_api_burst: u32,

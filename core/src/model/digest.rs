@@ -2,6 +2,8 @@ use super::api::Cluster;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Names, Object, ObjectKey, OwnerReference};
 
 /// Hashes simulation state to 128 bits. The result is independent of the platform and of the order of interning.
+///
+/// Each method is named for the type of value that it adds to the hash. [`Digester::finish`] returns the hash.
 #[derive(Clone, Debug)]
 pub struct Digester {
     low: u64,

@@ -87,6 +87,7 @@ impl Digester {
         self.signed(i64::from(status.collision_count.unwrap_or(-1)));
     }
 
+    /// Adds a list of key-value pairs, such as labels or annotations.
     fn pairs(&mut self, names: &Names, pairs: &List<(Name, Name)>) {
         self.number(pairs.len() as u64);
         for &(key, value) in pairs {

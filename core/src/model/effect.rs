@@ -33,7 +33,7 @@ pub enum Actor {
     /// A controller that removes custom finalizers (`finalizers:` in a scenario file), or a
     /// [reconciler](crate::controllers) that has no variant of its own.
     FinalizerController,
-    /// The API server's controller that deletes the instances of a terminating CustomResourceDefinition.
+    /// The API server's controller that deletes the custom resources of a terminating CustomResourceDefinition.
     CrdCleanup,
     NodeLifecycle,
     TaintEviction,
@@ -85,6 +85,7 @@ pub enum Effect {
         due: Option<Time>,
         /// For a rate-limited add, the number of failures so far.
         failures: Option<u32>,
+        /// The reason for queueing the item.
         why: QueueReason,
         rule: Rule,
     },
@@ -96,6 +97,7 @@ pub enum Effect {
     Forgotten {
         queue: QueueName,
         item: Item,
+        /// The reason for not requeueing the item.
         why: QueueReason,
         rule: Rule,
     },
@@ -162,6 +164,7 @@ pub enum Effect {
         item: Identity,
         reference: OwnerReference,
         class: ReferenceClass,
+        /// The evidence for `class`.
         because: ClassReason,
         rule: Rule,
     },
@@ -176,14 +179,14 @@ pub enum Effect {
     EventRecorded(EventRecord),
     /// An effect of a workload controller.
     Workload(Box<WorkloadEffect>),
-    /// A controller backs off while it processes a queue item, without requeueing the item.
+    /// The controller `by` backs off for `delay` while it processes a queue item, without requeueing the item.
     Waits { by: Actor, delay: Duration, rule: Rule },
     /// An effect of the node controllers or the kubelets.
     Nodes {
         effect: super::nodes::NodeEffect,
         rule: Rule,
     },
-    /// The garbage collector ran a discovery round, or its wait for monitors ended.
+    /// The garbage collector ran a discovery round, or its wait for its informers (monitors) to sync ended.
     DiscoveryRound { round: Round, rule: Rule },
     /// The REST mapper was reset and reloaded from discovery.
     MapperReset { rule: Rule },
@@ -202,7 +205,7 @@ pub enum Effect {
         all_synced: bool,
         rule: Rule,
     },
-    /// The client's rate limit delayed a request.
+    /// The client's rate limit delayed a request of the controller `by`.
     Throttled { by: Actor, delay: Duration, rule: Rule },
     /// The clock advanced.
     ClockMoved { to: Time },
@@ -253,13 +256,13 @@ pub enum EventReason {
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     list: Vec<Effect>,
-    /// The details of the current step, each with an index into `list`.
+    /// Additional information about the current step's effects, each with the index of its effect in `list`.
     pub(crate) details: Vec<(usize, super::EffectDetail)>,
     disabled: bool,
 }
 
 impl Effects {
-    /// Creates a collector that discards all effects.
+    /// Creates an instance that discards all effects.
     pub fn off() -> Self {
         Effects {
             disabled: true,

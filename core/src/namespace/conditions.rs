@@ -18,15 +18,18 @@ pub(super) fn updated_conditions(
 ) -> Option<List<ConditionFact>> {
     let mut conditions: Vec<ConditionFact> = current_conditions.to_vec();
     let mut changed = false;
-    for (kind, ok_reason, problem) in desired_conditions(findings, names) {
+    for (condition_type, ok_reason, problem) in desired_conditions(findings, names) {
         let (status, reason, message) = match problem {
             None => (Name::FALSE, ok_reason, ConditionMessage::Fine),
             Some((reason, message)) => (Name::TRUE, reason, message),
         };
-        let Some(existing) = conditions.iter_mut().find(|existing| existing.kind == kind) else {
+        let Some(existing) = conditions
+            .iter_mut()
+            .find(|existing| existing.kind == condition_type)
+        else {
             changed = true;
             conditions.push(ConditionFact {
-                kind,
+                kind: condition_type,
                 status,
                 reason,
                 message,
@@ -47,16 +50,16 @@ pub(super) fn updated_conditions(
 type DesiredCondition = (Name, Name, Option<(Name, ConditionMessage)>);
 
 fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 5] {
-    let discovery = findings
+    let discovery_message = findings
         .discovery_failure
         .clone()
         .map(ConditionMessage::Discovery);
-    let content = (!findings.failures.is_empty())
+    let content_message = (!findings.failures.is_empty())
         .then(|| ConditionMessage::Content(sorted_failures(&findings.failures, names)));
     let has_totals = !findings.omit_totals;
-    let remaining = (has_totals && !findings.remaining.is_empty())
+    let remaining_message = (has_totals && !findings.remaining.is_empty())
         .then(|| ConditionMessage::Remaining(sorted_counts(&findings.remaining, names)));
-    let finalizers = (has_totals && !findings.finalizers.is_empty()).then(|| {
+    let finalizers_message = (has_totals && !findings.finalizers.is_empty()).then(|| {
         let counts = findings.finalizers.iter();
         let mut counts: Vec<FinalizerCount> = counts
             .map(|(&finalizer, &count)| FinalizerCount { finalizer, count })
@@ -72,7 +75,7 @@ fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 
         (
             Name::NAMESPACE_DELETION_DISCOVERY_FAILURE,
             Name::RESOURCES_DISCOVERED,
-            with_reason(Name::DISCOVERY_FAILED, discovery),
+            with_reason(Name::DISCOVERY_FAILED, discovery_message),
         ),
         // Group versions are parsed when a kind is registered, so this condition is always False.
         (
@@ -83,17 +86,17 @@ fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 
         (
             Name::NAMESPACE_DELETION_CONTENT_FAILURE,
             Name::CONTENT_DELETED,
-            with_reason(Name::CONTENT_DELETION_FAILED, content),
+            with_reason(Name::CONTENT_DELETION_FAILED, content_message),
         ),
         (
             Name::NAMESPACE_CONTENT_REMAINING,
             Name::CONTENT_REMOVED,
-            with_reason(Name::SOME_RESOURCES_REMAIN, remaining),
+            with_reason(Name::SOME_RESOURCES_REMAIN, remaining_message),
         ),
         (
             Name::NAMESPACE_FINALIZERS_REMAINING,
             Name::CONTENT_HAS_NO_FINALIZERS,
-            with_reason(Name::SOME_FINALIZERS_REMAIN, finalizers),
+            with_reason(Name::SOME_FINALIZERS_REMAIN, finalizers_message),
         ),
     ]
 }
@@ -112,10 +115,10 @@ fn sorted_counts(counts: &[ResourceCount], names: &Names) -> List<ResourceCount>
 /// Sorts "items remain" failures before failed requests, and each group by `group/version, Resource=resource`.
 fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFailure> {
     let sort_key = |failure: &ContentFailure| {
-        let version = names.text(failure.group_version);
-        let core_group_prefix: &[u8] = if version.contains('/') { b"" } else { b"/" };
-        let version = core_group_prefix.iter().copied().chain(version.bytes());
-        version
+        let group_version = names.text(failure.group_version);
+        let core_group_prefix: &[u8] = if group_version.contains('/') { b"" } else { b"/" };
+        let group_version = core_group_prefix.iter().copied().chain(group_version.bytes());
+        group_version
             .chain(*b", Resource=")
             .chain(names.text(failure.resource).bytes())
     };
@@ -133,7 +136,7 @@ fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFa
 mod tests {
     use super::*;
 
-    fn summaries(names: &Names, conditions: &List<ConditionFact>) -> Vec<alloc::string::String> {
+    fn describe_conditions(names: &Names, conditions: &List<ConditionFact>) -> Vec<alloc::string::String> {
         let describe = |condition: &ConditionFact| {
             alloc::format!(
                 "{}={} {}",
@@ -151,7 +154,7 @@ mod tests {
         let findings = Findings::default();
         let first = updated_conditions(&List::EMPTY, &findings, &names, Time(1_500_000_000)).unwrap();
         assert_eq!(
-            summaries(&names, &first),
+            describe_conditions(&names, &first),
             [
                 "NamespaceDeletionDiscoveryFailure=False ResourcesDiscovered",
                 "NamespaceDeletionGroupVersionParsingFailure=False ParsedGroupVersions",
@@ -175,12 +178,12 @@ mod tests {
     fn changed_count_keeps_transition_time() {
         let mut names = Names::default();
         let finalizer = names.intern("example.com/x");
-        let findings = |count| Findings {
+        let findings_with_count = |count| Findings {
             finalizers: [(finalizer, count)].into(),
             ..Findings::default()
         };
-        let first = updated_conditions(&List::EMPTY, &findings(2), &names, Time::START).unwrap();
-        let second = updated_conditions(&first, &findings(1), &names, Time::from_secs(9)).unwrap();
+        let first = updated_conditions(&List::EMPTY, &findings_with_count(2), &names, Time::START).unwrap();
+        let second = updated_conditions(&first, &findings_with_count(1), &names, Time::from_secs(9)).unwrap();
         assert_eq!(second.len(), 5);
         assert_ne!(first[4].message, second[4].message);
         assert_eq!(second[4].last_transition, Some(Time::START));

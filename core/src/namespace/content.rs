@@ -30,7 +30,7 @@ pub(super) struct ContentDeletion {
     findings: Findings,
 }
 
-/// The results of one pass over a namespace's content.
+/// The results of one pass (one sync of a namespace) over the namespace's content.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Findings {
     pub(super) discovery_failure: Option<DiscoveryFailure>,
@@ -52,14 +52,14 @@ pub(super) struct Findings {
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Call {
     /// Lists pods to read their grace periods.
-    Estimate,
+    ListPods,
     DeleteCollection,
     /// Lists the objects, because the resource does not support `deletecollection`.
     ListToDelete,
     /// Deletes these objects individually, starting with the last.
     Delete(Vec<Name>),
     /// Lists the objects that remain.
-    Verify,
+    ListRemaining,
 }
 
 impl ContentDeletion {
@@ -75,7 +75,7 @@ impl ContentDeletion {
             deleted_at,
             pods_first: settings.pods_first,
             omit_totals: settings.omit_totals,
-            next_call: resources.front().map_or(Call::Verify, first_call),
+            next_call: resources.front().map_or(Call::ListRemaining, first_call),
             resources,
             grace_period_s: 0,
             findings: Findings {
@@ -89,7 +89,7 @@ impl ContentDeletion {
     pub(super) fn request(&self) -> Option<Request> {
         let resource = self.resources.front()?;
         let (name, verb) = match &self.next_call {
-            Call::Estimate | Call::ListToDelete | Call::Verify => (Name::EMPTY, Verb::List),
+            Call::ListPods | Call::ListToDelete | Call::ListRemaining => (Name::EMPTY, Verb::List),
             Call::DeleteCollection => (Name::EMPTY, Verb::DeleteCollection(background_options())),
             Call::Delete(names) => (*names.last()?, Verb::Delete(background_options())),
         };
@@ -101,36 +101,36 @@ impl ContentDeletion {
         let Some(&resource) = self.resources.front() else {
             return;
         };
-        match core::mem::replace(&mut self.next_call, Call::Verify) {
-            Call::Estimate => match &response.body {
+        match core::mem::replace(&mut self.next_call, Call::ListRemaining) {
+            Call::ListPods => match &response.body {
                 Body::List(pods) => {
                     self.grace_period_s = longest_grace_period_s(pods, self.deleted_at, cx.now);
                     self.next_call = Call::DeleteCollection;
                 }
-                body => self.fail(resource, body, cx),
+                body => self.record_failure(resource, body, cx),
             },
             Call::DeleteCollection if response.is_success() => {}
-            Call::DeleteCollection if is_unsupported(response) => self.next_call = Call::ListToDelete,
-            Call::DeleteCollection => self.fail(resource, &response.body, cx),
+            Call::DeleteCollection if is_ignored_error(response) => self.next_call = Call::ListToDelete,
+            Call::DeleteCollection => self.record_failure(resource, &response.body, cx),
             Call::ListToDelete => match &response.body {
                 Body::List(objects) => {
-                    self.delete_each(objects.iter().rev().map(|item| item.meta.name).collect())
+                    self.delete_each(objects.iter().rev().map(|object| object.meta.name).collect())
                 }
-                _ if is_unsupported(response) => {}
-                body => self.fail(resource, body, cx),
+                _ if is_ignored_error(response) => {}
+                body => self.record_failure(resource, body, cx),
             },
             Call::Delete(mut names) => {
-                if response.is_success() || is_unsupported(response) {
+                if response.is_success() || is_ignored_error(response) {
                     names.pop();
                     self.delete_each(names);
                 } else {
-                    self.fail(resource, &response.body, cx);
+                    self.record_failure(resource, &response.body, cx);
                 }
             }
-            Call::Verify => match &response.body {
-                Body::List(objects) => self.verify(resource, objects, cx),
-                _ if is_unsupported(response) => self.next_resource(self.grace_period_s),
-                body => self.fail(resource, body, cx),
+            Call::ListRemaining => match &response.body {
+                Body::List(objects) => self.record_remaining(resource, objects, cx),
+                _ if is_ignored_error(response) => self.advance_to_next_resource(self.grace_period_s),
+                body => self.record_failure(resource, body, cx),
             },
         }
     }
@@ -142,9 +142,9 @@ impl ContentDeletion {
     }
 
     /// Records the objects that remain after deleting a resource, and estimates how long they will take (NS-13).
-    fn verify(&mut self, resource: Resource, objects: &[Arc<Object>], cx: &NamespaceContext<'_>) {
+    fn record_remaining(&mut self, resource: Resource, objects: &[Arc<Object>], cx: &NamespaceContext<'_>) {
         if objects.is_empty() {
-            return self.next_resource(0);
+            return self.advance_to_next_resource(0);
         }
         let kind = cx.cluster.kinds.get(resource.kind);
         let count = u32::try_from(objects.len()).unwrap_or(u32::MAX);
@@ -170,7 +170,7 @@ impl ContentDeletion {
                 fault: ContentFault::ItemsRemain,
             });
         }
-        self.next_resource(estimate_s);
+        self.advance_to_next_resource(estimate_s);
         if resource.is_pods && self.pods_first {
             self.resources.clear();
             self.findings.stopped_at_pods = Some(count);
@@ -179,7 +179,7 @@ impl ContentDeletion {
     }
 
     /// Records a failure for the current resource and continues with the next.
-    fn fail(&mut self, resource: Resource, body: &Body, cx: &NamespaceContext<'_>) {
+    fn record_failure(&mut self, resource: Resource, body: &Body, cx: &NamespaceContext<'_>) {
         let reason = match body {
             Body::Status(status) => status.reason,
             Body::Object(_) | Body::List(_) => None,
@@ -189,15 +189,15 @@ impl ContentDeletion {
             resource: cx.cluster.kinds.get(resource.kind).resource,
             fault: ContentFault::Refused(reason.unwrap_or(Reason::NotFound)),
         });
-        self.next_resource(self.grace_period_s);
+        self.advance_to_next_resource(self.grace_period_s);
     }
 
     /// Continues with the next resource. `estimate_s` is the time until the objects of the current one are gone.
-    fn next_resource(&mut self, estimate_s: i64) {
+    fn advance_to_next_resource(&mut self, estimate_s: i64) {
         self.findings.estimate_s = self.findings.estimate_s.max(estimate_s);
         self.grace_period_s = 0;
         self.resources.pop_front();
-        self.next_call = self.resources.front().map_or(Call::Verify, first_call);
+        self.next_call = self.resources.front().map_or(Call::ListRemaining, first_call);
     }
 
     pub(super) fn into_findings(self) -> Findings {
@@ -211,7 +211,7 @@ impl ContentDeletion {
         }
         digester.signed(self.grace_period_s);
         match &self.next_call {
-            Call::Estimate => digester.number(0),
+            Call::ListPods => digester.number(0),
             Call::DeleteCollection => digester.number(1),
             Call::ListToDelete => digester.number(2),
             Call::Delete(names) => {
@@ -220,7 +220,7 @@ impl ContentDeletion {
                     digester.name(&cluster.names, name);
                 }
             }
-            Call::Verify => digester.number(4),
+            Call::ListRemaining => digester.number(4),
         }
         self.findings.digest(cluster, digester);
     }
@@ -231,7 +231,7 @@ impl Findings {
     pub(super) fn remaining_count(&self) -> u32 {
         self.remaining
             .iter()
-            .fold(0, |sum, item| sum.saturating_add(item.count))
+            .fold(0, |sum, resource| sum.saturating_add(resource.count))
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
@@ -244,16 +244,16 @@ impl Findings {
             digester.number(u64::from(count.count));
         }
         // A sum is independent of the map's order, which depends on when each finalizer name was interned.
-        let weight = |(&finalizer, &count): (&Name, &u32)| {
+        let entry_hash = |(&finalizer, &count): (&Name, &u32)| {
             cluster.names.hash_of(finalizer).wrapping_mul(u64::from(count))
         };
-        digester.number(self.finalizers.iter().map(weight).fold(0, u64::wrapping_add));
+        digester.number(self.finalizers.iter().map(entry_hash).fold(0, u64::wrapping_add));
     }
 }
 
 fn first_call(resource: &Resource) -> Call {
     if resource.is_pods {
-        Call::Estimate
+        Call::ListPods
     } else {
         Call::DeleteCollection
     }
@@ -268,9 +268,9 @@ fn background_options() -> DeleteOptions {
 }
 
 /// Returns whether the API server lacks the object, resource or verb. The controller ignores these errors.
-fn is_unsupported(response: &Response) -> bool {
-    let reasons = [None, Some(Reason::NotFound), Some(Reason::MethodNotAllowed)];
-    !response.is_success() && reasons.contains(&response.reason())
+fn is_ignored_error(response: &Response) -> bool {
+    let ignored_reasons = [None, Some(Reason::NotFound), Some(Reason::MethodNotAllowed)];
+    !response.is_success() && ignored_reasons.contains(&response.reason())
 }
 
 /// The longest grace period of any unfinished pod, or 0 if that much time has passed since `deleted_at`.

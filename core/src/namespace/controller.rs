@@ -78,8 +78,8 @@ impl NamespaceController {
         }
         self.cached_namespaces.insert(name);
         if object.meta.is_deleting() {
-            let added = self.queue.add_after(name, DELETION_DELAY, cx.now);
-            record_enqueue(name, added, None, QueueReason::NamespaceDeleting, cx);
+            let add_result = self.queue.add_after(name, DELETION_DELAY, cx.now);
+            record_enqueue(name, add_result, None, QueueReason::NamespaceDeleting, cx);
         }
     }
 
@@ -102,12 +102,12 @@ impl NamespaceController {
             queue: QueueName::Namespace,
             item: queue_item(name),
         });
-        let next = if self.cached_namespaces.contains(&name) {
+        let next_step = if self.cached_namespaces.contains(&name) {
             Pass::begin(name, cx.cluster)
         } else {
             NextStep::End(Outcome::Done)
         };
-        self.suspend_or_finish(worker, name, next, cx);
+        self.suspend_or_finish(worker, name, next_step, cx);
     }
 
     /// The worker's pending request, or `None` if it is idle.
@@ -126,18 +126,18 @@ impl NamespaceController {
             return;
         };
         let name = pass.namespace_name();
-        let next = pass.handle_response(response, cx, &self.settings);
-        self.suspend_or_finish(worker, name, next, cx);
+        let next_step = pass.handle_response(response, cx, &self.settings);
+        self.suspend_or_finish(worker, name, next_step, cx);
     }
 
     fn suspend_or_finish(
         &mut self,
         worker: WorkerId,
         name: Name,
-        next: NextStep,
+        next_step: NextStep,
         cx: &mut NamespaceContext<'_>,
     ) {
-        match next {
+        match next_step {
             NextStep::Call(pass) => {
                 self.passes.insert(worker, pass);
             }
@@ -176,8 +176,8 @@ impl NamespaceController {
             Outcome::Remaining { estimate_s, .. } => {
                 // Requeue after half the estimate plus one second (C-13), without resetting the backoff.
                 let delay = Duration::from_secs(estimate_s / 2 + 1);
-                let added = self.queue.add_after(name, delay, cx.now);
-                record_enqueue(name, added, None, QueueReason::Remaining, cx);
+                let add_result = self.queue.add_after(name, delay, cx.now);
+                record_enqueue(name, add_result, None, QueueReason::Remaining, cx);
             }
             Outcome::Failed { .. } => {
                 let rate_limited = self.queue.add_rate_limited(name, cx.now);
@@ -247,12 +247,12 @@ fn queue_item(name: Name) -> Item {
 
 fn record_enqueue(
     name: Name,
-    added: Added,
+    add_result: Added,
     failures: Option<u32>,
     reason: QueueReason,
     cx: &mut NamespaceContext<'_>,
 ) {
-    let due = match added {
+    let due = match add_result {
         Added::Queued => None,
         Added::At(due) => Some(due),
         Added::Ignored => return,

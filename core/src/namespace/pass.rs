@@ -121,10 +121,12 @@ impl Pass {
                 Ok(namespace) => self.delete_content(namespace, cx, settings),
                 Err(outcome) => NextStep::End(outcome),
             },
-            Stage::RereadBeforeMarking(before) => match same_namespace_from(response, &before) {
-                Ok(namespace) => self.mark_terminating(namespace, cx, settings),
-                Err(outcome) => NextStep::End(outcome),
-            },
+            Stage::RereadBeforeMarking(old_namespace) => {
+                match same_namespace_from(response, &old_namespace) {
+                    Ok(namespace) => self.mark_terminating(namespace, cx, settings),
+                    Err(outcome) => NextStep::End(outcome),
+                }
+            }
             Stage::DeleteContent(namespace, mut content) => {
                 content.handle_response(response, cx);
                 self.continue_content_deletion(namespace, content, cx)
@@ -138,10 +140,12 @@ impl Pass {
                 Ok(_) => NextStep::End(Outcome::Done),
                 Err(outcome) => NextStep::End(outcome),
             },
-            Stage::RereadBeforeFinalizing(before) => match same_namespace_from(response, &before) {
-                Ok(namespace) => self.finalize(namespace, cx),
-                Err(outcome) => NextStep::End(outcome),
-            },
+            Stage::RereadBeforeFinalizing(old_namespace) => {
+                match same_namespace_from(response, &old_namespace) {
+                    Ok(namespace) => self.finalize(namespace, cx),
+                    Err(outcome) => NextStep::End(outcome),
+                }
+            }
         }
     }
 
@@ -232,22 +236,33 @@ impl Pass {
             });
         };
         let (estimate_s, in_grace_period) = (findings.estimate_s, findings.in_grace_period);
-        if let Some(pods) = findings.stopped_at_pods {
-            report_decision(NamespaceDecision::PodsFirst { pods }, "NS-12");
+        if let Some(pod_count) = findings.stopped_at_pods {
+            report_decision(NamespaceDecision::PodsFirst { pods: pod_count }, "NS-12");
         }
         if findings.discovery_failure.is_some() {
             report_decision(NamespaceDecision::DiscoveryIncomplete, "NS-12");
         }
         if !findings.failures.is_empty() {
-            let resources = u32::try_from(findings.failures.len()).unwrap_or(u32::MAX);
-            report_decision(NamespaceDecision::ContentFails { resources }, "NS-13");
+            let failure_count = u32::try_from(findings.failures.len()).unwrap_or(u32::MAX);
+            report_decision(
+                NamespaceDecision::ContentFails {
+                    resources: failure_count,
+                },
+                "NS-13",
+            );
         }
         if findings.discovery_failure.is_some() || !findings.failures.is_empty() {
             return NextStep::End(Outcome::Failed { in_grace_period });
         }
         if estimate_s > 0 {
-            let objects = findings.remaining_count();
-            report_decision(NamespaceDecision::ContentRemains { objects, estimate_s }, "NS-13");
+            let object_count = findings.remaining_count();
+            report_decision(
+                NamespaceDecision::ContentRemains {
+                    objects: object_count,
+                    estimate_s,
+                },
+                "NS-13",
+            );
             return NextStep::End(Outcome::Remaining {
                 estimate_s,
                 in_grace_period,
@@ -332,9 +347,9 @@ fn namespace_from(response: &Response) -> Result<Arc<Object>, Outcome> {
 }
 
 /// Like [`namespace_from`], but fails the pass if the namespace was recreated with another UID.
-fn same_namespace_from(response: &Response, before: &Object) -> Result<Arc<Object>, Outcome> {
+fn same_namespace_from(response: &Response, old_namespace: &Object) -> Result<Arc<Object>, Outcome> {
     let namespace = namespace_from(response)?;
-    if namespace.meta.uid == before.meta.uid {
+    if namespace.meta.uid == old_namespace.meta.uid {
         Ok(namespace)
     } else {
         Err(FAILED)

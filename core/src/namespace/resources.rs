@@ -39,15 +39,15 @@ pub(super) fn discover(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeq
     };
     let mut discovered = VecDeque::new();
     for kind in kinds.sorted(&cx.cluster.names) {
-        let info = kinds.get(kind);
+        let definition = kinds.get(kind);
         let is_listed = match &settings.resources {
             Some(resources) => resources.contains(&kind),
-            None => info.is_deletable(),
+            None => definition.is_deletable(),
         };
-        let Some(version) = info.versions.iter().find(is_available) else {
+        let Some(version) = definition.versions.iter().find(is_available) else {
             continue;
         };
-        if !is_listed || !info.is_namespaced() {
+        if !is_listed || !definition.is_namespaced() {
             continue;
         }
         let resource = Resource {

@@ -23,7 +23,7 @@ pub trait NodeStores {
 pub trait NodeClient {
     /// Sends a request and returns the response. `allow_cached` marks a read that the API server may serve from its
     /// cache.
-    fn ask(&mut self, request: Request, allow_cached: bool, fx: &mut Effects) -> Response;
+    fn ask(&mut self, request: Request, allow_cached: bool, effects: &mut Effects) -> Response;
 }
 
 /// The ids of the kinds that the node controllers use.
@@ -62,10 +62,12 @@ impl NodeKinds {
 }
 
 impl NodeContext<'_> {
+    /// Sends a request that must not be served from the API server's cache.
     pub(super) fn request(&mut self, key: ObjectKey, verb: Verb) -> Response {
         self.send(key, verb, false)
     }
 
+    /// Sends a request. If `allow_cached` is set, the API server may serve a read from its cache.
     pub(super) fn send(&mut self, key: ObjectKey, verb: Verb, allow_cached: bool) -> Response {
         let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred());
         self.client.ask(Request { target, verb }, allow_cached, self.fx)
@@ -87,9 +89,10 @@ impl NodeContext<'_> {
         }
     }
 
-    pub(super) fn report(&mut self, rule: &'static str, effect: impl FnOnce() -> NodeEffect) {
+    /// Records an effect with the id of the rule that caused it. `build_effect` runs only if effects are collected.
+    pub(super) fn report(&mut self, rule: &'static str, build_effect: impl FnOnce() -> NodeEffect) {
         self.fx.push(|| Effect::Nodes {
-            effect: effect(),
+            effect: build_effect(),
             rule: Rule(rule),
         });
     }

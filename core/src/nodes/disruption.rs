@@ -74,15 +74,19 @@ impl NodeLifecycle {
         zone_order: ZoneOrder,
     ) -> bool {
         let is_absent = |key: ZoneKey| statuses.iter().all(|status| status.zone != key);
-        let mut order: Vec<usize> = (0..self.zones().len())
+        let mut zone_indexes: Vec<usize> = (0..self.zones().len())
             .filter(|&index| self.zones()[index].state.is_some())
             .collect();
         match zone_order {
             ZoneOrder::Sorted => {}
-            ZoneOrder::Reverse => order.reverse(),
-            ZoneOrder::AbsentFirst => sort_by_key(&mut order, |&index| !is_absent(self.zones()[index].key)),
-            ZoneOrder::AbsentLast => sort_by_key(&mut order, |&index| is_absent(self.zones()[index].key)),
-            ZoneOrder::Late(late_mask) => sort_by_key(&mut order, |&index| {
+            ZoneOrder::Reverse => zone_indexes.reverse(),
+            ZoneOrder::AbsentFirst => {
+                sort_by_key(&mut zone_indexes, |&index| !is_absent(self.zones()[index].key))
+            }
+            ZoneOrder::AbsentLast => {
+                sort_by_key(&mut zone_indexes, |&index| is_absent(self.zones()[index].key))
+            }
+            ZoneOrder::Late(late_mask) => sort_by_key(&mut zone_indexes, |&index| {
                 let shifted_mask = u32::try_from(index)
                     .ok()
                     .and_then(|bit| late_mask.checked_shr(bit));
@@ -92,7 +96,7 @@ impl NodeLifecycle {
                 )
             }),
         }
-        for index in order {
+        for index in zone_indexes {
             let zone = &mut self.zones_mut()[index];
             let key = zone.key;
             if is_absent(key) {
@@ -113,7 +117,7 @@ impl NodeLifecycle {
 
     /// The indexes of the zones that have a state but no counted nodes in the current pass. Empty if the order of
     /// visiting zones cannot affect whether their state is cleared (ZN-12).
-    pub(super) fn absent_zones(&self) -> Vec<u32> {
+    pub(super) fn absent_zone_indexes(&self) -> Vec<u32> {
         let Some(pass) = &self.pass else {
             return Vec::new();
         };
@@ -181,33 +185,34 @@ impl NodeLifecycle {
     /// changed (ZN-14).
     fn apply_state_changes(&mut self, cx: &mut NodeContext<'_>, statuses: &[ZoneStatus]) {
         for index in 0..self.zones().len() {
-            let (key, old) = (self.zones()[index].key, self.zones()[index].state);
+            let (key, old_state) = (self.zones()[index].key, self.zones()[index].state);
             let status = statuses.iter().find(|status| status.zone == key).copied();
-            let new = status.unwrap_or(ZoneStatus {
+            let new_status = status.unwrap_or(ZoneStatus {
                 zone: key,
                 state: ZoneState::Empty,
                 size: 0,
                 not_ready: 0,
             });
-            if old.is_some_and(|old| old != new.state) {
-                let rate = eviction_rate_for(&self.flags, new.state, new.size);
-                self.change_state(cx, new, rate);
+            if old_state.is_some_and(|old_state| old_state != new_status.state) {
+                let rate = eviction_rate_for(&self.flags, new_status.state, new_status.size);
+                self.change_state(cx, new_status, rate);
             }
         }
     }
 
     /// Stores the zone's new state, and swaps its limiter if there is a `rate` (ZN-5).
-    fn change_state(&mut self, cx: &mut NodeContext<'_>, new: ZoneStatus, rate: Option<Rate>) {
+    fn change_state(&mut self, cx: &mut NodeContext<'_>, new_status: ZoneStatus, rate: Option<Rate>) {
         let now = cx.now;
         // `zone_queue` records a crash if the zone has no queue.
-        if rate.is_some() && self.zone_queue(cx, new.zone, Name::EMPTY).is_none() && self.has_halted() {
+        if rate.is_some() && self.zone_queue(cx, new_status.zone, Name::EMPTY).is_none() && self.has_halted()
+        {
             return;
         }
-        let Some(zone) = self.zone_mut(new.zone) else {
+        let Some(zone) = self.zone_mut(new_status.zone) else {
             return;
         };
         let old_state = zone.state.unwrap_or(ZoneState::Initial);
-        zone.state = Some(new.state);
+        zone.state = Some(new_status.state);
         let mut swapped = false;
         if let (Some(rate), Some(queue)) = (rate, &mut zone.queue) {
             swapped = queue.swap_limiter(rate.get(), now);
@@ -217,7 +222,7 @@ impl NodeLifecycle {
             state,
             size,
             not_ready,
-        } = new;
+        } = new_status;
         if old_state != state || swapped {
             cx.report("ZN-6", || NodeEffect::ZoneChanged {
                 zone,

@@ -38,11 +38,16 @@ impl NodeLifecycle {
     /// The fewest attempts to update a node's health in one pass. Upstream makes six or, more often, seven (ND-5).
     pub(super) const MIN_TRIES: u32 = 6;
 
-    /// Evaluates one node of a pass (NL-7). `past_breaker` means that its worker has already checked that the Lease
-    /// cache is not stale (CB-5).
-    pub(super) fn evaluate(&mut self, cx: &mut NodeContext<'_>, mut node: Arc<Object>, past_breaker: bool) {
+    /// Evaluates one node of a pass (NL-7). `passed_breaker_check` means that its worker has already checked that the
+    /// Lease cache is not stale (CB-5).
+    pub(super) fn evaluate(
+        &mut self,
+        cx: &mut NodeContext<'_>,
+        mut node: Arc<Object>,
+        passed_breaker_check: bool,
+    ) {
         let name = node.meta.name;
-        let transition = match self.update_health_with_retries(cx, &mut node, past_breaker) {
+        let transition = match self.update_health_with_retries(cx, &mut node, passed_breaker_check) {
             Ok(transition) => transition,
             Err(reason) => {
                 cx.report("NL-7", || NodeEffect::Skipped {
@@ -67,7 +72,7 @@ impl NodeLifecycle {
             count_node_in_zone(pass, &node, transition.current);
         }
         if let Some(current) = transition.current
-            && !self.act_on_condition(cx, &node, transition.observed, current)
+            && !self.handle_ready_condition(cx, &node, transition.observed, current)
         {
             return;
         }
@@ -76,7 +81,7 @@ impl NodeLifecycle {
 
     /// Updates the node's NoExecute taints and marks its pods not ready (NL-7.5). Returns `false` if it
     /// failed part way.
-    fn act_on_condition(
+    fn handle_ready_condition(
         &mut self,
         cx: &mut NodeContext<'_>,
         node: &Object,
@@ -119,10 +124,10 @@ impl NodeLifecycle {
         &mut self,
         cx: &mut NodeContext<'_>,
         node: &mut Arc<Object>,
-        past_breaker: bool,
+        passed_breaker_check: bool,
     ) -> Result<ReadyTransition, SkipReason> {
         for attempt in 0..self.max_tries {
-            match self.update_health(cx, node, past_breaker && attempt == 0) {
+            match self.update_health(cx, node, passed_breaker_check && attempt == 0) {
                 Ok(transition) => return Ok(transition),
                 Err(HealthUpdateError::ShortCircuit(reason)) => return Err(reason),
                 Err(HealthUpdateError::StatusUpdate) => {
@@ -140,10 +145,10 @@ impl NodeLifecycle {
         &mut self,
         cx: &mut NodeContext<'_>,
         node: &mut Arc<Object>,
-        past_breaker: bool,
+        passed_breaker_check: bool,
     ) -> Result<ReadyTransition, HealthUpdateError> {
         let name = node.meta.name;
-        if !past_breaker && !self.breaker_allows_evaluation(cx) {
+        if !passed_breaker_check && !self.breaker_allows_evaluation(cx) {
             // If this is the node's first evaluation, upstream stores a nil entry (CB-11).
             self.health.entry(name).or_insert(None);
             return Err(HealthUpdateError::ShortCircuit(SkipReason::Stale));
@@ -215,17 +220,17 @@ impl NodeLifecycle {
         stores: &dyn NodeStores,
         now: Time,
         node: &Object,
-        current: Option<NodeCondition>,
+        posted_ready: Option<NodeCondition>,
     ) -> (Health, Duration) {
         let saved = self.health.get(&node.meta.name).copied().flatten();
         let saved_lease = saved.and_then(|health| health.lease);
         let new_health = |probe: Time, ready_transition: Time| Health {
             probe,
             ready_transition,
-            ready: current,
+            ready: posted_ready,
             lease: None,
         };
-        let (mut health, grace_period) = match (saved, current) {
+        let (mut health, grace_period) = match (saved, posted_ready) {
             (None, None) => {
                 let created_at = creation_time(node);
                 (
@@ -238,8 +243,8 @@ impl NodeLifecycle {
             (Some(saved), Some(ready)) => {
                 let health = match saved.ready {
                     None => new_health(now, now),
-                    Some(old) if old.last_heartbeat != ready.last_heartbeat => {
-                        let transitioned = old.last_transition != ready.last_transition;
+                    Some(old_ready) if old_ready.last_heartbeat != ready.last_heartbeat => {
+                        let transitioned = old_ready.last_transition != ready.last_transition;
                         new_health(now, if transitioned { now } else { saved.ready_transition })
                     }
                     Some(_) => saved,
@@ -256,7 +261,7 @@ impl NodeLifecycle {
         if self.was_already_running {
             // A controller that was already running would have observed the last heartbeat when it was sent.
             let renew_time = health.lease.and_then(|lease| lease.renew_time);
-            let status_heartbeat = current.and_then(|ready| ready.last_heartbeat);
+            let status_heartbeat = posted_ready.and_then(|ready| ready.last_heartbeat);
             let last_heartbeat = renew_time.max(status_heartbeat).or(node.meta.creation_timestamp);
             health.probe = last_heartbeat.map_or(now, |heartbeat| heartbeat.min(now));
         }
@@ -323,7 +328,7 @@ impl NodeLifecycle {
 
     /// Upstream: `processTaintBaseEviction` (NT-4 to NT-6).
     fn process_no_execute(&mut self, cx: &mut NodeContext<'_>, node: &Object, ready: ConditionStatus) {
-        let (taint, opposite) = match ready {
+        let (taint, opposite_taint) = match ready {
             ConditionStatus::True => {
                 self.mark_reachable(cx, node);
                 return;
@@ -331,8 +336,8 @@ impl NodeLifecycle {
             ConditionStatus::False => (Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE),
             ConditionStatus::Unknown => (Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY),
         };
-        if taints::has_taint(node, opposite, Name::NO_EXECUTE) {
-            taints::swap(cx, node, &[taint], &[opposite], Name::NO_EXECUTE);
+        if taints::has_taint(node, opposite_taint, Name::NO_EXECUTE) {
+            taints::swap(cx, node, &[taint], &[opposite_taint], Name::NO_EXECUTE);
         } else {
             self.mark_for_tainting(cx, node, taint);
         }

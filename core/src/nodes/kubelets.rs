@@ -6,8 +6,8 @@ use crate::sorted::SortedMap;
 use crate::versions::Switch;
 use alloc::vec::Vec;
 
-const SECOND: i64 = 1_000_000_000;
-const MILLISECOND: i64 = 1_000_000;
+const NANOS_PER_SECOND: i64 = 1_000_000_000;
+const NANOS_PER_MILLISECOND: i64 = 1_000_000;
 
 /// Simulates the heartbeats of all kubelets.
 ///
@@ -132,10 +132,10 @@ impl Kubelets {
         nodes_in_zone: impl Fn(ZoneKey) -> Vec<Name>,
     ) -> Vec<Name> {
         let mut recovered = Vec::new();
-        let mut update_kubelet = |node: Name, change: &mut dyn FnMut(&mut Kubelet)| {
+        let mut update_kubelet = |node: Name, update: &mut dyn FnMut(&mut Kubelet)| {
             if let Some(kubelet) = self.nodes.get_mut(&node) {
                 let was_down = kubelet.down;
-                change(kubelet);
+                update(kubelet);
                 if was_down && !kubelet.down {
                     recovered.push(node);
                 }
@@ -204,7 +204,7 @@ impl Kubelets {
         cluster: &mut Cluster,
         (node_kind, lease_kind): (KindId, KindId),
         now: Time,
-        fx: &mut Effects,
+        effects: &mut Effects,
     ) -> HeartbeatSummary {
         let mut summary = HeartbeatSummary::default();
         for name in self.take_due(now, only_node, limit) {
@@ -240,7 +240,7 @@ impl Kubelets {
                         now,
                         at: node_time,
                         fx: if status_changed {
-                            &mut *fx
+                            &mut *effects
                         } else {
                             &mut discarded_effects
                         },
@@ -264,16 +264,16 @@ impl Kubelets {
         // The map is ordered by interned id, which can differ between equal states, so use an order-independent sum.
         let mut sum: u128 = 0;
         for (&name, kubelet) in &self.nodes {
-            let mut entry = Digester::default();
-            entry.name(&cluster.names, name);
-            entry.number(
+            let mut entry_digester = Digester::default();
+            entry_digester.name(&cluster.names, name);
+            entry_digester.number(
                 u64::from(kubelet.down) | u64::from(kubelet.renews) << 1 | u64::from(kubelet.posts) << 2,
             );
-            entry.number(kubelet.ready as u64);
-            entry.signed(kubelet.behind.0);
-            entry.signed(kubelet.next.0);
-            entry.signed(kubelet.next_report.0);
-            sum = sum.wrapping_add(entry.finish());
+            entry_digester.number(kubelet.ready as u64);
+            entry_digester.signed(kubelet.behind.0);
+            entry_digester.signed(kubelet.next.0);
+            entry_digester.signed(kubelet.next_report.0);
+            sum = sum.wrapping_add(entry_digester.finish());
         }
         digester.number(sum as u64);
         digester.number((sum >> 64) as u64);
@@ -290,15 +290,15 @@ fn ready_status(node: &Object) -> Option<ConditionStatus> {
 /// A pseudo-random offset for the first periodic report after a status change: up to half of `interval` in either
 /// direction, in whole milliseconds (KL-3).
 fn report_offset(interval: Duration, seed: u64) -> Duration {
-    let half_ms = interval.0 / (2 * MILLISECOND);
+    let half_ms = interval.0 / (2 * NANOS_PER_MILLISECOND);
     let random = Random::new(seed).next_u64() % (half_ms.unsigned_abs() * 2 + 1);
-    Duration((random.cast_signed() - half_ms) * MILLISECOND)
+    Duration((random.cast_signed() - half_ms) * NANOS_PER_MILLISECOND)
 }
 
 /// The first time after `now` on a schedule that repeats every `interval`, at a whole-second offset chosen by `hash`.
 fn next_periodic_time(now: Time, interval: Duration, hash: i64) -> Time {
-    let seconds = (interval.0 / SECOND).max(1);
-    let phase = hash.rem_euclid(seconds) * SECOND;
-    let interval = interval.0.max(SECOND);
-    Time(now.0 + interval - (now.0 - phase).rem_euclid(interval))
+    let interval_s = (interval.0 / NANOS_PER_SECOND).max(1);
+    let offset_ns = hash.rem_euclid(interval_s) * NANOS_PER_SECOND;
+    let interval_ns = interval.0.max(NANOS_PER_SECOND);
+    Time(now.0 + interval_ns - (now.0 - offset_ns).rem_euclid(interval_ns))
 }

@@ -22,10 +22,11 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 pub struct NodeLifecycle {
     pub(super) flags: NodeFlags,
+    /// The behaviours that depend on the Kubernetes version or on feature gates.
     pub(super) switches: NodeSwitches,
     pub(super) zone_order: ZoneOrder,
     /// Whether the controller stops where upstream would panic. If `false`, it skips the affected node (ZN-17).
-    pub(super) strict: bool,
+    pub(super) halts_on_crash: bool,
     /// The names of the cached nodes, sorted.
     pub(super) node_names: Vec<Name>,
     /// The pods of each node, in no particular order.
@@ -59,7 +60,8 @@ pub struct NodeLifecycle {
 /// A situation in which the upstream controller would panic.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Crash {
-    /// The controller left master disruption mode while this node had no health entry (ZN-17 a).
+    /// This node had no health entry when the controller left master disruption mode, the state in which no zone has a
+    /// ready node (ZN-17 a).
     NoHealth(Name),
     /// The zone of this node has no taint queue, because it was never initialized (ZN-17 b).
     NoQueue(Name),
@@ -74,7 +76,7 @@ impl NodeLifecycle {
             flags,
             switches,
             zone_order,
-            strict: false,
+            halts_on_crash: false,
             node_names: Vec::new(),
             pods: Map::default(),
             known_nodes: Map::default(),
@@ -95,19 +97,19 @@ impl NodeLifecycle {
 
     /// Makes the controller stop where upstream would panic, instead of skipping the node.
     pub fn strict(mut self) -> Self {
-        self.strict = true;
+        self.halts_on_crash = true;
         self
     }
 
     /// Handles a Node event from the informer (NL-19).
     pub fn observe_node(&mut self, cluster: &Cluster, change: Change, node: &Object) {
         let (name, names) = (node.meta.name, &cluster.names);
-        let index = self
+        let search_result = self
             .node_names
             .binary_search_by(|&other| names.compare(other, name));
-        match (change, index) {
-            (Change::Deleted, index) => {
-                if let Ok(index) = index {
+        match (change, search_result) {
+            (Change::Deleted, search_result) => {
+                if let Ok(index) = search_result {
                     self.node_names.remove(index);
                 }
                 self.nodes_to_retry.remove(&name);
@@ -125,8 +127,8 @@ impl NodeLifecycle {
     pub fn observe_pod(&mut self, change: Change, old: Option<&Object>, pod: &Object) {
         let id = PodId::of(pod);
         let (old_node, new_node) = (old.map_or(Name::EMPTY, node_of), node_of(pod));
-        let left_node = change == Change::Deleted || old_node != new_node;
-        if let Some(pods) = self.pods.get_mut(&old_node).filter(|_| left_node)
+        let has_left_node = change == Change::Deleted || old_node != new_node;
+        if let Some(pods) = self.pods.get_mut(&old_node).filter(|_| has_left_node)
             && let Some(index) = pods.iter().position(|&other| other == id)
         {
             pods.swap_remove(index);
@@ -151,7 +153,7 @@ impl NodeLifecycle {
     }
 
     /// Moves `node` to the front of the node queue. Returns `false` if it is not queued.
-    pub(super) fn prefer_node(&mut self, node: Name) -> bool {
+    pub(super) fn prioritize_node(&mut self, node: Name) -> bool {
         move_to_front(self.node_queue.make_contiguous(), |&other| other == node)
     }
 
@@ -191,8 +193,8 @@ impl NodeLifecycle {
 
     /// Returns the zone, after inserting an uninitialized entry if there is none.
     pub(super) fn zone_entry(&mut self, key: ZoneKey, names: &Names) -> &mut Zone {
-        let found = self.zones.binary_search_by(|zone| zone.key.compare(key, names));
-        let index = found.unwrap_or_else(|index| {
+        let search_result = self.zones.binary_search_by(|zone| zone.key.compare(key, names));
+        let index = search_result.unwrap_or_else(|index| {
             self.zones.insert(
                 index,
                 Zone {
@@ -220,7 +222,7 @@ impl NodeLifecycle {
     }
 
     /// Removes the NoExecute taints that `node` has, then removes it from its zone's queue (upstream:
-    /// `markNodeAsReachable`, NT-9). Returns whether the queue knew the node, as waiting or as already processed.
+    /// `markNodeAsReachable`, NT-9). Returns whether the node was queued or marked as already processed.
     pub(super) fn mark_reachable(&mut self, cx: &mut NodeContext<'_>, node: &Object) -> bool {
         for key in [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY] {
             if !taints::remove(cx, node, &[(key, Name::NO_EXECUTE)]) {
@@ -258,9 +260,9 @@ impl NodeLifecycle {
         cx.report("ZN-17", || NodeEffect::WouldCrash { node });
     }
 
-    /// Whether the controller has stopped because it is `strict` and upstream would have panicked.
+    /// Whether the controller has stopped because upstream would have panicked and `halts_on_crash` is set.
     pub(super) fn has_halted(&self) -> bool {
-        self.strict && self.crash.is_some()
+        self.halts_on_crash && self.crash.is_some()
     }
 
     pub(super) fn record_event(&self, cx: &mut NodeContext<'_>, node: &Object, reason: EventReason) {
@@ -323,14 +325,14 @@ impl NodeLifecycle {
         // The map is unordered, so use an order-independent sum.
         let mut sum: u128 = 0;
         for (&name, health) in &self.health {
-            let mut entry = Digester::default();
-            entry.name(names, name);
+            let mut entry_digester = Digester::default();
+            entry_digester.name(names, name);
             if let Some(health) = health {
-                entry.signed(health.probe.0);
-                entry.number(health.ready.map_or(3, |ready| ready.status as u64));
-                entry.number(health.lease.map_or(0, |lease| lease.resource_version));
+                entry_digester.signed(health.probe.0);
+                entry_digester.number(health.ready.map_or(3, |ready| ready.status as u64));
+                entry_digester.number(health.lease.map_or(0, |lease| lease.resource_version));
             }
-            sum = sum.wrapping_add(entry.finish());
+            sum = sum.wrapping_add(entry_digester.finish());
         }
         digester.number(sum as u64);
         digester.number((sum >> 64) as u64);

@@ -31,21 +31,25 @@ impl NodeLifecycle {
     ///
     /// The nodes are evaluated in `order`, or sorted by name if it is `None`.
     pub fn begin_pass(&mut self, cx: &mut NodeContext<'_>, order: Option<&[Name]>) {
-        let names = order.unwrap_or(&self.node_names);
-        let mut nodes = Vec::with_capacity(names.len());
-        nodes.extend(names.iter().filter_map(|&name| cx.stores.node(name).cloned()));
-        let added: Vec<usize> = (0..nodes.len())
+        let node_names = order.unwrap_or(&self.node_names);
+        let mut nodes = Vec::with_capacity(node_names.len());
+        nodes.extend(
+            node_names
+                .iter()
+                .filter_map(|&name| cx.stores.node(name).cloned()),
+        );
+        let added_indexes: Vec<usize> = (0..nodes.len())
             .filter(|&index| !self.known_nodes.contains_key(&nodes[index].meta.name))
             .collect();
-        let deleted = self.deleted_nodes(&nodes, added.len(), &cx.cluster.names);
-        let mut added_indexes = added.iter().copied().peekable();
+        let deleted_names = self.deleted_nodes(&nodes, added_indexes.len(), &cx.cluster.names);
+        let mut added_index_iter = added_indexes.iter().copied().peekable();
         for (index, node) in nodes.iter().enumerate() {
             // A known node may be in a new zone. The zones of added nodes are initialized below.
-            if added_indexes.next_if_eq(&index).is_none() {
+            if added_index_iter.next_if_eq(&index).is_none() {
                 self.ensure_zone(cx, ZoneKey::of(node));
             }
         }
-        for &index in &added {
+        for &index in &added_indexes {
             let node = &nodes[index];
             self.known_nodes.insert(node.meta.name, node.meta.uid);
             if self.was_already_running {
@@ -57,7 +61,7 @@ impl NodeLifecycle {
             self.ensure_zone(cx, ZoneKey::of(node));
             self.mark_reachable(cx, node);
         }
-        for name in deleted {
+        for name in deleted_names {
             let uid = self.known_nodes.remove(&name).unwrap_or(Name::EMPTY);
             if FixedSwitch::NodeHealthForgotten.is_on_in(cx.cluster.minor) {
                 self.health.remove(&name);
@@ -114,7 +118,7 @@ impl NodeLifecycle {
         let Some(pass) = &mut self.pass else {
             return false;
         };
-        let (node, past_breaker) = if !pass.claimed.is_empty() {
+        let (node, passed_breaker_check) = if !pass.claimed.is_empty() {
             pass.claimed.remove(0)
         } else if let Some(node) = pass.nodes.get(pass.next_index).cloned() {
             pass.next_index += 1;
@@ -122,7 +126,7 @@ impl NodeLifecycle {
         } else {
             return false;
         };
-        self.evaluate(cx, node, past_breaker);
+        self.evaluate(cx, node, passed_breaker_check);
         true
     }
 
@@ -140,7 +144,7 @@ impl NodeLifecycle {
     }
 
     /// Makes `node` the next one to be evaluated (ND-1). Returns `false` if the pass has no such node left.
-    pub(super) fn prefer_evaluation(&mut self, node: Name) -> bool {
+    pub(super) fn prioritize_evaluation(&mut self, node: Name) -> bool {
         let Some(pass) = &mut self.pass else {
             return false;
         };
@@ -162,11 +166,12 @@ impl NodeLifecycle {
     /// not check the breaker again (ND-8). Returns `false` if the node is not available or the breaker has tripped.
     pub(super) fn claim_node(&mut self, cx: &NodeContext<'_>, node: Name) -> bool {
         let is_available = self.unevaluated().iter().any(|other| other.meta.name == node);
-        let past_breaker = is_available && self.breaker_allows_evaluation(cx) && self.prefer_evaluation(node);
-        if let Some(pass) = self.pass.as_mut().filter(|_| past_breaker) {
+        let passed_breaker_check =
+            is_available && self.breaker_allows_evaluation(cx) && self.prioritize_evaluation(node);
+        if let Some(pass) = self.pass.as_mut().filter(|_| passed_breaker_check) {
             pass.claimed[0].1 = true;
         }
-        past_breaker
+        passed_breaker_check
     }
 
     /// Ends the pass and updates the zone states (NL-4.7).

@@ -53,7 +53,7 @@ impl NodeLifecycle {
             };
             match outcome {
                 TaintOutcome::Tainted | TaintOutcome::NotNeeded => queue.succeeded(entry),
-                TaintOutcome::Failed(wait) => queue.failed(entry, wait, now),
+                TaintOutcome::Failed(delay) => queue.failed(entry, delay, now),
             }
             let tainted = matches!(outcome, TaintOutcome::Tainted);
             cx.report("RQ-4", || NodeEffect::Token {
@@ -99,6 +99,6 @@ impl NodeLifecycle {
             .filter(|queue| queue.queue().head().is_some())
             .filter_map(|queue| queue.limiter().next_token(now))
             .min()
-            .map(|wait| now + wait)
+            .map(|delay| now + delay)
     }
 }

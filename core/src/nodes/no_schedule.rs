@@ -62,13 +62,13 @@ pub(super) fn reconcile_taints(cx: &mut NodeContext<'_>, name: Name) -> bool {
         return true;
     };
     let desired = desired_taint_keys(facts);
-    let managed = || facts.taints.iter().filter(|taint| is_managed(taint));
+    let managed_taints = || facts.taints.iter().filter(|taint| is_managed(taint));
     let to_add: Vec<Name> = desired
         .iter()
         .copied()
-        .filter(|&key| managed().all(|taint| taint.key != key))
+        .filter(|&key| managed_taints().all(|taint| taint.key != key))
         .collect();
-    let to_remove: Vec<Name> = managed()
+    let to_remove: Vec<Name> = managed_taints()
         .map(|taint| taint.key)
         .filter(|key| !desired.contains(key))
         .collect();
@@ -84,14 +84,14 @@ pub(super) fn reconcile_labels(cx: &mut NodeContext<'_>, name: Name) -> bool {
     let Some(node) = cx.stores.node(name).cloned() else {
         return true;
     };
-    let label = |key: Name| {
+    let label_value = |key: Name| {
         let mut labels = node.meta.labels.iter();
         labels.find(|&&(label, _)| label == key).map(|&(_, value)| value)
     };
     let updates: Vec<(Name, Option<Name>)> = MIRRORED_LABELS
         .into_iter()
-        .filter_map(|(stable_label, beta_label)| Some((beta_label, label(stable_label)?)))
-        .filter(|&(beta_label, value)| label(beta_label) != Some(value))
+        .filter_map(|(stable_label, beta_label)| Some((beta_label, label_value(stable_label)?)))
+        .filter(|&(beta_label, value)| label_value(beta_label) != Some(value))
         .map(|(beta_label, value)| (beta_label, Some(value)))
         .collect();
     if updates.is_empty() {

@@ -31,9 +31,9 @@ impl PodQueue {
     }
 
     fn get_or_insert_index(&mut self, pod: PodId) -> usize {
-        let next = self.pods.len();
-        let index = *self.indexes.entry(pod).or_insert(next);
-        if index == next {
+        let next_index = self.pods.len();
+        let index = *self.indexes.entry(pod).or_insert(next_index);
+        if index == next_index {
             self.pods.push(pod);
         }
         index
@@ -78,7 +78,7 @@ impl NodeLifecycle {
     }
 
     /// Moves `pod` to the front of the pod queue. Returns `false` if it is not queued.
-    pub(super) fn prefer_pod(&mut self, pod: PodId) -> bool {
+    pub(super) fn prioritize_pod(&mut self, pod: PodId) -> bool {
         let queue = &mut self.pod_queue;
         let mut order: Vec<usize> = queue.queue.queued().collect();
         let found = lifecycle::move_to_front(&mut order, |&index| queue.pods[index] == pod);

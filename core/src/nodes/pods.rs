@@ -37,7 +37,7 @@ fn mark_pod_not_ready(cx: &mut NodeContext<'_>, pod: &Object) -> bool {
     response.is_success()
 }
 
-/// Returns the pod's facts with Ready set to `False`, or `None` if no update is needed.
+/// Returns the pod's spec and status fields with Ready set to `False`, or `None` if no update is needed.
 fn not_ready_facts(cx: &NodeContext<'_>, pod: &Object) -> Option<PodFacts> {
     let Facts::Pod(facts) = &pod.facts else {
         return None;
@@ -47,20 +47,24 @@ fn not_ready_facts(cx: &NodeContext<'_>, pod: &Object) -> Option<PodFacts> {
     if ready.status == ConditionStatus::False {
         return None;
     }
-    let new = PodCondition {
+    let not_ready_condition = PodCondition {
         status: ConditionStatus::False,
         last_transition: Some(cx.now.as_stored()),
         ..*ready
     };
-    Some(with_condition(facts, detail, new))
+    Some(with_condition(facts, detail, not_ready_condition))
 }
 
-/// Returns the facts with `new` replacing the condition of the same type, or appended if there is none.
-pub(super) fn with_condition(facts: &PodFacts, detail: &PodDetail, new: PodCondition) -> PodFacts {
+/// Returns a copy of `facts` in which `new_condition` replaces the condition of the same type, or is appended if
+/// there is none.
+pub(super) fn with_condition(facts: &PodFacts, detail: &PodDetail, new_condition: PodCondition) -> PodFacts {
     let mut conditions: Vec<PodCondition> = detail.conditions.to_vec();
-    match conditions.iter_mut().find(|condition| condition.kind == new.kind) {
-        Some(condition) => *condition = new,
-        None => conditions.push(new),
+    match conditions
+        .iter_mut()
+        .find(|condition| condition.kind == new_condition.kind)
+    {
+        Some(condition) => *condition = new_condition,
+        None => conditions.push(new_condition),
     }
     PodFacts {
         detail: Some(Arc::new(PodDetail {

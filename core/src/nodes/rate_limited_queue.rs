@@ -79,8 +79,8 @@ impl UniqueQueue {
 
     /// The entries in the order in which [`UniqueQueue::get`] would return them.
     pub fn in_order(&self) -> Vec<QueueEntry> {
-        let mut rest = self.clone();
-        core::iter::from_fn(|| rest.get()).collect()
+        let mut remaining = self.clone();
+        core::iter::from_fn(|| remaining.get()).collect()
     }
 
     /// Whether the value is in the set.
@@ -189,7 +189,7 @@ pub enum TryOutcome {
     Empty,
     /// The limiter has no token.
     NoToken,
-    /// The first entry is not due yet. A token was spent anyway (RQ-4 b).
+    /// The first entry is not due yet. A token was still spent (RQ-4 b).
     NotDue,
     /// Process this entry, then call [`RateLimitedQueue::succeeded`] or [`RateLimitedQueue::failed`].
     Due(QueueEntry),
@@ -256,15 +256,15 @@ impl RateLimitedQueue {
         if self.limiter.qps() == qps {
             return false;
         }
-        let mut new = if qps > 0.0 {
+        let mut new_limiter = if qps > 0.0 {
             Limiter::bucket(qps)
         } else {
             Limiter::Never
         };
         if qps > 0.0 && !self.limiter.try_accept(now) {
-            new.try_accept(now);
+            new_limiter.try_accept(now);
         }
-        self.limiter = new;
+        self.limiter = new_limiter;
         true
     }
 

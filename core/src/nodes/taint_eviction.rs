@@ -38,6 +38,7 @@ pub struct Timer {
 /// The taint eviction controller.
 #[derive(Clone, Debug)]
 pub struct TaintEviction {
+    /// The behaviours that depend on the Kubernetes version or on feature gates.
     switches: NodeSwitches,
     /// The NoExecute taints of each node that has any.
     tainted_nodes: Map<Name, List<Taint>>,
@@ -248,11 +249,11 @@ impl TaintEviction {
 
     /// Fires this pod's due timer ahead of the others. Returns the time spent in retry pauses.
     pub(super) fn fire_timer(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Option<Duration> {
-        let due = self
+        let due_timers = self
             .timers
             .iter()
             .take_while(|((fire_at, _), _)| *fire_at <= cx.now);
-        let timer = due
+        let timer = due_timers
             .filter(|&(_, &pod)| pod == id)
             .map(|(&timer, _)| timer)
             .next()?;
@@ -261,17 +262,17 @@ impl TaintEviction {
     }
 
     /// Moves `node` to the front of the node queue. Returns `false` if it is not queued.
-    pub(super) fn prefer_node(&mut self, node: Name) -> bool {
+    pub(super) fn prioritize_node(&mut self, node: Name) -> bool {
         move_to_front(self.node_queue.make_contiguous(), |&other| other == node)
     }
 
     /// Moves the item for `pod` on `node` to the front of the pod queue. Returns `false` if it is not queued.
-    pub(super) fn prefer_pod(&mut self, pod: PodId, node: Name) -> bool {
+    pub(super) fn prioritize_pod(&mut self, pod: PodId, node: Name) -> bool {
         move_to_front(self.pod_queue.make_contiguous(), |&other| other == (pod, node))
     }
 
     /// Makes the started deletion of `pod` the next to run. Returns `false` if there is none.
-    pub(super) fn prefer_started_deletion(&mut self, pod: PodId) -> bool {
+    pub(super) fn prioritize_started_deletion(&mut self, pod: PodId) -> bool {
         move_to_front(self.started_deletions.make_contiguous(), |&other| other == pod)
     }
 
@@ -395,8 +396,8 @@ impl TaintEviction {
             digester.name(names, pod.name);
         }
         // The map is unordered, so use an order-independent sum.
-        let tainted = self.tainted_nodes.iter();
-        let sum = tainted.fold(0_u64, |sum, (&node, taints)| {
+        let tainted_nodes = self.tainted_nodes.iter();
+        let sum = tainted_nodes.fold(0_u64, |sum, (&node, taints)| {
             sum.wrapping_add(names.hash_of(node).wrapping_mul(1 + taints.len() as u64))
         });
         digester.number(sum);

@@ -37,23 +37,26 @@ fn add_or_update(cx: &mut NodeContext<'_>, node: Name, taints: &[Taint]) -> bool
     if taints.is_empty() {
         return true;
     }
-    patch_taints(cx, node, |stored| {
-        let mut new: Vec<Taint> = stored.to_vec();
+    patch_taints(cx, node, |stored_taints| {
+        let mut new_taints: Vec<Taint> = stored_taints.to_vec();
         let mut changed = false;
         for taint in taints {
-            match new.iter_mut().find(|other| other.is(taint.key, taint.effect)) {
+            match new_taints
+                .iter_mut()
+                .find(|other| other.is(taint.key, taint.effect))
+            {
                 Some(existing) if existing == taint => {}
                 Some(existing) => {
                     *existing = *taint;
                     changed = true;
                 }
                 None => {
-                    new.push(*taint);
+                    new_taints.push(*taint);
                     changed = true;
                 }
             }
         }
-        changed.then_some(new)
+        changed.then_some(new_taints)
     })
 }
 
@@ -67,14 +70,14 @@ pub(super) fn remove(cx: &mut NodeContext<'_>, node: &Object, taints: &[(Name, N
     {
         return true;
     }
-    patch_taints(cx, node.meta.name, |stored| {
+    patch_taints(cx, node.meta.name, |stored_taints| {
         let is_removed = |taint: &Taint| taints.iter().any(|&(key, effect)| taint.is(key, effect));
-        let remaining: Vec<Taint> = stored
+        let remaining: Vec<Taint> = stored_taints
             .iter()
             .copied()
             .filter(|taint| !is_removed(taint))
             .collect();
-        (remaining.len() < stored.len()).then_some(remaining)
+        (remaining.len() < stored_taints.len()).then_some(remaining)
     })
 }
 
@@ -88,10 +91,10 @@ fn patch_taints(
     let key = cx.node_key(node);
     for attempt in 0..CONFLICT_TRIES {
         let get_response = cx.send(key, Verb::Get, attempt == 0);
-        let Some(stored) = get_response.as_object().cloned() else {
+        let Some(stored_node) = get_response.as_object().cloned() else {
             return false;
         };
-        let Some(mut taints) = update(taints_of(&stored)) else {
+        let Some(mut taints) = update(taints_of(&stored_node)) else {
             return true;
         };
         for taint in &mut taints {
@@ -99,10 +102,10 @@ fn patch_taints(
         }
         // Times are stored in whole seconds. If the rounded taints equal the stored ones, the patch has only the
         // resourceVersion.
-        let changed = taints != taints_of(&stored);
+        let changed = taints != taints_of(&stored_node);
         let patch = Patch {
             form: PatchForm::Strategic,
-            resource_version: Some(stored.meta.resource_version),
+            resource_version: Some(stored_node.meta.resource_version),
             taints: changed.then(|| List::from(taints)),
             ..Patch::default()
         };

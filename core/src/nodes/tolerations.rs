@@ -37,9 +37,9 @@ pub fn names_for_comparison(cluster: &Cluster) -> Option<&Names> {
 
 /// Whether the toleration tolerates the taint (TE-10). Pass the result of [`names_for_comparison`] as `names`.
 pub fn tolerates(toleration: &Toleration, taint: &Taint, names: Option<&Names>) -> bool {
-    let matches = |pattern: Name, value: Name| pattern == Name::EMPTY || pattern == value;
-    matches(toleration.effect, taint.effect)
-        && matches(toleration.key, taint.key)
+    let is_empty_or_equal = |pattern: Name, value: Name| pattern == Name::EMPTY || pattern == value;
+    is_empty_or_equal(toleration.effect, taint.effect)
+        && is_empty_or_equal(toleration.key, taint.key)
         && match toleration.operator {
             TolerationOperator::Equal => toleration.value == taint.value,
             TolerationOperator::Exists => true,

@@ -151,9 +151,11 @@ const fn disabled_between(name: &'static str, since: u32, until: u32) -> Version
 
 const NAMESPACED: Scope = Scope::Namespaced;
 const CLUSTER: Scope = Scope::Cluster;
+/// The `until` of an API version that has not been removed.
 const LATEST: u32 = u32::MAX;
 const V1: &[Version] = &[served_since("v1", 0)];
 
+// API groups.
 const ADMISSION: &str = "admissionregistration.k8s.io";
 const AUTHENTICATION: &str = "authentication.k8s.io";
 const AUTHORIZATION: &str = "authorization.k8s.io";
@@ -174,12 +176,13 @@ const MUTATING_POLICY_VERSIONS: &[Version] = &[
     disabled_between("v1beta1", 34, LATEST),
     disabled_between("v1alpha1", 32, LATEST),
 ];
-const ADDRESS_VERSIONS: &[Version] = &[
+const IP_ADDRESS_VERSIONS: &[Version] = &[
     served_since("v1", 33),
     disabled_between("v1beta1", 31, 36),
     disabled_between("v1alpha1", 27, 32),
 ];
-const CLAIM_VERSIONS: &[Version] = &[
+/// The versions of the main kinds of dynamic resource allocation.
+const RESOURCE_CLAIM_VERSIONS: &[Version] = &[
     served_since("v1", 34),
     disabled_between("v1beta2", 33, LATEST),
     disabled_between("v1beta1", 32, 37),
@@ -426,7 +429,13 @@ const KIND_TABLE: &[KindRow] = &[
         NAMESPACED,
         &[disabled_between("v1alpha1", 37, LATEST)],
     ),
-    KindRow::new(NETWORKING, "IPAddress", "ipaddresses", CLUSTER, ADDRESS_VERSIONS),
+    KindRow::new(
+        NETWORKING,
+        "IPAddress",
+        "ipaddresses",
+        CLUSTER,
+        IP_ADDRESS_VERSIONS,
+    ),
     KindRow::new(NETWORKING, "Ingress", "ingresses", NAMESPACED, V1).with_generation(),
     KindRow::new(NETWORKING, "IngressClass", "ingressclasses", CLUSTER, V1).with_generation(),
     KindRow::new(NETWORKING, "NetworkPolicy", "networkpolicies", NAMESPACED, V1).with_generation(),
@@ -435,7 +444,7 @@ const KIND_TABLE: &[KindRow] = &[
         "ServiceCIDR",
         "servicecidrs",
         CLUSTER,
-        ADDRESS_VERSIONS,
+        IP_ADDRESS_VERSIONS,
     ),
     KindRow::new("node.k8s.io", "RuntimeClass", "runtimeclasses", CLUSTER, V1),
     KindRow::new(
@@ -450,7 +459,14 @@ const KIND_TABLE: &[KindRow] = &[
     KindRow::new(RBAC, "ClusterRoleBinding", "clusterrolebindings", CLUSTER, V1),
     KindRow::new(RBAC, "Role", "roles", NAMESPACED, V1),
     KindRow::new(RBAC, "RoleBinding", "rolebindings", NAMESPACED, V1),
-    KindRow::new(RESOURCE, "DeviceClass", "deviceclasses", CLUSTER, CLAIM_VERSIONS).with_generation(),
+    KindRow::new(
+        RESOURCE,
+        "DeviceClass",
+        "deviceclasses",
+        CLUSTER,
+        RESOURCE_CLAIM_VERSIONS,
+    )
+    .with_generation(),
     KindRow::new(
         RESOURCE,
         "DeviceTaintRule",
@@ -468,14 +484,14 @@ const KIND_TABLE: &[KindRow] = &[
         "ResourceClaim",
         "resourceclaims",
         NAMESPACED,
-        CLAIM_VERSIONS,
+        RESOURCE_CLAIM_VERSIONS,
     ),
     KindRow::new(
         RESOURCE,
         "ResourceClaimTemplate",
         "resourceclaimtemplates",
         NAMESPACED,
-        CLAIM_VERSIONS,
+        RESOURCE_CLAIM_VERSIONS,
     ),
     KindRow::new(
         RESOURCE,
@@ -489,7 +505,7 @@ const KIND_TABLE: &[KindRow] = &[
         "ResourceSlice",
         "resourceslices",
         CLUSTER,
-        CLAIM_VERSIONS,
+        RESOURCE_CLAIM_VERSIONS,
     )
     .with_generation(),
     KindRow::new(

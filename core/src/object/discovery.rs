@@ -36,9 +36,9 @@ impl DiscoveryFailure {
     pub fn from_groups(names: &Names, groups: impl IntoIterator<Item = GroupFailure>) -> Option<Self> {
         let mut groups: Vec<GroupFailure> = groups.into_iter().collect();
         // Upstream sorts the `<group version>: <error>` strings. Because ':' sorts after digits, v10 precedes v1.
-        let text = |name: Name| names.text(name).bytes().chain(*b":");
+        let sort_key = |name: Name| names.text(name).bytes().chain(*b":");
         sort_by(&mut groups, |left, right| {
-            text(left.group_version).cmp(text(right.group_version))
+            sort_key(left.group_version).cmp(sort_key(right.group_version))
         });
         groups.dedup_by_key(|failure| failure.group_version);
         (!groups.is_empty()).then(|| DiscoveryFailure::Groups(groups.into()))
@@ -66,11 +66,13 @@ mod tests {
             group_version: names.intern(text),
             error: GroupError::Stale,
         };
-        let (v1, v10, other) = (failure("a/v1"), failure("a/v10"), failure("b/v1"));
-        let discovery_failure = DiscoveryFailure::from_groups(names, [other, v1, v10, v1]);
+        let (v1, v10, other_group) = (failure("a/v1"), failure("a/v10"), failure("b/v1"));
+        let discovery_failure = DiscoveryFailure::from_groups(names, [other_group, v1, v10, v1]);
         assert_eq!(
             discovery_failure,
-            Some(DiscoveryFailure::Groups([v10, v1, other].into_iter().collect()))
+            Some(DiscoveryFailure::Groups(
+                [v10, v1, other_group].into_iter().collect()
+            ))
         );
         assert!(discovery_failure.is_some_and(|failure| failure.affects(v10.group_version)));
         assert_eq!(DiscoveryFailure::from_groups(names, []), None);

@@ -36,8 +36,10 @@ pub struct Taint {
 
 impl NodeFacts {
     /// Returns the condition of this type.
-    pub fn condition(&self, kind: Name) -> Option<&NodeCondition> {
-        self.conditions.iter().find(|condition| condition.kind == kind)
+    pub fn condition(&self, condition_type: Name) -> Option<&NodeCondition> {
+        self.conditions
+            .iter()
+            .find(|condition| condition.kind == condition_type)
     }
 
     /// Whether there is a taint with this key and effect.

@@ -74,7 +74,9 @@ impl TolerationOperator {
 
 impl PodDetail {
     /// Returns the condition of this type.
-    pub fn condition(&self, kind: Name) -> Option<&PodCondition> {
-        self.conditions.iter().find(|condition| condition.kind == kind)
+    pub fn condition(&self, condition_type: Name) -> Option<&PodCondition> {
+        self.conditions
+            .iter()
+            .find(|condition| condition.kind == condition_type)
     }
 }

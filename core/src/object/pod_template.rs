@@ -20,14 +20,16 @@ pub struct PodTemplate {
 impl PodTemplate {
     /// Whether the templates are equal apart from `ignored_label` (upstream: `EqualIgnoreHash`, HS-6).
     pub fn equals_ignoring(&self, other: &PodTemplate, ignored_label: Name) -> bool {
-        let labels = |template: &'_ PodTemplate| {
-            let other_labels = template
+        let compared_labels = |template: &'_ PodTemplate| {
+            let remaining_labels = template
                 .labels
                 .iter()
                 .filter(|(key, _)| *key != ignored_label)
                 .copied();
-            other_labels.collect::<List<(Name, Name)>>()
+            remaining_labels.collect::<List<(Name, Name)>>()
         };
-        self.content == other.content && self.finalizers == other.finalizers && labels(self) == labels(other)
+        self.content == other.content
+            && self.finalizers == other.finalizers
+            && compared_labels(self) == compared_labels(other)
     }
 }

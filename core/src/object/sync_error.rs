@@ -76,7 +76,7 @@ pub enum SyncError {
     Surge(Option<IntOrPercent>),
     /// A ReplicaSet is not in the cache (HS-9).
     NotCached { kind: KindId, name: Name },
-    /// The client refused to send an update of a revision that has no name (HS-24).
+    /// The client rejected an update of a revision that has no name (HS-24).
     RevisionNameMissing,
     /// Orphaned revisions could not be adopted (HS-26).
     CannotAdoptRevisions(Box<CannotAdopt>),

@@ -18,6 +18,7 @@ pub struct Timestamp {
     pub unix_s: i64,
     /// The fraction of the second, in nanoseconds.
     pub nanosecond: u32,
+    /// Whether Go's `time.Parse` also accepts the text.
     accepted_by_go: bool,
 }
 

@@ -33,6 +33,7 @@ impl QueueKey for usize {
     }
 }
 
+/// A set of small integers, stored as one bit each.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BitSet {
     words: Vec<u64>,

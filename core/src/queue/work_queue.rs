@@ -96,6 +96,7 @@ pub enum Added {
 pub struct RateLimited {
     /// The delay that the rate limiters imposed.
     pub delay: Duration,
+    /// Whether and when the item is added to the queue.
     pub added: Added,
     /// The item's failure count, including this failure.
     pub failures: u32,
@@ -172,8 +173,8 @@ impl<K: QueueKey> WorkQueue<K> {
         let retry = self.retries.entry(item).or_default();
         let delayed_key = match retry.delayed_key {
             Some(delayed_key) if delayed_key.0 <= now + delay => delayed_key,
-            existing => {
-                if let Some(delayed_key) = existing {
+            existing_key => {
+                if let Some(delayed_key) = existing_key {
                     self.delayed.remove(&delayed_key);
                 }
                 self.sequence += 1;

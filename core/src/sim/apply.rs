@@ -1,6 +1,6 @@
 //! Applies an [`Action`] to the world.
 
-use super::workloads::informer_of;
+use super::workloads::workload_informer;
 use super::{
     Action, ActionKind, Actor, Agent, Call, Effect, EffectDetail, Effects, Fault, InformerId, Rejected, Rule,
     Step, Watcher, World,
@@ -13,42 +13,42 @@ use alloc::vec::Vec;
 impl World {
     /// Applies an action and returns the step with its effects. A rejected action leaves the world unchanged.
     pub fn apply(&mut self, action: &Action) -> Result<Step, Rejected> {
-        let mut fx = self.new_effects(true);
-        self.apply_with(action, &mut fx)?;
+        let mut effects = self.new_effects(true);
+        self.apply_with(action, &mut effects)?;
         Ok(Step {
             number: self.steps - 1,
             time: self.now,
             action: action.clone(),
-            effects: fx.take(),
+            effects: effects.take(),
         })
     }
 
     /// Like [`World::apply`], but does not collect effects.
     pub fn apply_silently(&mut self, action: &Action) -> Result<(), Rejected> {
-        let mut fx = self.new_effects(false);
-        self.apply_with(action, &mut fx)
+        let mut effects = self.new_effects(false);
+        self.apply_with(action, &mut effects)
     }
 
-    /// Like [`World::apply`], but appends the effects to `fx`.
-    pub fn apply_with(&mut self, action: &Action, fx: &mut Effects) -> Result<(), Rejected> {
-        let first_effect = fx.as_slice().len();
+    /// Like [`World::apply`], but appends the step's effects to `effects`.
+    pub fn apply_with(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
+        let first_effect_index = effects.as_slice().len();
         match action.kind(&self.cluster.names) {
-            ActionKind::Sync { controller, key } => {
-                self.reconcile(controller, key, fx).ok_or(Rejected::AgentIdle)?
-            }
+            ActionKind::Sync { controller, key } => self
+                .reconcile(controller, key, effects)
+                .ok_or(Rejected::AgentIdle)?,
             ActionKind::LoseNext { kind, loss } => {
-                self.informers.lose_matching_events(informer_of(kind), loss)
+                self.informers.lose_matching_events(workload_informer(kind), loss)
             }
-            // An extended action is encoded as a placeholder client request, which the caller should have replaced with
-            // a real request. If the placeholder gets here, the API server rejects it.
-            ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, fx)?,
+            // An extended action (see `ExtendedAction`) is encoded as a placeholder client request, which the caller
+            // should have replaced with a real request. If the placeholder gets here, the API server rejects it.
+            ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, effects)?,
         }
-        self.update_discovery(fx);
-        self.schedule_reconcilers(fx);
+        self.update_discovery(effects);
+        self.schedule_reconcilers(effects);
         self.steps += 1;
-        let details = fx.details.drain(..);
+        let details = effects.details.drain(..);
         self.last_details = details
-            .map(|(index, detail)| (index - first_effect, detail))
+            .map(|(index, detail)| (index - first_effect_index, detail))
             .collect();
         Ok(())
     }
@@ -59,26 +59,27 @@ impl World {
         &self.last_details
     }
 
-    fn apply_basic(&mut self, action: &Action, fx: &mut Effects) -> Result<(), Rejected> {
+    /// Applies an action that is fully described by its [`Action`] variant.
+    fn apply_basic(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
         match action {
             Action::Client(request) => {
-                self.send_client_request((**request).clone(), fx);
+                self.send_client_request((**request).clone(), effects);
             }
-            Action::Deliver(informer) => self.deliver(*informer, fx)?,
-            Action::Drop(informer) => self.drop_event(*informer, fx)?,
-            Action::Graph => self.graph_step(fx)?,
-            Action::Discover => self.discover(fx)?,
-            Action::Attempt(worker) => self.run_attempt(*worker, fx)?,
-            Action::Take(worker) => self.take_step(*worker, fx)?,
+            Action::Deliver(informer) => self.deliver(*informer, effects)?,
+            Action::Drop(informer) => self.drop_event(*informer, effects)?,
+            Action::Graph => self.process_graph_change(effects)?,
+            Action::Discover => self.discover(effects)?,
+            Action::Attempt(worker) => self.run_attempt(*worker, effects)?,
+            Action::Take(worker) => self.apply_take(*worker, effects)?,
             Action::Call {
                 worker,
                 answer: injected_error,
-            } => self.call_step(*worker, *injected_error, fx)?,
+            } => self.apply_call(*worker, *injected_error, effects)?,
             Action::Advance => {
                 let due = self.next_due().ok_or(Rejected::NothingDue)?;
-                self.move_clock(due, fx);
+                self.move_clock(due, effects);
             }
-            Action::Wake(agent) => self.wake(*agent, fx)?,
+            Action::Wake(agent) => self.wake_agent(*agent, effects)?,
             Action::Fault(
                 fault @ (Fault::Lag { .. }
                 | Fault::LoseEvents { .. }
@@ -86,31 +87,33 @@ impl World {
                 | Fault::Quota { .. }
                 | Fault::Expectations(_)),
             ) => self.apply_workload_fault(fault),
-            Action::Fault(Fault::RestartControllers) => self.restart_controllers(fx),
+            Action::Fault(Fault::RestartControllers) => self.restart_controllers(effects),
             Action::Fault(Fault::Sleep(wake_time)) => {
                 if *wake_time < self.now {
                     return Err(Rejected::TimePassed);
                 }
-                self.move_clock(*wake_time, fx);
+                self.move_clock(*wake_time, effects);
             }
-            Action::Nodes(action) => self.apply_node_action(*action, fx)?,
-            Action::Fault(Fault::Nodes(fault)) => self.apply_node_fault(*fault, fx)?,
+            Action::Nodes(action) => self.apply_node_action(*action, effects)?,
+            Action::Fault(Fault::Nodes(fault)) => self.apply_node_fault(*fault, effects)?,
             Action::Fault(Fault::Discovery(failure)) => {
                 self.cluster.discovery_failure = failure.clone();
                 self.record_change();
             }
-            Action::Fault(Fault::Monitor { kind, fails }) => self.set_monitor_failing(*kind, *fails, fx),
+            Action::Fault(Fault::Monitor { kind, fails }) => self.set_monitor_failing(*kind, *fails, effects),
         }
         Ok(())
     }
 
     /// Sends a request to the API server and publishes the resulting watch events.
-    pub(super) fn call(&mut self, actor: Actor, request: Request, fx: &mut Effects) -> Response {
-        let rejection = self.admission_rejection(actor, &request, fx);
-        let response =
-            rejection.unwrap_or_else(|| self.api.handle(&mut self.cluster, self.now, actor, &request, fx));
-        self.publish();
-        fx.push(|| {
+    pub(super) fn call(&mut self, actor: Actor, request: Request, effects: &mut Effects) -> Response {
+        let rejection = self.admission_rejection(actor, &request, effects);
+        let response = rejection.unwrap_or_else(|| {
+            self.api
+                .handle(&mut self.cluster, self.now, actor, &request, effects)
+        });
+        self.publish_writes();
+        effects.push(|| {
             Effect::Call(Box::new(Call {
                 by: actor,
                 request,
@@ -121,82 +124,89 @@ impl World {
         response
     }
 
-    fn deliver(&mut self, informer: InformerId, fx: &mut Effects) -> Result<(), Rejected> {
+    /// Delivers the informer's next watch event to its controller, unless an injected fault drops the event.
+    fn deliver(&mut self, informer: InformerId, effects: &mut Effects) -> Result<(), Rejected> {
         if self.informers.consume_event_drop(informer) {
-            return self.drop_event(informer, fx);
+            return self.drop_event(informer, effects);
         }
         if informer.watcher == Watcher::Workloads
             && let Some(event) = self.informers.drop_filtered(informer, self.now)
         {
             let object = event.object;
-            fx.push(|| Effect::Dropped { informer, object });
+            effects.push(|| Effect::Dropped { informer, object });
             return Ok(());
         }
-        let relisted = self.informers.is_relisted(informer);
-        let mut count = 0;
+        let is_relisted = self.informers.is_relisted(informer);
+        let mut stored_count = 0;
         for delivery in self.informers.update_store(informer, self.now) {
-            count += 1;
+            stored_count += 1;
             if informer.watcher == Watcher::Workloads {
                 self.controllers.workloads.store(delivery);
             }
         }
-        if count > 1 {
-            fx.push(|| Effect::TakenIn { informer, count });
+        if stored_count > 1 {
+            effects.push(|| Effect::TakenIn {
+                informer,
+                count: stored_count,
+            });
         }
         let delivery = self
             .informers
             .deliver(informer)
             .ok_or(Rejected::NothingToDeliver)?;
         self.record_change();
-        fx.push(|| Effect::Delivered {
+        effects.push(|| Effect::Delivered {
             informer,
             change: delivery.change,
             object: delivery.object.clone(),
         });
-        let (controllers, mut cx) = self.split(fx);
-        controllers
-            .controller_for_watcher(informer.watcher)
-            .on_delivery(informer, delivery, relisted, &mut cx);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        controllers.controller_for_watcher(informer.watcher).on_delivery(
+            informer,
+            delivery,
+            is_relisted,
+            &mut cx,
+        );
         Ok(())
     }
 
-    fn drop_event(&mut self, informer: InformerId, fx: &mut Effects) -> Result<(), Rejected> {
+    fn drop_event(&mut self, informer: InformerId, effects: &mut Effects) -> Result<(), Rejected> {
         let event = self
             .informers
             .drop_next(informer)
             .ok_or(Rejected::NothingToDeliver)?;
-        fx.push(|| Effect::Dropped {
+        effects.push(|| Effect::Dropped {
             informer,
             object: event.object,
         });
         Ok(())
     }
 
-    fn graph_step(&mut self, fx: &mut Effects) -> Result<(), Rejected> {
+    fn process_graph_change(&mut self, effects: &mut Effects) -> Result<(), Rejected> {
         if self.controllers.gc.graph_changes_len() == 0 {
             return Err(Rejected::NoGraphChange);
         }
-        // The collector's synthetic delete event for an absent owner does not count as a change. Otherwise, dependents
-        // that refer to one absent owner by two names would trigger alternating lookups forever, and the world would
-        // never be quiescent (GC-25).
+        // The garbage collector's synthetic delete event for an absent owner does not count as a change. Otherwise,
+        // dependents that refer to one absent owner by two names would trigger alternating lookups forever, and the
+        // world would never be quiescent (GC-25).
         if !matches!(
             self.controllers.gc.graph_changes().next(),
             Some(GraphChange::VirtualDelete(_))
         ) {
             self.record_change();
         }
-        let (controllers, mut cx) = self.split(fx);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers.gc.graph_step(&mut (&mut cx).into());
         Ok(())
     }
 
     /// Runs one step of an agent: a simulated kubelet, finalizer controller or CustomResourceDefinition cleanup.
-    fn wake(&mut self, agent: Agent, fx: &mut Effects) -> Result<(), Rejected> {
+    fn wake_agent(&mut self, agent: Agent, effects: &mut Effects) -> Result<(), Rejected> {
         if !self
             .controllers
             .agents
             .ready(self.now)
-            .any(|ready| ready == agent)
+            .any(|ready_agent| ready_agent == agent)
         {
             return Err(Rejected::AgentIdle);
         }
@@ -204,7 +214,7 @@ impl World {
             && let Some(node) = self.down_node_of(&pod)
         {
             self.controllers.agents.suspend(agent, node);
-            fx.push(|| Effect::Nodes {
+            effects.push(|| Effect::Nodes {
                 effect: NodeEffect::KubeletSilent {
                     node,
                     namespace: pod.namespace,
@@ -214,7 +224,7 @@ impl World {
             });
             return Ok(());
         }
-        let (controllers, mut cx) = self.split(fx);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         let blocker = match agent {
             Agent::PodStart(pod) => controllers.reconcilers.startup_blocker(pod, &mut cx),
             _ => None,
@@ -240,9 +250,11 @@ impl World {
         // If the pod cannot start, treat its kubelet as unresponsive, so that the pod is bound but not marked ready.
         let is_unresponsive = |node: Name| blocker.is_some() || super::nodes::is_silent(nodes, config, node);
         agents.wake(&cluster, agent, self.now, &is_unresponsive, &mut |request| {
-            let response = self.api.handle(&mut self.cluster, self.now, actor, &request, fx);
+            let response = self
+                .api
+                .handle(&mut self.cluster, self.now, actor, &request, effects);
             events.extend(self.api.take_log());
-            fx.push(|| {
+            effects.push(|| {
                 Effect::Call(Box::new(Call {
                     by: actor,
                     request,
@@ -257,13 +269,12 @@ impl World {
         Ok(())
     }
 
-    fn move_clock(&mut self, time: Time, fx: &mut Effects) {
-        // If the collector's monitors have synced, end its wait for them first, so that the wait ends before the clock
-        // moves.
-        self.update_discovery(fx);
+    fn move_clock(&mut self, time: Time, effects: &mut Effects) {
+        // If the garbage collector's monitors have synced, end its wait for them before the clock moves.
+        self.update_discovery(effects);
         self.now = time;
-        fx.push(|| Effect::ClockMoved { to: time });
+        effects.push(|| Effect::ClockMoved { to: time });
         self.busy_until.retain(|_, busy_until| *busy_until > time);
-        self.for_each_controller(fx, |controller, cx| controller.on_clock(cx));
+        self.for_each_controller(effects, |controller, cx| controller.on_clock(cx));
     }
 }

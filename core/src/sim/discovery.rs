@@ -5,13 +5,13 @@
 
 use super::discovery_state::discovery_fingerprint;
 use super::{DiscoveryState, DueReason, Effect, Effects, Rejected, Rule, Watcher, World};
-use crate::gc::{Deletable, Resource};
+use crate::gc::{DeletableResources, Resource};
 use crate::model::{Cluster, RestMapper, Round};
 use crate::object::{DiscoveryFailure, Time};
 
 /// The deletable resources that discovery reports now, each in its first served version whose discovery succeeds.
-fn deletable_resources(cluster: &Cluster) -> Deletable {
-    let mut deletable = Deletable::default();
+fn deletable_resources(cluster: &Cluster) -> DeletableResources {
+    let mut deletable = DeletableResources::default();
     if let Some(DiscoveryFailure::Groups(groups)) = &cluster.discovery_failure {
         deletable.failed = groups.iter().map(|failure| failure.group_version).collect();
     }
@@ -33,34 +33,34 @@ fn deletable_resources(cluster: &Cluster) -> Deletable {
 impl World {
     /// Runs the collector's first discovery round. The caller sends the initial lists of all monitors, in
     /// storage order.
-    pub(super) fn start_monitors(&mut self, fx: &mut Effects) {
+    pub(super) fn start_monitors(&mut self, effects: &mut Effects) {
         if !self.config.garbage_collector {
             return;
         }
         self.discovery_state = DiscoveryState::new(&self.cluster, self.config.switches(), self.now);
         self.run_discovery_round(None, &mut Effects::off());
         let count = self.discovery_state.monitors.len() as u64;
-        fx.push(|| Effect::MonitorsStarted {
+        effects.push(|| Effect::MonitorsStarted {
             count,
             rule: Rule("GC-72"),
         });
     }
 
     /// Applies [`Action::Discover`](super::Action::Discover).
-    pub(super) fn discover(&mut self, fx: &mut Effects) -> Result<(), Rejected> {
+    pub(super) fn discover(&mut self, effects: &mut Effects) -> Result<(), Rejected> {
         if self.discovery_state.next_round().is_none_or(|due| due > self.now) {
             return Err(Rejected::NothingDue);
         }
-        if self.discovery_state.sync.waits_until().is_some() {
+        if self.discovery_state.resource_sync.waits_until().is_some() {
             self.mark_synced_monitors();
-            let round = self.discovery_state.sync.poll_monitors(self.now);
-            fx.push(|| Effect::DiscoveryRound {
+            let round = self.discovery_state.resource_sync.poll_monitors(self.now);
+            effects.push(|| Effect::DiscoveryRound {
                 round,
                 rule: Rule("GC-71"),
             });
             self.record_change();
         } else {
-            self.run_discovery_round(Some(self.now + self.config.api_latency), fx);
+            self.run_discovery_round(Some(self.now + self.config.api_latency), effects);
         }
         Ok(())
     }
@@ -76,44 +76,48 @@ impl World {
     /// Whether the collector is still waiting for its monitors, although they have all synced. The next step of any
     /// kind ends such a wait.
     fn is_waiting_for_synced_monitors(&self) -> bool {
-        self.discovery_state.sync.waits_until().is_some()
+        self.discovery_state.resource_sync.waits_until().is_some()
             && self.informers.are_synced(Watcher::GarbageCollector)
     }
 
     /// The first discovery deadline after now: a round, or the opening of the start gate.
     pub(super) fn discovery_due(&self) -> Option<(Time, DueReason)> {
         let is_after_now = |due: &Time| *due > self.now;
-        let round = self.discovery_state.next_round().filter(is_after_now);
-        let round = round.filter(|_| !self.is_waiting_for_synced_monitors());
-        let gate = self.discovery_state.start_gate_deadline(self.now);
-        let gate = gate.filter(|_| !self.informers.are_synced(Watcher::GarbageCollector));
-        let gate = gate.map(|due| (due, DueReason::StartGate));
-        round
+        let round_due = self.discovery_state.next_round().filter(is_after_now);
+        let round_due = round_due.filter(|_| !self.is_waiting_for_synced_monitors());
+        let gate_due = self.discovery_state.start_gate_deadline(self.now);
+        let gate_due = gate_due.filter(|_| !self.informers.are_synced(Watcher::GarbageCollector));
+        let gate_due = gate_due.map(|due| (due, DueReason::StartGate));
+        round_due
             .map(|due| (due, DueReason::Discovery))
             .into_iter()
-            .chain(gate)
+            .chain(gate_due)
             .min()
     }
 
     /// Runs one round. The initial lists of new monitors arrive at `lists_due`. If that is `None`, the caller sends
     /// them.
-    fn run_discovery_round(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
+    fn run_discovery_round(&mut self, lists_due: Option<Time>, effects: &mut Effects) {
         self.mark_synced_monitors();
         let deletable = deletable_resources(&self.cluster);
-        let DiscoveryState { sync, mapper, .. } = &mut self.discovery_state;
-        let round = sync.round(&self.cluster.names, &deletable, |_| true, self.now);
-        fx.push(|| Effect::DiscoveryRound {
+        let DiscoveryState {
+            resource_sync,
+            mapper,
+            ..
+        } = &mut self.discovery_state;
+        let round = resource_sync.round(&self.cluster.names, &deletable, |_| true, self.now);
+        effects.push(|| Effect::DiscoveryRound {
             round,
             rule: Rule("GC-71"),
         });
         if !mapper.is_current(&self.cluster) {
             *mapper = RestMapper::new(&self.cluster);
-            fx.push(|| Effect::MapperReset { rule: Rule("GC-71") });
+            effects.push(|| Effect::MapperReset { rule: Rule("GC-71") });
         }
         self.discovery_state.last_discovery = discovery_fingerprint(&self.cluster);
         self.discovery_state.next_round_due = None;
         if round != Round::NothingFound && round != Round::Unchanged {
-            self.sync_monitors(lists_due, fx);
+            self.sync_monitors(lists_due, effects);
         }
         self.record_change();
     }
@@ -121,69 +125,73 @@ impl World {
     /// Lets the collector's workers start before its monitors have synced. For tests that feed it events directly.
     pub fn skip_start_gate(&mut self) {
         let DiscoveryState {
-            sync, gate, monitors, ..
+            resource_sync,
+            start_gate,
+            monitors,
+            ..
         } = &mut self.discovery_state;
         for &resource in monitors.values() {
-            sync.set_synced(resource);
+            resource_sync.set_synced(resource);
         }
-        sync.poll_monitors(self.now);
-        gate.monitors_synced(self.now);
+        resource_sync.poll_monitors(self.now);
+        start_gate.monitors_synced(self.now);
         self.discovery_state.workers_started = true;
     }
 
     /// Runs after every step. Ends the collector's wait for its monitors if they have synced, and schedules a round if
     /// discovery has changed.
-    pub(super) fn update_discovery(&mut self, fx: &mut Effects) {
+    pub(super) fn update_discovery(&mut self, effects: &mut Effects) {
         if !self.config.garbage_collector {
             return;
         }
-        let is_waiting = self.discovery_state.sync.waits_until().is_some();
-        let is_resyncing = self.discovery_state.sync.is_resyncing();
+        let is_waiting = self.discovery_state.resource_sync.waits_until().is_some();
+        let is_resyncing = self.discovery_state.resource_sync.is_resyncing();
         if is_waiting || is_resyncing || !self.discovery_state.workers_started {
-            let synced = self.informers.are_synced(Watcher::GarbageCollector);
+            let all_synced = self.informers.are_synced(Watcher::GarbageCollector);
             // If the workers start without having waited for the monitors, no effect is reported.
             let is_immediate_start =
                 !self.discovery_state.workers_started && !self.discovery_state.workers_waited;
-            if is_waiting && synced {
+            if is_waiting && all_synced {
                 self.mark_synced_monitors();
-                let round = self.discovery_state.sync.poll_monitors(self.now);
+                let round = self.discovery_state.resource_sync.poll_monitors(self.now);
                 self.record_change();
                 if !is_immediate_start {
-                    fx.push(|| Effect::DiscoveryRound {
+                    effects.push(|| Effect::DiscoveryRound {
                         round,
                         rule: Rule("GC-71"),
                     });
                 }
             }
-            self.update_start_gate(synced, is_immediate_start, fx);
-            if is_resyncing && !is_waiting && synced && self.discovery_state.next_round_due.is_none() {
+            self.update_start_gate(all_synced, is_immediate_start, effects);
+            if is_resyncing && !is_waiting && all_synced && self.discovery_state.next_round_due.is_none() {
                 // The monitors have synced, so the retry of the unfinished round will succeed.
                 self.discovery_state.next_round_due =
-                    Some(self.discovery_state.sync.next_due().max(self.now));
+                    Some(self.discovery_state.resource_sync.next_due().max(self.now));
             }
         }
         let discovery_changed = self.discovery_state.last_discovery.0 != self.cluster.kinds.revision()
             || self.discovery_state.last_discovery.1 != self.cluster.discovery_failure;
         if discovery_changed
             && self.discovery_state.next_round_due.is_none()
-            && self.discovery_state.sync.waits_until().is_none()
+            && self.discovery_state.resource_sync.waits_until().is_none()
         {
-            self.discovery_state.next_round_due = Some(self.discovery_state.sync.round_at_or_after(self.now));
+            self.discovery_state.next_round_due =
+                Some(self.discovery_state.resource_sync.round_at_or_after(self.now));
         }
     }
 
-    fn update_start_gate(&mut self, synced: bool, is_immediate_start: bool, fx: &mut Effects) {
+    fn update_start_gate(&mut self, all_synced: bool, is_immediate_start: bool, effects: &mut Effects) {
         if self.discovery_state.workers_started {
             return;
         }
-        if synced {
-            self.discovery_state.gate.monitors_synced(self.now);
+        if all_synced {
+            self.discovery_state.start_gate.monitors_synced(self.now);
         }
-        if self.discovery_state.gate.is_open(self.now) {
+        if self.discovery_state.start_gate.is_open(self.now) {
             self.discovery_state.workers_started = true;
             if !is_immediate_start {
-                fx.push(|| Effect::WorkersStarted {
-                    all_synced: synced,
+                effects.push(|| Effect::WorkersStarted {
+                    all_synced,
                     rule: Rule("GC-73"),
                 });
             }
@@ -302,11 +310,11 @@ mod tests {
     fn synced_monitors_survive_a_discovery_failure_of_their_group() {
         let mut world = new_world(37);
         let (jobs, pods) = (kind_id(&world, "Job"), kind_id(&world, "Pod"));
-        let batch = world.cluster().kinds.get(jobs).preferred();
+        let batch_version = world.cluster().kinds.get(jobs).preferred();
         let failure = DiscoveryFailure::from_groups(
             &world.cluster().names.clone(),
             [crate::object::GroupFailure {
-                group_version: batch,
+                group_version: batch_version,
                 error: crate::object::GroupError::Stale,
             }],
         );

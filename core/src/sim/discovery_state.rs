@@ -7,8 +7,9 @@ use crate::versions::Switches;
 /// The garbage collector's discovery state: which kinds it monitors, and whether its workers may run (GC-71 to GC-73).
 #[derive(Clone, Debug)]
 pub struct DiscoveryState {
-    pub(super) sync: ResourceSync,
-    pub(super) gate: StartGate,
+    pub(super) resource_sync: ResourceSync,
+    /// Blocks the workers at startup until the monitors have synced.
+    pub(super) start_gate: StartGate,
     pub(super) mapper: RestMapper,
     /// The resource that each kind's monitor (the collector's informer for it) watches.
     pub(super) monitors: SortedMap<KindId, Resource>,
@@ -18,15 +19,15 @@ pub struct DiscoveryState {
     pub(super) next_round_due: Option<Time>,
     /// Whether the workers had to wait for the monitors at startup.
     pub(super) workers_waited: bool,
-    /// Whether the world has noticed that `gate` is open, and so has started the workers.
+    /// Whether the world has noticed that `start_gate` is open, and so has started the workers.
     pub(super) workers_started: bool,
 }
 
 impl DiscoveryState {
     pub(super) fn new(cluster: &Cluster, switches: Switches, now: Time) -> Self {
         DiscoveryState {
-            sync: ResourceSync::new(now, SYNC_PERIOD, switches),
-            gate: StartGate::new(now, switches, false),
+            resource_sync: ResourceSync::new(now, SYNC_PERIOD, switches),
+            start_gate: StartGate::new(now, switches, false),
             mapper: RestMapper::new(cluster),
             monitors: SortedMap::new(),
             last_discovery: discovery_fingerprint(cluster),
@@ -42,7 +43,7 @@ impl DiscoveryState {
 
     /// The state of the periodic resync with discovery (upstream: `GarbageCollector.Sync`).
     pub fn sync(&self) -> &ResourceSync {
-        &self.sync
+        &self.resource_sync
     }
 
     /// The monitored kinds, each with the resource that its monitor watches.
@@ -52,23 +53,23 @@ impl DiscoveryState {
 
     /// Whether workers may take items.
     pub fn workers_may_run(&self, now: Time) -> bool {
-        self.gate.is_open(now) && self.sync.workers_may_run()
+        self.start_gate.is_open(now) && self.resource_sync.workers_may_run()
     }
 
     /// When the next round that can find a change is due, or else when the wait for the monitors times out.
     pub fn next_round(&self) -> Option<Time> {
-        self.next_round_due.or(self.sync.waits_until())
+        self.next_round_due.or(self.resource_sync.waits_until())
     }
 
     /// When the workers will start without synced monitors, if they are still waiting.
     pub(super) fn start_gate_deadline(&self, now: Time) -> Option<Time> {
-        self.gate.opens_after(now)
+        self.start_gate.opens_after(now)
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, now: Time, digester: &mut super::Digester) {
-        digester.number(u64::from(self.gate.is_open(now)));
-        digester.signed(self.gate.opens_after(now).map_or(i64::MIN, |time| time.0));
-        digester.number(u64::from(self.sync.workers_may_run()));
+        digester.number(u64::from(self.start_gate.is_open(now)));
+        digester.signed(self.start_gate.opens_after(now).map_or(i64::MIN, |time| time.0));
+        digester.number(u64::from(self.resource_sync.workers_may_run()));
         digester.signed(self.next_round().map_or(i64::MIN, |time| time.0));
         self.mapper.digest(cluster, digester);
         digester.number(self.monitors.len() as u64);

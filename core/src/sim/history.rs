@@ -111,8 +111,8 @@ impl History {
 
     /// The number of steps in `branch`, including those inherited from its ancestors.
     pub fn len_of(&self, branch: BranchId) -> Option<usize> {
-        let found = self.branches.get(branch.0)?;
-        Some(self.fork_position_of(branch) + found.actions.len())
+        let branch_data = self.branches.get(branch.0)?;
+        Some(self.fork_position_of(branch) + branch_data.actions.len())
     }
 
     pub fn limits(&self) -> HistoryLimits {
@@ -141,9 +141,9 @@ impl History {
     pub fn action(&self, number: usize) -> Option<&Action> {
         let mut branch = self.current;
         loop {
-            let base = self.fork_position_of(branch);
-            if number >= base {
-                return self.branches[branch.0].actions.get(number - base);
+            let fork_position = self.fork_position_of(branch);
+            if number >= fork_position {
+                return self.branches[branch.0].actions.get(number - fork_position);
             }
             branch = self.branches[branch.0].parent?.0;
         }
@@ -170,11 +170,11 @@ impl History {
     pub fn apply(&mut self, action: &Action) -> Result<Step, HistoryError> {
         let is_replay = self.position < self.len();
         if is_replay && self.action(self.position) != Some(action) {
-            let Some(other) = self.branch_with_action(action) else {
+            let Some(existing_branch) = self.branch_with_action(action) else {
                 return self.apply_on_new_branch(action);
             };
             let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
-            self.current = other;
+            self.current = existing_branch;
             self.position += 1;
             return Ok(step);
         }
@@ -194,13 +194,13 @@ impl History {
 
     /// The branch that has `action` at the current position.
     fn branch_with_action(&self, action: &Action) -> Option<BranchId> {
-        let owner = self.owner_of(self.position);
-        let offset = self.position - self.fork_position_of(owner);
-        if self.branches[owner.0].actions.get(offset) == Some(action) {
-            return Some(owner);
+        let owning_branch = self.branch_at_position(self.position);
+        let offset = self.position - self.fork_position_of(owning_branch);
+        if self.branches[owning_branch.0].actions.get(offset) == Some(action) {
+            return Some(owning_branch);
         }
         let forks_here_with_action = |branch: &Branch| {
-            branch.parent == Some((owner, self.position)) && branch.actions.first() == Some(action)
+            branch.parent == Some((owning_branch, self.position)) && branch.actions.first() == Some(action)
         };
         self.branches
             .iter()
@@ -241,7 +241,10 @@ impl History {
     /// The remaining branches are renumbered without gaps. If the current branch is removed, the history moves to the
     /// position at which `branch` forked. The root branch cannot be removed.
     pub fn remove(&mut self, branch: BranchId) -> Result<Vec<BranchId>, HistoryError> {
-        let fork = self.branches.get(branch.0).and_then(|found| found.parent);
+        let fork = self
+            .branches
+            .get(branch.0)
+            .and_then(|branch_data| branch_data.parent);
         let (parent, fork_position) = fork.ok_or(HistoryError::NoSuchStep)?;
         // A branch always has a higher id than its parent.
         let mut removed = alloc::vec![branch];
@@ -269,7 +272,7 @@ impl History {
             return Err(HistoryError::TooManyBranches);
         }
         let step = self.world.apply(action).map_err(HistoryError::Rejected)?;
-        let parent = self.owner_of(self.position);
+        let parent = self.branch_at_position(self.position);
         let branch = Branch {
             parent: Some((parent, self.position)),
             actions: alloc::vec![action.clone()],
@@ -283,7 +286,7 @@ impl History {
     }
 
     /// The current branch or the ancestor that owns the state at `position`. A fork point belongs to the parent.
-    fn owner_of(&self, position: usize) -> BranchId {
+    fn branch_at_position(&self, position: usize) -> BranchId {
         let mut branch = self.current;
         while let Some((parent, fork_position)) = self.branches[branch.0].parent {
             if position > fork_position {
@@ -322,12 +325,12 @@ impl History {
         if !can_replay_from_current {
             // Names and kinds are only ever added, so the newest tables are valid for every earlier state. Whether a
             // kind is served does depend on the state.
-            let newest = self.world.cluster().clone();
+            let newest_cluster = self.world.cluster().clone();
             self.world = world.clone();
             let cluster = self.world.cluster_mut();
-            cluster.names = newest.names;
-            if cluster.kinds.len() < newest.kinds.len() {
-                Arc::make_mut(&mut cluster.kinds).declare_missing_from(&newest.kinds);
+            cluster.names = newest_cluster.names;
+            if cluster.kinds.len() < newest_cluster.kinds.len() {
+                Arc::make_mut(&mut cluster.kinds).declare_missing_from(&newest_cluster.kinds);
             }
             self.position = checkpoint_position;
         }
@@ -350,7 +353,7 @@ impl History {
         loop {
             let checkpoints = self.branches[branch.0].checkpoints.iter().rev();
             let mut candidates = checkpoints.filter(|(checkpoint_position, _)| {
-                *checkpoint_position <= position && self.owner_of(*checkpoint_position) == branch
+                *checkpoint_position <= position && self.branch_at_position(*checkpoint_position) == branch
             });
             if let Some((checkpoint_position, world)) = candidates.next() {
                 return (*checkpoint_position, world);
@@ -378,16 +381,16 @@ impl History {
     /// The number of initial steps that the current branch shares with `other`.
     fn common_prefix_len(&self, other: BranchId) -> usize {
         let shorter_len = self.len().min({
-            let base = self.fork_position_of(other);
-            base + self.branches[other.0].actions.len()
+            let fork_position = self.fork_position_of(other);
+            fork_position + self.branches[other.0].actions.len()
         });
         (0..shorter_len)
-            .find(|&number| self.branch_at(self.current, number) != self.branch_at(other, number))
+            .find(|&number| self.branch_of_step(self.current, number) != self.branch_of_step(other, number))
             .unwrap_or(shorter_len)
     }
 
     /// The branch that owns step `number` of `tip`: `tip` itself or one of its ancestors.
-    fn branch_at(&self, tip: BranchId, number: usize) -> BranchId {
+    fn branch_of_step(&self, tip: BranchId, number: usize) -> BranchId {
         let mut branch = tip;
         while let Some((parent, fork_position)) = self.branches[branch.0].parent {
             if number >= fork_position {
@@ -415,8 +418,9 @@ mod tests {
         Action::Fault(Fault::Sleep(Time::from_secs(seconds)))
     }
 
-    fn sleep_from(history: &mut History, from: usize, seconds: i64) -> usize {
-        history.seek(from).expect("the position exists");
+    /// Seeks to `position` and sleeps until `seconds` after the start. Returns the index of the resulting branch.
+    fn sleep_from(history: &mut History, position: usize, seconds: i64) -> usize {
+        history.seek(position).expect("the position exists");
         history.apply(&sleep(seconds)).expect("the time is in the future");
         history.branch().0
     }
@@ -476,11 +480,11 @@ mod tests {
         });
         assert!(!cluster.kinds.get(kind_id).is_served());
         let names = &cluster.names;
-        let crd = cluster
+        let crd_kind = cluster
             .kinds
             .ids()
             .find(|&id| names.text(cluster.kinds.get(id).kind) == "CustomResourceDefinition");
-        let crd = crd.expect("a built-in kind");
+        let crd_kind = crd_kind.expect("a built-in kind");
         let create = |kind: KindId, name: Name, facts: Facts| {
             let api_version = history.world().cluster().kinds.get(kind).preferred();
             let meta = ObjectMeta {
@@ -498,7 +502,7 @@ mod tests {
         };
         let defines = Some(kind_id);
         let actions = [
-            create(crd, name, Facts::Crd(CrdFacts { defines })),
+            create(crd_kind, name, Facts::Crd(CrdFacts { defines })),
             create(kind_id, kind, Facts::None),
         ];
         for action in &actions {
@@ -532,11 +536,11 @@ mod tests {
         cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), 37));
         let mut history = History::new(World::new(Config::default(), cluster, 1));
         history.apply(&sleep(1)).expect("the time is in the future");
-        let (widgets, widgets_digest) = define_custom_kind(&mut history, "widget");
+        let (widgets_end, widgets_digest) = define_custom_kind(&mut history, "widget");
         history.seek(1).expect("the position exists");
-        let (gadgets, gadgets_digest) = define_custom_kind(&mut history, "gadget");
+        let (gadgets_end, gadgets_digest) = define_custom_kind(&mut history, "gadget");
         assert_ne!(widgets_digest, gadgets_digest);
-        for (branch, end, digest) in [(0, widgets, widgets_digest), (1, gadgets, gadgets_digest)] {
+        for (branch, end, digest) in [(0, widgets_end, widgets_digest), (1, gadgets_end, gadgets_digest)] {
             history.switch(BranchId(branch), 1).expect("the branch exists");
             let kinds = &history.world().cluster().kinds;
             let custom_kinds = kinds.ids().filter(|&id| kinds.get(id).custom);
@@ -565,8 +569,8 @@ mod tests {
         let root = [sleep_from(&mut history, 0, 1), sleep_from(&mut history, 1, 2)];
         let child = [sleep_from(&mut history, 1, 3), sleep_from(&mut history, 2, 4)];
         let nested = sleep_from(&mut history, 2, 5);
-        let other = sleep_from(&mut history, 1, 6);
-        assert_eq!((root, child, nested, other), ([0, 0], [1, 1], 2, 3));
+        let sibling = sleep_from(&mut history, 1, 6);
+        assert_eq!((root, child, nested, sibling), ([0, 0], [1, 1], 2, 3));
         assert_eq!(history.len_of(BranchId(2)), Some(3));
         history.switch(BranchId(2), 3).expect("the branch exists");
         let removed = history.remove(BranchId(1)).expect("the branch is not the root");

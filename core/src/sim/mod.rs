@@ -4,7 +4,7 @@ mod apply;
 mod discovery;
 mod discovery_state;
 mod history;
-mod holds;
+mod injected_failures;
 mod metrics;
 mod monitors;
 mod nodes;

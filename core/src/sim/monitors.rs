@@ -1,4 +1,4 @@
-//! Starts, stops and breaks the garbage collector's monitors, which are its informers.
+//! Starts and stops the garbage collector's monitors, which are its informers, and injects their failures.
 
 use super::{Effect, Effects, InformerId, Rule, Watcher, World};
 use crate::gc::Resource;
@@ -15,16 +15,24 @@ pub(super) fn monitor_of(kind: KindId) -> InformerId {
 
 impl World {
     /// Starts and stops informers to match the monitors that the last discovery round selected (GC-72).
-    pub(super) fn sync_monitors(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
-        let desired: SortedSet<Resource> = self.discovery_state.sync.monitors().resources().collect();
+    pub(super) fn sync_monitors(&mut self, lists_due: Option<Time>, effects: &mut Effects) {
+        let desired_resources: SortedSet<Resource> = self
+            .discovery_state
+            .resource_sync
+            .monitors()
+            .resources()
+            .collect();
         for id in self.cluster.kinds.ids() {
             let kind = self.cluster.kinds.get(id);
-            let resource = |api_version| Resource {
+            let resource_for_version = |api_version| Resource {
                 api_version,
                 resource: kind.resource,
             };
-            let versions = kind.versions.iter().map(|version| resource(version.api_version));
-            let desired = { versions }.find(|resource| desired.contains(resource));
+            let candidates = kind
+                .versions
+                .iter()
+                .map(|version| resource_for_version(version.api_version));
+            let desired = { candidates }.find(|resource| desired_resources.contains(resource));
             let running = self.discovery_state.monitors.get(&id).copied();
             if running == desired {
                 continue;
@@ -32,7 +40,7 @@ impl World {
             if running.is_some() {
                 self.discovery_state.monitors.remove(&id);
                 self.informers.stop(monitor_of(id));
-                fx.push(|| Effect::MonitorStopped {
+                effects.push(|| Effect::MonitorStopped {
                     kind: id,
                     rule: Rule("GC-72"),
                 });
@@ -40,7 +48,7 @@ impl World {
             if let Some(resource) = desired {
                 self.discovery_state.monitors.insert(id, resource);
                 self.start_informer(monitor_of(id), lists_due);
-                fx.push(|| Effect::MonitorStarted {
+                effects.push(|| Effect::MonitorStarted {
                     kind: id,
                     rule: Rule("GC-72"),
                 });
@@ -51,8 +59,8 @@ impl World {
     /// Starts an informer whose initial list arrives at `due`. If `due` is `None`, the caller sends the list.
     pub(super) fn start_informer(&mut self, id: InformerId, due: Option<Time>) {
         let is_monitor = id.watcher == Watcher::GarbageCollector;
-        let broken = is_monitor && self.failing_monitors.contains(&id.kind);
-        self.informers.start(id, broken);
+        let is_failing = is_monitor && self.failing_monitors.contains(&id.kind);
+        self.informers.start(id, is_failing);
         if let Some(due) = due {
             let objects = self.api.list(&self.cluster.names, id.kind, Name::EMPTY);
             self.informers.list_for(id, objects, self.now, due);
@@ -67,13 +75,13 @@ impl World {
                 .get(monitor_of(kind))
                 .is_some_and(|monitor| monitor.is_synced())
             {
-                self.discovery_state.sync.set_synced(resource);
+                self.discovery_state.resource_sync.set_synced(resource);
             }
         }
     }
 
     /// Makes the monitor of a kind fail or recover. A recovered monitor relists if its kind is still served.
-    pub(super) fn set_monitor_failing(&mut self, kind: KindId, fails: bool, fx: &mut Effects) {
+    pub(super) fn set_monitor_failing(&mut self, kind: KindId, fails: bool, effects: &mut Effects) {
         let changed = if fails {
             self.failing_monitors.insert(kind)
         } else {
@@ -92,6 +100,6 @@ impl World {
             self.informers.recover(id, &objects, self.now, due, deleted_first);
         }
         self.record_change();
-        fx.push(|| Effect::MonitorBroke { kind, fails });
+        effects.push(|| Effect::MonitorBroke { kind, fails });
     }
 }

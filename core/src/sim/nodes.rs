@@ -12,9 +12,13 @@ impl World {
         self.controllers.nodes.as_deref()
     }
 
-    pub(super) fn apply_node_action(&mut self, action: NodeAction, fx: &mut Effects) -> Result<(), Rejected> {
+    pub(super) fn apply_node_action(
+        &mut self,
+        action: NodeAction,
+        effects: &mut Effects,
+    ) -> Result<(), Rejected> {
         let writes = self
-            .with_nodes(fx, |nodes, env| nodes.act(action, env))
+            .with_nodes(effects, |nodes, env| nodes.act(action, env))
             .flatten()
             .ok_or(Rejected::NodesIdle)?;
         if matches!(action, NodeAction::Deliver(_)) {
@@ -24,9 +28,13 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn apply_node_fault(&mut self, fault: NodeFault, fx: &mut Effects) -> Result<(), Rejected> {
+    pub(super) fn apply_node_fault(
+        &mut self,
+        fault: NodeFault,
+        effects: &mut Effects,
+    ) -> Result<(), Rejected> {
         let recovered_nodes = self
-            .with_nodes(fx, |nodes, env| nodes.apply_fault(fault, env))
+            .with_nodes(effects, |nodes, env| nodes.apply_fault(fault, env))
             .ok_or(Rejected::NodesIdle)?;
         for node in recovered_nodes {
             self.controllers.agents.resume(node, self.now);
@@ -36,7 +44,7 @@ impl World {
 
     fn with_nodes<T>(
         &mut self,
-        fx: &mut Effects,
+        effects: &mut Effects,
         run: impl FnOnce(&mut Nodes, &mut NodeEnvironment<'_>) -> T,
     ) -> Option<T> {
         let nodes = self.controllers.nodes.as_mut()?;
@@ -47,7 +55,7 @@ impl World {
                 cluster: &mut self.cluster,
                 informers: &mut self.informers,
                 now: self.now,
-                fx,
+                fx: effects,
             },
         ))
     }
@@ -65,7 +73,7 @@ impl World {
         }
     }
 
-    /// Pauses the newly started informers that a [`NodeFault::Cache`] has stalled, so that the fault outlasts a
+    /// Pauses the newly started informers that a [`NodeFault::Cache`] has stalled, so that the fault persists across a
     /// restart.
     pub(super) fn pause_stalled_informers(&mut self) {
         for id in self.controllers.nodes.iter().flat_map(|nodes| nodes.stalled()) {
@@ -107,13 +115,13 @@ impl World {
             let mut pending_events = informer.into_iter().flat_map(|informer| informer.pending());
             pending_events.nth(1).is_some_and(|(due, _)| due <= self.now)
         };
-        let events = self
+        let deliveries = self
             .informers
             .ready(self.now)
             .filter(has_several_events)
             .map(Action::Deliver);
         let choices = nodes.choices(&self.cluster, &self.informers, self.now);
-        events.chain(choices.into_iter().map(Action::Nodes)).collect()
+        deliveries.chain(choices.into_iter().map(Action::Nodes)).collect()
     }
 }
 

@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 impl World {
-    /// Declares what the snapshot leaves unknown. Call it before [`World::load`].
+    /// Declares the gaps of a cluster snapshot: what it leaves unknown. Call this before [`World::load`].
     pub fn set_gaps(&mut self, gaps: Gaps) {
         self.controllers.reconcilers.gaps = Some(Arc::new(gaps));
     }
@@ -28,9 +28,9 @@ impl World {
     /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
     /// `status.phase`; `null` if it has none.
     pub fn fields(&self, object: &Object) -> Value {
-        let current = self.controllers.reconcilers.fields(object.key());
-        let loaded = self.cluster.names.fields_name(object.meta.uid);
-        self.parse_fields(current.or(loaded).unwrap_or_default())
+        let current_fields = self.controllers.reconcilers.fields(object.key());
+        let loaded_fields = self.cluster.names.fields_name(object.meta.uid);
+        self.parse_fields(current_fields.or(loaded_fields).unwrap_or_default())
     }
 
     fn parse_fields(&self, fields: Name) -> Value {
@@ -48,41 +48,43 @@ impl World {
         &mut self,
         read: impl FnOnce(&mut ReconcileContext<'_>) -> T,
     ) -> T {
-        let fx = &mut Effects::off();
-        let (controllers, mut cx) = self.split(fx);
+        let effects = &mut Effects::off();
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         read(&mut controllers.reconcilers.view(0, &mut cx))
     }
 
     /// Starts the simulated operators, which remove their finalizers from every terminating object except those in
     /// `abandoned_uids`.
     pub(crate) fn start_operators(&mut self, abandoned_uids: Set<Name>) {
-        let fx = &mut Effects::off();
-        let (controllers, mut cx) = self.split(fx);
+        let effects = &mut Effects::off();
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers.reconcilers.start_operators(abandoned_uids, &mut cx);
     }
 
-    pub(super) fn schedule_reconcilers(&mut self, fx: &mut Effects) {
-        let (controllers, mut cx) = self.split(fx);
+    pub(super) fn schedule_reconcilers(&mut self, effects: &mut Effects) {
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers.reconcilers.schedule(&mut cx);
     }
 
     /// Sends a client's request, and updates the [`World::fields`] of the object that it writes.
-    pub(super) fn send_client_request(&mut self, mut request: Request, fx: &mut Effects) {
+    pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
         let mut fields = detach_fields(&self.cluster.names, &mut request);
-        if let (Verb::Patch(_) | Verb::Update(_), Some(name)) = (&request.verb, fields) {
-            let stored = self.api().get(&request.target.key());
-            let stored = stored.map(|object| self.fields(object)).unwrap_or_default();
-            let request_fields = self.parse_fields(name);
+        if let (Verb::Patch(_) | Verb::Update(_), Some(interned_fields)) = (&request.verb, fields) {
+            let stored_object = self.api().get(&request.target.key());
+            let stored_fields = stored_object
+                .map(|object| self.fields(object))
+                .unwrap_or_default();
+            let request_fields = self.parse_fields(interned_fields);
             let is_patch = matches!(request.verb, Verb::Patch(_));
             let mut new_fields = if is_patch {
-                stored.clone()
+                stored_fields.clone()
             } else {
-                updated_fields(&stored, &request_fields)
+                updated_fields(&stored_fields, &request_fields)
             };
             if is_patch {
                 merge_fields(&mut new_fields, &request_fields);
             }
-            if stored.is_null() && new_fields.as_object().is_some_and(serde_json::Map::is_empty) {
+            if stored_fields.is_null() && new_fields.as_object().is_some_and(serde_json::Map::is_empty) {
                 fields = None;
             } else if is_patch || new_fields != request_fields {
                 fields = Some(crate::apiserver::intern(
@@ -99,10 +101,10 @@ impl World {
             _ => None,
         };
         let is_recreated = created_key.is_some_and(|key| self.controllers.reconcilers.fields(key).is_some());
-        self.call_with_fields(Actor::Client, request, fields, fx);
+        self.call_with_fields(Actor::Client, request, fields, effects);
         // The new object may be a missing dependency of pods that were rejected or cannot start.
         if created_key.is_some() {
-            let (controllers, mut cx) = self.split(fx);
+            let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.requeue_rejected_workloads(&mut cx);
             if is_recreated {
                 controllers.agents.resume_bound_pods(cx.now);
@@ -117,7 +119,7 @@ impl World {
         &mut self,
         actor: Actor,
         request: &Request,
-        fx: &mut Effects,
+        effects: &mut Effects,
     ) -> Option<Response> {
         let Verb::Create(create) = &request.verb else {
             return None;
@@ -128,7 +130,7 @@ impl World {
         {
             return None;
         }
-        let (controllers, mut cx) = self.split(fx);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         let message = controllers
             .reconcilers
             .admission_rejection(&create.object, &mut cx)?;
@@ -140,10 +142,16 @@ impl World {
     }
 
     /// Sends a request. If it returns an object, stores `fields` (interned JSON) as that object's [`World::fields`].
-    fn call_with_fields(&mut self, actor: Actor, request: Request, fields: Option<Name>, fx: &mut Effects) {
-        let response = self.call(actor, request, fx);
+    fn call_with_fields(
+        &mut self,
+        actor: Actor,
+        request: Request,
+        fields: Option<Name>,
+        effects: &mut Effects,
+    ) {
+        let response = self.call(actor, request, effects);
         if let Some((object, fields)) = response.as_object().zip(fields) {
-            let (controllers, mut cx) = self.split(fx);
+            let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.set_fields(object.key(), fields, &mut cx);
             if cx.cluster.is_kind(object.kind, kinds::CLAIM) {
                 // A new claim can make pending pods schedulable, so resume them. They were suspended under the empty
@@ -158,17 +166,17 @@ impl World {
         &mut self,
         controller: &'static str,
         key: ObjectKey,
-        fx: &mut Effects,
+        effects: &mut Effects,
     ) -> Option<()> {
-        let (controllers, mut cx) = self.split(fx);
-        let (actor, plan, subject) = controllers.reconcilers.take_due_sync(controller, key, &mut cx)?;
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        let (actor, plan, synced_object) = controllers.reconcilers.take_due_sync(controller, key, &mut cx)?;
         for (key, fields) in plan.field_updates {
             controllers.reconcilers.set_fields(key, fields, &mut cx);
         }
         for write in plan.writes {
-            let mut effects = Effects::default();
-            self.call_with_fields(actor, write.request, write.fields, &mut effects);
-            for mut effect in effects.take() {
+            let mut write_effects = Effects::default();
+            self.call_with_fields(actor, write.request, write.fields, &mut write_effects);
+            for mut effect in write_effects.take() {
                 if let Effect::Written {
                     rule,
                     after,
@@ -178,18 +186,21 @@ impl World {
                     && *writer == actor
                 {
                     *rule = write.rule;
-                    if let Some(subject) = subject.clone().filter(|subject| subject.key() != after.key()) {
+                    if let Some(synced_object) = synced_object
+                        .clone()
+                        .filter(|synced_object| synced_object.key() != after.key())
+                    {
                         self.controllers
                             .reconcilers
                             .causes
                             .entry(after.meta.uid)
-                            .or_insert(subject);
+                            .or_insert(synced_object);
                     }
                 }
                 if matches!(effect, Effect::Call(_)) {
-                    fx.push_detail(EffectDetail::Caller(controller));
+                    effects.push_detail(EffectDetail::Caller(controller));
                 }
-                fx.push(|| effect);
+                effects.push(|| effect);
             }
         }
         if let Some((group_version, fails)) = plan.discovery_change {
@@ -234,11 +245,11 @@ impl World {
 }
 
 /// The fields after a PUT. A PUT never changes the status, and a body without a spec keeps the stored spec.
-fn updated_fields(stored: &Value, request_fields: &Value) -> Value {
+fn updated_fields(stored_fields: &Value, request_fields: &Value) -> Value {
     let mut fields = request_fields.as_object().cloned().unwrap_or_default();
     fields.remove("status");
     for key in ["spec", "status"] {
-        if let Some(value) = stored.get(key) {
+        if let Some(value) = stored_fields.get(key) {
             fields.entry(key).or_insert_with(|| value.clone());
         }
     }

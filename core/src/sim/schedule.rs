@@ -30,7 +30,7 @@ const QUEUE_ORDER: [QueueName; 7] = [
 /// is assumed never to drain. Below this limit no step is skipped, so that existing permalinks replay unchanged.
 const SATURATION_RETRIES: u64 = 256;
 
-/// After this many futile retries, an analysis skips to the next timer.
+/// After this many futile retries, an analysis (see `crate::analyse`) skips to the next timer.
 const SKIP_AHEAD_RETRIES: u64 = 4_096;
 
 impl World {
@@ -164,9 +164,12 @@ impl World {
             .filter(|worker| {
                 self.throttle
                     .waits_until(*worker)
-                    .is_none_or(|until| until <= self.now)
+                    .is_none_or(|send_time| send_time <= self.now)
             })
-            .filter(|worker| self.blocked_until(*worker).is_none_or(|until| until <= self.now))
+            .filter(|worker| {
+                self.blocked_until(*worker)
+                    .is_none_or(|unblock_time| unblock_time <= self.now)
+            })
     }
 
     /// The first free worker of the queue, if the queue has an item to take.
@@ -179,7 +182,10 @@ impl World {
             .find(|worker| {
                 self.throttle.waits_until(*worker).is_none()
                     && self.pending_request(*worker).is_none()
-                    && self.busy_until.get(worker).is_none_or(|until| *until <= self.now)
+                    && self
+                        .busy_until
+                        .get(worker)
+                        .is_none_or(|free_time| *free_time <= self.now)
             })
     }
 
@@ -211,8 +217,8 @@ impl World {
         let has_queued_work = |worker: &WorkerId| self.can_take(worker.queue);
         self.busy_until
             .iter()
-            .filter(|(worker, until)| **until > self.now && has_queued_work(worker))
-            .map(|(_, until)| *until)
+            .filter(|(worker, free_time)| **free_time > self.now && has_queued_work(worker))
+            .map(|(_, free_time)| *free_time)
             .min()
     }
 
@@ -243,10 +249,10 @@ impl World {
     /// Whether the queue holds nothing but futile retries. A few hundred stuck namespaces are requeued faster than the
     /// workers can process them, so their queue is never empty.
     fn is_saturated(&self, queue: QueueName) -> bool {
-        let mut queued = self.controllers.namespaces.queue().queued();
+        let mut queued_namespaces = self.controllers.namespaces.queue().queued();
         queue == QueueName::Namespace
             && self.futile_retries >= SATURATION_RETRIES
-            && queued.all(|name| {
+            && queued_namespaces.all(|name| {
                 self.futile_attempts
                     .contains(&super::world::AttemptKey::Namespace(name))
             })
@@ -259,13 +265,13 @@ impl World {
             return None;
         }
         let is_futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
-        let active = self
+        let active_controllers = self
             .controllers
             .all()
             .into_iter()
             .filter(|controller| !controller.is_quiescent(self.now, &is_futile));
         Some(
-            active
+            active_controllers
                 .filter_map(|controller| controller.deadline(self.now))
                 .min()?
                 .0,

@@ -8,8 +8,8 @@ use alloc::boxed::Box;
 
 impl World {
     /// Applies `Action::Take`.
-    pub(super) fn take_step(&mut self, worker: WorkerId, fx: &mut Effects) -> Result<(), Rejected> {
-        let attempt = self.start_attempt(worker, fx)?;
+    pub(super) fn apply_take(&mut self, worker: WorkerId, effects: &mut Effects) -> Result<(), Rejected> {
+        let attempt = self.start_attempt(worker, effects)?;
         self.track_attempt(worker, attempt);
         Ok(())
     }
@@ -19,7 +19,7 @@ impl World {
     fn start_attempt(
         &mut self,
         worker: WorkerId,
-        fx: &mut Effects,
+        effects: &mut Effects,
     ) -> Result<(Item, AttemptKey, u64), Rejected> {
         if worker.number >= self.workers(worker.queue) {
             return Err(Rejected::NoSuchWorker);
@@ -36,12 +36,12 @@ impl World {
             .peek(worker.queue)
             .ok_or(Rejected::QueueEmpty)?;
         let attempt = (item, self.attempt_key(&item), self.change_count);
-        let (controllers, mut cx) = self.split(fx);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers
             .workers_for_queue_mut(worker.queue)
             .start(worker, &mut cx);
         if self.pending_request(worker).is_some() {
-            self.throttle.reserve(worker, self.now, fx);
+            self.throttle.reserve(worker, self.now, effects);
         }
         Ok(attempt)
     }
@@ -65,14 +65,14 @@ impl World {
     }
 
     /// Applies `Action::Call`: sends the worker's pending request and runs the worker until its next request.
-    pub(super) fn call_step(
+    pub(super) fn apply_call(
         &mut self,
         worker: WorkerId,
         injected_error: Option<InjectedError>,
-        fx: &mut Effects,
+        effects: &mut Effects,
     ) -> Result<(), Rejected> {
         let was_throttled = self.throttle.waits_until(worker).is_some();
-        self.send_pending_request(worker, injected_error, fx)?;
+        self.send_pending_request(worker, injected_error, effects)?;
         if was_throttled {
             // The next request cannot be sent before this response arrives.
             self.throttle
@@ -88,7 +88,7 @@ impl World {
         &mut self,
         worker: WorkerId,
         injected_error: Option<InjectedError>,
-        fx: &mut Effects,
+        effects: &mut Effects,
     ) -> Result<(), Rejected> {
         let request = self.pending_request(worker).cloned().ok_or(Rejected::NoCall)?;
         let actor = self
@@ -97,10 +97,10 @@ impl World {
             .actor(worker.queue);
         self.throttle.mark_sent(worker);
         let response = match injected_error {
-            None => self.call(actor, request, fx),
-            Some(injected) => {
-                let response = Response::failure(injected.reason);
-                fx.push(|| {
+            None => self.call(actor, request, effects),
+            Some(error) => {
+                let response = Response::failure(error.reason);
+                effects.push(|| {
                     Effect::Call(Box::new(Call {
                         by: actor,
                         request,
@@ -111,28 +111,28 @@ impl World {
                 response
             }
         };
-        let (controllers, mut cx) = self.split(fx);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers
             .workers_for_queue_mut(worker.queue)
             .resume(worker, &response, &mut cx);
         if self.pending_request(worker).is_some() {
-            self.throttle.reserve(worker, self.now, fx);
+            self.throttle.reserve(worker, self.now, effects);
         }
         Ok(())
     }
 
     /// Applies `Action::Attempt`: processes the head of the queue, then keeps the worker busy for the duration of its
     /// requests and back-offs. Stops early at a request that the client's rate limit delays.
-    pub(super) fn run_attempt(&mut self, worker: WorkerId, fx: &mut Effects) -> Result<(), Rejected> {
-        let attempt = self.start_attempt(worker, fx)?;
+    pub(super) fn run_attempt(&mut self, worker: WorkerId, effects: &mut Effects) -> Result<(), Rejected> {
+        let attempt = self.start_attempt(worker, effects)?;
         let mut elapsed = Duration::ZERO;
         while self.pending_request(worker).is_some() {
             if self.throttle.waits_until(worker).is_some() {
                 self.throttle.delay_until(worker, self.now + elapsed);
                 break;
             }
-            if let Some(until) = self.blocked_until(worker) {
-                elapsed = elapsed.max(until - self.now);
+            if let Some(unblock_time) = self.blocked_until(worker) {
+                elapsed = elapsed.max(unblock_time - self.now);
             }
             // Concurrent requests add the latency only once.
             if !self
@@ -142,7 +142,7 @@ impl World {
             {
                 elapsed = Duration(elapsed.0.saturating_add(self.config.api_latency.0));
             }
-            self.send_pending_request(worker, None, fx)?;
+            self.send_pending_request(worker, None, effects)?;
         }
         if self.pending_request(worker).is_none() && elapsed > Duration::ZERO {
             self.busy_until.insert(worker, self.now + elapsed);
@@ -169,6 +169,7 @@ impl World {
             .max(self.throttle.waits_until(worker))
     }
 
+    /// Whether a worker can take an item from the queue now.
     pub(super) fn can_take(&self, queue: QueueName) -> bool {
         let waits_for_discovery = matches!(queue, QueueName::AttemptToDelete | QueueName::AttemptToOrphan);
         self.controllers.workers_for_queue(queue).has_work(queue)

@@ -7,6 +7,7 @@ use crate::versions::Switch;
 use alloc::sync::Arc;
 
 impl World {
+    /// Initializes the state that the workload controllers need before their first sync.
     pub(super) fn prepare_workloads(&mut self) {
         if self.controllers.workloads.watched().next().is_some() {
             self.api.ensure_nonzero_version();
@@ -33,23 +34,28 @@ impl World {
 
     pub(super) fn apply_workload_fault(&mut self, fault: &Fault) {
         match *fault {
-            Fault::Lag { kind, by: lag } => self.informers.set_lag(informer_of(kind), lag),
-            Fault::LoseEvents { kind, count } => self.informers.lose_events(informer_of(kind), count),
+            Fault::Lag { kind, by: lag } => self.informers.set_lag(workload_informer(kind), lag),
+            Fault::LoseEvents { kind, count } => self.informers.lose_events(workload_informer(kind), count),
             Fault::Relist(kind) => {
                 let objects = self
                     .api
                     .list(&self.cluster.names, kind, crate::object::Name::EMPTY);
                 let deleted_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
-                self.informers
-                    .relist(informer_of(kind), &objects, self.now, self.now, deleted_first);
+                self.informers.relist(
+                    workload_informer(kind),
+                    &objects,
+                    self.now,
+                    self.now,
+                    deleted_first,
+                );
                 self.controllers
                     .workloads
                     .set_last_seen_version(kind, self.api.last_version());
             }
             Fault::Quota { namespace, pods } => self.api.set_quota(namespace, pods),
-            Fault::Expectations(wait) => {
-                Arc::make_mut(&mut self.config).expectations = wait;
-                self.controllers.workloads.set_expectations(wait);
+            Fault::Expectations(enabled) => {
+                Arc::make_mut(&mut self.config).expectations = enabled;
+                self.controllers.workloads.set_expectations(enabled);
             }
             Fault::RestartControllers
             | Fault::Sleep(_)
@@ -61,7 +67,7 @@ impl World {
     }
 }
 
-pub(super) fn informer_of(kind: KindId) -> InformerId {
+pub(super) fn workload_informer(kind: KindId) -> InformerId {
     InformerId {
         watcher: Watcher::Workloads,
         kind,

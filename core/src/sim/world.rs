@@ -40,8 +40,8 @@ pub struct World {
     pub(super) futile_attempts: Set<AttemptKey>,
     /// How many attempts since the last change repeated one in `futile_attempts`.
     pub(super) futile_retries: u64,
-    /// The `source` objects passed to [`World::hold`]. Deleting a source ends the request failures that it causes.
-    pub(super) hold_sources: Set<crate::object::ObjectKey>,
+    /// The `source` objects passed to [`World::inject_failure`]. Deleting a source ends the failures that it causes.
+    pub(super) failure_sources: Set<crate::object::ObjectKey>,
     /// The number of calls of [`World::record_change`].
     pub(super) change_count: u64,
     /// The attempts with a pending request: the item, its key, and the value of `change_count` when the attempt began.
@@ -57,8 +57,12 @@ pub struct World {
 /// alternating identities gets a new id each time (GC-25).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum AttemptKey {
-    Node { identity: Identity, is_virtual: bool },
+    Node {
+        identity: Identity,
+        is_virtual: bool,
+    },
     Namespace(Name),
+    /// A workload controller's queue, and a `namespace/name` key in it.
     Key(QueueName, Name),
 }
 
@@ -92,7 +96,7 @@ impl World {
             busy_until: SortedMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,
-            hold_sources: Set::default(),
+            failure_sources: Set::default(),
             change_count: 0,
             in_flight: SortedMap::new(),
             last_write: Time::START,
@@ -108,7 +112,7 @@ impl World {
         world.now = self.now;
         world.api.namespaces_assumed = self.api.namespaces_assumed;
         world.api.injected_failures = self.api.injected_failures.clone();
-        world.hold_sources.clone_from(&self.hold_sources);
+        world.failure_sources.clone_from(&self.failure_sources);
         world
             .controllers
             .reconcilers
@@ -123,7 +127,8 @@ impl World {
         complete(self.load_in_slices(objects, &mut Pace::default()));
     }
 
-    /// Like [`World::load`], but pauses regularly so that it can run in a [`Job`](crate::job::Job).
+    /// Like [`World::load`], but pauses after each slice of work that `pace` counts, so that it can run in a
+    /// [`Job`](crate::job::Job).
     pub async fn load_in_slices(&mut self, objects: impl IntoIterator<Item = Arc<Object>>, pace: &mut Pace) {
         for object in objects {
             pace.spend(16).await;
@@ -160,8 +165,8 @@ impl World {
         self.api.namespaces_assumed = true;
     }
 
-    fn start_controllers(&mut self, fx: &mut Effects) {
-        self.start_monitors(fx);
+    fn start_controllers(&mut self, effects: &mut Effects) {
+        self.start_monitors(effects);
         let informers = self
             .controllers
             .all()
@@ -174,12 +179,15 @@ impl World {
     }
 
     /// The controllers, and their view of the rest of the world.
-    pub(super) fn split<'a>(&'a mut self, fx: &'a mut Effects) -> (&'a mut Manager, Context<'a>) {
+    pub(super) fn controllers_and_context<'a>(
+        &'a mut self,
+        effects: &'a mut Effects,
+    ) -> (&'a mut Manager, Context<'a>) {
         let cx = Context {
             cluster: &mut self.cluster,
             config: &self.config,
             now: self.now,
-            effects: fx,
+            effects,
             mapper: self.discovery_state.mapper(),
             informers: &self.informers,
         };
@@ -189,10 +197,10 @@ impl World {
     /// Calls `hook` for each controller, in order.
     pub(super) fn for_each_controller(
         &mut self,
-        fx: &mut Effects,
+        effects: &mut Effects,
         hook: impl Fn(&mut dyn Controller, &mut Context<'_>),
     ) {
-        let (controllers, mut cx) = self.split(fx);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         for controller in controllers.all_mut() {
             hook(controller, &mut cx);
         }
@@ -279,6 +287,7 @@ impl World {
         complete(self.digest_in_slices(&mut Pace::default()))
     }
 
+    /// Like [`World::digest`], but pauses after each slice of work that `pace` counts.
     pub(crate) async fn digest_in_slices(&self, pace: &mut Pace) -> u128 {
         let mut digester = Digester::default();
         digester.signed(self.now.0);
@@ -308,23 +317,23 @@ impl World {
             .reconcilers
             .digest(&self.cluster, &mut digester, pace)
             .await;
-        for (worker, until) in &self.busy_until {
+        for (worker, free_time) in &self.busy_until {
             digester.number(worker.queue as u64);
             digester.number(u64::from(worker.number));
-            digester.signed(until.0);
+            digester.signed(free_time.0);
         }
         digester.finish()
     }
 
     /// Discards the state of all controllers and starts them again, with initial lists of the stored objects.
-    pub(super) fn restart_controllers(&mut self, fx: &mut Effects) {
+    pub(super) fn restart_controllers(&mut self, effects: &mut Effects) {
         self.informers.retain(|_| false);
-        self.for_each_controller(fx, |controller, cx| controller.on_restart(cx));
+        self.for_each_controller(effects, |controller, cx| controller.on_restart(cx));
         self.throttle = Throttle::new(&self.config);
         self.busy_until.clear();
         self.in_flight.clear();
         self.record_change();
-        self.start_controllers(fx);
+        self.start_controllers(effects);
         for object in self.api.objects() {
             let event = WatchEvent {
                 change: Change::Added,
@@ -379,27 +388,27 @@ impl World {
     }
 
     /// Sends the API server's latest writes to the informers and agents.
-    pub(super) fn publish(&mut self) {
-        let log = self.api.take_log();
-        self.publish_events(&log);
+    pub(super) fn publish_writes(&mut self) {
+        let events = self.api.take_log();
+        self.publish_events(&events);
     }
 
-    pub(super) fn publish_events(&mut self, log: &[WatchEvent]) {
-        if log.is_empty() {
+    pub(super) fn publish_events(&mut self, events: &[WatchEvent]) {
+        if events.is_empty() {
             return;
         }
         self.record_change();
         self.last_write = self.now;
         let arrival = self.now + self.config.watch_latency;
-        for event in log {
+        for event in events {
             self.informers.send(event, arrival);
             self.notify_controllers(event, false);
-            self.retry_after_hold_ends(event);
+            self.retry_after_failure_ends(event);
             self.unregister_api_service(event);
         }
     }
 
-    /// Creates the effect collector for one step.
+    /// Creates the effect list for one step. Unless `collect` is true, it discards every effect.
     pub(super) fn new_effects(&self, collect: bool) -> Effects {
         if collect {
             Effects::default()

@@ -446,8 +446,8 @@ mod tests {
     fn equality_ignores_chunk_layout() {
         let ascending: SortedMap<u32, u32> = (0..300).map(|key| (key, key)).collect();
         let descending: SortedMap<u32, u32> = (0..300).rev().map(|key| (key, key)).collect();
-        let chunks = |map: &SortedMap<u32, u32>| map.chunks.iter().map(Vec::len).collect::<Vec<_>>();
-        assert_ne!(chunks(&ascending), chunks(&descending));
+        let chunk_sizes = |map: &SortedMap<u32, u32>| map.chunks.iter().map(Vec::len).collect::<Vec<_>>();
+        assert_ne!(chunk_sizes(&ascending), chunk_sizes(&descending));
         assert_eq!(ascending, descending);
         let mut other = descending.clone();
         assert_eq!(other.insert(7, 8), Some(7));

@@ -28,7 +28,9 @@ pub struct FixedSwitchRow {
     pub name: &'static str,
     /// The first minor version with the behaviour.
     pub since: u32,
+    /// How significant the switch's effect is.
     pub priority: Priority,
+    /// The component whose behaviour the switch changes.
     pub part: Part,
     /// The ids of the rules in `docs/rules` that the switch affects.
     pub rules: &'static [&'static str],

@@ -45,6 +45,7 @@ type States = [Option<GateState>; (*COMPARED_MINORS.end() - *COMPARED_MINORS.sta
 struct Row {
     name: &'static str,
     states: States,
+    /// The gate that must be enabled for this one to be enabled.
     needs: Option<Gate>,
 }
 

@@ -1,9 +1,11 @@
 use super::{COMPARED_MINORS, Gate, GateState, Switch, Switches};
 
-/// Settings that override the defaults of a minor version: switches, and the selection of controllers.
+/// Settings that override the defaults of a minor version: each [`Switch`], and the selection of controllers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Overrides {
+    /// The switches that are forced on.
     on: Switches,
+    /// The switches that are forced off.
     off: Switches,
     /// Whether each API request of a worker is a separate step (`Config::steps_by_request`).
     pub(crate) step_by_request: bool,
@@ -64,7 +66,7 @@ impl Overrides {
         Switch::ALL
             .iter()
             .filter(|switch| self.is_on(**switch, minor))
-            .fold(Switches::NONE, |set, &switch| set.with(switch, true))
+            .fold(Switches::NONE, |switches, &switch| switches.with(switch, true))
     }
 
     /// The switches that differ from the defaults of 1.`minor`, in declaration order.
@@ -97,8 +99,8 @@ impl Overrides {
             }
         }
         for &(gate, on) in gates {
-            let default = gate.state(minor).is_some_and(GateState::is_on);
-            if on != default {
+            let is_on_by_default = gate.state(minor).is_some_and(GateState::is_on);
+            if on != is_on_by_default {
                 gate.switches().for_each(|switch| self.set(switch, on));
             }
         }
@@ -157,18 +159,24 @@ mod tests {
 
     #[test]
     fn gates_set_switches_only_in_versions_that_allow_it() {
-        let ordered = Gate::OrderedNamespaceDeletion;
-        let pods_first = |on| {
+        let gate = Gate::OrderedNamespaceDeletion;
+        let pods_first_setting = |on| {
             [SwitchSetting {
                 switch: Switch::NamespacePodsFirst,
                 on,
             }]
         };
-        assert_eq!(apply_gates(32, &[(ordered, true)]).unwrap(), pods_first(true));
-        assert_eq!(apply_gates(33, &[(ordered, false)]).unwrap(), pods_first(false));
-        assert_eq!(apply_gates(33, &[(ordered, true)]).unwrap(), []);
-        assert_eq!(apply_gates(34, &[(ordered, true)]).unwrap(), []);
-        let error = |minor, on| apply_gates(minor, &[(ordered, on)]).unwrap_err().1;
+        assert_eq!(
+            apply_gates(32, &[(gate, true)]).unwrap(),
+            pods_first_setting(true)
+        );
+        assert_eq!(
+            apply_gates(33, &[(gate, false)]).unwrap(),
+            pods_first_setting(false)
+        );
+        assert_eq!(apply_gates(33, &[(gate, true)]).unwrap(), []);
+        assert_eq!(apply_gates(34, &[(gate, true)]).unwrap(), []);
+        let error = |minor, on| apply_gates(minor, &[(gate, on)]).unwrap_err().1;
         assert_eq!(error(34, false), GateError::Fixed(GateState::Locked));
         assert_eq!(error(37, true), GateError::Fixed(GateState::GoneOn));
         assert_eq!(error(29, true), GateError::NotThere { since: Some(30) });

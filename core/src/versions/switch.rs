@@ -1,4 +1,4 @@
-//! The table of behaviours that differ between minor versions.
+//! The table of switches: behaviours that differ between minor versions.
 
 use super::{Evidence, Gate};
 
@@ -48,6 +48,7 @@ pub enum Part {
     Informers,
 }
 
+/// The definition of one switch. The accessors of [`Switch`] describe the fields.
 struct Row {
     name: &'static str,
     on: OnIn,
@@ -136,7 +137,7 @@ use Part::{ApiServer, GarbageCollector, Informers, Namespaces, Nodes, TaintEvict
 use Priority::{Outcome, Requests};
 
 switches! {
-    /// The collector's DELETE has a resourceVersion precondition, and a conflict triggers another GET.
+    /// The garbage collector's DELETE has a resourceVersion precondition, and a conflict triggers another GET.
     GcDeleteUsesResourceVersion = Row::new("gc_delete_uses_resource_version", Since(34), Outcome, GarbageCollector, &["GC-42", "GC-43", "GC-44", "GC-81"])
         .read_in("core/src/gc/attempt_to_delete.rs");
     /// A 404 from the GET after a DELETE conflict counts as not found. When off, the deletion counts as successful.

@@ -2,7 +2,7 @@ use super::Switch;
 use crate::sorted::sort_by_key;
 use alloc::vec::Vec;
 
-/// The set of switches that are on.
+/// The set of version-dependent behaviours ([`Switch`]) that are on.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Switches(u128);
 
@@ -16,7 +16,7 @@ impl Switches {
         Switch::ALL
             .iter()
             .filter(|switch| switch.is_on_in(minor))
-            .fold(Switches::NONE, |set, &switch| set.with(switch, true))
+            .fold(Switches::NONE, |switches, &switch| switches.with(switch, true))
     }
 
     /// Returns whether the switch is on.

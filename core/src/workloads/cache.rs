@@ -144,14 +144,14 @@ impl Collection {
         selector: &'c LabelSelector,
     ) -> impl Iterator<Item = &'c Arc<Object>> {
         let labels = selector.labels.iter();
-        let rarest = labels
+        let smallest_name_set = labels
             .map(|&(label, value)| self.by_label.get(&(namespace, label, value)))
             .min_by_key(|names| names.map_or(0, SortedSet::len));
-        let indexed = rarest.into_iter().flatten().flatten();
-        let indexed = indexed.filter_map(move |&name| self.objects.get(&(namespace, name)));
-        let unindexed = rarest.is_none().then(|| self.in_namespace(namespace));
-        indexed
-            .chain(unindexed.into_iter().flatten())
+        let indexed_names = smallest_name_set.into_iter().flatten().flatten();
+        let indexed_objects = indexed_names.filter_map(move |&name| self.objects.get(&(namespace, name)));
+        let unindexed_objects = smallest_name_set.is_none().then(|| self.in_namespace(namespace));
+        indexed_objects
+            .chain(unindexed_objects.into_iter().flatten())
             .filter(|object| selector.matches(&object.meta.labels))
     }
 
@@ -169,6 +169,7 @@ impl Collection {
         complete(self.digest_in_slices(cluster, digester, &mut Pace::default()));
     }
 
+    /// Like [`Self::digest`], but pauses after each slice of work that `pace` counts.
     pub(crate) async fn digest_in_slices(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
         digester.number(self.last_seen_version);
         let mut sum: u128 = 0;
@@ -188,11 +189,11 @@ mod tests {
     use super::*;
     use crate::object::{Facts, KindId, ObjectMeta};
 
-    fn object(name: u32, labels: &[(Name, Name)], version: u64) -> Arc<Object> {
+    fn object(number: u32, labels: &[(Name, Name)], version: u64) -> Arc<Object> {
         Arc::new(Object {
             kind: KindId(0),
             meta: ObjectMeta {
-                name: test_name(name),
+                name: test_name(number),
                 namespace: Name::NAMESPACE,
                 resource_version: version,
                 labels: labels.iter().copied().collect(),
@@ -217,7 +218,7 @@ mod tests {
         pods.insert(object(10, &[(app, web)], 1));
         pods.insert(object(11, &[(app, web), (tier, web)], 2));
         pods.insert(object(12, &[(app, api)], 3));
-        let names = |pods: &Collection, labels: &[(Name, Name)]| {
+        let selected_names = |pods: &Collection, labels: &[(Name, Name)]| {
             let selector = LabelSelector {
                 labels: labels.iter().copied().collect(),
                 ..LabelSelector::default()
@@ -225,15 +226,21 @@ mod tests {
             let selected = pods.selected(Name::NAMESPACE, &selector);
             selected.map(|pod| pod.meta.name).collect::<alloc::vec::Vec<_>>()
         };
-        assert_eq!(names(&pods, &[(app, web)]), [test_name(10), test_name(11)]);
-        assert_eq!(names(&pods, &[(app, web), (tier, web)]), [test_name(11)]);
-        assert_eq!(names(&pods, &[(tier, api)]), []);
-        assert_eq!(names(&pods, &[]).len(), 3);
+        assert_eq!(
+            selected_names(&pods, &[(app, web)]),
+            [test_name(10), test_name(11)]
+        );
+        assert_eq!(selected_names(&pods, &[(app, web), (tier, web)]), [test_name(11)]);
+        assert_eq!(selected_names(&pods, &[(tier, api)]), []);
+        assert_eq!(selected_names(&pods, &[]).len(), 3);
         // Changing a label and removing an object both update the index.
         pods.insert(object(10, &[(app, api)], 4));
-        assert_eq!(names(&pods, &[(app, web)]), [test_name(11)]);
+        assert_eq!(selected_names(&pods, &[(app, web)]), [test_name(11)]);
         pods.remove(Name::NAMESPACE, test_name(11), 5);
-        assert_eq!(names(&pods, &[(app, web)]), []);
-        assert_eq!(names(&pods, &[(app, api)]), [test_name(10), test_name(12)]);
+        assert_eq!(selected_names(&pods, &[(app, web)]), []);
+        assert_eq!(
+            selected_names(&pods, &[(app, api)]),
+            [test_name(10), test_name(12)]
+        );
     }
 }

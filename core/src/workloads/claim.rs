@@ -87,7 +87,7 @@ impl Claimer<'_> {
             owned: Vec::new(),
             errors: Vec::new(),
         };
-        let mut may_adopt: Option<Result<(), CannotAdopt>> = None;
+        let mut cached_recheck: Option<Result<(), CannotAdopt>> = None;
         for object in objects {
             match self.decide(&object, filter(&object)) {
                 Claim::Ignore => {}
@@ -102,11 +102,11 @@ impl Claimer<'_> {
                     }
                 }
                 Claim::Adopt => {
-                    let recheck_result = match &may_adopt {
+                    let recheck_result = match &cached_recheck {
                         Some(cached) => cached.clone(),
                         None => {
                             let result = self.recheck(cx)?;
-                            may_adopt.insert(result).clone()
+                            cached_recheck.insert(result).clone()
                         }
                     };
                     if let Err(cause) = recheck_result {
@@ -154,10 +154,10 @@ impl Claimer<'_> {
                 wanted: meta.uid,
             }),
             Ok(live) => match live.meta.deletion_timestamp {
-                Some(at) => Err(CannotAdopt::JustDeleted {
+                Some(deletion_timestamp) => Err(CannotAdopt::JustDeleted {
                     namespace: live.meta.namespace,
                     name: live.meta.name,
-                    at,
+                    at: deletion_timestamp,
                 }),
                 None => Ok(()),
             },

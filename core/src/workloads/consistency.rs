@@ -98,10 +98,10 @@ impl ConsistencyStore {
 
 impl WorkloadCache {
     /// The last resource version seen for `kind`. Returns `None` for kinds other than pods and ReplicaSets.
-    pub fn last_seen_version(&self, kind: KindId, pods: KindId, replica_sets: KindId) -> Option<u64> {
-        if kind == pods {
+    pub fn last_seen_version(&self, kind: KindId, pod_kind: KindId, replica_set_kind: KindId) -> Option<u64> {
+        if kind == pod_kind {
             Some(self.pods.last_seen_version())
-        } else if kind == replica_sets {
+        } else if kind == replica_set_kind {
             Some(self.replica_sets.last_seen_version())
         } else {
             None

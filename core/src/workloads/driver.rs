@@ -41,13 +41,13 @@ pub(super) struct DriverContext<'a> {
     pub(super) cache: &'a WorkloadCache,
     pub(super) cluster: &'a mut Cluster,
     pub(super) now: Time,
-    pub(super) fx: &'a mut Effects,
+    pub(super) effects: &'a mut Effects,
 }
 
 impl DriverContext<'_> {
     pub(super) fn report(&mut self, key: Name, kind: WorkloadEffectKind, rule: Rule) {
         let (actor, queue) = (actor_of(self.queue), self.queue);
-        self.fx.push(|| {
+        self.effects.push(|| {
             Effect::Workload(Box::new(WorkloadEffect {
                 by: actor,
                 queue,
@@ -75,7 +75,7 @@ impl DriverContext<'_> {
         rule: Rule,
     ) {
         let queue = self.queue;
-        self.fx.push(|| Effect::Enqueued {
+        self.effects.push(|| Effect::Enqueued {
             queue,
             item: Item::Key { queue, key },
             due: delay.map(|delay| self.now + delay),
@@ -87,7 +87,7 @@ impl DriverContext<'_> {
 
     pub(super) fn report_forget(&mut self, key: Name, rule: Rule) {
         let queue = self.queue;
-        self.fx.push(|| Effect::Forgotten {
+        self.effects.push(|| Effect::Forgotten {
             queue,
             item: Item::Key { queue, key },
             why: QueueReason::Done,

@@ -12,6 +12,7 @@ pub struct Expectations {
 #[derive(Clone, Debug, Default)]
 pub struct TrackingExpectations {
     counters: Expectations,
+    /// The pods whose deletion is still expected, by controller key.
     tracked: SortedMap<Name, SortedSet<PodKey>>,
 }
 
@@ -65,7 +66,7 @@ impl Expectations {
         self.records.get(&key)
     }
 
-    /// `SatisfiedExpectations` (EX-7).
+    /// `SatisfiedExpectations` (EX-7): checks whether the key's expectations are fulfilled, expired or still pending.
     pub fn verdict(&self, key: Name, now: Time) -> Verdict {
         match self.records.get(&key) {
             None => Verdict::NothingExpected,

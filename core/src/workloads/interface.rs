@@ -1,4 +1,4 @@
-//! Implements the world's controller traits for [`Workloads`].
+//! Implements `Controller` and `Workers` for [`Workloads`]. The simulation runs controllers through these traits.
 
 use super::driver::actor_of;
 use super::{WorkloadContext, Workloads};

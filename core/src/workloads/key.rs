@@ -24,7 +24,7 @@ pub fn split_key(cluster: &mut Cluster, key: Name) -> Option<(Name, Name)> {
     }
 }
 
-/// Interns `text`. The name table is shared between worlds, and is copied only if `text` is new.
+/// Interns `text`. The name table is shared between clones of the cluster, and is copied only if `text` is new.
 pub(super) fn intern(cluster: &mut Cluster, text: &str) -> Name {
     match cluster.names.find(text) {
         Some(name) => name,

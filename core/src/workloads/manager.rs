@@ -85,6 +85,7 @@ impl Workloads {
         }
     }
 
+    /// The controller that serves `queue`, if it is enabled.
     fn driver(&self, queue: QueueName) -> Option<&dyn Driver> {
         Some(match queue {
             QueueName::ReplicaSet => self.replica_sets.as_ref()?,
@@ -113,7 +114,7 @@ impl Workloads {
             cache: &self.cache,
             cluster: cx.cluster,
             now: cx.now,
-            fx: cx.fx,
+            effects: cx.fx,
         };
         Some((driver, cx))
     }
@@ -214,7 +215,7 @@ impl Workloads {
         if let Some(item) = self.head(queue)
             && let Some((driver, mut cx)) = self.driver_mut(queue, cx)
         {
-            cx.fx.push(|| Effect::Dequeued { queue, item });
+            cx.effects.push(|| Effect::Dequeued { queue, item });
             driver.run_worker(worker.number, None, &mut cx);
         }
     }
@@ -235,7 +236,7 @@ impl Workloads {
             while let Some((key, added)) = driver.work_queue_mut().add_due(cx.now) {
                 if added == Added::Queued {
                     let item = Item::Key { queue, key };
-                    cx.fx.push(|| Effect::Due { queue, item });
+                    cx.effects.push(|| Effect::Due { queue, item });
                 }
             }
         }
@@ -260,6 +261,8 @@ impl Workloads {
         complete(self.digest_in_slices(cluster, digester, &mut Pace::default()));
     }
 
+    /// Like [`Self::digest`], but yields whenever `pace` has counted enough work, so that a large cache does not block
+    /// the caller.
     pub(crate) async fn digest_in_slices(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
         if self.kinds.is_none() {
             return;

@@ -39,6 +39,7 @@ pub fn is_terminating(pod: &Object) -> bool {
     pod.meta.is_deleting() && !pod_facts(pod).is_some_and(|facts| facts.phase.is_finished())
 }
 
+/// The Pod's `spec` and `status` fields that the controllers read, or `None` if the object is not a Pod.
 pub(super) fn pod_facts(pod: &Object) -> Option<&PodFacts> {
     match &pod.facts {
         Facts::Pod(facts) => Some(facts),
@@ -55,15 +56,15 @@ pub fn ready_since(pod: &Object, ready: Name) -> Option<Option<Time>> {
 
 /// For each of `pods`, counts the active pods in `related` that are on the same node (RS-22).
 pub fn ranks<'r>(pods: &[Arc<Object>], related: impl IntoIterator<Item = &'r Arc<Object>>) -> Vec<u32> {
-    let node = |pod: &Object| pod_facts(pod).map_or(Name::EMPTY, |facts| facts.node);
+    let node_of = |pod: &Object| pod_facts(pod).map_or(Name::EMPTY, |facts| facts.node);
     let mut pods_per_node: Map<Name, u32> = Map::default();
     for pod in related {
         if is_active(pod) {
-            *pods_per_node.entry(node(pod)).or_default() += 1;
+            *pods_per_node.entry(node_of(pod)).or_default() += 1;
         }
     }
-    let count = |pod: &Arc<Object>| pods_per_node.get(&node(pod)).copied().unwrap_or(0);
-    pods.iter().map(count).collect()
+    let rank_of = |pod: &Arc<Object>| pods_per_node.get(&node_of(pod)).copied().unwrap_or(0);
+    pods.iter().map(rank_of).collect()
 }
 
 /// Lists up to this length use insertion sort, as in Go. This reproduces upstream's order even where the comparison is
@@ -103,19 +104,22 @@ pub fn sort(ranking: &Ranking<'_>, pods: &mut Vec<RankedPod>) {
 impl Ranking<'_> {
     /// Returns `Less` if `left` is deleted before `right`.
     pub fn compare(&self, left: &RankedPod, right: &RankedPod) -> Ordering {
-        let (Some(a), Some(b)) = (pod_facts(&left.pod), pod_facts(&right.pod)) else {
+        let (Some(left_facts), Some(right_facts)) = (pod_facts(&left.pod), pod_facts(&right.pod)) else {
             return Ordering::Equal;
         };
         let is_assigned = |facts: &PodFacts| facts.node != Name::EMPTY;
         let ready_time = |pod: &RankedPod| ready_since(&pod.pod, self.ready);
-        let (ready_left, ready_right) = (ready_time(left), ready_time(right));
-        is_assigned(a)
-            .cmp(&is_assigned(b))
-            .then_with(|| phase_ordinal(a.phase).cmp(&phase_ordinal(b.phase)))
-            .then_with(|| ready_left.is_some().cmp(&ready_right.is_some()))
-            .then_with(|| self.cost(a).cmp(&self.cost(b)))
+        let (left_ready_time, right_ready_time) = (ready_time(left), ready_time(right));
+        is_assigned(left_facts)
+            .cmp(&is_assigned(right_facts))
+            .then_with(|| phase_ordinal(left_facts.phase).cmp(&phase_ordinal(right_facts.phase)))
+            .then_with(|| left_ready_time.is_some().cmp(&right_ready_time.is_some()))
+            .then_with(|| {
+                self.deletion_cost_of(left_facts)
+                    .cmp(&self.deletion_cost_of(right_facts))
+            })
             .then_with(|| right.rank.cmp(&left.rank))
-            .then_with(|| match (ready_left, ready_right) {
+            .then_with(|| match (left_ready_time, right_ready_time) {
                 (Some(left_since), Some(right_since)) => {
                     self.compare_age(left_since, right_since, &left.pod, &right.pod)
                 }
@@ -123,12 +127,12 @@ impl Ranking<'_> {
             })
             .then_with(|| self.restarts(right).cmp(&self.restarts(left)))
             .then_with(|| {
-                let created = |pod: &RankedPod| pod.pod.meta.creation_timestamp;
-                self.compare_age(created(left), created(right), &left.pod, &right.pod)
+                let creation_time = |pod: &RankedPod| pod.pod.meta.creation_timestamp;
+                self.compare_age(creation_time(left), creation_time(right), &left.pod, &right.pod)
             })
     }
 
-    fn cost(&self, facts: &PodFacts) -> i32 {
+    fn deletion_cost_of(&self, facts: &PodFacts) -> i32 {
         let cost = facts.detail.as_ref().map_or(0, |detail| detail.deletion_cost);
         if self.deletion_cost { cost } else { 0 }
     }

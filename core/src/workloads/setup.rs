@@ -20,45 +20,46 @@ impl Workloads {
         if !config.runs_workloads() {
             return Workloads::default();
         }
-        let find = |group: &str, kind: &str| {
+        let find_kind = |group: &str, kind: &str| {
             let names = &cluster.names;
             cluster.kinds.find_by_group(names.find(group)?, names.find(kind)?)
         };
-        let found = find("", "Pod")
-            .zip(find("apps", "ReplicaSet"))
-            .zip(find("apps", "Deployment"))
-            .zip(find("apps", "StatefulSet").zip(find("apps", "DaemonSet")))
-            .zip(find("apps", "ControllerRevision"));
+        let found = find_kind("", "Pod")
+            .zip(find_kind("apps", "ReplicaSet"))
+            .zip(find_kind("apps", "Deployment"))
+            .zip(find_kind("apps", "StatefulSet").zip(find_kind("apps", "DaemonSet")))
+            .zip(find_kind("apps", "ControllerRevision"));
         let Some(((((pods, replica_sets), deployments), (stateful_sets, daemon_sets)), revisions)) = found
         else {
             return Workloads::default();
         };
-        let queue = QueueConfig::CONTROLLER;
-        let has = |switch| cluster.has(switch);
-        let terminating_replicas = has(Switch::RsTerminatingReplicas);
+        let queue_config = QueueConfig::CONTROLLER;
+        // A `Switch` is a behaviour that differs between Kubernetes versions.
+        let is_on = |switch| cluster.has(switch);
+        let terminating_replicas = is_on(Switch::RsTerminatingReplicas);
         let replica_set_config = ReplicaSetConfig {
             pods,
             replica_sets,
             ready: Name::EMPTY,
             burst: BURST_REPLICAS,
             expectations: config.expectations,
-            consistency: has(Switch::RsConsistencyStore),
+            consistency: is_on(Switch::RsConsistencyStore),
             terminating_replicas,
             deletion_cost: true,
-            sidecar_restarts: has(Switch::RankingSidecarRestarts),
-            exact_availability: has(Switch::RsExactAvailabilityRequeue),
-            available_at_boundary: has(Switch::PodAvailableAtBoundary),
-            owner_index: has(Switch::RsPodsByOwnerIndex),
+            sidecar_restarts: is_on(Switch::RankingSidecarRestarts),
+            exact_availability: is_on(Switch::RsExactAvailabilityRequeue),
+            available_at_boundary: is_on(Switch::PodAvailableAtBoundary),
+            owner_index: is_on(Switch::RsPodsByOwnerIndex),
         };
         let deployment_config = DeploymentConfig {
             deployments,
             replica_sets,
             pods,
-            cut_names: has(Switch::DeploymentNameCut),
+            cut_names: is_on(Switch::DeploymentNameCut),
             terminating_replicas,
-            pod_deletion_enqueues: has(Switch::DeploymentRecreateAlwaysEnqueues),
+            pod_deletion_enqueues: is_on(Switch::DeploymentRecreateAlwaysEnqueues),
         };
-        let semantic_comparison = has(Switch::StatefulsetSemanticRevisionComparison);
+        let semantic_comparison = is_on(Switch::StatefulsetSemanticRevisionComparison);
         let history_controller = |is_enabled: bool, sets: KindId, is_daemon: bool| {
             let config = HistoryConfig {
                 sets,
@@ -67,7 +68,7 @@ impl Workloads {
                 is_daemon,
                 by_meaning: semantic_comparison,
             };
-            is_enabled.then(|| HistoryController::new(config, queue))
+            is_enabled.then(|| HistoryController::new(config, queue_config))
         };
         let history_controllers = [
             history_controller(config.stateful_set_controller, stateful_sets, false),
@@ -89,13 +90,13 @@ impl Workloads {
             }),
             history_controllers,
             replica_sets: config.replica_set_controller.then(|| {
-                let mut controller = ReplicaSetController::new(replica_set_config, queue);
+                let mut controller = ReplicaSetController::new(replica_set_config, queue_config);
                 controller.lists_pods_while_terminating = !config.is_snapshot();
                 controller
             }),
             deployments: config
                 .deployment_controller
-                .then(|| DeploymentController::new(deployment_config, queue)),
+                .then(|| DeploymentController::new(deployment_config, queue_config)),
         }
     }
 

@@ -52,10 +52,10 @@ impl From<ApiError> for Stop {
 pub struct SyncContext<'a, A> {
     pub cluster: &'a mut Cluster,
     batches: &'a [ResponseBatch],
-    next: usize,
+    next_batch_index: usize,
     now: Time,
     actions: Vec<A>,
-    pending: Vec<Request>,
+    pending_requests: Vec<Request>,
 }
 
 /// The result of one run of a sync.
@@ -72,17 +72,17 @@ impl<'a, A> SyncContext<'a, A> {
         SyncContext {
             cluster,
             batches,
-            next: 0,
+            next_batch_index: 0,
             now: start_time,
             actions: Vec::new(),
-            pending: Vec::new(),
+            pending_requests: Vec::new(),
         }
     }
 
     pub fn finish(self) -> SyncOutput<A> {
         SyncOutput {
             deeds: self.actions,
-            wanted: self.pending,
+            wanted: self.pending_requests,
         }
     }
 
@@ -106,14 +106,14 @@ impl<'a, A> SyncContext<'a, A> {
         &mut self,
         build: impl FnOnce(&Cluster) -> Vec<Request>,
     ) -> Result<&'a [Response], Pending> {
-        match self.batches.get(self.next) {
+        match self.batches.get(self.next_batch_index) {
             Some(batch) => {
-                self.next += 1;
+                self.next_batch_index += 1;
                 self.now = batch.at;
                 Ok(&batch.responses)
             }
             None => {
-                self.pending = build(self.cluster);
+                self.pending_requests = build(self.cluster);
                 Err(Pending)
             }
         }

@@ -2,7 +2,8 @@
 //! `finalizer: "controller:pvc-protection"`. The core uses such encodings because its released enums cannot gain
 //! variants.
 //!
-//! The views' variants are released and cannot gain fields, so the decoded keys exist only in the serialized form.
+//! The serialized enums in `crate::view` are released and their variants cannot gain fields, so the decoded keys exist
+//! only in the JSON.
 
 use kubeloupe_core::informer::EventLoss;
 use serde::{Serialize, Serializer};

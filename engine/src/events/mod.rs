@@ -8,7 +8,7 @@ mod view_names;
 
 pub use deletion::KeySteps;
 pub(crate) use deletion::{
-    Check, ObjectRecord, awaited_disabled_controller, finalizers, is_visible_write, verb_name,
+    ObjectRecord, Operation, awaited_disabled_controller, finalizers, is_visible_write, verb_name,
 };
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;

@@ -1,4 +1,5 @@
-//! The events of the nodes and expectations views, where hundreds of objects can undergo the same change.
+//! The events of the views of nodes and of ReplicaSet expectations, where hundreds of objects can undergo the same
+//! change.
 //!
 //! Every occurrence is an event, so that lessons can count them. Only a few are important: within a *phase*, such as
 //! the time between two faults, events with the same name and detail form a series, which is represented by its first
@@ -13,8 +14,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Which events of a series are important, so that playback stops at them. Simultaneous events count as one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Importance {
-    /// The event starts a phase.
-    Phase,
+    /// The event starts a phase, and so ends every earlier series.
+    StartsPhase,
     First,
     Last,
     FirstAndLast,
@@ -23,7 +24,7 @@ pub(crate) enum Importance {
 
 /// Formats a caption from the language, the subject's name without kind or namespace, and the number of different
 /// subjects in the series so far.
-type Caption = dyn Fn(Lang, &str, usize) -> String;
+type CaptionFormatter = dyn Fn(Lang, &str, usize) -> String;
 
 struct Entry {
     position: usize,
@@ -32,7 +33,7 @@ struct Entry {
     subject: String,
     detail: String,
     importance: Importance,
-    caption: Box<Caption>,
+    caption: Box<CaptionFormatter>,
 }
 
 /// Events in order. Their captions are formatted on demand.
@@ -101,7 +102,7 @@ impl Timeline {
     /// All events.
     pub(crate) fn events(&self) -> impl Iterator<Item = KeyEvent> {
         self.with_importance()
-            .map(|(entry, (count, important))| entry.event(count, important))
+            .map(|(entry, (subject_count, important))| entry.event(subject_count, important))
     }
 
     /// The events without repeats: of simultaneous events with the same name and detail, only the important ones and
@@ -109,7 +110,7 @@ impl Timeline {
     pub(crate) fn condensed(&self) -> Vec<KeyEvent> {
         let (mut events, mut seen) = (Vec::<KeyEvent>::new(), Vec::new());
         let entries: Vec<_> = self.with_importance().collect();
-        for (entry, (count, important)) in entries.into_iter().rev() {
+        for (entry, (subject_count, important)) in entries.into_iter().rev() {
             if events
                 .last()
                 .is_some_and(|next_event| next_event.time != entry.time)
@@ -118,7 +119,7 @@ impl Timeline {
             }
             if important || !seen.contains(&(entry.name, &entry.detail)) {
                 seen.push((entry.name, &entry.detail));
-                events.push(entry.event(count, important));
+                events.push(entry.event(subject_count, important));
             }
         }
         events.reverse();
@@ -138,7 +139,7 @@ impl Timeline {
             .filter(|(entry, (_, important))| *important && entry.position == position);
         important_entries
             .last()
-            .map(|(entry, (count, _))| entry.caption(lang, count))
+            .map(|(entry, (subject_count, _))| entry.caption(lang, subject_count))
     }
 
     /// The caption of the last event at a position, important or not.
@@ -152,22 +153,20 @@ impl Timeline {
         let (mut series, mut phase) = (BTreeMap::new(), None);
         let mut results: Vec<(usize, bool)> = Vec::new();
         for (index, entry) in self.0.iter().enumerate() {
-            if entry.importance == Importance::Phase && phase.replace(entry.time) != Some(entry.time) {
+            if entry.importance == Importance::StartsPhase && phase.replace(entry.time) != Some(entry.time) {
                 series.clear();
             }
-            let (start, subjects, last_important) = series.entry((entry.name, &entry.detail)).or_insert((
-                entry.time,
-                BTreeSet::new(),
-                None::<usize>,
-            ));
+            let (start_time, subjects, last_important) = series
+                .entry((entry.name, &entry.detail))
+                .or_insert((entry.time, BTreeSet::new(), None::<usize>));
             subjects.insert(&entry.subject);
-            let is_first = entry.time == *start;
+            let is_first = entry.time == *start_time;
             let important =
                 entry.importance != Importance::Never && (is_first || entry.importance != Importance::First);
             if important && let Some(previous) = last_important.replace(index) {
                 results[previous].1 = entry.importance == Importance::FirstAndLast
                     && !is_first
-                    && self.0[previous].time == *start;
+                    && self.0[previous].time == *start_time;
             }
             results.push((subjects.len(), important));
         }
@@ -176,16 +175,16 @@ impl Timeline {
 }
 
 impl Entry {
-    fn event(&self, count: usize, important: bool) -> KeyEvent {
+    fn event(&self, subject_count: usize, important: bool) -> KeyEvent {
         let (subject, detail) = (self.subject.clone(), self.detail.clone());
-        let caption = |lang| self.caption(lang, count);
+        let caption = |lang| self.caption(lang, subject_count);
         let mut event = KeyEvent::new(self.position, self.time, self.name, subject, detail, caption);
         event.important = important;
         event
     }
 
-    fn caption(&self, lang: Lang, count: usize) -> String {
+    fn caption(&self, lang: Lang, subject_count: usize) -> String {
         let name = self.subject.rsplit([' ', '/']).next().unwrap_or_default();
-        (self.caption)(lang, name, count)
+        (self.caption)(lang, name, subject_count)
     }
 }

@@ -1,4 +1,4 @@
-//! The event names that the other views add to those of the deletion view.
+//! The event names that the nodes, expectations and template hash views add to those of the deletion view.
 
 #[rustfmt::skip]
 pub(super) const NAMES: &[&str] = &[

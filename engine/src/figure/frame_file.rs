@@ -25,6 +25,7 @@ pub struct FrameFile {
     /// The language of captions and labels.
     #[cfg_attr(test, ts(type = "'en' | 'zh-Hans'"))]
     pub lang: &'static str,
+    /// The view that the figure shows.
     #[cfg_attr(test, ts(type = "'deletion' | 'nodes' | 'expectations' | 'hash'"))]
     pub lens: &'static str,
     /// The scenario, for the full player.
@@ -69,18 +70,18 @@ impl Sheet {
     /// Draws the key frames, and, if `animated` is set, returns the animation that leads to each. The animations
     /// refer to the sheet's `groups`.
     fn new(story: &Story, width: Width, lang: Lang, animated: bool) -> (Self, Vec<Vec<Keyframe>>) {
-        let (indexes, mut clip) = (story.key_frames(), Clip::default());
+        let (event_indexes, mut clip) = (story.key_frames(), Clip::default());
         let mut sheet = Sheet::default();
-        for &index in &indexes {
+        for &index in &event_indexes {
             let drawing = story.draw(index, width, lang);
             (sheet.width, sheet.height) = (drawing.width, drawing.height);
             sheet.frames.push(clip.intern(drawing.groups));
         }
-        let steps = indexes.windows(2).filter(|_| animated).map(|step| {
-            story.animate(&mut clip, step[0], step[1], width.into(), lang);
+        let animations = event_indexes.windows(2).filter(|_| animated).map(|pair| {
+            story.animate(&mut clip, pair[0], pair[1], width.into(), lang);
             clip.take_keyframes()
         });
-        let motion = steps.collect();
+        let motion = animations.collect();
         sheet.groups = clip.into_groups();
         (sheet, motion)
     }
@@ -115,11 +116,11 @@ impl FrameFile {
         if !failures.is_empty() {
             return Err(FigureError::Expectations(failures));
         }
-        let indexes = story.key_frames();
-        if indexes.len() > MAX_FRAMES {
+        let event_indexes = story.key_frames();
+        if event_indexes.len() > MAX_FRAMES {
             return Err(FigureError::TooManyFrames(MAX_FRAMES));
         }
-        let frames = indexes
+        let frames = event_indexes
             .iter()
             .map(|&index| &story.events()[index])
             .map(|event| Frame {

@@ -71,16 +71,18 @@ impl Story {
         viewport: Viewport,
         lang: Lang,
     ) {
-        let ends = [from, to].map(|moment| self.event_at(moment));
-        let is_forward = from != to && ends[0].position <= ends[1].position && ends[0].time <= ends[1].time;
-        // The hash painter draws events by their indexes, and the others by their positions and times.
-        let is_indexed = self.lens() == Lens::Hash;
-        if is_forward && !is_indexed {
-            self.painter.animate(clip, &ends, (0, 1), viewport, lang);
-        } else if from.event < to.event && is_indexed {
+        let endpoints = [from, to].map(|moment| self.event_at(moment));
+        let is_forward = from != to
+            && endpoints[0].position <= endpoints[1].position
+            && endpoints[0].time <= endpoints[1].time;
+        // The hash view draws events by their indexes, and the other views by their positions and times.
+        let draws_by_index = self.lens() == Lens::Hash;
+        if is_forward && !draws_by_index {
+            self.painter.animate(clip, &endpoints, (0, 1), viewport, lang);
+        } else if from.event < to.event && draws_by_index {
             self.animate(clip, from.event, to.event, viewport, lang);
         }
-        if !clip.has_keyframes() || !is_forward || is_indexed && to.time.is_some() {
+        if !clip.has_keyframes() || !is_forward || draws_by_index && to.time.is_some() {
             self.show_moment(clip, to, viewport, lang);
         }
     }

@@ -52,6 +52,7 @@ impl From<Width> for Viewport {
 /// Selects the view that draws a [`Story`](super::Story), and its optional parts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoryOptions {
+    /// The view that draws the run.
     pub lens: Lens,
     /// Whether the deletion view shows the garbage collector's queues.
     pub queues: bool,
@@ -80,6 +81,7 @@ impl Default for StoryOptions {
 pub(crate) struct Appearance {
     /// The kinds and objects (`Kind namespace/name`) that the deletion view omits.
     pub hide: Vec<String>,
+    /// The optional details that the deletion view adds.
     pub show: Vec<Detail>,
 }
 

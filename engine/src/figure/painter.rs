@@ -1,4 +1,4 @@
-//! The interface between a [`Story`](super::Story), which plays a scenario, and the view that draws it.
+//! The interface between a [`Story`](super::Story), which simulates a scenario, and the view that draws it.
 
 use super::{Appearance, FigureError, StoryOptions, Viewport};
 use crate::events::{EventLog, KeyEvent};

@@ -20,7 +20,8 @@ const MAX_DELETION_OBJECTS: usize = 4 * deletion::MAX_BOXES;
 const MAX_STEPS: u32 = 100_000;
 const STEPS_PER_LIMIT_CHECK: u32 = 50;
 
-/// A scenario that was simulated to its end, with its key events. It draws them in one of the four views.
+/// A scenario that was simulated to its end, with its key events: the steps that get a caption. It draws them in one
+/// of the four views.
 #[derive(Clone)]
 pub struct Story {
     file: Rc<ScenarioFile>,
@@ -34,13 +35,13 @@ pub struct Story {
 }
 
 impl Story {
-    /// Parses and plays a file.
+    /// Parses a scenario file and simulates it.
     pub fn open(file: ScenarioFile, options: StoryOptions) -> Result<Self, FigureError> {
         let scenario = file.read().map_err(FigureError::Load)?;
         Self::new(file, scenario.into(), options)
     }
 
-    /// Plays a scenario that was read from `file`.
+    /// Simulates a scenario that was read from `file`.
     pub fn new(
         file: ScenarioFile,
         scenario: Arc<Scenario>,

@@ -6,7 +6,7 @@ use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_formats::forecast::sanitize;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::reference::qualified;
+use kubeloupe_formats::reference::qualified_name;
 use kubeloupe_formats::scenario::read_action;
 use kubeloupe_formats::text::{describe_error, status_message};
 use kubeloupe_formats::{Source, wire};
@@ -38,6 +38,7 @@ impl<'a> Client<'a> {
         self.context.world.cluster()
     }
 
+    /// The string that an interned name stands for.
     pub(super) fn text(&self, name: Name) -> &'a str {
         self.cluster().names.text(name)
     }
@@ -80,20 +81,20 @@ impl<'a> Client<'a> {
     pub(super) fn send(&mut self, verb: &str, object: &Object, mut fields: Value) -> Result {
         let Context { epoch, lang, .. } = self.context;
         let kind = self.cluster().kinds.get(object.kind);
-        let target = [
+        let target_fields = [
             ("apiVersion", kind.preferred()),
             ("kind", kind.kind),
             ("namespace", object.meta.namespace),
             ("name", object.meta.name),
         ];
-        for (field, name) in target.into_iter().filter(|(_, name)| *name != Name::EMPTY) {
+        for (field, name) in target_fields.into_iter().filter(|(_, name)| *name != Name::EMPTY) {
             fields[field] = self.text(name).into();
         }
-        let entry = json!({ verb: fields });
-        let text = entry.to_string();
+        let action_json = json!({ verb: fields });
+        let action_text = action_json.to_string();
         let source = Source {
             name: "kubectl",
-            bytes: text.as_bytes(),
+            bytes: action_text.as_bytes(),
         };
         let world = self.updated_world.to_mut();
         let action = read_action(source, world, epoch, Limits::default())
@@ -113,7 +114,7 @@ impl<'a> Client<'a> {
                 )));
             }
         }
-        self.outcome.actions.push(entry);
+        self.outcome.actions.push(action_json);
         Ok(())
     }
 
@@ -129,7 +130,7 @@ impl<'a> Client<'a> {
 /// For example, `deployment.apps`.
 pub(super) fn type_name(cluster: &Cluster, kind: KindId) -> String {
     let kind = cluster.kinds.get(kind);
-    qualified(cluster, kind.kind, kind.group).to_lowercase()
+    qualified_name(cluster, kind.kind, kind.group).to_lowercase()
 }
 
 fn sanitize_lines(text: &str) -> String {
@@ -143,11 +144,12 @@ fn format_api_error(cluster: &Cluster, object: &Object, request: &Request, statu
         && let Some(finalizers) = &patch.finalizers
         && message.ends_with("if the object is being deleted")
     {
-        let new = finalizers
+        let new_finalizers = finalizers
             .iter()
             .filter(|name| !object.meta.has_finalizer(**name));
-        let new = Vec::from_iter(new.map(|name| format!("{:?}", cluster.names.text(*name))));
-        message += &format!(", found new finalizers []string{{{}}}", new.join(", "));
+        let quoted_names =
+            Vec::from_iter(new_finalizers.map(|name| format!("{:?}", cluster.names.text(*name))));
+        message += &format!(", found new finalizers []string{{{}}}", quoted_names.join(", "));
     }
     let kind = cluster.names.text(cluster.kinds.get(request.target.kind).kind);
     let name = cluster.names.text(request.target.name);

@@ -13,10 +13,10 @@ pub(super) type Cell = (&'static str, Option<String>);
 pub(super) fn cells(context: Context<'_>, object: &Object, wide: bool) -> Vec<Cell> {
     let manifest = manifest(context, object);
     let (spec, status) = (&manifest["spec"], &manifest["status"]);
-    let created = object.meta.creation_timestamp;
+    let created_at = object.meta.creation_timestamp;
     let age = (
         "AGE",
-        created.map(|created| human_duration(context.world.now() - created)),
+        created_at.map(|created_at| human_duration(context.world.now() - created_at)),
     );
     let phase = match status["phase"].as_str() {
         Some("Succeeded") => Some("Completed"),
@@ -130,7 +130,7 @@ fn roles(labels: &Value) -> String {
 fn human_duration(age: Duration) -> String {
     let seconds = age.0.max(0) / Duration::from_secs(1).0;
     let (minutes, hours, days) = (seconds / 60, seconds / 3_600, seconds / 86_400);
-    let remainder = |count: i64, unit: char| {
+    let format_remainder = |count: i64, unit: char| {
         if count == 0 {
             String::new()
         } else {
@@ -139,13 +139,13 @@ fn human_duration(age: Duration) -> String {
     };
     match (minutes, hours, days / 365) {
         (..2, ..) => format!("{seconds}s"),
-        (..10, ..) => format!("{minutes}m{}", remainder(seconds % 60, 's')),
+        (..10, ..) => format!("{minutes}m{}", format_remainder(seconds % 60, 's')),
         (_, ..3, _) => format!("{minutes}m"),
-        (_, ..8, _) => format!("{hours}h{}", remainder(minutes % 60, 'm')),
+        (_, ..8, _) => format!("{hours}h{}", format_remainder(minutes % 60, 'm')),
         (_, ..48, _) => format!("{hours}h"),
-        (_, ..192, _) => format!("{days}d{}", remainder(hours % 24, 'h')),
+        (_, ..192, _) => format!("{days}d{}", format_remainder(hours % 24, 'h')),
         (.., ..2) => format!("{days}d"),
-        (.., years @ ..8) => format!("{years}y{}", remainder(days % 365, 'd')),
+        (.., years @ ..8) => format!("{years}y{}", format_remainder(days % 365, 'd')),
         (.., years) => format!("{years}y"),
     }
 }

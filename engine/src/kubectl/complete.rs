@@ -25,12 +25,12 @@ pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
         return Vec::new();
     }
     let (head, partial) = line.split_at(line.rfind(' ').map_or(0, |space| space + 1));
-    let start = if line.is_empty() { "kubectl " } else { head };
+    let line_prefix = if line.is_empty() { "kubectl " } else { head };
     let words = candidates(context, head, partial).unwrap_or_default().into_iter();
     let completion = |word: String| {
         let space = if word.ends_with('=') { "" } else { " " };
         Completion {
-            line: format!("{start}{word}{space}"),
+            line: format!("{line_prefix}{word}{space}"),
             word,
         }
     };
@@ -40,10 +40,12 @@ pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
         .collect()
 }
 
+/// The words that can follow `head`, the line up to its last word. `partial` is that word, which selects the kind of
+/// candidate. The caller filters the candidates by it.
 fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<String>> {
     let parse = |suffix: &str| Args::parse(&format!("{head}{suffix}"), context.lang).ok();
     let Some(args) = parse("") else {
-        // Either the last flag lacks its value, or the line lacks a verb.
+        // Either the last flag lacks its value, or the line lacks a verb. Append placeholders to find out which.
         if let Some(args) = parse("0").or_else(|| parse("0 get")) {
             let flag_text = head.split_whitespace().next_back()?;
             return Some(flag_values(context, &args, find_flag(&args, flag_text)?));
@@ -59,18 +61,18 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
                 .collect(),
         );
     };
-    let prefixed =
+    let with_prefix =
         |prefix: String, words: Vec<String>| words.iter().map(|word| format!("{prefix}{word}")).collect();
     let has_object_name =
         args.positionals.len() > 1 || args.positionals.iter().any(|word| word.contains('/'));
     Some(if let Some((flag_text, _)) = partial.split_once('=') {
-        prefixed(
+        with_prefix(
             format!("{flag_text}="),
             flag_values(context, &args, find_flag(&args, flag_text)?),
         )
     } else if partial.starts_with('-') || has_object_name && partial.is_empty() {
-        let unused = args.verb.flags().filter(|flag| args.text(flag.long).is_none());
-        unused
+        let unused_flags = args.verb.flags().filter(|flag| args.text(flag.long).is_none());
+        unused_flags
             .map(|flag| {
                 format!(
                     "--{}{}",
@@ -84,7 +86,7 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
             })
             .collect()
     } else if let Some((kind, _)) = partial.split_once('/') {
-        prefixed(format!("{kind}/"), object_names(context, &args, kind))
+        with_prefix(format!("{kind}/"), object_names(context, &args, kind))
     } else if let Some(kind) = args.positionals.first() {
         object_names(context, &args, kind)
     } else {

@@ -26,13 +26,15 @@ pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>)
 
 /// The command that removes one finalizer and keeps the others.
 pub fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
-    let remaining = object.meta.finalizers.iter().filter(|name| **name != finalizer);
-    let remaining: Value = remaining.map(|name| cluster.names.text(*name)).collect();
+    let remaining_finalizers = object.meta.finalizers.iter().filter(|name| **name != finalizer);
+    let remaining_finalizers: Value = remaining_finalizers
+        .map(|name| cluster.names.text(*name))
+        .collect();
     patch_command(
         cluster,
         object.key(),
         "merge",
-        &json!({ "metadata": { "finalizers": remaining } }),
+        &json!({ "metadata": { "finalizers": remaining_finalizers } }),
     )
 }
 

@@ -43,12 +43,12 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             .for_each(|object| client.print(client.qualified_name(object))),
         Some("json") => {
             // kubectl indents by four spaces, and serde_json by two.
-            for line in format!("{:#}", document(client, &selection)).lines() {
+            for line in format!("{:#}", output_document(client, &selection)).lines() {
                 client.print(" ".repeat(line.len() - line.trim_start().len()) + line);
             }
         }
         Some("yaml") => {
-            let yaml = crate::yaml::document(&to_hashable_value(&document(client, &selection)));
+            let yaml = crate::yaml::document(&to_hashable_value(&output_document(client, &selection)));
             client.print(yaml.trim_end());
         }
         _ => client.print(format_tables(client, args, &selection)),
@@ -63,7 +63,8 @@ error: Required resource not specified.
 Use \"kubectl explain <resource>\" for a detailed description of that resource (e.g. kubectl explain pods).
 See 'kubectl get -h' for help and examples";
 
-fn document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value {
+/// The document that `-o json` and `-o yaml` print: the object if exactly one was named, and otherwise a `List`.
+fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value {
     client.add_note(tr!(client.context.lang, kubectl_partial));
     let mut items: Vec<Value> = selection
         .objects
@@ -90,7 +91,7 @@ fn format_tables(
             None => "No resources found".into(),
         };
     }
-    let row = |object: &&Object| {
+    let build_row = |object: &&Object| {
         let mut row = Vec::new();
         if namespace.is_none() {
             let object_namespace =
@@ -121,7 +122,7 @@ fn format_tables(
     let show_headers = !args.is_enabled("no-headers");
     let groups = objects.chunk_by(|left, right| left.kind == right.kind);
     let tables: Vec<String> = groups
-        .map(|group| format_table(&Vec::from_iter(group.iter().map(row)), show_headers))
+        .map(|group| format_table(&Vec::from_iter(group.iter().map(build_row)), show_headers))
         .collect();
     tables.join(if show_headers { "\n\n" } else { "\n" })
 }

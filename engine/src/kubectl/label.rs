@@ -11,18 +11,18 @@ use serde_json::{Map, json};
 type Change<'a> = (&'a str, Option<&'a str>);
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
-    let (resources, rest) = args.positionals.split_at(
+    let (resources, change_args) = args.positionals.split_at(
         args.positionals
             .iter()
             .take_while(|word| parse_change(word).is_none())
             .count(),
     );
-    if let Some(word) = rest.iter().find(|word| parse_change(word).is_none()) {
+    if let Some(word) = change_args.iter().find(|word| parse_change(word).is_none()) {
         return usage_error(&format!(
             "all resources must be specified before label changes: {word}"
         ));
     }
-    let changes: Vec<Change<'_>> = rest.iter().filter_map(|word| parse_change(word)).collect();
+    let changes: Vec<Change<'_>> = change_args.iter().filter_map(|word| parse_change(word)).collect();
     if changes
         .iter()
         .any(|(key, value)| value.is_some() && changes.contains(&(key, None)))
@@ -94,7 +94,7 @@ fn as_client_error(error: Error, changes: &[Change<'_>]) -> Error {
     let Error::Kubectl(message) = &error else {
         return error;
     };
-    let reworded = changes.iter().find_map(|&(key, value)| {
+    let client_message = changes.iter().find_map(|&(key, value)| {
         let (_, rule) = message.split_once(&format!("Invalid value: {:?}: ", value?))?;
         Some(format!(
             "error: invalid label value: \"{key}={}\": {}",
@@ -102,5 +102,5 @@ fn as_client_error(error: Error, changes: &[Change<'_>]) -> Error {
             rule.lines().next()?
         ))
     });
-    reworded.map_or(error, Error::Kubectl)
+    client_message.map_or(error, Error::Kubectl)
 }

@@ -14,7 +14,8 @@ use serde_json::{Value, json};
 pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Object) -> Value {
     let names = &world.cluster().names;
     let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
-    let condition = |kind, status: ConditionStatus| json!({ "type": text(kind), "status": status.text() });
+    let condition_json =
+        |kind, status: ConditionStatus| json!({ "type": text(kind), "status": status.text() });
     let mut manifest = object_json(world.cluster(), epoch, &[], object);
     let fields = world.fields(object);
     // Skip the stored fields of a ReplicaSet: if a Deployment created it, they are the Deployment's.
@@ -26,24 +27,27 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
             merge_fields(&mut manifest[section], &fields[section]);
         }
     }
-    let current = match &object.facts {
+    // `facts` holds the parsed fields that the simulated controllers read and update.
+    let simulated_fields = match &object.facts {
         Facts::Pod(pod) => {
             let conditions = pod.detail.iter().flat_map(|detail| detail.conditions.iter());
-            let conditions: Value = conditions.map(|item| condition(item.kind, item.status)).collect();
+            let conditions: Value = conditions
+                .map(|condition| condition_json(condition.kind, condition.status))
+                .collect();
             json!({ "spec": { "nodeName": text(pod.node) }, "status": { "conditions": conditions } })
         }
         Facts::Node(node) => {
-            let mut current = json!({
+            let mut node_fields = json!({
                 "spec": { "taints": taints_json(names, &node.taints), "unschedulable": node.unschedulable.then_some(true) },
             });
             if !node.conditions.is_empty() {
-                current["status"]["conditions"] = node
+                node_fields["status"]["conditions"] = node
                     .conditions
                     .iter()
-                    .map(|item| condition(item.kind, item.status))
+                    .map(|condition| condition_json(condition.kind, condition.status))
                     .collect();
             }
-            current
+            node_fields
         }
         Facts::Lease(lease) => {
             json!({ "spec": { "renewTime": lease.renew_time.map(|time| epoch.timestamp(time)) } })
@@ -51,7 +55,7 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
         Facts::ReplicaSet(set) => json!({
             "spec": {
                 "replicas": set.spec.replicas,
-                "selector": set.spec.selector.as_ref().map(|item| selector(names, item)),
+                "selector": set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
             },
             "status": {
                 "replicas": set.status.replicas,
@@ -65,7 +69,7 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
         }),
         _ => json!({}),
     };
-    merge_fields(&mut manifest, &current);
+    merge_fields(&mut manifest, &simulated_fields);
     omit_empty(&mut manifest);
     manifest
 }
@@ -88,8 +92,13 @@ fn deployment_status(
         if controller_of(set).is_some_and(|owner| owner.uid == object.meta.uid)
             && let Facts::ReplicaSet(set) = &set.facts
         {
-            let updated = set.status.replicas * i32::from(set.spec.template.content == spec.template.content);
-            let set_counts = [set.status.ready_replicas, set.status.available_replicas, updated];
+            let updated_count =
+                set.status.replicas * i32::from(set.spec.template.content == spec.template.content);
+            let set_counts = [
+                set.status.ready_replicas,
+                set.status.available_replicas,
+                updated_count,
+            ];
             counts = std::array::from_fn(|index| counts[index].saturating_add(set_counts[index]));
         }
     }
@@ -103,7 +112,7 @@ fn deployment_status(
 }
 
 pub(super) fn taints_json(names: &Names, taints: &[Taint]) -> Value {
-    let taint = |taint: &Taint| {
+    let taint_json = |taint: &Taint| {
         let fields = [
             ("key", taint.key),
             ("value", taint.value),
@@ -116,7 +125,7 @@ pub(super) fn taints_json(names: &Names, taints: &[Taint]) -> Value {
                 .map(|(key, name)| (key, names.text(name))),
         )
     };
-    taints.iter().map(taint).collect()
+    taints.iter().map(taint_json).collect()
 }
 
 /// Removes `null` and empty lists, as the API server does.

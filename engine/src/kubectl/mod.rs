@@ -1,7 +1,7 @@
 //! `kubectl get`, `delete`, `patch`, `scale` and `label` for a simulated cluster.
 //!
-//! [`run`] never changes the world that it is given. It sends the command's requests to a copy, and returns the
-//! accepted ones as scenario actions, which the caller can play, share and export.
+//! [`run`] never changes the world (the simulated cluster) that it is given. It sends the command's requests to a copy,
+//! and returns the accepted ones as scenario actions, which the caller can play, share and export.
 //!
 //! The output is that of kubectl 1.34, as recorded in `tests/kubectl`. The simulator's own notes are kept separate.
 

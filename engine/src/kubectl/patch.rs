@@ -19,7 +19,7 @@ const METADATA_FIELDS: [&str; 3] = [
     "metadata.ownerReferences",
     "metadata.labels",
 ];
-/// The fields that a patch may contain, but that the API server refuses to change.
+/// The fields that a patch may contain, but only with their stored values.
 const PRECONDITION_FIELDS: [&str; 4] = [
     "metadata.name",
     "metadata.namespace",
@@ -122,7 +122,7 @@ fn touched_fields(patch: &Value, stored: &Value) -> Vec<String> {
     let mut fields = Vec::new();
     for (key, value) in patch.as_object().into_iter().flatten() {
         match value {
-            Value::Object(inner) => fields.extend(inner.keys().map(|inner| format!("{key}.{inner}"))),
+            Value::Object(nested) => fields.extend(nested.keys().map(|nested| format!("{key}.{nested}"))),
             Value::String(_) if stored[key] == *value => {}
             _ => fields.push(key.clone()),
         }
@@ -167,18 +167,18 @@ pub(super) fn examples(world: &World, object: &Object) -> impl Iterator<Item = &
         })
 }
 
-fn check_fields(client: &mut Client<'_>, object: &Object, touched: Vec<String>) -> Result {
+fn check_fields(client: &mut Client<'_>, object: &Object, patched_fields: Vec<String>) -> Result {
     let lang = client.context.lang;
-    let supported = [&METADATA_FIELDS, spec_fields(client.context.world, object)].concat();
-    for field in touched {
+    let supported_fields = [&METADATA_FIELDS, spec_fields(client.context.world, object)].concat();
+    for field in patched_fields {
         if field == "spec.finalizers" && matches!(object.facts, Facts::Namespace(_)) {
             client.add_note(tr!(lang, kubectl_namespace_finalizers));
-        } else if !supported
+        } else if !supported_fields
             .iter()
             .chain(&PRECONDITION_FIELDS)
             .any(|known| *known == field)
         {
-            let fields = supported.join(lang.comma());
+            let fields = supported_fields.join(lang.comma());
             return Err(Error::Simulator(tr!(
                 lang,
                 kubectl_patch_field,

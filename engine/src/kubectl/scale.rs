@@ -54,7 +54,7 @@ pub(super) fn is_scalable(world: &World, object: &Object) -> bool {
         world
             .config()
             .selected()
-            .is_some_and(|set| set.contains(controller))
+            .is_some_and(|controllers| controllers.contains(controller))
     };
     matches!(object.facts, Facts::Deployment(_) | Facts::ReplicaSet(_))
         || world.cluster().is_kind(object.kind, STATEFUL_SET)

@@ -9,7 +9,7 @@ use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::forecast::{Selector, kinds_named};
-use kubeloupe_formats::reference::qualified;
+use kubeloupe_formats::reference::qualified_name;
 
 /// The most objects that one command changes. Each change becomes a scenario action, which a shared link must include.
 const MAX_CHANGED_OBJECTS: usize = 200;
@@ -141,11 +141,11 @@ fn resolve_kinds(cluster: &Cluster, list: &str) -> Result<Vec<KindId>> {
 }
 
 pub(super) fn resolve_kind(cluster: &Cluster, word: &str) -> Result<KindId> {
-    let served = kinds_named(cluster, &[], word)
+    let served_kind = kinds_named(cluster, &[], word)
         .into_iter()
         .find(|kind| cluster.kinds.get(*kind).is_served());
     let resource = word.split('.').next().unwrap_or(word);
-    served.map_or_else(
+    served_kind.map_or_else(
         || usage_error(&format!("the server doesn't have a resource type {resource:?}")),
         Ok,
     )
@@ -211,7 +211,7 @@ fn not_found(world: &World, verb: Verb, kind: KindId, namespace: &str, name: &st
     });
     let (kind, name) = missing_namespace_kind.map_or((kind, name), |kind| (kind, namespace));
     let kind = cluster.kinds.get(kind);
-    let resource = qualified(cluster, kind.resource, kind.group);
+    let resource = qualified_name(cluster, kind.resource, kind.group);
     Error::Kubectl(format!(
         "Error from server (NotFound): {resource} {name:?} not found"
     ))

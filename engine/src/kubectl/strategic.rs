@@ -28,6 +28,8 @@ pub(super) fn resolve_lists(patch: &mut Value, stored: &Value) {
     }
 }
 
+/// Merges each entry of `list` into the stored entry with the same `key`. Afterwards, `list` holds the new entries,
+/// followed by all stored ones.
 fn merge(list: &mut Vec<Value>, stored: &[Value], key: fn(&Value) -> &Value) {
     let mut stored = stored.to_vec();
     list.retain(|entry| {

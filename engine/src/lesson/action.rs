@@ -2,7 +2,7 @@
 //! step, or makes a move in a challenge.
 
 use super::LessonError;
-use super::error::{check_length, invalid_value};
+use super::error::{check_length, invalid_value_error};
 use super::format::{OptionSpec, Overrides};
 use super::scenario_draft::ScenarioDraft;
 use crate::kubectl::{self, Context, Outcome};
@@ -78,7 +78,7 @@ impl UserAction {
         at: Time,
         lang: Lang,
     ) -> Result<Outcome, LessonError> {
-        let (field, at, mut combined) = (&self.field, at + self.delay, Outcome::default());
+        let (field, at, mut combined_outcome) = (&self.field, at + self.delay, Outcome::default());
         if !self.overrides.is_empty() {
             draft.apply(format!("{field}.set"), &self.overrides)?;
         }
@@ -103,16 +103,16 @@ impl UserAction {
             for action in outcome.actions {
                 draft.add_user_action(format!("{field}.kubectl"), action, at);
             }
-            combined.output = format!("{}\n{}", combined.output, outcome.output)
+            combined_outcome.output = format!("{}\n{}", combined_outcome.output, outcome.output)
                 .trim()
                 .to_owned();
-            combined.notes.extend(outcome.notes);
+            combined_outcome.notes.extend(outcome.notes);
             if outcome.failed {
-                combined.failed = true;
+                combined_outcome.failed = true;
                 break;
             }
         }
-        Ok(combined)
+        Ok(combined_outcome)
     }
 }
 
@@ -123,7 +123,7 @@ pub(super) fn short_name(subject: &str) -> &str {
 
 pub(super) fn parse_duration_field(field: String, text: &str) -> Result<Duration, LessonError> {
     let is_valid = |duration: &Duration| (0..=Duration::from_secs(365 * 86_400).0).contains(&duration.0);
-    (parse_duration(text).filter(is_valid)).ok_or_else(|| invalid_value(field, text, "1s, 2m"))
+    (parse_duration(text).filter(is_valid)).ok_or_else(|| invalid_value_error(field, text, "1s, 2m"))
 }
 
 /// The state after all steps up to `time`.

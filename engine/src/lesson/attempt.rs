@@ -20,8 +20,8 @@ pub(super) const MOVE_TIME: Duration = Duration::from_secs(1);
 
 /// The challenge's scenario with the reader's commands and settings.
 ///
-/// Each change edits the scenario and plays it from the start, so opening that scenario in the app gives exactly the
-/// run against which the goals were evaluated.
+/// Each change edits the scenario and simulates it from the start, so opening that scenario in the app gives exactly
+/// the run against which the goals were evaluated.
 #[derive(Clone)]
 pub struct Attempt {
     pub(super) challenge: Rc<Challenge>,
@@ -43,13 +43,13 @@ impl Attempt {
     pub(super) fn new(challenge: Rc<Challenge>, chosen_options: Vec<usize>) -> Result<Self, LessonError> {
         let cursor = Cursor::start(challenge.draft(&chosen_options)?)?;
         let scenario = cursor.story.scenario();
-        let after_actions = scenario
+        let default_start_time = scenario
             .actions
             .last()
-            .map_or(Time::START, |last| last.at + MOVE_TIME);
+            .map_or(Time::START, |last_action| last_action.at + MOVE_TIME);
         let clock = challenge
             .wait
-            .map(|_| challenge.start_at.unwrap_or(after_actions));
+            .map(|_| challenge.start_at.unwrap_or(default_start_time));
         Self::evaluate(challenge, chosen_options, cursor, clock)
     }
 
@@ -113,7 +113,7 @@ impl Attempt {
     /// kubectl command. If the input ran a command, returns that command and its outcome.
     pub(super) fn apply_input(&mut self, input: &str, lang: Lang) -> Option<(String, Outcome)> {
         let (challenge, input) = (self.challenge.clone(), input.trim());
-        let option = challenge
+        let named_option = challenge
             .settings
             .iter()
             .enumerate()
@@ -123,7 +123,7 @@ impl Attempt {
                     setting.options.iter().position(|option| option.name == input)?,
                 ))
             });
-        let result = if let Some((setting, option)) = option {
+        let result = if let Some((setting, option)) = named_option {
             self.choose(setting, option).map(|()| None)
         } else if let Some(authored_move) = challenge.find_move(input) {
             let (mut draft, at) = self.next_change();
@@ -222,7 +222,7 @@ impl Attempt {
             .collect()
     }
 
-    /// Chooses an option of a setting, and plays the scenario with it. Indices that do not exist are ignored.
+    /// Chooses an option of a setting, and simulates the scenario with it. Indices that do not exist are ignored.
     pub fn choose(&mut self, setting: usize, option: usize) -> Result<(), LessonError> {
         if self
             .challenge
@@ -239,7 +239,7 @@ impl Attempt {
     }
 
     /// The chosen option of each setting.
-    pub fn chosen(&self) -> &[usize] {
+    pub fn chosen_options(&self) -> &[usize] {
         &self.chosen_options
     }
 
@@ -281,9 +281,9 @@ impl Attempt {
             .goals
             .iter()
             .map(|goal| goal.state(&cursor, language));
-        let is_final = !self.challenge.can_change_past();
+        let is_failure_final = !self.challenge.can_change_past();
         let states = states.map(|state| GoalState {
-            failed: state.failed && is_final,
+            failed: state.failed && is_failure_final,
             ..state
         });
         states.collect()

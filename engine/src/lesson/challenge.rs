@@ -2,7 +2,7 @@
 
 use super::action::{describe_failure, parse_duration_field};
 use super::attempt::wait_argument;
-use super::error::{check_length, check_unique, one_of_error, requires_error, unknown_name};
+use super::error::{check_length, check_unique, one_of_error, requires_error, unknown_name_error};
 use super::format::{ChallengeSpec, MistakeSpec, Overrides, SettingSpec, parse_at};
 use super::goal::Goal;
 use super::moves::AuthoredMove;
@@ -11,7 +11,8 @@ use super::{Attempt, LessonError, Text};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
 
-pub(super) const FIELD: &str = "lesson.challenge";
+/// The path of the challenge in a lesson file.
+pub(super) const CHALLENGE_FIELD: &str = "lesson.challenge";
 /// The length limit of each list in a challenge.
 const MAX_ENTRIES: usize = 12;
 const MAX_INPUTS: usize = 30;
@@ -84,10 +85,10 @@ impl Challenge {
     pub(super) fn new(spec: ChallengeSpec, mut base: ScenarioDraft) -> Result<Self, LessonError> {
         base.remove("actions");
         base.remove("expect");
-        base.apply(format!("{FIELD}.set"), &spec.set)?;
+        base.apply(format!("{CHALLENGE_FIELD}.set"), &spec.set)?;
         let read_time = |key, text: &Option<String>| {
             text.as_ref()
-                .map(|text| parse_duration_field(format!("{FIELD}.{key}"), text))
+                .map(|text| parse_duration_field(format!("{CHALLENGE_FIELD}.{key}"), text))
                 .transpose()
         };
         let (wait, start_at) = (
@@ -97,15 +98,20 @@ impl Challenge {
         let commands_at = read_time("commandsAt", &spec.commands_at)?;
         let has_settings = !spec.settings.is_empty();
         if u8::from(has_settings) + u8::from(wait.is_some()) + u8::from(commands_at.is_some()) > 1 {
-            return Err(one_of_error(FIELD, "commandsAt, settings, wait"));
+            return Err(one_of_error(CHALLENGE_FIELD, "commandsAt, settings, wait"));
         } else if has_settings && !spec.moves.is_empty() {
-            return Err(one_of_error(FIELD, "moves, settings"));
+            return Err(one_of_error(CHALLENGE_FIELD, "moves, settings"));
         } else if start_at.is_some() && wait.is_none() {
-            return Err(requires_error(format!("{FIELD}.startAt"), "wait"));
+            return Err(requires_error(format!("{CHALLENGE_FIELD}.startAt"), "wait"));
         }
-        check_length(&format!("{FIELD}.moves"), spec.moves.len(), 0..=MAX_ENTRIES)?;
+        check_length(
+            &format!("{CHALLENGE_FIELD}.moves"),
+            spec.moves.len(),
+            0..=MAX_ENTRIES,
+        )?;
         let moves = spec.moves.iter().enumerate();
-        let moves = moves.map(|(index, spec)| AuthoredMove::new(format!("{FIELD}.moves[{index}]"), spec));
+        let moves =
+            moves.map(|(index, spec)| AuthoredMove::new(format!("{CHALLENGE_FIELD}.moves[{index}]"), spec));
         let mut challenge = Challenge {
             task: spec.task,
             hint: spec.hint,
@@ -123,7 +129,7 @@ impl Challenge {
             base,
         };
         for (index, value) in spec.wrong.iter().enumerate() {
-            let field = format!("{FIELD}.wrong[{index}]");
+            let field = format!("{CHALLENGE_FIELD}.wrong[{index}]");
             let (inputs, reason) = match value.is_object() {
                 true => {
                     parse_at(&field, value).map(|MistakeSpec { inputs, why: reason }| (inputs, reason))?
@@ -134,13 +140,13 @@ impl Challenge {
             challenge.failure_reasons.push(reason);
         }
         check_unique(
-            &format!("{FIELD}.moves"),
+            &format!("{CHALLENGE_FIELD}.moves"),
             challenge.moves.iter().map(|authored_move| &authored_move.name),
         )?;
         challenge.validate_settings()?;
         challenge.validate_solutions()?;
         challenge.goals = Goal::read_list(
-            FIELD,
+            CHALLENGE_FIELD,
             &spec.goals,
             1,
             &challenge.draft(&challenge.default_options())?.read()?,
@@ -174,8 +180,8 @@ impl Challenge {
         lines.collect()
     }
 
-    /// Plays a solution. A failed command is an error even in a wrong solution. Otherwise, a wrong solution could leave
-    /// a goal unmet only because of a typo, and so pass its check.
+    /// Simulates a solution. A failed command is an error even in a wrong solution. Otherwise, a wrong solution could
+    /// leave a goal unmet only because of a typo, and so pass its check.
     pub(super) fn try_solution(&self, solution: &[String], lang: Lang) -> Result<Attempt, String> {
         let attempt = Attempt::new(self.clone().into(), self.options_for_solution(solution));
         let mut attempt = attempt.map_err(|error| error.describe(lang))?;
@@ -228,7 +234,7 @@ impl Challenge {
         let mut draft = self.base.clone();
         for (index, (setting, &option)) in self.settings.iter().zip(chosen_options).enumerate() {
             draft.apply(
-                format!("{FIELD}.settings[{index}].options[{option}].set"),
+                format!("{CHALLENGE_FIELD}.settings[{index}].options[{option}].set"),
                 &setting.options[option].overrides,
             )?;
         }
@@ -243,7 +249,7 @@ impl Challenge {
     }
 
     fn validate_settings(&self) -> Result<(), LessonError> {
-        let field = format!("{FIELD}.settings");
+        let field = format!("{CHALLENGE_FIELD}.settings");
         check_length(&field, self.settings.len(), 0..=MAX_ENTRIES)?;
         for (index, setting) in self.settings.iter().enumerate() {
             check_length(
@@ -262,9 +268,13 @@ impl Challenge {
 
     fn validate_solutions(&self) -> Result<(), LessonError> {
         for (key, solutions, min) in [("right", &self.right, 1), ("wrong", &self.wrong, 0)] {
-            check_length(&format!("{FIELD}.{key}"), solutions.len(), min..=MAX_ENTRIES)?;
+            check_length(
+                &format!("{CHALLENGE_FIELD}.{key}"),
+                solutions.len(),
+                min..=MAX_ENTRIES,
+            )?;
             for (index, solution) in solutions.iter().enumerate() {
-                let field = format!("{FIELD}.{key}[{index}]");
+                let field = format!("{CHALLENGE_FIELD}.{key}[{index}]");
                 check_length(&field, solution.len(), 1..=MAX_INPUTS)?;
                 if self.wait.is_none()
                     && self.settings.is_empty()
@@ -276,7 +286,7 @@ impl Challenge {
                     .iter()
                     .find(|&name| !self.option_names().any(|known| known == name));
                 if let Some(name) = unknown.filter(|_| !self.settings.is_empty()) {
-                    return Err(unknown_name(
+                    return Err(unknown_name_error(
                         &field,
                         name,
                         self.option_names().map(String::as_str),

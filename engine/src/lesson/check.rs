@@ -1,6 +1,6 @@
 //! Validates a lesson for its author, as `kubeloupe run` does.
 
-use super::challenge::FIELD;
+use super::challenge::CHALLENGE_FIELD;
 use super::cursor::Cursor;
 use super::format::{Outline, Overrides, parse};
 use super::goal::check_expectations;
@@ -71,7 +71,7 @@ impl Script {
     pub fn review(&self, lang: Lang) -> Result<Review, LessonError> {
         let (source, language) = (self.source(), self.language(lang.tag()));
         let (mut checks, mut runs) = (Vec::new(), Vec::<(String, Cursor)>::new());
-        let mut add = |field: &str, ok, message| {
+        let mut add_check = |field: &str, ok, message| {
             let (line, field) = (locate(source, field).line, field.to_owned());
             checks.push(Check {
                 ok,
@@ -85,7 +85,7 @@ impl Script {
             .iter()
             .filter(|scene| scene.prediction.is_none())
             .count();
-        add(
+        add_check(
             "lesson.steps",
             true,
             tr!(lang, lesson_check_captions, count = caption_count),
@@ -95,9 +95,11 @@ impl Script {
             .iter()
             .filter_map(|scene| Some((scene, scene.prediction.as_ref()?)))
         {
-            let correct = prediction.choices.iter().filter(|choice| choice.correct);
-            let labels: Vec<_> = correct.map(|choice| language.plain(&choice.label)).collect();
-            let (question, answer) = (language.plain(&scene.text), labels.join(lang.comma()));
+            let correct_choices = prediction.choices.iter().filter(|choice| choice.correct);
+            let labels: Vec<_> = correct_choices
+                .map(|choice| language.plain_text(&choice.label))
+                .collect();
+            let (question, answer) = (language.plain_text(&scene.text), labels.join(lang.comma()));
             let message = tr!(
                 lang,
                 lesson_check_answer,
@@ -105,26 +107,26 @@ impl Script {
                 count = labels.len(),
                 answer = answer
             );
-            add(&scene.field, true, message);
+            add_check(&scene.field, true, message);
         }
         for branch in &self.branches {
-            let (field, story) = (&branch.action.field, &branch.run.story);
-            let outcome = story.event_at(story.last_moment());
-            let label = language.plain(&branch.label);
-            add(
+            let (field, story) = (&branch.action.field, &branch.cursor.story);
+            let last_event = story.event_at(story.last_moment());
+            let label = language.plain_text(&branch.label);
+            add_check(
                 field,
                 true,
                 tr!(
                     lang,
                     lesson_setting_value,
                     setting = label,
-                    option = outcome.caption(lang)
+                    option = last_event.caption(lang)
                 ),
             );
-            runs.push((field.clone(), branch.run.clone()));
+            runs.push((field.clone(), branch.cursor.clone()));
         }
-        for failure in self.failed_options() {
-            add(&failure.field, false, failure.message(lang).to_owned());
+        for failure in self.option_expectation_failures() {
+            add_check(&failure.field, false, failure.message(lang).to_owned());
         }
         if let Some(challenge) = &self.challenge {
             if challenge
@@ -132,8 +134,8 @@ impl Script {
                 .map_err(|error| error.locate(source))?
                 .is_solved()
             {
-                add(
-                    &format!("{FIELD}.goals"),
+                add_check(
+                    &format!("{CHALLENGE_FIELD}.goals"),
                     false,
                     tr!(lang, lesson_check_already_solved).to_owned(),
                 );
@@ -143,27 +145,23 @@ impl Script {
                 ("wrong", &challenge.wrong, false),
             ] {
                 for (index, solution) in solutions.iter().enumerate() {
-                    let field = format!("{FIELD}.{key}[{index}]");
+                    let field = format!("{CHALLENGE_FIELD}.{key}[{index}]");
                     match challenge.try_solution(solution, lang) {
                         Ok(attempt) => {
-                            add(
+                            add_check(
                                 &field,
                                 attempt.is_solved() == should_solve,
                                 describe_goals(&attempt, &language),
                             );
                             runs.push((field, attempt.cursor));
                         }
-                        Err(message) => add(&field, false, message),
+                        Err(message) => add_check(&field, false, message),
                     }
                 }
             }
         }
         let (mut known_names, mut warnings) = (KnownNames::default(), self.warnings.clone());
-        for cursor in self.scenes[0]
-            .pictures
-            .iter()
-            .chain(runs.iter().map(|run| &run.1))
-        {
+        for cursor in self.scenes[0].cursors.iter().chain(runs.iter().map(|run| &run.1)) {
             known_names.add(&cursor.story);
             warnings.extend(run_warnings(&cursor.draft, cursor.story.scenario()));
         }
@@ -185,16 +183,16 @@ impl Script {
     pub fn failed_expectations(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
         let scenario = self.base.read().map_err(|error| error.locate(self.source()))?;
         let mut failures = expectation_failures("expect.objects", &scenario, &scenario.expectations);
-        failures.extend(self.failed_options());
+        failures.extend(self.option_expectation_failures());
         Ok(Warning::from_errors(failures, self.source(), lang))
     }
 
-    fn failed_options(&self) -> Vec<LessonError> {
-        let lists = self.branches.iter().flat_map(|branch| {
+    fn option_expectation_failures(&self) -> Vec<LessonError> {
+        let failures = self.branches.iter().flat_map(|branch| {
             let field = format!("{}.expect", branch.action.field);
-            expectation_failures(&field, branch.run.story.scenario(), &branch.expectations)
+            expectation_failures(&field, branch.cursor.story.scenario(), &branch.expectations)
         });
-        lists.collect()
+        failures.collect()
     }
 }
 
@@ -223,7 +221,7 @@ fn describe_goals(attempt: &Attempt, language: &Language) -> String {
         language.label_lang,
         attempt.goals().iter().filter(|goal| !goal.met),
     );
-    let unmet_goals: Vec<_> = unmet_goals.map(|goal| language.plain(&goal.text)).collect();
+    let unmet_goals: Vec<_> = unmet_goals.map(|goal| language.plain_text(&goal.text)).collect();
     if unmet_goals.is_empty() && !attempt.is_solved() {
         return tr!(lang, lesson_turn_unsettled).to_owned();
     }
@@ -241,12 +239,12 @@ fn describe_goals(attempt: &Attempt, language: &Language) -> String {
 /// challenge's first right solution follow.
 pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError> {
     let mut lines = Vec::new();
-    let variants = split_lesson_section(source).and_then(|(mut draft, section)| {
+    let result = split_lesson_section(source).and_then(|(mut draft, section)| {
         let outline: Outline = parse(&section)?;
         draft.options = outline.view.into();
         Ok((simulate_variants(&draft, &outline.variants)?, outline.variants))
     });
-    let (cursors, variants) = variants.map_err(|error| error.locate(source))?;
+    let (cursors, variants) = result.map_err(|error| error.locate(source))?;
     for (index, cursor) in cursors.iter().enumerate() {
         lines.extend(variants.get(index).map(|variant| format!("in: {}", variant.name)));
         lines.extend(event_table(&cursor.story, 0, lang));
@@ -256,12 +254,16 @@ pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError
     };
     for branch in script.branches.iter().filter(|branch| !branch.action.is_empty()) {
         lines.push(format!("{}:", branch.action.field));
-        lines.extend(event_table(&branch.run.story, branch.run.to.event + 1, lang));
+        lines.extend(event_table(
+            &branch.cursor.story,
+            branch.cursor.to.event + 1,
+            lang,
+        ));
     }
     if let Some(Ok(attempt)) =
         (script.challenge).map(|challenge| challenge.try_solution(&challenge.right[0], lang))
     {
-        lines.push(format!("{FIELD}.right[0]:"));
+        lines.push(format!("{CHALLENGE_FIELD}.right[0]:"));
         lines.extend(event_table(attempt.story(), 0, lang));
     }
     Ok(lines.join("\n"))

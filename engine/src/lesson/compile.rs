@@ -66,11 +66,11 @@ impl Script {
             .map(|challenge| challenge.start())
             .transpose();
         let attempt = attempt.map_err(|error| error.locate(self.source()))?;
-        let task = attempt.as_ref().map(|attempt| self.task_scene(attempt));
-        let scenes: Vec<&Scene> = self.scenes.iter().chain(&task).collect();
-        let json = |animated| {
-            let sheet = |layout: Option<Layout>| {
-                Some(self.draw_sheet(&scenes, layout?, language.label_lang, animated))
+        let task_scene = attempt.as_ref().map(|attempt| self.task_scene(attempt));
+        let scenes: Vec<&Scene> = self.scenes.iter().chain(&task_scene).collect();
+        let compile_json = |is_animated| {
+            let draw_sheet = |layout: Option<Layout>| {
+                Some(self.draw_sheet(&scenes, layout?, language.label_lang, is_animated))
             };
             to_json(&LessonFile {
                 kubeloupe_figure: 1,
@@ -79,23 +79,23 @@ impl Script {
                 lens: self.view.slug(),
                 source: self.source.clone(),
                 frames: self.frames(&language),
-                narrow: sheet(layouts.narrow),
-                wide: sheet(layouts.wide),
+                narrow: draw_sheet(layouts.narrow),
+                wide: draw_sheet(layouts.wide),
                 lesson: self.compile_script(&scenes, attempt.as_ref(), &language),
             })
         };
-        Ok(Some(json(true))
+        Ok(Some(compile_json(true))
             .filter(|json| json.len() <= MAX_ANIMATED_BYTES)
-            .unwrap_or_else(|| json(false)))
+            .unwrap_or_else(|| compile_json(false)))
     }
 
     /// The lesson's top-level steps as a figure without options or questions, for static images.
     pub fn frame_file(&self, tag: &str) -> FrameFile {
         let language = self.language(tag);
-        let sheet = |width: Width| {
+        let draw_sheet = |width: Width| {
             let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
-            for picture in self.main_line().map(Scene::picture) {
-                let (story, [_, to]) = picture.story_and_moments();
+            for cursor in self.top_level_scenes().map(Scene::cursor) {
+                let (story, [_, to]) = cursor.story_and_moments();
                 let drawing = story.draw_moment(to, width.into(), language.label_lang);
                 (sheet.width, sheet.height) = (drawing.width, drawing.height.max(sheet.height));
                 sheet.frames.push(clip.intern(drawing.groups));
@@ -110,8 +110,8 @@ impl Script {
             lens: self.view.slug(),
             source: self.source.clone(),
             frames: self.frames(&language),
-            narrow: sheet(Width::Narrow),
-            wide: sheet(Width::Wide),
+            narrow: draw_sheet(Width::Narrow),
+            wide: draw_sheet(Width::Wide),
         }
     }
 
@@ -121,17 +121,17 @@ impl Script {
 
     pub(super) fn plain_title(&self, language: &Language) -> String {
         match &self.title {
-            Some(title) => language.plain(title),
-            None => self.scenes[0].picture().story.scenario().title.clone(),
+            Some(title) => language.plain_text(title),
+            None => self.scenes[0].cursor().story.scenario().title.clone(),
         }
     }
 
     fn frames(&self, language: &Language) -> Vec<Frame> {
-        let frames = self.main_line().map(|scene| {
-            let (picture, event) = (scene.picture(), scene.picture().event());
+        let frames = self.top_level_scenes().map(|scene| {
+            let (cursor, event) = (scene.cursor(), scene.cursor().event());
             Frame {
-                event: picture.story.events()[picture.to.event].name,
-                caption: language.plain(&scene.text),
+                event: cursor.story.events()[cursor.to.event].name,
+                caption: language.plain_text(&scene.text),
                 position: event.position,
                 seconds: event.time.0 as f64 / 1e9,
             }
@@ -141,12 +141,12 @@ impl Script {
 
     /// The scene that introduces the challenge.
     fn task_scene(&self, attempt: &Attempt) -> Scene {
-        let mut picture = attempt.cursor.clone();
-        picture.reset_animation();
+        let mut cursor = attempt.cursor.clone();
+        cursor.reset_animation();
         Scene {
             text: attempt.challenge.task.clone(),
-            step: Some(self.main_line().count()),
-            pictures: vec![picture],
+            step: Some(self.top_level_scenes().count()),
+            cursors: vec![cursor],
             variant: None,
             goals: Rc::default(),
             prediction: None,
@@ -158,31 +158,32 @@ impl Script {
     }
 
     /// Draws all scenes at one size.
-    fn draw_sheet(&self, scenes: &[&Scene], layout: Layout, lang: Lang, animated: bool) -> SceneSheet {
+    fn draw_sheet(&self, scenes: &[&Scene], layout: Layout, lang: Lang, is_animated: bool) -> SceneSheet {
         let mut clip = Clip::default();
         let mut sheet = SceneSheet {
             width: layout.variant_viewport(1).0.width,
             height: 0.0,
             groups: Vec::new(),
             frames: Vec::new(),
-            columns: layout.variant_viewport(scenes[0].pictures.len()).1,
+            columns: layout.variant_viewport(scenes[0].cursors.len()).1,
             scenes: Vec::new(),
         };
         for (index, scene) in scenes.iter().enumerate() {
-            let viewport = layout.variant_viewport(scene.pictures.len()).0;
-            let clips = scene.pictures.iter().map(|picture| {
-                match animated && index > 0 {
-                    true => picture.animate(&mut clip, viewport, lang),
-                    false => picture.append_still(&mut clip, viewport, lang),
+            let viewport = layout.variant_viewport(scene.cursors.len()).0;
+            let clips = scene.cursors.iter().map(|cursor| {
+                match is_animated && index > 0 {
+                    true => cursor.animate(&mut clip, viewport, lang),
+                    false => cursor.append_static_drawing(&mut clip, viewport, lang),
                 }
                 clip.take_keyframes()
             });
             let clips: Vec<_> = clips.collect();
-            for (variant, last) in clips.iter().filter_map(|keyframes| keyframes.last()).enumerate() {
-                sheet.height = sheet.height.max(last.height);
+            for (variant, last_keyframe) in clips.iter().filter_map(|keyframes| keyframes.last()).enumerate()
+            {
+                sheet.height = sheet.height.max(last_keyframe.height);
                 if scene.step.is_some() && index < self.scenes.len() && variant == scene.variant.unwrap_or(0)
                 {
-                    sheet.frames.push(last.groups.clone());
+                    sheet.frames.push(last_keyframe.groups.clone());
                 }
             }
             sheet.scenes.push(clips);
@@ -197,16 +198,16 @@ impl Script {
         attempt: Option<&Attempt>,
         language: &Language,
     ) -> compiled::Script {
-        let mut compiled: Vec<_> = scenes
+        let mut compiled_scenes: Vec<_> = scenes
             .iter()
             .map(|scene| self.compile_scene(scene, language))
             .collect();
         let challenge = attempt.map(|attempt| {
             let (challenge, scene) = (&attempt.challenge, self.scenes.len());
-            compiled[scene].goals = attempt.goal_states(None, language);
+            compiled_scenes[scene].goals = attempt.goal_states(None, language);
             ChallengeIntro {
                 scene,
-                hint: language.rich(&challenge.hint),
+                hint: language.rich_text(&challenge.hint),
                 solution: attempt.solution(language),
                 kubectl: challenge.has_kubectl,
                 namespace: attempt.namespace().to_owned(),
@@ -219,16 +220,20 @@ impl Script {
             .iter()
             .filter(|(_, text)| language.is_same_language(text, &self.scenes[0].text))
         {
-            strings.insert(key.clone(), language.plain(text));
+            strings.insert(key.clone(), language.plain_text(text));
         }
         let mut script = compiled::Script {
             terms: Vec::new(),
-            lang: compiled[0].text.lang.clone(),
-            title: self.title.as_ref().map(|text| language.rich(text)),
-            question: self.question.as_ref().map(|text| language.rich(text)),
+            lang: compiled_scenes[0].text.lang.clone(),
+            title: self.title.as_ref().map(|text| language.rich_text(text)),
+            question: self.question.as_ref().map(|text| language.rich_text(text)),
             strings,
-            variants: self.variants.iter().map(|text| language.rich(text)).collect(),
-            scenes: compiled,
+            variants: self
+                .variants
+                .iter()
+                .map(|text| language.rich_text(text))
+                .collect(),
+            scenes: compiled_scenes,
             challenge,
         };
         super::terms::link(&mut script);
@@ -236,20 +241,20 @@ impl Script {
     }
 
     fn compile_scene(&self, scene: &Scene, language: &Language) -> compiled::Scene {
-        let (picture, event) = (scene.picture(), scene.picture().event());
+        let (cursor, event) = (scene.cursor(), scene.cursor().event());
         let options = scene
             .options
             .iter()
             .map(|&index| &self.branches[index])
             .map(|branch| SceneOption {
-                label: language.rich(&branch.label),
+                label: language.rich_text(&branch.label),
                 on: branch.subject.clone(),
                 command: branch.action.command(),
                 scene: branch.scene,
                 main: branch.is_main,
             });
         compiled::Scene {
-            text: language.rich(&scene.text),
+            text: language.rich_text(&scene.text),
             step: scene.step,
             seconds: event.time.0 as f64 / 1e9,
             position: event.position,
@@ -257,7 +262,7 @@ impl Script {
             goals: scene
                 .goals
                 .iter()
-                .map(|goal| goal.state(picture, language))
+                .map(|goal| goal.state(cursor, language))
                 .collect(),
             question: scene
                 .prediction
@@ -281,20 +286,20 @@ fn compile_question(prediction: &Prediction, language: &Language) -> Question {
         let label = match choice.time {
             Some(time) => {
                 let key = time.is_none().then_some("never");
-                language.replaceable(&choice.label.plain(language.label_lang), key, time)
+                language.replaceable_text(&choice.label.plain(language.label_lang), key, time)
             }
-            None => language.rich(&choice.label),
+            None => language.rich_text(&choice.label),
         };
         Answer {
             label,
             correct: choice.correct,
             on: choice.subject.clone(),
-            why: explanation.map(|explanation| language.rich(explanation)),
+            why: explanation.map(|explanation| language.rich_text(explanation)),
         }
     });
     Question {
         multiple: prediction.multiple,
         answers: answers.collect(),
-        why: language.rich(&prediction.why),
+        why: language.rich_text(&prediction.why),
     }
 }

@@ -36,12 +36,14 @@ pub struct Layouts {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct LessonFile {
+    /// The version of the frame file format.
     #[cfg_attr(test, ts(type = "1"))]
     pub kubeloupe_figure: u32,
     pub title: String,
     /// The language of the labels in pictures.
     #[cfg_attr(test, ts(type = "'en' | 'zh-Hans'"))]
     pub lang: &'static str,
+    /// The view that draws the lesson.
     #[cfg_attr(test, ts(type = "'deletion' | 'nodes' | 'expectations' | 'hash'"))]
     pub lens: &'static str,
     pub source: ScenarioFile,
@@ -243,6 +245,7 @@ pub(super) struct ChallengeIntro {
 pub(crate) struct Turn {
     /// The animation from the previous picture. It has no keyframes if nothing has changed.
     pub clip: Clip,
+    /// The virtual time.
     pub seconds: f64,
     pub(super) goals: Vec<GoalState>,
     pub solved: bool,

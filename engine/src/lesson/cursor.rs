@@ -53,24 +53,24 @@ impl Cursor {
     /// once.
     pub(super) fn split_events(&self) -> (&[KeyEvent], &[KeyEvent]) {
         let (events, displayed_index) = (self.story.events(), self.to.event);
-        let simultaneous = events[displayed_index + 1..].iter().take_while(|event| {
+        let simultaneous_events = events[displayed_index + 1..].iter().take_while(|event| {
             self.story.lens() == Lens::Deletion
                 && event.position == events[displayed_index].position
                 && event.name != "end"
         });
-        events.split_at(displayed_index + 1 + simultaneous.count())
+        events.split_at(displayed_index + 1 + simultaneous_events.count())
     }
 
-    /// The error for a pattern that has too few matches among the `later` events, with any warnings that may explain
-    /// the error.
+    /// The error for a pattern that has too few matches among `later_events`, with any warnings that may explain the
+    /// error.
     pub(super) fn not_found_error(
         &self,
         pattern: &Pattern,
         field: String,
-        earlier: &[KeyEvent],
-        later: &[KeyEvent],
+        earlier_events: &[KeyEvent],
+        later_events: &[KeyEvent],
     ) -> LessonError {
-        let error = pattern.not_found_error(field, earlier, later);
+        let error = pattern.not_found_error(field, earlier_events, later_events);
         match self.story.events().iter().any(|event| pattern.matches(event)) {
             true => error,
             false => error.with_causes(possible_causes(&self.draft, self.story.scenario())),
@@ -142,19 +142,20 @@ impl Cursor {
         Ok(cursor)
     }
 
-    /// Sets `layout_story` to the run of `later`, if both runs have the same event at this cursor. Returns
+    /// Sets `layout_story` to the run of `later_cursor`, if both runs have the same event at this cursor. Returns
     /// whether they do.
-    pub(super) fn share_layout_with(&mut self, later: &Cursor) -> bool {
+    pub(super) fn share_layout_with(&mut self, later_cursor: &Cursor) -> bool {
         let index = self.stable_moment(self.to).event;
-        let event = |story: &Story| {
+        let event_key = |story: &Story| {
             story
                 .events()
                 .get(index)
                 .map(|event| (event.position, event.name))
         };
-        let is_same_event = self.restarts == later.restarts && event(&self.story) == event(&later.story);
-        if is_same_event && !Rc::ptr_eq(&self.story, &later.story) {
-            self.layout_story = Some(later.story.clone());
+        let is_same_event = self.restarts == later_cursor.restarts
+            && event_key(&self.story) == event_key(&later_cursor.story);
+        if is_same_event && !Rc::ptr_eq(&self.story, &later_cursor.story) {
+            self.layout_story = Some(later_cursor.story.clone());
         }
         is_same_event
     }
@@ -171,7 +172,7 @@ impl Cursor {
     }
 
     /// Appends the drawing of the displayed moment to `clip`, without an animation.
-    pub(super) fn append_still(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
+    pub(super) fn append_static_drawing(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [_, to]) = self.story_and_moments();
         story.show_moment(clip, to, viewport, lang);
     }

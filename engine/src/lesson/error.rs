@@ -19,6 +19,7 @@ pub struct LessonError {
     pub line: u64,
     /// The path of the field, such as `lesson.steps[2].at`. It is empty for the whole file.
     pub field: String,
+    /// The message in each language, in the order of `Lang::ALL`.
     messages: [String; 2],
     /// Warnings that may explain the error. [`LessonError::locate`] adds them to the message.
     causes: Box<[LessonError]>,
@@ -132,6 +133,7 @@ pub(super) fn check_unique<'n>(
     }
 }
 
+/// The error for a mapping at `field` that must set exactly one of `fields`.
 pub(super) fn one_of_error(field: &str, fields: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_one_of, fields = fields))
 }
@@ -141,20 +143,24 @@ pub(super) fn requires_error(field: String, other: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_requires, other = other))
 }
 
-pub(super) fn unknown_name<'n>(field: &str, name: &str, known: impl Iterator<Item = &'n str>) -> LessonError {
+pub(super) fn unknown_name_error<'n>(
+    field: &str,
+    name: &str,
+    known: impl Iterator<Item = &'n str>,
+) -> LessonError {
     let known = Vec::from_iter(BTreeSet::from_iter(known)).join(", ");
     LessonError::new(field, |lang| {
         tr!(lang, lesson_unknown_name, name = name, known = &known)
     })
 }
 
-pub(super) fn invalid_value(field: String, value: &str, examples: &str) -> LessonError {
+pub(super) fn invalid_value_error(field: String, value: &str, examples: &str) -> LessonError {
     LessonError::new(field, |lang| {
         tr!(lang, lesson_invalid_value, value = value, examples = examples)
     })
 }
 
-pub(super) fn not_allowed(field: String) -> LessonError {
+pub(super) fn not_allowed_error(field: String) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_not_allowed).to_owned())
 }
 
@@ -180,8 +186,8 @@ pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k st
     })
 }
 
-/// Whether two names differ only in the order of two adjacent characters. [`nearest`] misses such a swap in a short
-/// name.
+/// Whether two names differ only in the order of two adjacent characters. [`closest_match`] misses such a swap in a
+/// short name.
 fn is_transposed(first: &str, second: &str) -> bool {
     let prefix_length = first
         .bytes()

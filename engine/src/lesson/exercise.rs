@@ -56,7 +56,7 @@ impl Exercise {
         self.layout = layout.unwrap_or(self.layout);
         let (cursor, mut clip) = (&self.attempt.cursor, Clip::default());
         let viewport = self.layout.variant_viewport(1).0;
-        cursor.append_still(&mut clip, viewport, self.language.label_lang);
+        cursor.append_static_drawing(&mut clip, viewport, self.language.label_lang);
         self.turn_json(clip, false, None)
     }
 
@@ -116,7 +116,7 @@ impl Exercise {
         let (attempt, language) = (&self.attempt, &self.language);
         let goals = attempt.goal_states(has_changed.then_some(attempt.cursor.from), language);
         let failed_goal = goals.iter().position(|goal| goal.failed);
-        let message = self.feedback(failed_goal).filter(|_| !self.history.is_empty());
+        let feedback = self.feedback(failed_goal).filter(|_| !self.history.is_empty());
         let turn = Turn {
             clip,
             seconds: attempt.now().0 as f64 / 1e9,
@@ -124,7 +124,7 @@ impl Exercise {
             solved: attempt.is_solved(),
             can_undo: !self.history.is_empty(),
             moves: attempt.moves(language),
-            message: message.map(|(tone, text)| Message { tone, text }),
+            message: feedback.map(|(tone, text)| Message { tone, text }),
             output,
         };
         serde_json::to_string(&turn).unwrap_or_default()
@@ -135,8 +135,8 @@ impl Exercise {
     fn feedback(&self, failed_goal: Option<usize>) -> Option<(&'static str, RichText)> {
         let (attempt, challenge, lang) = (&self.attempt, &self.attempt.challenge, self.language.label_lang);
         let authored_or_default = |explanation: Option<&Text>, key, text: &str| match explanation {
-            Some(explanation) => self.language.rich(explanation),
-            None => self.language.replaceable(text, Some(key), None),
+            Some(explanation) => self.language.rich_text(explanation),
+            None => self.language.replaceable_text(text, Some(key), None),
         };
         if attempt.is_solved() {
             return Some((
@@ -153,7 +153,7 @@ impl Exercise {
             .iter()
             .find(|(wrong_attempt, _)| self.matches_wrong_solution(wrong_attempt))
         {
-            return Some(("wrong", self.language.rich(explanation)));
+            return Some(("wrong", self.language.rich_text(explanation)));
         }
         if let Some(goal) = failed_goal.map(|index| &challenge.goals[index]) {
             return Some((
@@ -172,12 +172,13 @@ impl Exercise {
             ));
         }
         let (cursor, story) = (&attempt.cursor, attempt.story());
-        let mut frames = story
+        let mut event_indexes = story
             .key_frames()
             .into_iter()
             .filter(|&index| story.events()[index].name != "end");
-        let latest = frames.rfind(|index| (cursor.from.event + 1..=cursor.to.event).contains(index));
-        let caption = latest.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
+        let latest_index =
+            event_indexes.rfind(|index| (cursor.from.event + 1..=cursor.to.event).contains(index));
+        let caption = latest_index.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
         Some((
             "neutral",
             authored_or_default(caption.as_ref(), "unchanged", tr!(lang, lesson_turn_unchanged)),

@@ -322,22 +322,22 @@ pub fn parse_at<T: DeserializeOwned>(field: &str, value: &Value) -> Result<T, Le
             .replace("a borrowed string", "a string")
             .replace("`on`, `true`", "`on`")
             .replace("a sequence", "a list");
-        let unknown = detail
+        let unknown_field = detail
             .strip_prefix("unknown field `")
             .and_then(|rest| rest.rsplit_once("`, expected"));
         LessonError::new(field.trim_end_matches('.'), |lang| {
-            if let Some((name, expected)) = unknown {
+            if let Some((name, expected)) = unknown_field {
                 // YAML reads `{ say: a, b }` as `{ say: a, b: null }`.
                 if value.to_string().contains(&format!("{}:null", json!(name))) {
                     return tr!(lang, lesson_unquoted_comma, name = name);
                 }
-                let known: Vec<_> = expected
+                let known_fields: Vec<_> = expected
                     .split('`')
                     .skip(1)
                     .step_by(2)
                     .map(str::to_owned)
                     .collect();
-                tr!(lang, lesson_invalid_field, detail = &detail) + &suggestion(name, &known, lang)
+                tr!(lang, lesson_invalid_field, detail = &detail) + &suggestion(name, &known_fields, lang)
             } else if detail.contains("expected a string") {
                 tr!(lang, lesson_unquoted, detail = &detail)
             } else {

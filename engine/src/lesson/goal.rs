@@ -2,7 +2,7 @@
 
 use super::compiled::GoalState;
 use super::cursor::Cursor;
-use super::error::{check_length, invalid_value, one_of_error, requires_error, suggestion};
+use super::error::{check_length, invalid_value_error, one_of_error, requires_error, suggestion};
 use super::format::GoalSpec;
 use super::pattern::Pattern;
 use super::scenario_draft::ScenarioDraft;
@@ -44,11 +44,11 @@ enum Condition {
     Expect(Vec<Expectation>),
     /// These objects must not be deleted or replaced.
     Keeps(Vec<ObjectRef>),
-    /// The number of matching events must be in `times`. `at` and `before` limit which events count.
+    /// The number of matching events must be in `allowed_counts`. `time_filter` and `before` limit which events count.
     Events {
         pattern: Pattern,
-        times: RangeInclusive<usize>,
-        at: Option<Comparison>,
+        allowed_counts: RangeInclusive<usize>,
+        time_filter: Option<Comparison>,
         before: Option<Pattern>,
     },
 }
@@ -78,25 +78,26 @@ impl Goal {
 
     fn new(field: String, spec: &GoalSpec, scenario: &Scenario) -> Result<Self, LessonError> {
         let path = |key: &str| format!("{field}.{key}");
-        let times = match spec.times.as_ref().map(ToString::to_string) {
+        let allowed_counts = match spec.times.as_ref().map(ToString::to_string) {
             None => 1..=usize::MAX,
             Some(_) if spec.happens.is_none() => return Err(requires_error(path("times"), "happens")),
-            Some(text) => parse_times(&text)
-                .ok_or_else(|| invalid_value(path("times"), &text, r#"3, "<= 3", ">= 3""#))?,
+            Some(text) => parse_count_range(&text)
+                .ok_or_else(|| invalid_value_error(path("times"), &text, r#"3, "<= 3", ">= 3""#))?,
         };
         for (key, is_set) in [("at", spec.at.is_some()), ("before", spec.before.is_some())] {
             if is_set && spec.happens.is_none() && spec.never.is_none() {
                 return Err(requires_error(path(key), "happens"));
             }
         }
-        let at = spec.at.as_ref().map(|text| {
-            Comparison::parse(text).ok_or_else(|| invalid_value(path("at"), text, r#""< 2m", ">= 30s""#))
+        let time_filter = spec.at.as_ref().map(|text| {
+            Comparison::parse(text)
+                .ok_or_else(|| invalid_value_error(path("at"), text, r#""< 2m", ">= 30s""#))
         });
-        let at = at.transpose()?;
-        let events = |pattern: &Pattern, times| Condition::Events {
+        let time_filter = time_filter.transpose()?;
+        let event_condition = |pattern: &Pattern, allowed_counts| Condition::Events {
             pattern: pattern.clone(),
-            times,
-            at,
+            allowed_counts,
+            time_filter,
             before: spec.before.clone(),
         };
         let condition = match (&spec.expect, &spec.keeps, &spec.happens, &spec.never) {
@@ -110,8 +111,8 @@ impl Goal {
                     .map(|name| find_object(path("keeps"), name, scenario));
                 Condition::Keeps(references.collect::<Result<_, _>>()?)
             }
-            (None, None, Some(pattern), None) => events(pattern, times),
-            (None, None, None, Some(pattern)) => events(pattern, 0..=0),
+            (None, None, Some(pattern), None) => event_condition(pattern, allowed_counts),
+            (None, None, None, Some(pattern)) => event_condition(pattern, 0..=0),
             _ => return Err(one_of_error(&field, "expect, keeps, happens, never")),
         };
         Ok(Goal {
@@ -126,14 +127,18 @@ impl Goal {
     pub(super) fn patterns(&self) -> Vec<(&str, &Pattern)> {
         let Condition::Events {
             pattern,
-            times,
+            allowed_counts,
             before,
             ..
         } = &self.condition
         else {
             return Vec::new();
         };
-        let key = if *times.end() == 0 { "never" } else { "happens" };
+        let key = if *allowed_counts.end() == 0 {
+            "never"
+        } else {
+            "happens"
+        };
         before
             .iter()
             .map(|before| ("before", before))
@@ -158,7 +163,7 @@ impl Goal {
                 .position
         });
         GoalState {
-            text: language.rich(&self.text),
+            text: language.rich_text(&self.text),
             met: verdict == Verdict::Met,
             failed: verdict == Verdict::Failed,
             position,
@@ -166,19 +171,23 @@ impl Goal {
     }
 
     fn verdict(&self, story: &Story, moment: Moment) -> Verdict {
-        let (scenario, now): (&Scenario, _) = (story.scenario(), story.event_at(moment));
-        let is_at_end = story.event_at(story.last_moment()).position == now.position;
-        let steps = if is_at_end { u64::MAX } else { now.position as u64 };
+        let (scenario, current_event): (&Scenario, _) = (story.scenario(), story.event_at(moment));
+        let is_at_end = story.event_at(story.last_moment()).position == current_event.position;
+        let max_steps = if is_at_end {
+            u64::MAX
+        } else {
+            current_event.position as u64
+        };
         let (is_met, is_final) = match &self.condition {
             Condition::Expect(expectations) => (
-                check_expectations(scenario, expectations, steps)
+                check_expectations(scenario, expectations, max_steps)
                     .iter()
                     .all(|result| result.ok),
                 false,
             ),
             Condition::Keeps(objects) => {
                 let mut run = ScenarioRun::new(scenario, RunOptions::default());
-                run.advance(steps);
+                run.advance(max_steps);
                 let is_kept = |reference: &ObjectRef| {
                     let mut originals = scenario.objects.iter();
                     let original = originals.find(|object| reference.matches(&scenario.cluster, object));
@@ -190,14 +199,14 @@ impl Goal {
             }
             Condition::Events {
                 pattern,
-                times,
-                at,
+                allowed_counts,
+                time_filter,
                 before,
             } => {
                 let past_events = story
                     .events()
                     .iter()
-                    .take_while(|event| event.position <= now.position);
+                    .take_while(|event| event.position <= current_event.position);
                 let cutoff = past_events
                     .clone()
                     .position(|event| before.as_ref().is_some_and(|before| before.matches(event)));
@@ -205,12 +214,14 @@ impl Goal {
                     .take(cutoff.unwrap_or(usize::MAX))
                     .filter(|event| pattern.matches(event));
                 let count = matching_events
-                    .filter(|event| at.is_none_or(|at| at.holds(event.time)))
+                    .filter(|event| time_filter.is_none_or(|time_filter| time_filter.holds(event.time)))
                     .count();
-                let is_past_deadline = at.is_some_and(|at| at.holds(Time::START) && !at.holds(now.time));
+                let is_past_deadline = time_filter.is_some_and(|time_filter| {
+                    time_filter.holds(Time::START) && !time_filter.holds(current_event.time)
+                });
                 (
-                    times.contains(&count),
-                    count > *times.end() || is_past_deadline || cutoff.is_some(),
+                    allowed_counts.contains(&count),
+                    count > *allowed_counts.end() || is_past_deadline || cutoff.is_some(),
                 )
             }
         };
@@ -233,11 +244,11 @@ pub(super) fn read_expectations(
         .expectations)
 }
 
-/// Checks entries of `expect.objects` against the state after at most `steps` simulation steps.
+/// Checks entries of `expect.objects` against the state after at most `max_steps` simulation steps.
 pub(super) fn check_expectations(
     scenario: &Scenario,
     expectations: &[Expectation],
-    steps: u64,
+    max_steps: u64,
 ) -> Vec<ExpectationResult> {
     if expectations.is_empty() {
         return Vec::new();
@@ -247,7 +258,7 @@ pub(super) fn check_expectations(
         ..scenario.clone()
     };
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
-    run.advance(steps);
+    run.advance(max_steps);
     run.finish().expectations
 }
 
@@ -255,14 +266,14 @@ fn find_object(field: String, name: &str, scenario: &Scenario) -> Result<ObjectR
     let (cluster, objects) = (&scenario.cluster, || scenario.objects.iter());
     let exists = |reference: &ObjectRef| objects().any(|object| reference.matches(cluster, object));
     ObjectRef::parse(name).filter(exists).ok_or_else(|| {
-        let known: Vec<_> = objects().map(|object| subject_of(cluster, object)).collect();
+        let known_subjects: Vec<_> = objects().map(|object| subject_of(cluster, object)).collect();
         LessonError::new(field, |lang| {
-            tr!(lang, lesson_no_such_object, name = name) + &suggestion(name, &known, lang)
+            tr!(lang, lesson_no_such_object, name = name) + &suggestion(name, &known_subjects, lang)
         })
     })
 }
 
-fn parse_times(text: &str) -> Option<RangeInclusive<usize>> {
+fn parse_count_range(text: &str) -> Option<RangeInclusive<usize>> {
     let (operator, number) = text.split_at(text.find(|character: char| character.is_ascii_digit())?);
     let number = number.trim().parse().ok()?;
     match operator.trim() {

@@ -47,15 +47,18 @@ impl Lesson {
     /// Reads and simulates a lesson. Only [`check()`](super::check()) runs the challenge's solutions.
     pub fn read(source: Source<'_>) -> Result<Self, LessonError> {
         let script = Script::read(source, None)?;
-        let last_pictures = script.main_line().last().map_or(&[][..], |scene| &scene.pictures);
-        let variants = last_pictures.iter().enumerate().map(|(index, picture)| Variant {
+        let last_cursors = script
+            .top_level_scenes()
+            .last()
+            .map_or(&[][..], |scene| &scene.cursors);
+        let variants = last_cursors.iter().enumerate().map(|(index, cursor)| Variant {
             label: script.variants.get(index).cloned(),
-            story: Story::clone(&picture.story),
-            scenario: picture.story.file().text.clone(),
+            story: Story::clone(&cursor.story),
+            scenario: cursor.story.file().text.clone(),
         });
-        let steps = script.main_line().map(|scene| Step {
+        let steps = script.top_level_scenes().map(|scene| Step {
             text: scene.text.clone(),
-            events: scene.pictures.iter().map(|picture| picture.to.event).collect(),
+            events: scene.cursors.iter().map(|cursor| cursor.to.event).collect(),
             variant: scene.variant,
             prediction: scene.prediction.clone(),
         });

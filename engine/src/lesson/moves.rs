@@ -3,7 +3,7 @@
 use super::action::{UserAction, short_name};
 use super::attempt::wait_argument;
 use super::compiled::{Move, RichText};
-use super::error::{not_allowed, requires_error};
+use super::error::{not_allowed_error, requires_error};
 use super::format::OptionSpec;
 use super::text::Language;
 use super::{Attempt, LessonError, Text};
@@ -31,7 +31,7 @@ impl AuthoredMove {
     pub(super) fn new(field: String, spec: &OptionSpec) -> Result<Self, LessonError> {
         for (key, is_set) in [("steps", spec.steps.is_some()), ("expect", spec.expect.is_some())] {
             if is_set {
-                return Err(not_allowed(format!("{field}.{key}")));
+                return Err(not_allowed_error(format!("{field}.{key}")));
             }
         }
         Ok(AuthoredMove {
@@ -69,12 +69,12 @@ impl Attempt {
     /// waits are merged into one.
     pub(super) fn solution(&self, language: &Language) -> Vec<RichText> {
         let (challenge, lang, mut attempt) = (&self.challenge, language.label_lang, self.clone());
-        let generated = |text: &str| language.rich(&Text::generated(lang, text));
+        let generated_text = |text: &str| language.rich_text(&Text::generated(lang, text));
         if !challenge.settings.is_empty() {
             return challenge
                 .solution(lang)
                 .iter()
-                .map(|line| generated(line))
+                .map(|line| generated_text(line))
                 .collect();
         }
         let wait_duration = |input: &String| parse_duration(wait_argument(input)?).or(challenge.wait);
@@ -98,20 +98,21 @@ impl Attempt {
                     mut label,
                     ..
                 }) => {
-                    let path = subject
-                        .map(|subject| generated(&subject))
+                    let menu_path = subject
+                        .map(|subject| generated_text(&subject))
                         .into_iter()
                         .chain(group);
-                    let spans = path.flat_map(|part| part.spans.into_iter().chain(generated(": ").spans));
+                    let spans =
+                        menu_path.flat_map(|part| part.spans.into_iter().chain(generated_text(": ").spans));
                     label.spans.splice(0..0, spans);
                     label
                 }
                 None if wait_duration(&inputs[0]).is_some() => {
                     let total = Duration(inputs.iter().filter_map(wait_duration).map(|time| time.0).sum());
                     let text = tr!(lang, lesson_solution_wait, time = format_duration(lang, total));
-                    language.replaceable(&text, Some("wait"), Some(total))
+                    language.replaceable_text(&text, Some("wait"), Some(total))
                 }
-                None => language.rich(&Text::code(&inputs[0])),
+                None => language.rich_text(&Text::code(&inputs[0])),
             }
         });
         lines.collect()
@@ -119,14 +120,14 @@ impl Attempt {
 
     pub(super) fn moves(&self, language: &Language) -> Vec<Move> {
         let (challenge, subjects, mut moves) = (&self.challenge, self.cursor.subjects(), Vec::new());
-        for (setting, &chosen) in challenge.settings.iter().zip(self.chosen()) {
+        for (setting, &chosen_option) in challenge.settings.iter().zip(self.chosen_options()) {
             moves.extend(setting.options.iter().enumerate().map(|(index, option)| Move {
                 id: option.name.clone(),
-                label: language.rich(&option.label),
+                label: language.rich_text(&option.label),
                 on: None,
                 command: None,
-                group: Some(language.rich(&setting.label)),
-                selected: Some(index == chosen),
+                group: Some(language.rich_text(&setting.label)),
+                selected: Some(index == chosen_option),
             }));
         }
         for authored_move in &challenge.moves {
@@ -137,7 +138,7 @@ impl Attempt {
                 .chain([authored_move.name.clone()])
                 .filter_map(|input| authored_move.resolve(&input));
             moves.extend(offered_moves.map(|offered_move| Move {
-                label: language.rich(&offered_move.label),
+                label: language.rich_text(&offered_move.label),
                 command: offered_move.action.command(),
                 id: offered_move.name,
                 on: offered_move.subject_pattern,
@@ -166,11 +167,11 @@ fn add_built_in_moves(
     drawn_objects: &[&Object],
     language: &Language,
 ) {
-    let (lang, text) = (language.label_lang, |name| cluster.names.text(name));
-    let rich = |text: &str| language.rich(&Text::generated(lang, text));
-    let replaceable = |key, text: &str| language.replaceable(text, Some(key), None);
+    let (lang, name_text) = (language.label_lang, |name| cluster.names.text(name));
+    let generated_text = |text: &str| language.rich_text(&Text::generated(lang, text));
+    let replaceable_text = |key, text: &str| language.replaceable_text(text, Some(key), None);
     let subject = ObjectRef::of(cluster, object).to_string();
-    let mut add = |group: Option<RichText>, label: RichText, command: String| {
+    let mut add_move = |group: Option<RichText>, label: RichText, command: String| {
         moves.push(Move {
             id: command.clone(),
             label,
@@ -180,47 +181,47 @@ fn add_built_in_moves(
             selected: None,
         });
     };
-    let delete =
+    let delete_with_policy =
         |policy| delete_command(cluster, object.key(), Some(policy)).replace(" --cascade=background", "");
-    add(
+    add_move(
         None,
-        replaceable("delete", tr!(lang, lesson_move_delete)),
-        delete(Policy::Background),
+        replaceable_text("delete", tr!(lang, lesson_move_delete)),
+        delete_with_policy(Policy::Background),
     );
-    add(
+    add_move(
         None,
-        replaceable("deleteForeground", tr!(lang, lesson_move_foreground)),
-        delete(Policy::Foreground),
+        replaceable_text("deleteForeground", tr!(lang, lesson_move_foreground)),
+        delete_with_policy(Policy::Foreground),
     );
-    add(
+    add_move(
         None,
-        replaceable("deleteOrphan", tr!(lang, lesson_move_orphan)),
-        delete(Policy::Orphan),
+        replaceable_text("deleteOrphan", tr!(lang, lesson_move_orphan)),
+        delete_with_policy(Policy::Orphan),
     );
     if matches!(object.facts, Facts::Pod(_)) {
-        add(
+        add_move(
             None,
-            replaceable("deleteForce", tr!(lang, lesson_move_force)),
-            delete(Policy::Background) + " --force --grace-period=0",
+            replaceable_text("deleteForce", tr!(lang, lesson_move_force)),
+            delete_with_policy(Policy::Background) + " --force --grace-period=0",
         );
     }
     for &finalizer in object.meta.finalizers.iter() {
         let command = remove_finalizer_command(cluster, object, finalizer);
-        add(
-            Some(replaceable(
+        add_move(
+            Some(replaceable_text(
                 "removeFinalizer",
                 tr!(lang, lesson_move_remove_finalizer),
             )),
-            rich(text(finalizer)),
+            generated_text(name_text(finalizer)),
             command,
         );
     }
     let owners = &object.meta.owner_references;
-    let set_owners = |removed: Option<Name>, added: Option<&OwnerReference>| {
+    let patch_owners_command = |removed_uid: Option<Name>, added_owner: Option<&OwnerReference>| {
         let references = owners
             .iter()
-            .filter(|owner| Some(owner.uid) != removed)
-            .chain(added);
+            .filter(|owner| Some(owner.uid) != removed_uid)
+            .chain(added_owner);
         let list: Value = references.map(|owner| reference_json(cluster, owner)).collect();
         patch_command(
             cluster,
@@ -229,12 +230,15 @@ fn add_built_in_moves(
             &json!({ "metadata": { "ownerReferences": list } }),
         )
     };
-    let label = |owner: &OwnerReference| format!("{} {}", text(owner.kind), text(owner.name));
+    let owner_label = |owner: &OwnerReference| format!("{} {}", name_text(owner.kind), name_text(owner.name));
     for owner in owners.iter() {
-        add(
-            Some(replaceable("removeOwner", tr!(lang, lesson_move_remove_owner))),
-            rich(&label(owner)),
-            set_owners(Some(owner.uid), None),
+        add_move(
+            Some(replaceable_text(
+                "removeOwner",
+                tr!(lang, lesson_move_remove_owner),
+            )),
+            generated_text(&owner_label(owner)),
+            patch_owners_command(Some(owner.uid), None),
         );
     }
     for other in drawn_objects {
@@ -247,10 +251,10 @@ fn add_built_in_moves(
             ..OwnerReference::default()
         };
         if uid != object.meta.uid && owners.iter().all(|existing| existing.uid != uid) {
-            add(
-                Some(replaceable("addOwner", tr!(lang, lesson_move_add_owner))),
-                rich(&label(&owner)),
-                set_owners(None, Some(&owner)),
+            add_move(
+                Some(replaceable_text("addOwner", tr!(lang, lesson_move_add_owner))),
+                generated_text(&owner_label(&owner)),
+                patch_owners_command(None, Some(&owner)),
             );
         }
     }

@@ -15,8 +15,11 @@ const MAX_LISTED: usize = 30;
 #[derive(Clone, Deserialize)]
 #[serde(try_from = "String")]
 pub(super) struct Pattern {
+    /// The event's name, such as `removed`.
     pub name: String,
+    /// What the event is about, such as `Pod shop/web-1`.
     pub subject: String,
+    /// The text in parentheses, such as `stuck` in `end (stuck)`.
     pub detail: String,
 }
 
@@ -90,56 +93,61 @@ impl Pattern {
         matches_wildcard(&self.subject, subject)
     }
 
-    /// The error for a pattern that has too few matches among the `later` events. It lists the events that do happen.
+    /// The error for a pattern that has too few matches among `later_events`. It lists the events that do happen.
     pub(super) fn not_found_error(
         &self,
         field: String,
-        earlier: &[KeyEvent],
-        later: &[KeyEvent],
+        earlier_events: &[KeyEvent],
+        later_events: &[KeyEvent],
     ) -> LessonError {
         let is_similar = |event: &KeyEvent| event.name == self.name || event.subject == self.subject;
-        let only_similar = later.len() > MAX_LISTED && later.iter().any(is_similar);
-        let listed = later.iter().filter(|event| !only_similar || is_similar(event));
-        let list: String = listed
+        let only_similar = later_events.len() > MAX_LISTED && later_events.iter().any(is_similar);
+        let listed_events = later_events
+            .iter()
+            .filter(|event| !only_similar || is_similar(event));
+        let list: String = listed_events
             .take(MAX_LISTED)
             .map(|event| format!("\n  {}", Pattern::from_event(event)))
             .collect();
         let pattern_text = &self.to_string();
-        let count = later.iter().filter(|event| self.matches(event)).count();
-        let similar = later.iter().filter(|event| event.name == self.name).map(|event| {
-            let mut pattern = Pattern::from_event(event);
-            for (part, pattern_part) in [
-                (&mut pattern.subject, &self.subject),
-                (&mut pattern.detail, &self.detail),
-            ] {
-                if matches_wildcard(pattern_part, part) {
-                    part.clone_from(pattern_part);
+        let count = later_events.iter().filter(|event| self.matches(event)).count();
+        let similar_patterns = later_events
+            .iter()
+            .filter(|event| event.name == self.name)
+            .map(|event| {
+                let mut pattern = Pattern::from_event(event);
+                for (part, pattern_part) in [
+                    (&mut pattern.subject, &self.subject),
+                    (&mut pattern.detail, &self.detail),
+                ] {
+                    if matches_wildcard(pattern_part, part) {
+                        part.clone_from(pattern_part);
+                    }
                 }
-            }
-            pattern.to_string()
-        });
-        let stuck_end = later
+                pattern.to_string()
+            });
+        let stuck_end_event = later_events
             .last()
             .filter(|end| end.name == "end" && end.detail == "stuck");
         // Suggest no similar events if the run is stuck on this subject: the cause is not a misspelling.
-        let similar: Vec<_> = similar
-            .filter(|_| stuck_end.is_none_or(|end| end.subject != self.subject))
+        let similar_patterns: Vec<_> = similar_patterns
+            .filter(|_| stuck_end_event.is_none_or(|end| end.subject != self.subject))
             .collect();
         let stuck_caption =
-            |lang| stuck_end.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
+            |lang| stuck_end_event.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
         LessonError::new(field, |lang| {
             let cause = if count > 0 {
                 tr!(lang, lesson_event_too_rare, event = pattern_text, count = count)
-            } else if earlier.iter().any(|event| self.matches(event)) {
+            } else if earlier_events.iter().any(|event| self.matches(event)) {
                 tr!(lang, lesson_event_passed, event = pattern_text)
             } else {
                 tr!(lang, lesson_event_missing, event = pattern_text)
-                    + &suggestion(pattern_text, &similar, lang)
+                    + &suggestion(pattern_text, &similar_patterns, lang)
                     + &stuck_caption(lang)
             };
             format!(
                 "{cause}\n{}{list}",
-                tr!(lang, lesson_later_events, count = later.len())
+                tr!(lang, lesson_later_events, count = later_events.len())
             )
         })
     }

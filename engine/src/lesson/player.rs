@@ -43,11 +43,11 @@ impl Answer {
 impl Player {
     /// Starts on the first page.
     pub fn new(lesson: Rc<Lesson>) -> Self {
-        let pages = lesson.steps.len() + usize::from(lesson.challenge.is_some());
+        let page_count = lesson.steps.len() + usize::from(lesson.challenge.is_some());
         Player {
             lesson,
             page: 0,
-            answers: vec![Answer::default(); pages],
+            answers: vec![Answer::default(); page_count],
         }
     }
 

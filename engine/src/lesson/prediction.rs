@@ -1,7 +1,9 @@
 //! Predictions: questions about what happens next. Their answers are derived from the run's later events.
 
 use super::cursor::Cursor;
-use super::error::{check_length, check_unique, invalid_value, one_of_error, requires_error, unknown_name};
+use super::error::{
+    check_length, check_unique, invalid_value_error, one_of_error, requires_error, unknown_name_error,
+};
 use super::format::{AnswerSpec, StepSpec};
 use super::pattern::Pattern;
 use super::{LessonError, Text};
@@ -57,8 +59,8 @@ struct Question<'a> {
     choices_field: String,
     pattern: &'a Pattern,
     cursor: &'a Cursor,
-    earlier: &'a [KeyEvent],
-    later: &'a [KeyEvent],
+    earlier_events: &'a [KeyEvent],
+    later_events: &'a [KeyEvent],
     /// The subjects in the picture.
     drawn_subjects: Vec<String>,
 }
@@ -82,11 +84,11 @@ impl Prediction {
             .iter()
             .filter_map(|&(key, kind, pattern)| Some((key, kind, pattern.as_ref()?)));
         if spec.ask.is_none() {
-            let unexpected = (specified_kinds.next().map(|(key, ..)| key))
+            let unexpected_key = (specified_kinds.next().map(|(key, ..)| key))
                 .or(spec.before.as_ref().map(|_| "before"))
                 .or(spec.choices.as_ref().map(|_| "choices"))
                 .or(spec.why.as_ref().map(|_| "why"));
-            return unexpected.map_or(Ok(None), |key| {
+            return unexpected_key.map_or(Ok(None), |key| {
                 Err(requires_error(format!("{field}.{key}"), "ask"))
             });
         }
@@ -97,19 +99,20 @@ impl Prediction {
             .why
             .clone()
             .ok_or_else(|| requires_error(format!("{field}.ask"), "why"))?;
-        let (earlier, mut later) = cursor.split_events();
+        let (earlier_events, mut later_events) = cursor.split_events();
         if let Some(before) = &spec.before {
-            let end = later.iter().position(|event| before.matches(event));
-            later = &later[..end
-                .ok_or_else(|| cursor.not_found_error(before, format!("{field}.before"), earlier, later))?];
+            let end = later_events.iter().position(|event| before.matches(event));
+            later_events = &later_events[..end.ok_or_else(|| {
+                cursor.not_found_error(before, format!("{field}.before"), earlier_events, later_events)
+            })?];
         }
         let question = Question {
             field: format!("{field}.{key}"),
             choices_field: format!("{field}.choices"),
             pattern,
             cursor,
-            earlier,
-            later,
+            earlier_events,
+            later_events,
             drawn_subjects: cursor.subjects(),
         };
         let authored_values = spec
@@ -159,12 +162,12 @@ impl Prediction {
 /// Applies the author's labels and reasons. If the question has a single correct answer and the author wrote a reason
 /// for any choice, all reasons that were generated from the run are dropped.
 fn apply_authored_texts(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
-    let keeps_generated = multiple || specs.iter().all(|spec| spec.why.is_none());
+    let keeps_generated_reasons = multiple || specs.iter().all(|spec| spec.why.is_none());
     for (choice, spec) in choices.iter_mut().zip(specs) {
         choice.reason = spec
             .why
             .clone()
-            .or(choice.reason.take().filter(|_| keeps_generated));
+            .or(choice.reason.take().filter(|_| keeps_generated_reasons));
         if let Some(label) = &spec.label {
             (choice.label, choice.time) = (label.clone(), None);
         }
@@ -173,33 +176,46 @@ fn apply_authored_texts(choices: &mut [Choice], specs: &[AnswerSpec], multiple: 
 
 impl Question<'_> {
     fn matching_events(&self) -> impl Iterator<Item = &KeyEvent> {
-        self.later.iter().filter(|event| self.pattern.matches(event))
+        self.later_events
+            .iter()
+            .filter(|event| self.pattern.matches(event))
     }
 
     fn not_found_error(&self) -> LessonError {
-        self.cursor
-            .not_found_error(self.pattern, self.field.clone(), self.earlier, self.later)
+        self.cursor.not_found_error(
+            self.pattern,
+            self.field.clone(),
+            self.earlier_events,
+            self.later_events,
+        )
     }
 
     /// Rejects a misspelled subject, which would otherwise turn into the answer "never" or "none".
     fn check_subjects(&self, choices: &[String]) -> Result<(), LessonError> {
-        let event_subjects = self.earlier.iter().chain(self.later).map(|event| &event.subject);
-        let known = event_subjects.chain(&self.drawn_subjects).map(String::as_str);
-        let unknown_name_error = |field, name| {
-            Err(unknown_name(
+        let event_subjects = self
+            .earlier_events
+            .iter()
+            .chain(self.later_events)
+            .map(|event| &event.subject);
+        let known_subjects = event_subjects.chain(&self.drawn_subjects).map(String::as_str);
+        let reject_name = |field, name| {
+            Err(unknown_name_error(
                 field,
                 name,
-                known.clone().filter(|known| !known.is_empty()),
+                known_subjects.clone().filter(|subject| !subject.is_empty()),
             ))
         };
-        if !known.clone().any(|subject| self.pattern.matches_subject(subject)) {
-            return unknown_name_error(&self.field, &self.pattern.subject);
+        if !known_subjects
+            .clone()
+            .any(|subject| self.pattern.matches_subject(subject))
+        {
+            return reject_name(&self.field, &self.pattern.subject);
         }
         match choices
             .iter()
-            .find(|&choice| !known.clone().any(|known| known == choice))
+            .find(|&choice| !known_subjects.clone().any(|subject| subject == choice))
         {
-            Some(choice) => unknown_name_error(&self.choices_field, choice),
+            Some(choice) => reject_name(&self.choices_field, choice),
             None => Ok(()),
         }
     }
@@ -207,7 +223,10 @@ impl Question<'_> {
     /// The default choices: the drawn objects that still exist, and the subjects of the matching events.
     fn default_subjects(&self) -> Vec<String> {
         let exists = |subject: &&str| {
-            let mut subject_events = self.earlier.iter().filter(|event| event.subject == *subject);
+            let mut subject_events = self
+                .earlier_events
+                .iter()
+                .filter(|event| event.subject == *subject);
             subject_events
                 .rfind(|event| matches!(event.name, "created" | "removed"))
                 .is_none_or(|event| event.name == "created")
@@ -229,7 +248,7 @@ impl Question<'_> {
     fn subject_choice(&self, subject: &str) -> Choice {
         let event = self.matching_events().find(|event| event.subject == subject);
         let last_important_event = || {
-            self.later
+            self.later_events
                 .iter()
                 .rfind(|event| event.subject == subject && event.important)
         };
@@ -268,7 +287,7 @@ impl Question<'_> {
         let parse = |value: &String| match parse_duration(value) {
             Some(duration) if duration.0 >= 0 => Ok(Some(duration)),
             _ if value == "never" => Ok(None),
-            _ => Err(invalid_value(
+            _ => Err(invalid_value_error(
                 self.choices_field.clone(),
                 value,
                 "30s, 1m30s, never",
@@ -307,7 +326,7 @@ impl Question<'_> {
             });
             Choice {
                 time: Some(time),
-                ..single_choice(label, time == nearest, event)
+                ..single_answer_choice(label, time == nearest, event)
             }
         });
         Ok(choices.collect())
@@ -324,12 +343,14 @@ impl Question<'_> {
                 tr!(lang, lesson_answer_missing, answer = answer)
             }));
         }
-        let choice = |value: &String| single_choice(Text::literal(|_| value.clone()), value == answer, event);
+        let choice =
+            |value: &String| single_answer_choice(Text::literal(|_| value.clone()), value == answer, event);
         Ok(values.iter().map(choice).collect())
     }
 }
 
-fn single_choice(label: Text, correct: bool, event: Option<&KeyEvent>) -> Choice {
+/// A choice of a question that has one correct answer. `event` is the event that determines the answer, if any.
+fn single_answer_choice(label: Text, correct: bool, event: Option<&KeyEvent>) -> Choice {
     let reason = correct.then(|| match event {
         Some(event) => reason_from_event(event),
         None => Text::literal(|lang| tr!(lang, lesson_reason_answer, answer = label.plain(lang))),

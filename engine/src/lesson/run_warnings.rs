@@ -29,14 +29,17 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
         .objects
         .iter()
         .map(|object| subject_of(&scenario.cluster, object));
-    let known: Vec<_> = initial_subjects
+    let known_subjects: Vec<_> = initial_subjects
         .chain(result.objects.iter().map(|object| object.reference.to_string()))
         .collect();
     for rejection in result.refused.iter().filter(|rejection| rejection.code == 404) {
         let name = &rejection.reference;
-        if let Some(field) = draft.action_path_for(name).filter(|_| !known.contains(name)) {
+        if let Some(field) = draft
+            .action_path_for(name)
+            .filter(|_| !known_subjects.contains(name))
+        {
             warnings.push(LessonError::new(field, |lang| {
-                tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known, lang)
+                tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known_subjects, lang)
             }));
         }
     }
@@ -88,14 +91,14 @@ pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec
 }
 
 fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
-    let known: Vec<_> = METADATA_FIELDS.split_whitespace().map(str::to_owned).collect();
+    let known_fields: Vec<_> = METADATA_FIELDS.split_whitespace().map(str::to_owned).collect();
     let mut warnings = Vec::new();
     for (index, object) in draft.objects().iter().enumerate() {
         for (name, _) in object["metadata"].as_object().into_iter().flatten() {
-            if !known.contains(name) && nearest_name(name, &known).is_some() {
+            if !known_fields.contains(name) && nearest_name(name, &known_fields).is_some() {
                 let field = draft.origin(&format!("objects[{index}].metadata.{name}"));
                 warnings.push(LessonError::new(field, |lang| {
-                    tr!(lang, lesson_warning_metadata, name = name) + &suggestion(name, &known, lang)
+                    tr!(lang, lesson_warning_metadata, name = name) + &suggestion(name, &known_fields, lang)
                 }));
             }
         }
@@ -107,8 +110,8 @@ fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
 /// blocks a deletion.
 fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonError> {
     let (names, scripted_finalizers) = (&world.cluster().names, &scenario.config.finalizer_controllers);
-    let terminating = world.api().objects().filter(|object| object.meta.is_deleting());
-    let blocking: Vec<_> = terminating
+    let terminating_objects = world.api().objects().filter(|object| object.meta.is_deleting());
+    let blocking_finalizers: Vec<_> = terminating_objects
         .flat_map(|object| object.meta.finalizers.iter())
         .filter(|&&finalizer| scripted_finalizers.iter().all(|entry| entry.0 != finalizer))
         .map(|&finalizer| names.text(finalizer).to_owned())
@@ -119,18 +122,18 @@ fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonErro
             .objects
             .iter()
             .any(|object| object.meta.finalizers.contains(&finalizer));
-        nearest_name(name, &blocking).filter(|_| !is_used)?;
+        nearest_name(name, &blocking_finalizers).filter(|_| !is_used)?;
         Some(LessonError::new("finalizers", |lang| {
-            tr!(lang, lesson_warning_finalizer, name = name) + &suggestion(name, &blocking, lang)
+            tr!(lang, lesson_warning_finalizer, name = name) + &suggestion(name, &blocking_finalizers, lang)
         }))
     })
 }
 
 fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Object) -> Option<LessonError> {
-    let (field, nodes) = (controllers_field(draft), &world.config().nodes);
+    let (field, node_config) = (controllers_field(draft), &world.config().nodes);
     if let Facts::Node(node) = &object.facts
-        && nodes.lifecycle
-        && !nodes.taint_eviction
+        && node_config.lifecycle
+        && !node_config.taint_eviction
         && node
             .taints
             .iter()
@@ -154,7 +157,7 @@ fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Ob
 
 /// The field that a warning about controllers points to: `controllers`, or else `kubeloupe` at the top of the file.
 fn controllers_field(draft: &ScenarioDraft) -> &'static str {
-    if draft.has("controllers") {
+    if draft.has_field("controllers") {
         "controllers"
     } else {
         "kubeloupe"

@@ -36,7 +36,7 @@ impl ScenarioDraft {
         self.tree.as_object_mut()?.remove(key)
     }
 
-    pub(super) fn has(&self, key: &str) -> bool {
+    pub(super) fn has_field(&self, key: &str) -> bool {
         !self.tree[key].is_null()
     }
 
@@ -84,8 +84,10 @@ impl ScenarioDraft {
             .into_iter()
             .filter_map(|draft| draft.tree.as_object())
             .flat_map(|fields| fields.keys());
-        let changed = keys.filter(|&key| self.tree[key] != base.tree[key]);
-        changed.map(|key| (key.clone(), self.tree[key].clone())).collect()
+        let changed_keys = keys.filter(|&key| self.tree[key] != base.tree[key]);
+        changed_keys
+            .map(|key| (key.clone(), self.tree[key].clone()))
+            .collect()
     }
 
     /// The path in the file of the first action whose target has the same name as `subject` (`Kind namespace/name`).
@@ -114,7 +116,7 @@ impl ScenarioDraft {
         for (key, value) in overrides {
             let origin = format!("{field}.{key}");
             match (key.as_str(), value) {
-                ("files", _) => return Err(files_not_allowed(&origin)),
+                ("files", _) => return Err(files_not_allowed_error(&origin)),
                 ("actions", Value::Array(actions)) => {
                     for (index, action) in actions.iter().enumerate() {
                         self.add_action(format!("{origin}[{index}]"), action.clone());
@@ -146,6 +148,7 @@ impl ScenarioDraft {
         draft
     }
 
+    /// Parses and validates the scenario.
     pub(super) fn read(&self) -> Result<Scenario, LessonError> {
         self.file().read().map_err(|mut error| {
             error.field = self.origin(&error.field);
@@ -165,14 +168,14 @@ impl ScenarioDraft {
 
     /// Converts the path of a field in this scenario to the path at which it is written in the lesson file.
     pub(super) fn origin(&self, field: &str) -> String {
-        let mapped = self.origins.iter().rev().find_map(|(path, origin)| {
+        let mapped_path = self.origins.iter().rev().find_map(|(path, origin)| {
             let rest = field.strip_prefix(path)?;
             (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{origin}{rest}"))
         });
-        mapped.unwrap_or_else(|| field.to_owned())
+        mapped_path.unwrap_or_else(|| field.to_owned())
     }
 }
 
-pub(super) fn files_not_allowed(field: &str) -> LessonError {
+pub(super) fn files_not_allowed_error(field: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_no_files).to_owned())
 }

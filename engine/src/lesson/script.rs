@@ -1,9 +1,9 @@
 //! Reads a lesson file and simulates its branches.
 
 use super::cursor::Cursor;
-use super::error::{check_length, check_unique, invalid_value};
+use super::error::{check_length, check_unique, invalid_value_error};
 use super::format::{self, LessonSpec, VariantSpec};
-use super::scenario_draft::{ScenarioDraft, files_not_allowed};
+use super::scenario_draft::{ScenarioDraft, files_not_allowed_error};
 use super::steps::{self, Branch, Scene};
 use super::text::is_language_tag;
 use super::{Challenge, LessonError, Text};
@@ -66,12 +66,12 @@ impl Script {
 
     /// The scenario of a scene's run, as JSON. An index that is too large selects the last scene or variant.
     pub fn scenario(&self, scene: usize, variant: usize) -> &str {
-        let pictures = &self.scenes[scene.min(self.scenes.len() - 1)].pictures;
-        &pictures[variant.min(pictures.len() - 1)].story.file().text
+        let cursors = &self.scenes[scene.min(self.scenes.len() - 1)].cursors;
+        &cursors[variant.min(cursors.len() - 1)].story.file().text
     }
 
     /// The scenes of the top-level steps, without those nested in options.
-    pub(super) fn main_line(&self) -> impl Iterator<Item = &Scene> {
+    pub(super) fn top_level_scenes(&self) -> impl Iterator<Item = &Scene> {
         self.scenes.iter().filter(|scene| scene.step.is_some())
     }
 
@@ -89,7 +89,7 @@ impl Script {
             .filter(|_| section.get("view").is_none())
             .unwrap_or(spec.view);
         if !spec.lang.is_empty() && !is_language_tag(&spec.lang) {
-            return Err(invalid_value("lesson.lang".into(), &spec.lang, "de, pt-BR"));
+            return Err(invalid_value_error("lesson.lang".into(), &spec.lang, "de, pt-BR"));
         }
         check_length("lesson.strings", spec.strings.len(), 0..=MAX_STRINGS)?;
         let strings = spec.strings.iter().map(|(key, text)| {
@@ -150,10 +150,10 @@ pub(super) fn split_lesson_section(source: Source<'_>) -> Result<(ScenarioDraft,
     }
     // This also reports invalid scenario fields at their original positions.
     if !files_needed(source, Limits::default())?.is_empty() {
-        return Err(files_not_allowed("files"));
+        return Err(files_not_allowed_error("files"));
     }
     let mut draft = ScenarioDraft::new(source.name, read_tree(source, Limits::default())?);
-    if !draft.has("kubeloupe") {
+    if !draft.has_field("kubeloupe") {
         // Parse the original text, whose error can explain why `kubeloupe` is missing.
         ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)).read()?;
     }

@@ -6,7 +6,7 @@
 
 use super::action::{UserAction, parse_duration_field};
 use super::cursor::Cursor;
-use super::error::{check_length, not_allowed, one_of_error, requires_error, unknown_name};
+use super::error::{check_length, not_allowed_error, one_of_error, requires_error, unknown_name_error};
 use super::format::{OptionSpec, StepSpec, VariantSpec};
 use super::goal::{Goal, read_expectations};
 use super::pattern::{EventOrTime, Pattern};
@@ -27,8 +27,8 @@ pub(super) struct Scene {
     pub text: Text,
     /// The index in the main line, or `None` in a side branch.
     pub step: Option<usize>,
-    /// What each variant (one of the runs shown side by side) displays.
-    pub pictures: Vec<Cursor>,
+    /// The displayed moment of each variant (one of the runs shown side by side).
+    pub cursors: Vec<Cursor>,
     /// The variant that the scene is about. A prediction always has one.
     pub variant: Option<usize>,
     pub goals: Rc<Vec<Goal>>,
@@ -43,9 +43,9 @@ pub(super) struct Scene {
 }
 
 impl Scene {
-    /// The picture of the variant that the scene is about.
-    pub(super) fn picture(&self) -> &Cursor {
-        &self.pictures[self.variant.unwrap_or(0)]
+    /// The cursor of the variant that the scene is about.
+    pub(super) fn cursor(&self) -> &Cursor {
+        &self.cursors[self.variant.unwrap_or(0)]
     }
 }
 
@@ -58,8 +58,8 @@ pub(super) struct Branch {
     /// The index of the scene that the option leads to.
     pub scene: usize,
     pub is_main: bool,
-    /// The first variant's run.
-    pub run: Cursor,
+    /// The cursor in the first variant's run, after the option is applied.
+    pub cursor: Cursor,
     pub expectations: Vec<Expectation>,
 }
 
@@ -105,7 +105,7 @@ pub(super) fn resolve(
     };
     let exits = match specs {
         Some(specs) => resolver.add_steps("lesson.steps", specs, state)?,
-        None => resolver.add_key_frames(state)?,
+        None => resolver.add_default_scenes(state)?,
     };
     if has_challenge {
         resolver.link_exits(&exits);
@@ -135,9 +135,9 @@ impl Resolver<'_> {
                         .into();
             }
             let mut question_cursor = state.cursors[question_variant].clone();
-            if let Some(next) = specs.get(index + 1).filter(|_| spec.ask.is_some()) {
+            if let Some(next_step) = specs.get(index + 1).filter(|_| spec.ask.is_some()) {
                 question_cursor =
-                    self.prediction_cursor(&next_field, next, &state.cursors, question_variant)?;
+                    self.prediction_cursor(&next_field, next_step, &state.cursors, question_variant)?;
             }
             let prediction =
                 Prediction::from_step(&field, spec, &question_cursor, &mut self.result.warnings)?;
@@ -165,29 +165,31 @@ impl Resolver<'_> {
                 None => vec![scene],
             };
         }
+        // Draw each scene from the run of the latest step that shares its events, so that the layout stays the same.
         for &scene in scenes.iter().rev() {
-            for (picture, later) in self.result.scenes[scene]
-                .pictures
+            for (cursor, later_cursor) in self.result.scenes[scene]
+                .cursors
                 .iter_mut()
                 .zip(&mut state.cursors)
             {
-                if !picture.share_layout_with(later) {
-                    later.clone_from(picture);
+                if !cursor.share_layout_with(later_cursor) {
+                    later_cursor.clone_from(cursor);
                 }
             }
         }
         Ok(exits)
     }
 
-    fn add_key_frames(&mut self, mut state: StepState) -> Result<Vec<usize>, LessonError> {
+    /// Adds one scene for each important event of the first variant, for a lesson without steps. Returns the exits.
+    fn add_default_scenes(&mut self, mut state: StepState) -> Result<Vec<usize>, LessonError> {
         let (story, mut exits) = (state.cursors[0].story.clone(), Vec::new());
-        let frames = story.key_frames();
-        if frames.len() > MAX_STEPS {
+        let event_indexes = story.key_frames();
+        if event_indexes.len() > MAX_STEPS {
             return Err(LessonError::new("lesson", |lang| {
                 FigureError::TooManyFrames(MAX_STEPS).describe(lang)
             }));
         }
-        for (step, index) in frames.into_iter().enumerate() {
+        for (step, index) in event_indexes.into_iter().enumerate() {
             let event = &story.events()[index];
             state.cursors[0].to = Moment::at_event(index);
             state.cursors[1..]
@@ -215,7 +217,7 @@ impl Resolver<'_> {
         self.result.scenes.push(Scene {
             text,
             step: (state.depth == 0).then_some(step),
-            pictures: state.cursors.clone(),
+            cursors: state.cursors.clone(),
             variant: None,
             goals: state.goals.clone(),
             prediction: None,
@@ -250,7 +252,7 @@ impl Resolver<'_> {
         for (index, option) in options.iter().enumerate() {
             let field = format!("{field}[{index}]");
             if option.name.is_some() {
-                return Err(not_allowed(format!("{field}.name")));
+                return Err(not_allowed_error(format!("{field}.name")));
             }
             let action = UserAction::new(field.clone(), option)?;
             let cursors = state.cursors.iter().map(|cursor| cursor.branch(&action));
@@ -267,7 +269,7 @@ impl Resolver<'_> {
                 action,
                 scene: self.result.scenes.len(),
                 is_main: option.steps.is_none(),
-                run: cursors[0].clone(),
+                cursor: cursors[0].clone(),
                 expectations: expectations.transpose()?.unwrap_or_default(),
             });
             let Some(steps) = &option.steps else {
@@ -310,16 +312,16 @@ impl Resolver<'_> {
     fn prediction_cursor(
         &self,
         field: &str,
-        next: &StepSpec,
+        next_step: &StepSpec,
         cursors: &[Cursor],
         question_variant: usize,
     ) -> Result<Cursor, LessonError> {
-        let options = next.options.as_deref().unwrap_or_default();
+        let options = next_step.options.as_deref().unwrap_or_default();
         let Some(main_index) = options.iter().position(|option| option.steps.is_none()) else {
             return Ok(cursors[question_variant].clone());
         };
         let mut next_cursors = cursors.to_vec();
-        self.advance(field, next, &mut next_cursors)?;
+        self.advance(field, next_step, &mut next_cursors)?;
         let action = UserAction::new(format!("{field}.options[{main_index}]"), &options[main_index])?;
         let mut cursor = next_cursors[question_variant].branch(&action)?;
         if cursors[question_variant].to.event < cursor.to.event {
@@ -328,7 +330,7 @@ impl Resolver<'_> {
         Ok(cursor)
     }
 
-    /// Moves the pictures to a step's `at`. Returns the variant that the step names.
+    /// Moves the cursors to a step's `at`. Returns the variant that the step names.
     fn advance(
         &self,
         field: &str,
@@ -370,7 +372,7 @@ impl Resolver<'_> {
             return Err(requires_error(field, "variants"));
         }
         let names = || self.variants.iter().map(|variant| variant.name.as_str());
-        (names().position(|known| known == name)).ok_or_else(|| unknown_name(&field, name, names()))
+        (names().position(|known| known == name)).ok_or_else(|| unknown_name_error(&field, name, names()))
     }
 }
 
@@ -383,47 +385,49 @@ fn seek(
     only_variant: Option<usize>,
     cursors: &mut [Cursor],
 ) -> Result<(), LessonError> {
-    let (mut now, mut unmatched_variants) = (None, Vec::new());
+    let (mut latest_time, mut unmatched_variants) = (None, Vec::new());
     for (index, cursor) in cursors.iter_mut().enumerate() {
         let events = cursor.story.events();
         // Search after the shown event, but include that event if it is `start` or `end`, because several steps can
         // match those.
-        let from = match cursor.to == Moment::default() {
+        let start_index = match cursor.to == Moment::default() {
             true => 0,
             false => (cursor.to.event + 1).min(events.len() - 1),
         };
-        let found = (from..events.len())
+        let found = (start_index..events.len())
             .filter(|&event_index| pattern.matches(&events[event_index]))
             .nth(nth - 1);
         match found.filter(|_| only_variant.is_none_or(|only_variant| only_variant == index)) {
             Some(event_index) => {
-                (cursor.to, now) = (
+                (cursor.to, latest_time) = (
                     Moment::at_event(event_index),
-                    now.max(Some(events[event_index].time)),
+                    latest_time.max(Some(events[event_index].time)),
                 )
             }
             None => unmatched_variants.push(index),
         }
     }
-    let Some(now) = now else {
+    let Some(latest_time) = latest_time else {
         let cursor = &cursors[only_variant.unwrap_or(0)];
-        let (earlier, later) = cursor.story.events().split_at(cursor.to.event + 1);
-        return Err(cursor.not_found_error(pattern, format!("{field}.at"), earlier, later));
+        let (earlier_events, later_events) = cursor.story.events().split_at(cursor.to.event + 1);
+        return Err(cursor.not_found_error(pattern, format!("{field}.at"), earlier_events, later_events));
     };
     unmatched_variants
         .into_iter()
-        .for_each(|index| advance_to_just_before(&mut cursors[index], now));
+        .for_each(|index| advance_to_just_before(&mut cursors[index], latest_time));
     Ok(())
 }
 
-/// Stops just before `now`, so that later steps can still match the events at that time.
-fn advance_to_just_before(cursor: &mut Cursor, now: Time) {
-    let last_earlier = cursor.story.events().iter().rposition(|event| event.time < now);
-    if let Some(last_earlier) = last_earlier.filter(|&last_earlier| last_earlier > cursor.to.event) {
-        cursor.to = Moment::at_event(last_earlier);
+/// Stops just before `time`, so that later steps can still match the events at that time.
+fn advance_to_just_before(cursor: &mut Cursor, time: Time) {
+    let preceding_index = cursor.story.events().iter().rposition(|event| event.time < time);
+    if let Some(preceding_index) =
+        preceding_index.filter(|&preceding_index| preceding_index > cursor.to.event)
+    {
+        cursor.to = Moment::at_event(preceding_index);
     }
     // Also advance this variant's clock, so that its countdowns and Lease ages keep pace with the other variants.
-    if cursor.to != cursor.story.last_moment() && now - cursor.event().time > Duration::from_secs(1) {
-        cursor.to = cursor.story.moment_at(Time(now.0 - 1));
+    if cursor.to != cursor.story.last_moment() && time - cursor.event().time > Duration::from_secs(1) {
+        cursor.to = cursor.story.moment_at(Time(time.0 - 1));
     }
 }

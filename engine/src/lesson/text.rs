@@ -75,17 +75,17 @@ impl Text {
 
     /// The styled parts, in order.
     pub fn spans(&self, lang: Lang) -> &[Span] {
-        &self.choose(lang.tag(), "").1
+        &self.best_translation(lang.tag(), "").1
     }
 
     /// The text without styles.
     pub fn plain(&self, lang: Lang) -> String {
-        Language::new(lang.tag(), "").plain(self)
+        Language::new(lang.tag(), "").plain_text(self)
     }
 
     /// The translation that best matches the requested language, or else the lesson's own language, or else English.
-    fn choose(&self, requested_tag: &str, default_tag: &str) -> &(String, Vec<Span>) {
-        let closest = |requested_tag: &str| {
+    fn best_translation(&self, requested_tag: &str, default_tag: &str) -> &(String, Vec<Span>) {
+        let closest_translation = |requested_tag: &str| {
             let find = |is_match: &dyn Fn(&str) -> bool| self.0.iter().find(|(tag, _)| is_match(tag));
             find(&|tag| tag.eq_ignore_ascii_case(requested_tag))
                 .or_else(|| find(&|tag| tag.eq_ignore_ascii_case(primary_subtag(requested_tag))))
@@ -95,7 +95,7 @@ impl Text {
         };
         [requested_tag, default_tag, "en"]
             .into_iter()
-            .find_map(closest)
+            .find_map(closest_translation)
             .unwrap_or(&self.0[0])
     }
 }
@@ -119,8 +119,9 @@ impl Language {
         }
     }
 
-    pub fn rich(&self, text: &Text) -> RichText {
-        let (tag, spans) = text.choose(&self.requested_tag, &self.default_tag);
+    /// The reader's translation of `text`, with its styles.
+    pub fn rich_text(&self, text: &Text) -> RichText {
+        let (tag, spans) = text.best_translation(&self.requested_tag, &self.default_tag);
         let tag = if tag.is_empty() { &self.default_tag } else { tag };
         let spans = spans.iter().map(|span| compiled::Span {
             text: span.text.clone(),
@@ -139,24 +140,29 @@ impl Language {
 
     /// Generated text that a lesson's `strings` can replace. `key` names the replacement, and `time` is the duration
     /// that the text states.
-    pub(super) fn replaceable(
+    pub(super) fn replaceable_text(
         &self,
         text: &str,
         key: Option<&'static str>,
         time: Option<Duration>,
     ) -> RichText {
-        let mut rich = self.rich(&Text::generated(self.label_lang, text));
+        let mut rich = self.rich_text(&Text::generated(self.label_lang, text));
         (rich.spans[0].key, rich.spans[0].seconds) = (key, time.map(|time| time.0 as f64 / 1e9));
         rich
     }
 
-    pub(super) fn plain(&self, text: &Text) -> String {
-        self.rich(text).spans.into_iter().map(|span| span.text).collect()
+    /// The reader's translation of `text`, without styles.
+    pub(super) fn plain_text(&self, text: &Text) -> String {
+        self.rich_text(text)
+            .spans
+            .into_iter()
+            .map(|span| span.text)
+            .collect()
     }
 
     /// Whether the translations of `first` and `second` that are chosen for this reader are in the same language.
     pub(super) fn is_same_language(&self, first: &Text, second: &Text) -> bool {
-        primary_subtag(&self.rich(first).lang) == primary_subtag(&self.rich(second).lang)
+        primary_subtag(&self.rich_text(first).lang) == primary_subtag(&self.rich_text(second).lang)
     }
 }
 
@@ -217,22 +223,26 @@ fn parse(markdown: &str) -> Vec<Span> {
     const PREFIX: &str = "x ";
     let line = PREFIX.to_owned() + &markdown.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
     let mut spans: Vec<Span> = Vec::new();
-    let (mut emphasis, mut strong, mut copied_end) = (0, 0, 0);
+    let (mut emphasis_depth, mut strong_depth, mut copied_end) = (0, 0, 0);
     for (event, range) in Parser::new(&line).into_offset_iter() {
         let mut text = "";
         match &event {
             _ if range.end <= copied_end => {}
-            Event::Start(Tag::Emphasis) => emphasis += 1,
-            Event::End(TagEnd::Emphasis) => emphasis -= 1,
-            Event::Start(Tag::Strong) => strong += 1,
-            Event::End(TagEnd::Strong) => strong -= 1,
+            Event::Start(Tag::Emphasis) => emphasis_depth += 1,
+            Event::End(TagEnd::Emphasis) => emphasis_depth -= 1,
+            Event::Start(Tag::Strong) => strong_depth += 1,
+            Event::End(TagEnd::Strong) => strong_depth -= 1,
             Event::Start(Tag::Paragraph) | Event::End(_) => {}
             // An entity such as `&amp;` stays as it was written.
             Event::Text(_) if line[range.clone()].starts_with('&') => text = &line[range],
             Event::Text(content) | Event::Code(content) => text = content,
             _ => (copied_end, text) = (range.end, &line[range]),
         }
-        let (code, emphasis, strong) = (matches!(event, Event::Code(_)), emphasis > 0, strong > 0);
+        let (code, emphasis, strong) = (
+            matches!(event, Event::Code(_)),
+            emphasis_depth > 0,
+            strong_depth > 0,
+        );
         match spans.last_mut() {
             _ if text.is_empty() => {}
             Some(last) if (last.code, last.emphasis, last.strong) == (code, emphasis, strong) => {

@@ -67,6 +67,7 @@ pub(super) struct KnownNames {
 }
 
 impl KnownNames {
+    /// Adds the names that occur in one simulated run.
     pub(super) fn add(&mut self, story: &Story) {
         let scenario = story.scenario();
         let drawn_subjects = story
@@ -106,14 +107,14 @@ impl KnownNames {
                 warnings.extend(self.check_pattern(format!("{field}.{key}"), pattern));
             }
         }
-        let options = script
+        let option_targets = script
             .branches
             .iter()
             .map(|branch| (&branch.action, &branch.subject));
-        let moves = challenge
+        let move_targets = challenge
             .flat_map(|challenge| &challenge.moves)
             .map(|authored_move| (&authored_move.action, &authored_move.subject_pattern));
-        for (action, subject) in options.chain(moves) {
+        for (action, subject) in option_targets.chain(move_targets) {
             warnings.extend(
                 subject
                     .as_ref()
@@ -130,11 +131,11 @@ impl KnownNames {
                     .subjects
                     .iter()
                     .filter_map(|subject| Some(subject.split_once(' ')?.0.to_owned()));
-                let known: Vec<_> = kinds.chain(self.subjects.iter().cloned()).collect();
+                let known_names: Vec<_> = kinds.chain(self.subjects.iter().cloned()).collect();
                 warnings.push(unknown_name_warning(
                     format!("lesson.hide[{index}]"),
                     entry,
-                    &known,
+                    &known_names,
                 ));
             }
         }

@@ -20,6 +20,7 @@ type PodCaption = fn(Lang, &str, usize) -> String;
 pub(crate) struct NodeEvents {
     pub(crate) timeline: Timeline,
     faults: FaultEvents,
+    /// Whether the Lease circuit breaker is open, which pauses health checks.
     breaker_open: bool,
     /// Whether to omit the events for heartbeats and for Pods that become not ready.
     is_condensed: bool,
@@ -31,7 +32,7 @@ pub(crate) struct NodeEvents {
 struct PodBatch {
     name: &'static str,
     count: usize,
-    /// The event of the current step.
+    /// The subject, importance and caption of the event to add at the end of the current step.
     pending: Option<(String, Importance, PodCaption)>,
 }
 
@@ -58,7 +59,7 @@ impl NodeEvents {
                 self.batches.iter_mut().for_each(Vec::clear);
             }
             Action::Fault(Fault::RestartControllers) => {
-                let event = timeline.add(step, "fault", "", Importance::Phase);
+                let event = timeline.add(step, "fault", "", Importance::StartsPhase);
                 event
                     .detail("restartControllers")
                     .caption(|lang, _, _| tr!(lang, node_event_restart).into());
@@ -66,7 +67,7 @@ impl NodeEvents {
             Action::Client(request) => {
                 let cluster = step.world.cluster();
                 let text = describe_request(&cluster.names, &cluster.kinds, request);
-                let event = timeline.add(step, "request", "", Importance::Phase);
+                let event = timeline.add(step, "request", "", Importance::StartsPhase);
                 event.caption(move |lang, _, _| tr!(lang, node_event_request, request = text));
             }
             _ => self.faults.observe(timeline, step),
@@ -150,10 +151,10 @@ impl NodeEvents {
                 } else {
                     Importance::First
                 };
-                let limit = step.world.config().nodes.flags.large_cluster_size_threshold;
+                let large_zone_threshold = step.world.config().nodes.flags.large_cluster_size_threshold;
                 let event = timeline.add(step, "zoneState", &zone_name(zone, names), importance);
                 event.detail(to.text()).caption(move |lang, name, _| {
-                    let is_large = i64::from(size) > i64::from(limit);
+                    let is_large = i64::from(size) > i64::from(large_zone_threshold);
                     let cause = match to {
                         _ if all_down => "all",
                         ZoneState::PartialDisruption if !is_large => "small",
@@ -163,7 +164,13 @@ impl NodeEvents {
                         _ => "normal",
                     };
                     let rate = describe_rate(lang, rate);
-                    let rate = tr!(lang, node_event_rate, cause = cause, limit = limit, rate = rate);
+                    let rate = tr!(
+                        lang,
+                        node_event_rate,
+                        cause = cause,
+                        limit = large_zone_threshold,
+                        rate = rate
+                    );
                     let state = to.text();
                     tr!(
                         lang,

@@ -19,7 +19,7 @@ pub(super) struct FaultEvents {
     kubelets: Map<Name, Kubelet>,
     /// The time of each kubelet's next heartbeat, and whether its last heartbeat renewed its Lease.
     heartbeats: Map<Name, (Time, Option<bool>)>,
-    has_heartbeat: bool,
+    has_reported_heartbeat: bool,
     /// The time at which the Lease cache stalled. It is cleared once the `cacheBehind` event has been reported.
     stalled_at: Option<Time>,
 }
@@ -60,7 +60,7 @@ impl FaultEvents {
         let Some(controllers) = step.world.nodes() else {
             return;
         };
-        let (node, id) = match fault {
+        let (node, fault_id) = match fault {
             NodeFault::Node { node, down } => return self.record_outage(timeline, step, node, down),
             NodeFault::Zone { zone, down } => {
                 let nodes = step.world.api().of_kind(controllers.kinds().node);
@@ -76,7 +76,9 @@ impl FaultEvents {
                 let cluster = step.world.cluster();
                 let kind = cluster.names.text(cluster.kinds.get(kind).kind).to_owned();
                 let name = if stalls { "cacheStalled" } else { "cacheResumed" };
-                let event = timeline.add(step, name, "", Importance::Phase).detail(&kind);
+                let event = timeline
+                    .add(step, name, "", Importance::StartsPhase)
+                    .detail(&kind);
                 return event
                     .caption(move |lang, _, _| tr!(lang, node_event_cache, stalls = stalls, kind = kind));
             }
@@ -93,11 +95,11 @@ impl FaultEvents {
         }
         let subject = node.map(|node| node_subject(step, node)).unwrap_or_default();
         let event = timeline
-            .add(step, "fault", &subject, Importance::Phase)
-            .detail(id);
+            .add(step, "fault", &subject, Importance::StartsPhase)
+            .detail(fault_id);
         event.caption(move |lang, name, count| {
             let nodes = tr!(lang, node_event_nodes, name = name, count = count);
-            tr!(lang, node_event_fault, fault = id, nodes = nodes)
+            tr!(lang, node_event_fault, fault = fault_id, nodes = nodes)
         });
     }
 
@@ -106,14 +108,15 @@ impl FaultEvents {
         let config = &step.world.config().nodes;
         let (interval, grace) = (config.renew_interval, config.flags.monitor_grace_period);
         for (node, kubelet) in kubelets(step) {
-            let (due, renewed) = self.heartbeats.entry(node).or_insert((kubelet.next, None));
-            if std::mem::replace(due, kubelet.next) == kubelet.next {
+            let (next_heartbeat, previously_renewed) =
+                self.heartbeats.entry(node).or_insert((kubelet.next, None));
+            if std::mem::replace(next_heartbeat, kubelet.next) == kubelet.next {
                 continue;
             }
             let renews = kubelet.renews && !kubelet.down;
-            match (renewed.replace(renews), renews) {
+            match (previously_renewed.replace(renews), renews) {
                 (None, true) => {
-                    let is_first = !std::mem::replace(&mut self.has_heartbeat, true);
+                    let is_first = !std::mem::replace(&mut self.has_reported_heartbeat, true);
                     let importance = if is_first && self.heartbeats.len() <= MAX_NODES_FOR_HEARTBEAT {
                         Importance::First
                     } else {
@@ -144,7 +147,7 @@ impl FaultEvents {
         }
         let grace = step.world.config().nodes.flags.monitor_grace_period;
         let name = if down { "nodeDown" } else { "nodeUp" };
-        let event = timeline.add(step, name, &node_subject(step, node), Importance::Phase);
+        let event = timeline.add(step, name, &node_subject(step, node), Importance::StartsPhase);
         event.caption(move |lang, name, count| match down {
             true => tr!(
                 lang,

@@ -8,6 +8,7 @@ use std::rc::Rc;
 /// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
 #[derive(Clone, Debug)]
 pub struct NodeHistory {
+    /// The zones and nodes. The other fields use its indexes.
     pub roster: Rc<Roster>,
     /// The largest number of nodes that were not ready at one time.
     pub peak_not_ready: usize,
@@ -32,7 +33,7 @@ pub struct NodeHistory {
     pub(crate) marks: u16,
     /// The moment of every sample.
     pub(crate) moments: Vec<Moment>,
-    /// The samples at which anything but a Lease changed, each with the [`layer`] bits of what changed.
+    /// The moments at which anything other than a Lease changed, each with the [`layer`] bits of what changed.
     pub(crate) changes: Vec<(Moment, u8)>,
 }
 
@@ -66,10 +67,10 @@ pub struct ZoneSample {
     pub limiter: Option<Limiter>,
     pub counts: NodeCounts,
     /// The length of the taint queue.
-    pub queued: usize,
-    /// The nodes that have passed the rate limiter so far.
+    pub queue_length: usize,
+    /// The number of nodes that have passed the rate limiter so far.
     pub tainted: usize,
-    /// The Pods that have been evicted so far.
+    /// The number of Pods that have been evicted so far.
     pub evicted: usize,
     /// The indexes of the first nodes in the taint queue.
     pub(crate) queue: Vec<usize>,
@@ -134,7 +135,7 @@ impl NodeHistory {
     }
 
     /// The last sample of each zone.
-    pub fn totals(&self) -> impl Iterator<Item = &ZoneSample> {
+    pub fn last_zone_samples(&self) -> impl Iterator<Item = &ZoneSample> {
         self.zones.iter().filter_map(Track::last)
     }
 
@@ -148,23 +149,25 @@ impl NodeHistory {
 
     /// The state of a node after all steps up to `time`.
     pub fn node_at(&self, node: usize, time: Time) -> NodeStateFlags {
-        self.node(node, self.moment_at(time).position)
+        self.node_at_position(node, self.moment_at(time).position)
     }
 
     /// When the node's Lease was last renewed. `None` in a large cluster.
     pub fn lease_renewal(&self, node: usize, time: Time) -> Option<Time> {
-        self.renewal(node, &self.lease_renewals.get(node)?[0], self.moment_at(time))
+        self.last_renewal(node, &self.lease_renewals.get(node)?[0], self.moment_at(time))
     }
 
     /// The last renewal of a node's Lease, in the API server or in the cache. If `track` was up to date when the clock
     /// jumped to the end of the run, the skipped renewals are extrapolated.
-    pub(crate) fn renewal(&self, node: usize, track: &Track<Time>, moment: Moment) -> Option<Time> {
-        let (sampled, interval) = (*track.at(moment.position)?, self.renew_interval);
+    pub(crate) fn last_renewal(&self, node: usize, track: &Track<Time>, moment: Moment) -> Option<Time> {
+        let (sampled_time, interval) = (*track.at(moment.position)?, self.renew_interval);
         Some(match self.skipped_renewals[node] {
-            Some(first_skipped) if first_skipped <= moment.time && first_skipped - sampled <= interval => {
+            Some(first_skipped)
+                if first_skipped <= moment.time && first_skipped - sampled_time <= interval =>
+            {
                 Time(moment.time.0 - (moment.time - first_skipped).0 % interval.0.max(1))
             }
-            _ => sampled,
+            _ => sampled_time,
         })
     }
 
@@ -180,7 +183,7 @@ impl NodeHistory {
             })
     }
 
-    pub(crate) fn node(&self, node: usize, position: usize) -> NodeStateFlags {
+    pub(crate) fn node_at_position(&self, node: usize, position: usize) -> NodeStateFlags {
         let flags = self.nodes[node].at(position).copied();
         flags.unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT))
     }

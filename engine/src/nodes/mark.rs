@@ -51,16 +51,16 @@ impl NodeStateFlags {
 
     /// The state of a node and its kubelet. `draining` is whether pods were evicted from it, and `skipped` whether the
     /// last health check skipped it.
-    pub fn of(world: &World, name: Name, draining: bool, skipped: bool) -> Option<Self> {
+    pub fn from_world(world: &World, name: Name, draining: bool, skipped: bool) -> Option<Self> {
         let (kind, namespace) = (world.nodes()?.kinds().node, Name::EMPTY);
-        let stored = NodeStateFlags::from_node(world.api().get(&ObjectKey {
+        let stored_flags = NodeStateFlags::from_node(world.api().get(&ObjectKey {
             kind,
             namespace,
             name,
         })?);
         let kubelet = world.nodes()?.kubelets()?.get(name)?;
         let is_degraded = !kubelet.renews || !kubelet.posts || kubelet.behind != Duration::ZERO;
-        let flags = stored
+        let flags = stored_flags
             .with(
                 NodeStateFlags::SILENT,
                 kubelet.down || !(kubelet.renews || kubelet.posts),
@@ -68,7 +68,7 @@ impl NodeStateFlags {
             .with(NodeStateFlags::DEGRADED, is_degraded)
             .with(
                 NodeStateFlags::DRAINING,
-                draining && stored.has(NodeStateFlags::TAINTED),
+                draining && stored_flags.has(NodeStateFlags::TAINTED),
             )
             .with(NodeStateFlags::SKIPPED, skipped);
         Some(flags)
@@ -106,9 +106,9 @@ impl NodeStateFlags {
         ];
         let secondary_marks = secondary_marks
             .into_iter()
-            .filter(|&(bit, other)| self.has(bit) && other != self.mark());
+            .filter(|&(bit, mark)| self.has(bit) && mark != self.mark());
         let mut labels = vec![self.mark().label(lang)];
-        labels.extend(secondary_marks.map(|(_, other)| other.label(lang)));
+        labels.extend(secondary_marks.map(|(_, mark)| mark.label(lang)));
         labels.extend(
             (self.has(NodeStateFlags::DEGRADED) && !self.has(NodeStateFlags::SILENT))
                 .then(|| tr!(lang, nodes_mark_degraded)),

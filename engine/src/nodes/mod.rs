@@ -1,7 +1,7 @@
-//! The state of nodes and zones over time, as the Nodes lens and figures show it.
+//! The state of nodes and zones over time, as the app's nodes view and figures show it.
 //!
 //! A [`NodeRecorder`] samples a run into a [`NodeHistory`], which `figure::ZonePicture` draws. A [`NodeReport`] adds
-//! the key steps and their captions.
+//! the key steps, at which playback stops, and their captions.
 
 mod events;
 mod faults;
@@ -47,7 +47,7 @@ pub fn evicted_from(effect: &Effect) -> Option<Name> {
 }
 
 /// The label of a zone's state. `None` is a zone that the controller has not evaluated.
-pub fn zone_state(lang: Lang, state: Option<ZoneState>) -> &'static str {
+pub fn zone_state_label(lang: Lang, state: Option<ZoneState>) -> &'static str {
     match state {
         None | Some(ZoneState::Empty) => tr!(lang, nodes_state_none),
         Some(ZoneState::Initial) => tr!(lang, nodes_state_initial),

@@ -17,10 +17,10 @@ pub(super) struct PodTracker {
 }
 
 impl PodTracker {
-    pub(super) fn new(nodes: usize, max_pods: usize) -> Self {
+    pub(super) fn new(node_count: usize, max_pods: usize) -> Self {
         PodTracker {
             indexes: Map::default(),
-            slots: vec![Vec::new(); nodes],
+            slots: vec![Vec::new(); node_count],
             max_pods,
         }
     }
@@ -68,15 +68,15 @@ impl PodTracker {
         }
         let mut is_changed = false;
         for (index, &sample) in samples.iter().enumerate() {
-            let (earlier, [pod, ..]) = pods.split_at_mut(index) else {
+            let (earlier_pods, [pod, ..]) = pods.split_at_mut(index) else {
                 break;
             };
             if pod.is_new && pod.samples.last().is_none() && pod.owner.is_some() {
-                pod.replaces = earlier.iter().zip(&samples).position(|(old, sample)| {
+                pod.replaces = earlier_pods.iter().zip(&samples).position(|(old, sample)| {
                     let is_deleted = matches!(sample, PodSample::Terminating | PodSample::Removed);
                     is_deleted && old.owner == pod.owner && !old.is_replaced
                 });
-                pod.replaces.inspect(|&old| earlier[old].is_replaced = true);
+                pod.replaces.inspect(|&old| earlier_pods[old].is_replaced = true);
             }
             is_changed |= pod.samples.set(position, sample);
         }

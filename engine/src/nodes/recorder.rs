@@ -91,16 +91,16 @@ impl DirtyState {
 
 impl NodeRecorder {
     pub fn new(roster: Rc<Roster>, config: &Config) -> Self {
-        let (nodes, zones) = (roster.nodes.len(), roster.zones.len());
-        let lease_count = if nodes <= MAX_LEASES { nodes } else { 0 };
-        let tracks_pods = lease_count > 0 && roster.pods <= MAX_PODS;
+        let (node_count, zone_count) = (roster.nodes.len(), roster.zones.len());
+        let lease_count = if node_count <= MAX_LEASES { node_count } else { 0 };
+        let tracks_pods = lease_count > 0 && roster.pod_count <= MAX_PODS;
         NodeRecorder {
             events: NodeEvents::condensed(!tracks_pods),
             moment: Moment::default(),
-            pods: tracks_pods.then(|| PodTracker::new(nodes, 2 * MAX_PODS)),
-            zones: vec![ZoneSample::default(); zones],
+            pods: tracks_pods.then(|| PodTracker::new(node_count, 2 * MAX_PODS)),
+            zones: vec![ZoneSample::default(); zone_count],
             renew_times: vec![[None; 2]; lease_count],
-            draining: vec![false; nodes],
+            draining: vec![false; node_count],
             skipped: Set::default(),
             dirty: DirtyState::all(),
             history: NodeHistory {
@@ -109,8 +109,8 @@ impl NodeRecorder {
                 flags: config.nodes.flags,
                 has_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
                 has_eviction: config.nodes.taint_eviction,
-                zones: vec![Track::default(); zones],
-                nodes: vec![Track::default(); nodes],
+                zones: vec![Track::default(); zone_count],
+                nodes: vec![Track::default(); node_count],
                 lease_renewals: vec![Default::default(); lease_count],
                 skipped_renewals: vec![None; lease_count],
                 renew_interval: config.nodes.renew_interval,
@@ -165,6 +165,7 @@ impl NodeRecorder {
         }
     }
 
+    /// Counts the taint or eviction in `effect`, and marks the state that it changed as dirty.
     fn observe(&mut self, effect: &Effect) {
         let (roster, dirty) = (&self.history.roster, &mut self.dirty);
         match effect {
@@ -218,7 +219,7 @@ impl NodeRecorder {
             };
             Some(NodeStateFlags::from_node(world.api().get(&key)?))
         };
-        let flags = NodeStateFlags::of(
+        let flags = NodeStateFlags::from_world(
             world,
             node.id,
             self.draining[index],
@@ -239,11 +240,11 @@ impl NodeRecorder {
     /// Returns the layers that have changed.
     fn sample_zones(&mut self, controllers: &Nodes) -> u8 {
         let (history, mut layers) = (&mut self.history, 0);
-        let not_ready = self
+        let not_ready_counts = self
             .zones
             .iter()
             .map(|zone| zone.counts.total - zone.counts.ready);
-        history.peak_not_ready = history.peak_not_ready.max(not_ready.sum());
+        history.peak_not_ready = history.peak_not_ready.max(not_ready_counts.sum());
         for (index, zone) in self.zones.iter_mut().enumerate() {
             let key = history.roster.zones[index].key;
             let controller_zone = controllers.lifecycle().and_then(|lifecycle| lifecycle.zone(key));
@@ -253,20 +254,21 @@ impl NodeRecorder {
             let heap = queue.map_or(&[][..], |queue| queue.queue().heap());
             let head = heap.first().and_then(|entry| history.roster.find(entry.value));
             // Sort a long queue only if its length or head has changed. Sorting it at every sample would be slow.
-            if (heap.len(), head.as_ref()) != (zone.queued, zone.queue.first())
+            if (heap.len(), head.as_ref()) != (zone.queue_length, zone.queue.first())
                 || heap.len() <= MAX_QUEUED_NODES
             {
                 let entries = queue.map(|queue| queue.queue().in_order()).unwrap_or_default();
                 let nodes = entries
                     .iter()
                     .filter_map(|entry| history.roster.find(entry.value));
-                (zone.queued, zone.queue) = (heap.len(), nodes.take(MAX_QUEUED_NODES).collect());
+                (zone.queue_length, zone.queue) = (heap.len(), nodes.take(MAX_QUEUED_NODES).collect());
             }
             if let Some(old) = history.zones[index].last() {
                 let is_admission = zone.tainted > old.tainted;
                 let is_limiter_replaced = !is_admission && zone.limiter != old.limiter;
                 layers |= (layer::ZONES * u8::from(zone.state != old.state || is_limiter_replaced))
-                    | (layer::QUEUES * u8::from((zone.queued, &zone.queue) != (old.queued, &old.queue)))
+                    | (layer::QUEUES
+                        * u8::from((zone.queue_length, &zone.queue) != (old.queue_length, &old.queue)))
                     | (layer::ADMISSION * u8::from(is_admission))
                     | (layer::PODS * u8::from(zone.evicted != old.evicted));
             }
@@ -289,16 +291,16 @@ impl NodeRecorder {
     /// advances, and the recorded time is that of the observation.
     fn sample_leases(&mut self, world: &World, informer: InformerId) {
         let cache = world.informers().get(informer);
-        for (index, latest) in self.renew_times.iter_mut().enumerate() {
+        for (index, latest_times) in self.renew_times.iter_mut().enumerate() {
             let key = ObjectKey {
                 kind: informer.kind,
                 namespace: Name::NODE_LEASE_NAMESPACE,
                 name: self.history.roster.nodes[index].id,
             };
-            let copies = [world.api().get(&key), cache.and_then(|cache| cache.get(&key))];
-            for ((lease, latest), track) in copies
+            let leases = [world.api().get(&key), cache.and_then(|cache| cache.get(&key))];
+            for ((lease, latest), track) in leases
                 .into_iter()
-                .zip(latest)
+                .zip(latest_times)
                 .zip(&mut self.history.lease_renewals[index])
             {
                 let renew_time = match lease.map(|lease| &lease.facts) {
@@ -308,8 +310,8 @@ impl NodeRecorder {
                 if renew_time > *latest || track.last().is_none() {
                     *latest = renew_time;
                     // For a Lease of the initial state, use its own `renewTime`.
-                    let initial = renew_time.filter(|_| self.moment.time == Time::START);
-                    track.set(self.moment.position, initial.unwrap_or(self.moment.time));
+                    let initial_time = renew_time.filter(|_| self.moment.time == Time::START);
+                    track.set(self.moment.position, initial_time.unwrap_or(self.moment.time));
                 }
             }
         }

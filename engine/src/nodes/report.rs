@@ -41,10 +41,10 @@ pub struct NodeReport {
 
 impl NodeHistory {
     /// Summarizes a run with these numbers of tainted nodes and evicted Pods.
-    pub(crate) fn end_caption(&self, taints: usize, pods: usize, lang: Lang) -> String {
-        match taints > 0 && !self.has_eviction {
+    pub(crate) fn end_caption(&self, tainted_count: usize, evicted_count: usize, lang: Lang) -> String {
+        match tainted_count > 0 && !self.has_eviction {
             true => tr!(lang, node_event_end_eviction_off).to_owned(),
-            false => tr!(lang, node_event_end, taints = taints, pods = pods),
+            false => tr!(lang, node_event_end, taints = tainted_count, pods = evicted_count),
         }
     }
 }
@@ -90,9 +90,9 @@ impl NodeReport {
             }
             start += events.len();
         }
-        let avoided = world.nodes().map_or(&[][..], |nodes| nodes.avoided_taints());
+        let avoided_taints = world.nodes().map_or(&[][..], |nodes| nodes.avoided_taints());
         Some(NodeReport {
-            avoided_taints: avoided.iter().map(|&(time, _)| time).collect(),
+            avoided_taints: avoided_taints.iter().map(|&(time, _)| time).collect(),
             history,
             log,
             is_complete,
@@ -116,10 +116,10 @@ impl NodeReport {
         match step.filter(|_| time - last.time <= KEY_STEP_WINDOW) {
             Some(step) => self.step_caption(&self.log[step.start..past_count], time, lang),
             None if self.is_complete && time >= self.history.end() => {
-                let totals = || self.history.totals();
-                let taints: usize = totals().map(|zone| zone.tainted).sum();
-                let pods: usize = totals().map(|zone| zone.evicted).sum();
-                self.history.end_caption(taints, pods, lang)
+                let last_samples = || self.history.last_zone_samples();
+                let tainted_count: usize = last_samples().map(|zone| zone.tainted).sum();
+                let evicted_count: usize = last_samples().map(|zone| zone.evicted).sum();
+                self.history.end_caption(tainted_count, evicted_count, lang)
             }
             None => self.next_taint_caption(time, lang).unwrap_or_else(|| {
                 let (time, event) = (format_time(lang, last.time), last.caption(lang));
@@ -177,11 +177,11 @@ impl NodeReport {
     fn next_taint_caption(&self, time: Time, lang: Lang) -> Option<String> {
         let (history, position) = (&self.history, self.history.moment_at(time).position);
         let zones = history.zones.iter().filter_map(|zone| zone.at(position));
-        let heads =
+        let next_taints =
             zones.filter_map(|zone| Some((zone.limiter.as_ref()?.next_token(time)?, *zone.queue.first()?)));
-        let (wait, node) = heads.min()?;
-        let wait = format_duration(lang, Duration::from_secs(super::whole_seconds(wait)));
+        let (delay, node) = next_taints.min()?;
+        let delay = format_duration(lang, Duration::from_secs(super::whole_seconds(delay)));
         let name = history.roster.nodes[node].name.as_str();
-        Some(tr!(lang, node_caption_next_taint, name = name, time = wait))
+        Some(tr!(lang, node_caption_next_taint, name = name, time = delay))
     }
 }

@@ -17,7 +17,7 @@ pub struct Roster {
     pub zones: Vec<RosterZone>,
     pub nodes: Vec<RosterNode>,
     /// The number of Pods at the start.
-    pub pods: usize,
+    pub pod_count: usize,
     indexes: Map<Name, usize>,
 }
 
@@ -31,6 +31,7 @@ pub struct RosterZone {
 
 #[derive(Debug)]
 pub struct RosterNode {
+    /// The interned form of `name`.
     pub id: Name,
     pub name: String,
     /// An index into [`Roster::zones`].
@@ -41,19 +42,22 @@ impl Roster {
     pub fn new(scenario: &Scenario) -> Self {
         let mut roster = Roster::default();
         let (names, kinds) = (&scenario.cluster.names, NodeKinds::of(&scenario.cluster));
-        let created = scenario.actions.iter().filter_map(|timed| match &timed.action {
-            Action::Client(request) => match &request.verb {
-                Verb::Create(create) => Some(&create.object),
+        let created_objects = scenario
+            .actions
+            .iter()
+            .filter_map(|timed_action| match &timed_action.action {
+                Action::Client(request) => match &request.verb {
+                    Verb::Create(create) => Some(&create.object),
+                    _ => None,
+                },
                 _ => None,
-            },
-            _ => None,
-        });
+            });
         let mut zones: Map<Name, ZoneKey> = Map::default();
-        for object in created.chain(scenario.objects.iter().map(|object| &**object)) {
+        for object in created_objects.chain(scenario.objects.iter().map(|object| &**object)) {
             if kinds.is_some_and(|kinds| kinds.node == object.kind) {
                 zones.insert(object.meta.name, ZoneKey::of(object));
             }
-            roster.pods += usize::from(matches!(object.facts, Facts::Pod(_)));
+            roster.pod_count += usize::from(matches!(object.facts, Facts::Pod(_)));
         }
         let mut nodes: Vec<_> = zones.iter().map(|(name, zone)| (*name, *zone)).collect();
         sort_by(&mut nodes, |left, right| {

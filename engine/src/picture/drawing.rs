@@ -35,13 +35,13 @@ pub struct Group {
     /// Circular gauges, in front of the shapes.
     #[serde(default, skip_serializing_if = "is_default")]
     dials: Vec<Dial>,
-    /// The key of the group from which this group travels when it appears.
+    /// The key of the group from which this group moves in when it appears.
     #[serde(default, skip_serializing_if = "is_default")]
     from: Option<String>,
-    /// The key of the group to which this group travels when it disappears.
+    /// The key of the group to which this group moves when it disappears.
     #[serde(default, skip_serializing_if = "is_default")]
     to: Option<String>,
-    /// The control point of the quadratic curve on which the group's centre travels to its position.
+    /// The control point of the quadratic curve along which the group's centre moves to its position.
     #[serde(default, skip_serializing_if = "is_default")]
     via: Option<[f64; 2]>,
     /// Makes the group a button in the app, and identifies it.
@@ -50,6 +50,7 @@ pub struct Group {
     /// Whether the user can drag a line between this control and another that has a handle.
     #[serde(default, skip_serializing_if = "is_default")]
     handle: bool,
+    /// The opacity of the shapes that are added next. `None` is opaque.
     #[serde(skip)]
     opacity: Option<f64>,
 }
@@ -85,6 +86,7 @@ pub enum Shape {
         opacity: Option<f64>,
     },
     Path {
+        /// The path data, as in SVG's `d` attribute.
         d: String,
         #[serde(default, skip_serializing_if = "is_default")]
         fill: Option<Ink>,
@@ -103,6 +105,7 @@ pub enum Shape {
         anchor: Option<Anchor>,
         #[serde(default, skip_serializing_if = "is_default")]
         bold: bool,
+        /// Whether the text is monospaced.
         #[serde(default, skip_serializing_if = "is_default")]
         mono: bool,
         /// Whether the text is struck through.
@@ -168,13 +171,13 @@ impl Group {
         &self.dials
     }
 
-    /// When this group appears, it travels from the centre of the group with this key.
+    /// When this group appears, it moves in from the centre of the group with this key.
     pub fn enter_from(&mut self, key: impl Into<String>) -> &mut Self {
         self.from = Some(key.into());
         self
     }
 
-    /// When this group disappears, it travels to the centre of the group with this key.
+    /// When this group disappears, it moves to the centre of the group with this key.
     pub fn exit_to(&mut self, key: impl Into<String>) -> &mut Self {
         self.to = Some(key.into());
         self

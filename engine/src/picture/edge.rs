@@ -90,16 +90,20 @@ pub(super) fn edge_segments(line: &[Point]) -> Vec<PathSegment> {
         return Vec::new();
     };
     let mut segments = vec![PathSegment::Move(first)];
-    let mut last = first;
+    let mut previous = first;
     for &point in points {
-        let middle = f64::midpoint(last.y, point.y);
-        let control_x = if last.y == point.y { last.x } else { point.x };
+        let middle_y = f64::midpoint(previous.y, point.y);
+        let control_x = if previous.y == point.y {
+            previous.x
+        } else {
+            point.x
+        };
         segments.push(PathSegment::Curve(
-            Point::new(last.x, middle),
-            Point::new(control_x, middle),
+            Point::new(previous.x, middle_y),
+            Point::new(control_x, middle_y),
             point,
         ));
-        last = point;
+        previous = point;
     }
     segments
 }
@@ -120,22 +124,22 @@ fn arrowhead(segments: &[PathSegment], size: f64) -> Vec<PathSegment> {
     let Some(&PathSegment::Curve(_, control, tip)) = segments.last() else {
         return Vec::new();
     };
-    let (x, y) = (tip.x - control.x, tip.y - control.y);
-    let length = x.hypot(y).max(1e-9);
-    let (x, y) = (x / length * size, y / length * size);
+    let (dx, dy) = (tip.x - control.x, tip.y - control.y);
+    let length = dx.hypot(dy).max(1e-9);
+    let (dx, dy) = (dx / length * size, dy / length * size);
     let base = Point {
-        x: tip.x - x,
-        y: tip.y - y,
+        x: tip.x - dx,
+        y: tip.y - dy,
     };
     vec![
         PathSegment::Move(tip),
         PathSegment::Line(Point {
-            x: base.x - y / 2.0,
-            y: base.y + x / 2.0,
+            x: base.x - dy / 2.0,
+            y: base.y + dx / 2.0,
         }),
         PathSegment::Line(Point {
-            x: base.x + y / 2.0,
-            y: base.y - x / 2.0,
+            x: base.x + dy / 2.0,
+            y: base.y - dx / 2.0,
         }),
         PathSegment::Close,
     ]

@@ -41,7 +41,7 @@ impl Layout for Fitted {
         let mut occupied = Vec::new();
         for nodes in components {
             let local_index = |node| nodes.binary_search(node).ok();
-            let (indexes, edges): (Vec<_>, Vec<_>) = (edges.iter().enumerate())
+            let (edge_indexes, edges): (Vec<_>, Vec<_>) = (edges.iter().enumerate())
                 .filter_map(|(index, edge)| Some((index, (local_index(&edge.0)?, local_index(&edge.1)?))))
                 .unzip();
             let (mut component, bounds) =
@@ -59,7 +59,7 @@ impl Layout for Fitted {
             for (&node, rect) in nodes.iter().zip(component.nodes) {
                 placement.nodes[node] = rect;
             }
-            for (index, line) in indexes.into_iter().zip(component.edges) {
+            for (index, line) in edge_indexes.into_iter().zip(component.edges) {
                 placement.edges[index] = line;
             }
         }
@@ -129,17 +129,17 @@ impl Fitted {
         let layer_of = |rect: &Rect| (rect.y + rect.height / 2.0).round() as i64;
         let mut nodes: Vec<&mut Rect> = nodes.iter_mut().collect();
         nodes.sort_by_key(|rect| (layer_of(rect), rect.x as i64));
-        let span =
+        let row_width =
             |row: &[&mut Rect]| row.iter().map(|rect| rect.width + COLUMN_GAP).sum::<f64>() - COLUMN_GAP;
         let mut y = 0.0;
         for mut rest in nodes.chunk_by_mut(|a, b| layer_of(a) == layer_of(b)) {
-            let wraps = span(rest) > self.width;
+            let wraps = row_width(rest) > self.width;
             while !rest.is_empty() {
-                let count = (1..=rest.len()).rfind(|&count| span(&rest[..count]) <= self.width);
+                let count = (1..=rest.len()).rfind(|&count| row_width(&rest[..count]) <= self.width);
                 let row;
                 (row, rest) = rest.split_at_mut(count.unwrap_or(1));
                 let height = row.iter().map(|rect| rect.height).fold(0.0, f64::max);
-                let mut remaining_width = span(row);
+                let mut remaining_width = row_width(row);
                 let even_gap = (self.width - remaining_width) / (row.len() + 1) as f64;
                 let mut left = 0.0;
                 for rect in row {
@@ -164,11 +164,11 @@ impl Fitted {
         let [from, to] =
             [nodes[owner], nodes[dependent]].map(|rect| Point::new(rect.x + rect.width / 2.0, rect.y));
         let is_between = |rect: &&Rect| from.y.min(to.y) < rect.y && rect.y < from.y.max(to.y);
-        let mut between: Vec<&Rect> = nodes.iter().filter(is_between).collect();
-        between.sort_by_key(|rect| (rect.y as i64, rect.x as i64));
+        let mut nodes_between: Vec<&Rect> = nodes.iter().filter(is_between).collect();
+        nodes_between.sort_by_key(|rect| (rect.y as i64, rect.x as i64));
         let preferred_x = f64::midpoint(from.x, to.x);
         let mut bends = Vec::new();
-        for row in between.chunk_by(|a, b| a.y == b.y) {
+        for row in nodes_between.chunk_by(|a, b| a.y == b.y) {
             let starts = [-COLUMN_GAP / 2.0]
                 .into_iter()
                 .chain(row.iter().map(|rect| rect.x + rect.width));
@@ -176,11 +176,11 @@ impl Fitted {
                 .iter()
                 .map(|rect| rect.x)
                 .chain([self.width + COLUMN_GAP / 2.0]);
-            let gaps = starts.zip(ends).map(|(start, end)| {
+            let candidate_xs = starts.zip(ends).map(|(start, end)| {
                 let margin = CLEARANCE.min((end - start) / 2.0);
                 preferred_x.max(start + margin).min(end - margin)
             });
-            let x = gaps
+            let x = candidate_xs
                 .min_by_key(|x| (x - preferred_x).abs() as i64)
                 .unwrap_or(preferred_x);
             bends.extend([

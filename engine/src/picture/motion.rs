@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// The motion of one step. Its last drawing is the state after the step.
 ///
 /// From one drawing to the next, a group that keeps its key moves to its new place, and its rectangles, paths and dials
-/// change size smoothly. Other groups fade in or out, or travel as [`Group::enter_from`] and [`Group::exit_to`] say.
+/// change size smoothly. Other groups fade in or out, or move as set by [`Group::enter_from`] and [`Group::exit_to`].
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Clip {
@@ -17,6 +17,7 @@ pub struct Clip {
     groups: Vec<Group>,
     /// The keyframes, in order.
     keyframes: Vec<Keyframe>,
+    /// The indexes into `groups` of all groups with each key.
     #[serde(skip)]
     by_key: BTreeMap<String, Vec<usize>>,
 }
@@ -29,17 +30,17 @@ pub(crate) struct Keyframe {
     pub(crate) height: f64,
     /// Indexes into the clip's groups, from back to front.
     pub(crate) groups: Vec<usize>,
-    /// The real time that the transition takes.
+    /// The real time that the transition takes, in milliseconds.
     millis: u32,
     /// Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last.
     elapses: bool,
     /// The position on the timeline.
     position: usize,
-    /// The virtual time.
+    /// The virtual time, in seconds.
     seconds: f64,
 }
 
-/// How a drawing is reached. Both variants hold real milliseconds.
+/// The transition to a drawing from the previous one. Both variants hold its duration in real milliseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Transition {
     /// The state changes. Text and colours change at the start, and motion is eased.
@@ -49,7 +50,7 @@ pub enum Transition {
 }
 
 impl Transition {
-    /// Long enough to follow one item across the picture.
+    /// A change that moves an item across the picture, slowly enough for the eye to follow.
     pub const TRAVEL: Self = Self::Change(650);
     /// A change in place.
     pub const CHANGE: Self = Self::Change(350);
@@ -63,7 +64,7 @@ impl Transition {
 }
 
 impl Clip {
-    /// A clip that shows a drawing immediately.
+    /// A clip of one drawing, without animation.
     pub fn still(drawing: Drawing) -> Self {
         let mut clip = Clip::default();
         clip.push(drawing, Transition::Change(0), 0, Time::START);

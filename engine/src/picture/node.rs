@@ -71,6 +71,7 @@ impl Row {
 /// How an object's box is drawn.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct NodeStyle {
+    /// The object's state, which selects the colours.
     pub tone: Tone,
     /// The badge on the top border.
     pub tag: Option<&'static str>,
@@ -98,10 +99,12 @@ impl NodeStyle {
 
     /// Keeps at most `limit` rows. The last one then shows how many were dropped.
     pub fn limit_rows(&mut self, limit: usize) {
-        let dropped = self.rows.len().saturating_sub(limit);
+        let dropped_count = self.rows.len().saturating_sub(limit);
         self.rows.truncate(limit);
-        if let Some(Row::Note(text) | Row::Finalizer(text)) = self.rows.last_mut().filter(|_| dropped > 0) {
-            *text += &format!(" +{dropped}");
+        if let Some(Row::Note(text) | Row::Finalizer(text)) =
+            self.rows.last_mut().filter(|_| dropped_count > 0)
+        {
+            *text += &format!(" +{dropped_count}");
         }
     }
 
@@ -143,12 +146,12 @@ impl NodeStyle {
                 rect.x + rect.width - text_width(tag, 12.0) - 12.0,
                 rect.y - self.tag_height(),
             );
-            let (text, background) = match self.tone {
+            let (text_ink, background) = match self.tone {
                 Tone::Doomed => (ink, Ink::DeletedBg),
                 Tone::Plain | Tone::Gone => (Ink::OnAccent, Ink::Virtual),
                 _ => (Ink::OnAccent, ink),
             };
-            badge(pen, corner, tag, text, background);
+            badge(pen, corner, tag, text_ink, background);
         }
     }
 
@@ -165,11 +168,11 @@ impl NodeStyle {
     fn draw_text(&self, label: &Label, rect: Rect, pen: &mut dyn Pen) {
         let (x, max_width) = (rect.x + PADDING, rect.width - 2.0 * PADDING);
         let fits = |text: &str| text_width(text, 12.0) <= max_width;
-        let struck = self.tone == Tone::Gone;
-        let ink = if struck { Ink::Kind } else { Ink::Text };
+        let is_struck_through = self.tone == Tone::Gone;
+        let ink = if is_struck_through { Ink::Kind } else { Ink::Text };
         if label.compact {
             return pen.text(Line {
-                struck,
+                struck: is_struck_through,
                 ..Line::new(&label.name, x, rect.y + 18.5, ink)
             });
         }
@@ -181,8 +184,8 @@ impl NodeStyle {
         pen.text(Line::new(kind, x, rect.y + 18.0, Ink::Kind));
         let name = fit(&label.name, NAME_SIZE, max_width);
         pen.text(Line {
-            struck,
-            bold: !struck,
+            struck: is_struck_through,
+            bold: !is_struck_through,
             ..Line::new(&name, x, rect.y + 34.0, ink).size(13.0)
         });
         for (index, row) in self.rows.iter().enumerate() {

@@ -7,14 +7,14 @@ const ASPECT_RATIO: f64 = 1.7;
 
 /// Returns the row width at which boxes of these sizes fill an area with roughly the aspect ratio of a screen.
 pub fn preferred_row_width(sizes: impl Iterator<Item = Size>, gap: f64) -> f64 {
-    let mut widest: f64 = 0.0;
+    let mut max_width: f64 = 0.0;
     let area: f64 = sizes
         .map(|size| {
-            widest = widest.max(size.width);
+            max_width = max_width.max(size.width);
             (size.width + gap) * (size.height + gap)
         })
         .sum();
-    (area * ASPECT_RATIO).sqrt().max(widest)
+    (area * ASPECT_RATIO).sqrt().max(max_width)
 }
 
 /// Packs boxes into rows of about `width`, keeping their order. Returns each box's position and row, and the total
@@ -70,7 +70,7 @@ pub fn pack_grid(sizes: &[Size], gap: f64) -> (Vec<Point>, Size) {
             height: cell.height.max(size.height),
         },
     );
-    let step = Size {
+    let stride = Size {
         width: cell.width + gap,
         height: cell.height + gap,
     };
@@ -80,7 +80,7 @@ pub fn pack_grid(sizes: &[Size], gap: f64) -> (Vec<Point>, Size) {
         clippy::cast_sign_loss,
         reason = "box counts are small enough to be exact in an f64"
     )]
-    let columns = ((sizes.len() as f64 * step.height * ASPECT_RATIO / step.width)
+    let columns = ((sizes.len() as f64 * stride.height * ASPECT_RATIO / stride.width)
         .sqrt()
         .ceil() as usize)
         .max(1);
@@ -89,8 +89,8 @@ pub fn pack_grid(sizes: &[Size], gap: f64) -> (Vec<Point>, Size) {
         reason = "box counts are small enough to be exact in an f64"
     )]
     let cell_position = |index: usize| Point {
-        x: (index % columns) as f64 * step.width,
-        y: (index / columns) as f64 * step.height,
+        x: (index % columns) as f64 * stride.width,
+        y: (index / columns) as f64 * stride.height,
     };
     let points: Vec<Point> = (0..sizes.len()).map(cell_position).collect();
     let total = points.iter().zip(sizes).fold(

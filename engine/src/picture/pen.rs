@@ -17,6 +17,7 @@ pub trait Pen {
 #[derive(Clone, Copy, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Stroke {
+    /// The colour.
     pub ink: Ink,
     pub width: f64,
     /// The length of dashes and gaps; 0 for a continuous line.
@@ -78,6 +79,7 @@ pub struct Line<'a> {
     pub anchor: Option<Anchor>,
     /// Whether the text is struck through.
     pub struck: bool,
+    /// The colour.
     pub ink: Ink,
 }
 

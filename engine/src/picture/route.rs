@@ -19,16 +19,16 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
             line.reverse();
         }
     };
-    let downward = |edge: &(usize, usize)| if is_upward(edge) { (edge.1, edge.0) } else { *edge };
-    let edges: Vec<_> = edges.iter().map(downward).collect();
-    let mut routed = bends;
-    reverse_upward(&mut routed);
-    let bottom_ports = ports(nodes, &edges, &routed, |&(owner, dependent)| (owner, dependent));
-    let top_ports = ports(nodes, &edges, &routed, |&(owner, dependent)| (dependent, owner));
+    let orient_downward = |edge: &(usize, usize)| if is_upward(edge) { (edge.1, edge.0) } else { *edge };
+    let edges: Vec<_> = edges.iter().map(orient_downward).collect();
+    let mut routes = bends;
+    reverse_upward(&mut routes);
+    let bottom_ports = ports(nodes, &edges, &routes, |&(owner, dependent)| (owner, dependent));
+    let top_ports = ports(nodes, &edges, &routes, |&(owner, dependent)| (dependent, owner));
     for (index, &(owner, dependent)) in edges.iter().enumerate() {
         let (upper, lower) = (&nodes[owner], &nodes[dependent]);
         if owner == dependent {
-            routed[index] = self_loop(upper);
+            routes[index] = self_loop(upper);
             continue;
         }
         // An edge between boxes in the same row keeps the points from `bends`.
@@ -43,7 +43,7 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
             x: lower.x + top_ports[index],
             y: lower.y,
         };
-        let path = &mut routed[index];
+        let path = &mut routes[index];
         // If the edge has only one bend, drop it. A layout adds a bend to every edge between adjacent layers, where it
         // is not needed.
         let inner_points = if path.len() > 3 {
@@ -60,8 +60,8 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
         );
         path.push(end);
     }
-    reverse_upward(&mut routed);
-    routed
+    reverse_upward(&mut routes);
+    routes
 }
 
 /// Returns the curve of a self-reference: an endpoint on the top border, two control points outside the node, and an
@@ -110,16 +110,16 @@ fn ports(
         indexes.sort_by(|left, right| middle_x(left).total_cmp(&middle_x(right)).then(left.cmp(right)));
         let width = nodes[node].width;
         #[expect(clippy::cast_precision_loss, reason = "a node has few edges")]
-        let gaps = (indexes.len() - 1) as f64;
-        let step = if gaps > 0.0 {
-            ((width - 2.0 * CORNER_MARGIN) / gaps).min(MAX_PORT_GAP)
+        let gap_count = (indexes.len() - 1) as f64;
+        let port_gap = if gap_count > 0.0 {
+            ((width - 2.0 * CORNER_MARGIN) / gap_count).min(MAX_PORT_GAP)
         } else {
             0.0
         };
-        let mut offset = (width - gaps * step) / 2.0;
+        let mut offset = (width - gap_count * port_gap) / 2.0;
         for index in indexes {
             ports[index] = offset;
-            offset += step;
+            offset += port_gap;
         }
     }
     ports
@@ -137,8 +137,8 @@ mod tests {
             width: 100.0,
             height: 40.0,
         };
-        let routed = route(&[node], &[(0, 0)], vec![Vec::new()]);
-        let [start, first_control, second_control, end] = routed[0][..] else {
+        let routes = route(&[node], &[(0, 0)], vec![Vec::new()]);
+        let [start, first_control, second_control, end] = routes[0][..] else {
             panic!("a curve has four points");
         };
         assert_eq!((start.y, end.x), (0.0, 100.0));
@@ -154,8 +154,8 @@ mod tests {
             height: 40.0,
         };
         let nodes = [node(200.0, 0.0), node(300.0, 100.0), node(0.0, 100.0)];
-        let routed = route(&nodes, &[(0, 1), (0, 2)], vec![Vec::new(), Vec::new()]);
-        assert!(routed[1][0].x < routed[0][0].x);
-        assert_eq!(routed[0].last(), Some(&Point { x: 350.0, y: 100.0 }));
+        let routes = route(&nodes, &[(0, 1), (0, 2)], vec![Vec::new(), Vec::new()]);
+        assert!(routes[1][0].x < routes[0][0].x);
+        assert_eq!(routes[0].last(), Some(&Point { x: 350.0, y: 100.0 }));
     }
 }

@@ -18,7 +18,7 @@ pub fn grace_percent(meta: &ObjectMeta, now: Time) -> Option<u8> {
 
 impl NodeStyle {
     /// Derives the style from the current state of a stored object.
-    pub fn of(world: &World, object: &Object) -> Self {
+    pub fn from_object(world: &World, object: &Object) -> Self {
         let meta = &object.meta;
         let percent = grace_percent(meta, world.now());
         let mut finalizers: Vec<Name> = meta.finalizers.iter().copied().collect();

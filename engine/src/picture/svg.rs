@@ -14,7 +14,7 @@ impl Shape {
     }
 
     /// The attributes of the SVG element, unescaped.
-    pub fn attributes<'a>(&self, colour: &dyn Fn(Ink) -> &'a str) -> Vec<(&'static str, String)> {
+    pub fn attributes<'a>(&self, colour_of: &dyn Fn(Ink) -> &'a str) -> Vec<(&'static str, String)> {
         let format_numbers = |values: &[(&'static str, &f64)]| -> Vec<_> {
             values
                 .iter()
@@ -76,9 +76,9 @@ impl Shape {
                 (attributes, Some(*fill), None, opacity)
             }
         };
-        attributes.push(("fill", fill.map_or("none", colour).into()));
+        attributes.push(("fill", fill.map_or("none", colour_of).into()));
         if let Some(stroke) = stroke {
-            attributes.push(("stroke", colour(stroke.ink).into()));
+            attributes.push(("stroke", colour_of(stroke.ink).into()));
             attributes.push(("stroke-width", stroke.width.to_string()));
             attributes.extend((stroke.dash > 0.0).then(|| ("stroke-dasharray", stroke.dash.to_string())));
         }
@@ -88,7 +88,12 @@ impl Shape {
 }
 
 /// Renders the area `bounds` of `groups` as a standalone SVG file. `head` is markup that precedes the groups.
-pub fn svg_file<'a>(groups: &[Group], bounds: Rect, head: &str, colour: &dyn Fn(Ink) -> &'a str) -> String {
+pub fn svg_file<'a>(
+    groups: &[Group],
+    bounds: Rect,
+    head: &str,
+    colour_of: &dyn Fn(Ink) -> &'a str,
+) -> String {
     let Rect { x, y, width, height } = bounds;
     let mut file = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{x:.1} {y:.1} {width:.1} {height:.1}\" \
@@ -104,7 +109,7 @@ pub fn svg_file<'a>(groups: &[Group], bounds: Rect, head: &str, colour: &dyn Fn(
         for shape in &group.shapes {
             let (tag, text) = shape.element();
             let _ = write!(file, "<{tag}");
-            for (name, value) in shape.attributes(colour) {
+            for (name, value) in shape.attributes(colour_of) {
                 let _ = write!(file, " {name}=\"{}\"", escape_xml(&value));
             }
             let _ = write!(file, ">{}</{tag}>", escape_xml(text));
@@ -121,7 +126,7 @@ pub fn svg_file<'a>(groups: &[Group], bounds: Rect, head: &str, colour: &dyn Fn(
                 file,
                 "<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" transform=\"rotate(-90 {x} {y})\" fill=\"none\" \
                  stroke=\"{}\" stroke-width=\"{}\" stroke-dasharray=\"{:.1} 9999\"/>",
-                escape_xml(colour(stroke.ink)),
+                escape_xml(colour_of(stroke.ink)),
                 stroke.width,
                 fraction * radius * std::f64::consts::TAU
             );

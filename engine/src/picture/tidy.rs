@@ -18,13 +18,13 @@ const NO_PARENT: usize = usize::MAX;
 
 impl Layout for Tidy {
     fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
-        let nodes = place(sizes, edges);
+        let nodes = place_nodes(sizes, edges);
         let paths = route(&nodes, edges, vec![Vec::new(); edges.len()]);
         Placement { nodes, edges: paths }
     }
 }
 
-fn place(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
+fn place_nodes(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
     let parents = first_owners(sizes.len(), edges);
     let (starts, children) = child_lists(&parents);
     let order = breadth_first(&parents, &starts, &children);
@@ -37,9 +37,13 @@ fn place(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
         if node_children.is_empty() {
             continue;
         }
-        let blocks: Vec<Size> = node_children.iter().map(|&child| subtree_sizes[child]).collect();
-        let (points, _, children_size) =
-            pack_rows(&blocks, &vec![None; blocks.len()], MAX_ROW_WIDTH, SIBLING_GAP);
+        let child_sizes: Vec<Size> = node_children.iter().map(|&child| subtree_sizes[child]).collect();
+        let (points, _, children_size) = pack_rows(
+            &child_sizes,
+            &vec![None; child_sizes.len()],
+            MAX_ROW_WIDTH,
+            SIBLING_GAP,
+        );
         let width = children_size.width.max(sizes[node].width);
         let indent = (width - children_size.width) / 2.0;
         let children_top = sizes[node].height + LEVEL_GAP;
@@ -109,8 +113,8 @@ fn first_owners(count: usize, edges: &[(usize, usize)]) -> Vec<usize> {
                 _ => break,
             }
         }
-        for visited in path.drain(..) {
-            state[visited] = 2;
+        for visited_node in path.drain(..) {
+            state[visited_node] = 2;
         }
     }
     parents

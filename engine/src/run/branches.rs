@@ -50,15 +50,15 @@ impl<R: Recorder> Run<R> {
     /// Removes a branch and its descendants. If the current branch is among them, moves to where `branch` started.
     pub fn remove(&mut self, branch: BranchId) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
-        for removed in self.history.remove(branch)?.into_iter().rev() {
-            self.remove_branch_data(removed);
+        for removed_branch in self.history.remove(branch)?.into_iter().rev() {
+            self.remove_branch_data(removed_branch);
         }
         self.frontier = self.length();
         self.seek(self.history.position())
     }
 
     /// Calls `read` with the world after the last simulated step of `branch`, the recorder, and whether the branch was
-    /// simulated to its end. The position does not move.
+    /// simulated to its end. The current position does not move.
     pub fn at_end_of<T>(
         &mut self,
         branch: BranchId,
@@ -71,10 +71,10 @@ impl<R: Recorder> Run<R> {
         Ok(result)
     }
 
-    /// Makes [`advance`](Run::advance) continue from the position, for example with another schedule.
+    /// Makes [`advance`](Run::advance) continue from the current position, for example with another schedule.
     ///
-    /// The steps after the position are kept if they belong to the first branch or the user has seen them. In that
-    /// case, a new branch starts at the first new step that differs from them. Otherwise, they are discarded.
+    /// The later steps are kept if they belong to the first branch or the user has seen them. In that case, a new
+    /// branch starts at the first new step that differs from them. Otherwise, they are discarded.
     pub fn reschedule(&mut self) -> Result<(), HistoryError> {
         self.frontier = self.position.max(self.initial_request_count);
         if self.branch() == BranchId::default() || self.current_data().furthest_visited > self.frontier {
@@ -83,12 +83,12 @@ impl<R: Recorder> Run<R> {
         self.truncate()
     }
 
-    /// Discards the steps after the position, except those that lead to another branch.
+    /// Discards the steps after the current position, except those that lead to another branch.
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
         self.frontier = self.position.max(self.initial_request_count);
         self.history.seek(self.frontier)?;
-        if let Some(removed) = self.history.discard_later_steps() {
-            self.remove_branch_data(removed);
+        if let Some(removed_branch) = self.history.discard_later_steps() {
+            self.remove_branch_data(removed_branch);
         }
         let length = self.length();
         let data = self.current_data_mut();

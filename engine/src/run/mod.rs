@@ -33,7 +33,7 @@ pub struct Run<R> {
     position: usize,
     /// The number of steps after which [`advance`](Run::advance) continues. It can be ahead of `position`.
     frontier: usize,
-    /// The number of actions that [`starting_with`](Run::starting_with) set.
+    /// The number of actions that were passed to [`starting_with`](Run::starting_with).
     initial_request_count: usize,
     effects: Vec<Effect>,
 }
@@ -147,11 +147,11 @@ impl<R: Recorder> Run<R> {
     pub fn step(&mut self, until: Until) -> Result<bool, HistoryError> {
         self.history.seek(self.position)?;
         let mut progress = self.progress();
-        let is_late = |time: Time| matches!(until, Until::Time(end) if time > end);
+        let is_past_limit = |time: Time| matches!(until, Until::Time(end) if time > end);
         let action = match self.history.action(self.position) {
-            Some(Action::Advance) if self.world().next_due().is_some_and(is_late) => None,
-            Some(Action::Fault(Fault::Sleep(time))) if is_late(*time) => None,
-            Some(recorded) => Some(recorded.clone()),
+            Some(Action::Advance) if self.world().next_due().is_some_and(is_past_limit) => None,
+            Some(Action::Fault(Fault::Sleep(time))) if is_past_limit(*time) => None,
+            Some(recorded_action) => Some(recorded_action.clone()),
             None if progress.ended && matches!(until, Until::Time(end) if end <= self.world().now()) => None,
             None => {
                 progress.ended = false;
@@ -173,8 +173,9 @@ impl<R: Recorder> Run<R> {
             .scenario
             .as_ref()
             .and_then(|scenario| scenario.actions.get(progress.acted));
-        let is_due = next_action.is_some_and(|timed| {
-            timed.at <= self.world().now() && bind_action(self.world(), &timed.action) == *action
+        let is_due = next_action.is_some_and(|timed_action| {
+            timed_action.at <= self.world().now()
+                && bind_action(self.world(), &timed_action.action) == *action
         });
         let position = self.position;
         self.apply_and_move(
@@ -198,7 +199,7 @@ impl<R: Recorder> Run<R> {
         if self
             .history
             .action(self.position)
-            .is_some_and(|recorded| recorded != action)
+            .is_some_and(|recorded_action| recorded_action != action)
         {
             self.truncate()?;
         }
@@ -282,7 +283,7 @@ impl<R: Recorder> Run<R> {
         self.times()[self.length()].max(self.world().now())
     }
 
-    /// The scenario that is played.
+    /// The scenario that this run simulates, if any.
     pub fn scenario(&self) -> Option<&Arc<Scenario>> {
         self.scenario.as_ref()
     }
@@ -363,11 +364,12 @@ impl<R: Recorder> Run<R> {
         schedule: Option<Schedule>,
     ) -> Result<(), HistoryError> {
         let (parent, start_position) = (self.history.branch(), self.history.position());
-        let recorded = self.history.action(start_position);
-        if recorded.is_some_and(|recorded| recorded != action) {
+        let recorded_action = self.history.action(start_position);
+        if recorded_action.is_some_and(|recorded_action| recorded_action != action) {
             self.recorder.diverging(self.history.world(), action, schedule);
         }
-        let needs_effects = recorded == Some(action) || self.recorder.before(self.history.world(), action);
+        let needs_effects =
+            recorded_action == Some(action) || self.recorder.before(self.history.world(), action);
         if self.keeps_history {
             self.effects = self.history.apply(action)?.effects;
             if self.history.branch().0 == self.branch_data.len() {

@@ -12,7 +12,7 @@ impl<R: Recorder> Run<R> {
         self.history.action(position)
     }
 
-    /// The action that led to the position.
+    /// The action that led to the current position.
     pub fn last_action(&self) -> Option<&Action> {
         self.action(self.position.checked_sub(1)?)
     }
@@ -72,7 +72,7 @@ impl<R: Recorder> Run<R> {
         calls.last().map_or(first, |(position, ..)| position) + 1
     }
 
-    /// The steps that the user can choose at the position. `#v1/` links depend on their order.
+    /// The steps that the user can choose at the current position. Shared links (`#v1/`) depend on their order.
     pub fn choices(&self) -> Vec<Action> {
         if let Some(request) = self
             .action(self.position)
@@ -85,23 +85,23 @@ impl<R: Recorder> Run<R> {
             .progress_at
             .get(self.position)
             .filter(|progress| !progress.ended);
-        let scripted = progress
+        let scenario_action = progress
             .and_then(|progress| self.scenario.as_ref()?.actions.get(progress.acted))
-            .map(|timed| {
-                if timed.at <= self.world().now() {
-                    bind_action(self.world(), &timed.action)
+            .map(|timed_action| {
+                if timed_action.at <= self.world().now() {
+                    bind_action(self.world(), &timed_action.action)
                 } else {
-                    Action::Fault(Fault::Sleep(timed.at))
+                    Action::Fault(Fault::Sleep(timed_action.at))
                 }
             });
-        let enabled = self.world().enabled();
-        let drop_actions = enabled.iter().filter_map(|action| match action {
+        let enabled_actions = self.world().enabled();
+        let drop_actions = enabled_actions.iter().filter_map(|action| match action {
             Action::Deliver(informer) => Some(Action::Drop(*informer)),
             _ => None,
         });
-        let choices = scripted
+        let choices = scenario_action
             .into_iter()
-            .chain(enabled.iter().cloned())
+            .chain(enabled_actions.iter().cloned())
             .chain(drop_actions);
         choices
             .chain([Action::Fault(Fault::RestartControllers)])
@@ -130,16 +130,17 @@ impl<R: Recorder> Run<R> {
         schedule: Schedule,
         describe: impl Fn(&Run<()>, &Action) -> Option<T>,
     ) -> Option<Vec<(usize, T)>> {
-        let mut copy = self.rewound().ok()?;
-        copy.schedule = schedule;
+        let mut replay = self.rewound().ok()?;
+        replay.schedule = schedule;
         let mut deviations = Vec::new();
         for position in self.shared_initial_requests()..self.position {
-            copy.history.seek(position).ok()?;
-            copy.position = position;
+            replay.history.seek(position).ok()?;
+            replay.position = position;
             let action = self.action(position)?;
-            if position < self.initial_request_count || copy.next_scheduled_step().0.as_ref() != Some(action)
+            if position < self.initial_request_count
+                || replay.next_scheduled_step().0.as_ref() != Some(action)
             {
-                deviations.push((position, describe(&copy, action)?));
+                deviations.push((position, describe(&replay, action)?));
             }
         }
         Some(deviations)
@@ -169,7 +170,7 @@ impl<R: Recorder> Run<R> {
         let parent = |branch: BranchId| self.history.branches().nth(branch.0)?.1;
         let ancestors = std::iter::successors(parent(self.branch()), |&(branch, _)| parent(branch));
         ancestors
-            .map(|(_, shared)| shared)
+            .map(|(_, shared_count)| shared_count)
             .fold(self.initial_request_count, usize::min)
     }
 }

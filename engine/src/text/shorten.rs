@@ -6,10 +6,10 @@ pub fn shorten(name: &str, max_chars: usize) -> String {
     if count <= max_chars || max_chars < 4 {
         return name.to_owned();
     }
-    let tail = (max_chars - 1) * 3 / 5;
-    let head = max_chars - 1 - tail;
-    let start: String = name.chars().take(head).collect();
-    let end: String = name.chars().skip(count - tail).collect();
+    let tail_length = (max_chars - 1) * 3 / 5;
+    let head_length = max_chars - 1 - tail_length;
+    let start: String = name.chars().take(head_length).collect();
+    let end: String = name.chars().skip(count - tail_length).collect();
     format!("{start}…{end}")
 }
 

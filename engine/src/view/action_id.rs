@@ -33,8 +33,15 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
         Action::Discover => "discover".into(),
         Action::Attempt(id) => worker_action_id("attempt", id),
         Action::Take(id) => worker_action_id("take", id),
-        Action::Call { worker: id, answer } => match answer {
-            Some(answer) => format!("{} {}", worker_action_id("call", id), wire::reason(answer.reason)),
+        Action::Call {
+            worker: id,
+            answer: injected_error,
+        } => match injected_error {
+            Some(injected_error) => format!(
+                "{} {}",
+                worker_action_id("call", id),
+                wire::reason(injected_error.reason)
+            ),
             None => worker_action_id("call", id),
         },
         Action::Advance => "advance".into(),
@@ -75,8 +82,11 @@ pub fn find_action(cx: &Context<'_>, requested_id: &str) -> Option<Action> {
                 let reason = REASONS
                     .into_iter()
                     .find(|candidate| wire::reason(*candidate) == reason)?;
-                let answer = Some(InjectedError { reason });
-                Some(Action::Call { worker, answer })
+                let injected_error = Some(InjectedError { reason });
+                Some(Action::Call {
+                    worker,
+                    answer: injected_error,
+                })
             }
             _ => None,
         }

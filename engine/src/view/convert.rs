@@ -34,6 +34,7 @@ impl<'w> Context<'w> {
         }
     }
 
+    /// Converts each item to its view.
     pub(super) fn list<T: ToView<V>, V>(&self, items: impl IntoIterator<Item = T>) -> Vec<V> {
         items.into_iter().map(|item| item.to_view(self)).collect()
     }
@@ -60,7 +61,7 @@ impl<'w> Context<'w> {
     }
 }
 
-/// Converts a value of the core to the view `V`.
+/// Converts a `kubeloupe_core` value to the view `V`.
 pub trait ToView<V> {
     /// Builds the view.
     fn to_view(&self, context: &Context<'_>) -> V;

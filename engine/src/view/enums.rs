@@ -24,7 +24,8 @@ string_views! {
     /// The type of an event in the graph builder's queue.
     GraphChangeKind(gc::GraphChangeKind, "camelCase") { Add, Update, Delete, VirtualDelete }
     /// The reason why an item was added to a queue or dropped from it. `badCoordinates` means that an owner reference
-    /// does not match the object with its UID, and `remaining` that a namespace still has content or finalizers.
+    /// does not match the object with its UID, `remaining` that a namespace still has content or finalizers, and
+    /// `availability` that a Pod becomes available when the item's delay ends.
     Why(sim::QueueReason, "camelCase") {
         VirtualOwner, BadCoordinates, OwnerRemoved, OwnerWaits, StartsWaiting, StartsOrphaning, Unblocked,
         DependentRemoved, Reidentified, StillVirtual, Failed, UnmappedKind, Done, StaleVirtual, AlreadyDeleting, Gone,
@@ -40,7 +41,8 @@ string_views! {
     DiscoveryRound(gc::Round, "camelCase") {
         NothingFound, Unchanged, MonitorsFailed, Waiting, TimedOut, Accepted, Resting,
     }
-    /// The source of a timer. `startGate` is the timeout after which the garbage collector's workers start (GC-73).
+    /// The source of a timer. `agent` is a timer-driven actor such as a kubelet, `client` is the garbage collector's
+    /// client-side rate limiter, and `startGate` is the timeout after which its workers start (GC-73).
     DueReason(sim::DueReason, "camelCase") {
         WatchEvent, Collector, Namespace, Workloads, Agent, Worker, StartGate, Discovery, Client, Nodes,
     }
@@ -51,7 +53,8 @@ string_views! {
     }
     /// The health of a zone (ZN-3). It can be an empty string if the controller counted no node in the zone (ZN-12).
     ZoneState(nodes::ZoneState, "PascalCase") { Initial, Normal, PartialDisruption, FullDisruption, Empty = "" }
-    /// Why a health check skipped a node (NL-7).
+    /// Why a health check skipped a node (NL-7). `stale` means that the Lease cache is stale, and `lookup` that the
+    /// Lease could not be read from the API server.
     SkipReason(nodes::SkipReason, "camelCase") { Stale, Lookup, RetriesExhausted, Other }
     /// An API verb that a fault can make fail.
     RefusedVerb(nodes::RefusedVerb, "camelCase") { Get, Patch, Update, Delete }

@@ -95,31 +95,33 @@ impl Context<'_> {
         }];
         for name in [AttemptToDelete, AttemptToOrphan] {
             let queue = gc.queue(name);
-            queues.extend(queue.map(|queue| self.queue(name, queue, &|node| gc.item(node))));
+            queues.extend(queue.map(|queue| self.queue_view(name, queue, &|node| gc.item(node))));
         }
         if self.world.config().namespace_controller {
             let queue = self.world.namespaces().queue();
-            queues.push(self.queue(Namespace, queue, &|name| Item::Namespace { name }));
+            queues.push(self.queue_view(Namespace, queue, &|name| Item::Namespace { name }));
         }
         for name in workloads::QUEUES {
             let queue = self.world.workloads().queue(name);
-            queues.extend(queue.map(|queue| self.queue(name, queue, &|key| Item::Key { queue: name, key })));
+            queues.extend(
+                queue.map(|queue| self.queue_view(name, queue, &|key| Item::Key { queue: name, key })),
+            );
         }
         queues
     }
 
-    fn queue<K: QueueKey>(
+    fn queue_view<K: QueueKey>(
         &self,
         name: sim::QueueName,
         queue: &WorkQueue<K>,
-        item: &dyn Fn(K) -> Item,
+        to_item: &dyn Fn(K) -> Item,
     ) -> Queue {
         let delayed = queue.delayed();
         Queue {
             queue: name.into(),
-            waiting: self.list(queue.queued().map(item)),
-            processing: self.list(queue.processing().iter().copied().map(item)),
-            delayed: self.list(delayed.map(|entry| (item(entry.item), entry.due, entry.failures))),
+            waiting: self.list(queue.queued().map(to_item)),
+            processing: self.list(queue.processing().iter().copied().map(to_item)),
+            delayed: self.list(delayed.map(|entry| (to_item(entry.item), entry.due, entry.failures))),
         }
     }
 }
@@ -166,7 +168,7 @@ enum_view! {
 }
 
 struct_view! {
-    /// The next timer to fire.
+    /// The next timer to fire. `why` is its source.
     NextDue((at, why): (Time, sim::DueReason), cx) { at: String = at, why: DueReason = why }
 }
 

@@ -43,7 +43,7 @@ fn lesson_types_are_up_to_date() {
     module.visit::<crate::lesson::LessonFile>();
     module.visit::<crate::lesson::Turn>();
     module.visit::<crate::lesson::Layouts>();
-    let shared = [
+    let shared_types = [
         "Anchor",
         "Keyframe",
         "Clip",
@@ -56,8 +56,8 @@ fn lesson_types_are_up_to_date() {
         "Stroke",
     ];
     let imports = "{ Clip, Frame, Group, Keyframe, ScenarioFile } from \"./figure-types.js\"";
-    let text = module.render(&shared).replace(
-        &format!("{{ {} }} from \"./types.js\"", shared.join(", ")),
+    let text = module.render(&shared_types).replace(
+        &format!("{{ {} }} from \"./types.js\"", shared_types.join(", ")),
         imports,
     );
     expect_test::expect_file!["../../../web/npm/src/lesson-types.ts"].assert_eq(&text);

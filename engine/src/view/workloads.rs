@@ -36,14 +36,14 @@ impl Context<'_> {
         let Some(controller) = self.world.workloads().replica_sets() else {
             return Vec::new();
         };
-        let tracking = controller.expectations();
-        let records = tracking.counters().records();
+        let expectations = controller.expectations();
+        let records = expectations.counters().records();
         records
             .map(|(key, expected)| ExpectationsRecord {
                 r#ref: workload_key(&self.cluster.names, QueueName::ReplicaSet, key),
                 expected: expected.to_view(self),
-                verdict: tracking.counters().verdict(key, self.world.now()).into(),
-                deletions: self.list(tracking.tracked(key).into_iter().flatten()),
+                verdict: expectations.counters().verdict(key, self.world.now()).into(),
+                deletions: self.list(expectations.tracked(key).into_iter().flatten()),
             })
             .collect()
     }

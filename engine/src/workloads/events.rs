@@ -41,7 +41,7 @@ fn replica_set_subject(step: &RecordedStep<'_>, key: Name) -> String {
 }
 
 fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
-    let (id, kind) = match *fault {
+    let (fault_id, kind) = match *fault {
         Fault::Lag { kind, .. } => ("lagEvents", Some(kind)),
         Fault::LoseEvents { kind, .. } => ("loseEvents", Some(kind)),
         Fault::Relist(kind) => ("relist", Some(kind)),
@@ -55,13 +55,20 @@ fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fau
     let kind = kind
         .map_or("", |kind| cluster.names.text(cluster.kinds.get(kind).kind))
         .to_owned();
-    let event = timeline.add(step, "fault", "", Importance::Phase).detail(id);
+    let event = timeline
+        .add(step, "fault", "", Importance::StartsPhase)
+        .detail(fault_id);
     event.caption(move |lang, _, _| match fault {
-        Fault::Lag { by, .. } if by.0 > 0 => {
-            tr!(lang, ex_event_lag, kind = kind, time = format_duration(lang, by))
+        Fault::Lag { by: delay, .. } if delay.0 > 0 => {
+            tr!(
+                lang,
+                ex_event_lag,
+                kind = kind,
+                time = format_duration(lang, delay)
+            )
         }
         Fault::Quota { pods: Some(pods), .. } => tr!(lang, ex_event_quota, count = pods),
-        _ => tr!(lang, ex_event_fault, fault = id, kind = kind),
+        _ => tr!(lang, ex_event_fault, fault = fault_id, kind = kind),
     });
 }
 
@@ -94,7 +101,7 @@ fn add_sync_events(
     let Some(sync) = replica_set_syncs.next() else {
         return;
     };
-    let (subject, (cached, desired)) = (
+    let (subject, (cached_count, desired_count)) = (
         replica_set_subject(step, sync.key),
         sync.counted.unwrap_or_default(),
     );
@@ -109,7 +116,7 @@ fn add_sync_events(
     let importance = if is_repeated {
         Importance::First
     } else {
-        Importance::Phase
+        Importance::StartsPhase
     };
     match &effect.what {
         &WorkloadEffectKind::ExpectsCreations(count) => timeline
@@ -121,8 +128,8 @@ fn add_sync_events(
                         lang,
                         ex_event_creates_unchecked,
                         name = name,
-                        cached = cached,
-                        desired = desired,
+                        cached = cached_count,
+                        desired = desired_count,
                         count = count
                     );
                 }
@@ -130,8 +137,8 @@ fn add_sync_events(
                     lang,
                     ex_event_creates,
                     name = name,
-                    cached = cached,
-                    desired = desired,
+                    cached = cached_count,
+                    desired = desired_count,
                     count = count
                 )
             }),
@@ -146,8 +153,8 @@ fn add_sync_events(
                             lang,
                             ex_event_deletes_unchecked,
                             name = name,
-                            cached = cached,
-                            desired = desired,
+                            cached = cached_count,
+                            desired = desired_count,
                             count = count
                         );
                     }
@@ -155,8 +162,8 @@ fn add_sync_events(
                         lang,
                         ex_event_deletes,
                         name = name,
-                        cached = cached,
-                        desired = desired,
+                        cached = cached_count,
+                        desired = desired_count,
                         count = count
                     )
                 });
@@ -165,7 +172,14 @@ fn add_sync_events(
             timeline
                 .add(step, "syncWaits", &subject, Importance::First)
                 .detail("expectations")
-                .caption(move |lang, _, _| tr!(lang, ex_event_waits, cached = cached, desired = desired))
+                .caption(move |lang, _, _| {
+                    tr!(
+                        lang,
+                        ex_event_waits,
+                        cached = cached_count,
+                        desired = desired_count
+                    )
+                })
         }
         WorkloadEffectKind::Gate {
             verdict: Verdict::Expired,
@@ -182,7 +196,7 @@ fn add_sync_events(
 }
 
 fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect) {
-    let (change, remaining) = match effect.what {
+    let (change, remaining_count) = match effect.what {
         WorkloadEffectKind::CreationObserved { left: Some(expected) } => ("creation", expected.add),
         WorkloadEffectKind::DeletionObserved {
             tracked: true,
@@ -197,7 +211,7 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
             .add(step, "observed", &subject, Importance::Never)
             .detail(change);
         event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
-        if remaining == 0 {
+        if remaining_count == 0 {
             let event = timeline.add(step, "fulfilled", &subject, Importance::Never);
             event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
         }
@@ -207,7 +221,7 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
         step,
         "observed",
         &subject,
-        if remaining > 0 {
+        if remaining_count > 0 {
             Importance::First
         } else {
             Importance::Never
@@ -215,8 +229,8 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
     );
     event
         .detail(change)
-        .caption(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = remaining));
-    if remaining == 0 {
+        .caption(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = remaining_count));
+    if remaining_count == 0 {
         let event = timeline.add(step, "fulfilled", &subject, Importance::Last);
         event.caption(|lang, name, _| tr!(lang, ex_event_fulfilled, name = name));
     }
@@ -227,7 +241,7 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
         change,
         before,
         after,
-        by,
+        by: actor,
         ..
     } = effect
     else {
@@ -237,13 +251,13 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
     if let Some(count) = replicas(after).filter(|count| before.as_deref().and_then(replicas) != Some(*count))
     {
         let event = timeline
-            .add(step, "scaled", &subject, Importance::Phase)
+            .add(step, "scaled", &subject, Importance::StartsPhase)
             .detail(count);
         return event.caption(move |lang, name, _| tr!(lang, ex_event_scaled, name = name, count = count));
     }
     let starts_terminating =
         after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
-    if *by == Actor::Client {
+    if *actor == Actor::Client {
         let is_delete =
             matches!(step.action, Action::Client(request) if matches!(request.verb, Verb::Delete(_)));
         let verb = match change {
@@ -252,7 +266,7 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             _ => "delete",
         };
         let (event, object) = (
-            timeline.add(step, "request", &subject, Importance::Phase),
+            timeline.add(step, "request", &subject, Importance::StartsPhase),
             subject.clone(),
         );
         event
@@ -260,7 +274,7 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             .caption(move |lang, _, _| tr!(lang, ex_event_request, verb = verb, object = object));
     }
     let has_controller = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
-    let (id, importance) = match (change, has_controller) {
+    let (event_name, importance) = match (change, has_controller) {
         _ if !matches!(after.facts, Facts::Pod(_)) => return,
         (Change::Added, _) => ("created", Importance::Never),
         (Change::Deleted, _) => ("removed", Importance::Last),
@@ -271,9 +285,9 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
     };
     let event = timeline.add(
         step,
-        id,
+        event_name,
         &subject,
-        if *by == Actor::Client {
+        if *actor == Actor::Client {
             Importance::Never
         } else {
             importance
@@ -281,7 +295,7 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
     );
     event.caption(move |lang, name, count| {
         let pods = tr!(lang, ex_event_pods, name = name, count = count);
-        tr!(lang, ex_event_pod, change = id, pods = pods)
+        tr!(lang, ex_event_pod, change = event_name, pods = pods)
     });
 }
 
@@ -293,32 +307,32 @@ fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &Syn
     );
     let mut sent_count = 0;
     for (batch, number) in sync.batches_at(step.position).into_iter().zip(1_u32..) {
-        let (size, rejected) = (batch.size, batch.rejected);
+        let (size, rejected_count) = (batch.size, batch.rejected);
         sent_count += size;
-        if sent_count <= sent_before_step || batch.created + rejected < size {
+        if sent_count <= sent_before_step || batch.created + rejected_count < size {
             continue;
         }
         // A batch is not important if a `batchFailed` event follows it, or if the whole sync is one step, in which case
         // all of its batches have the same picture.
-        let importance = if rejected > 0 || sync.start == step.position {
+        let importance = if rejected_count > 0 || sync.start == step.position {
             Importance::Never
         } else {
             Importance::First
         };
         let event = timeline.add(step, "batch", &subject, importance).detail(size);
         event.caption(move |lang, _, _| tr!(lang, ex_event_batch, number = number, count = size));
-        if rejected > 0 {
-            let skipped = sync.creations - sent_count;
+        if rejected_count > 0 {
+            let skipped_count = sync.creations - sent_count;
             let event = timeline
                 .add(step, "batchFailed", &subject, Importance::FirstAndLast)
-                .detail(rejected);
+                .detail(rejected_count);
             event.caption(move |lang, _, _| {
                 tr!(
                     lang,
                     ex_event_batch_failed,
-                    count = rejected,
+                    count = rejected_count,
                     size = size,
-                    skipped = skipped
+                    skipped = skipped_count
                 )
             });
         }

@@ -1,4 +1,4 @@
-//! A ReplicaSet's Pods, syncs and expectations, as the Expectations lens and figures show them.
+//! A ReplicaSet's Pods, syncs and expectations, as the app's expectations view and figures show them.
 
 mod events;
 mod playback;

@@ -41,13 +41,13 @@ pub fn timeline_position(session: &Session<Recording>, index: usize, run_positio
 /// Describes the step that led to `position`, at which the first run shows `scene`. Also returns the index of the run
 /// that the text is about.
 pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lang: Lang) -> (usize, String) {
-    let event_caption = |index: usize, is_key: bool| {
+    let event_caption = |index: usize, key_events_only: bool| {
         let run_position = session.run_position(index, position);
         let timeline = &session.runs().get(index)?.recorder.timeline;
         if run_position == session.run_position(index, position.checked_sub(1)?) {
             return None;
         }
-        let text = if is_key {
+        let text = if key_events_only {
             timeline.caption(run_position, lang)
         } else {
             timeline.any_caption(run_position, lang)
@@ -58,7 +58,7 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
         })
     };
     let mut candidates = [(0, true), (1, true), (0, false), (1, false)].into_iter();
-    match candidates.find_map(|(index, is_key)| event_caption(index, is_key)) {
+    match candidates.find_map(|(index, key_events_only)| event_caption(index, key_events_only)) {
         Some(found) => found,
         None if position == 0 => (0, tr!(lang, ex_event_start).into()),
         None => (0, status_text(scene, lang)),
@@ -69,12 +69,12 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
 pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
     let created_count = |recording: &Recording| recording.timeline.count("created");
     let recording = &session.primary().recorder;
-    if let Some(other) = session.runs().get(1) {
+    if let Some(other_run) = session.runs().get(1) {
         return tr!(
             lang,
             ex_outcome_compared,
             count = created_count(recording),
-            other = created_count(&other.recorder)
+            other = created_count(&other_run.recorder)
         );
     }
     let request_count = |kind, succeeded: bool| {
@@ -84,7 +84,7 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
             .flat_map(|sync| sync.results(kind, usize::MAX));
         results.filter(|&ok| ok == succeeded).count()
     };
-    let (deleted, rejected) = (
+    let (deleted_count, rejected_count) = (
         request_count(RequestKind::Delete, true),
         request_count(RequestKind::Create, false),
     );
@@ -92,8 +92,8 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
         lang,
         ex_outcome,
         count = created_count(recording),
-        deleted = deleted,
-        rejected = rejected
+        deleted = deleted_count,
+        rejected = rejected_count
     )
 }
 
@@ -109,18 +109,21 @@ pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usi
 
 /// A sentence that says what the first ReplicaSet in `scene` is waiting for.
 fn status_text(scene: &Scene, lang: Lang) -> String {
-    let Some(set) = scene.sets.first() else {
+    let Some(replica_set) = scene.sets.first() else {
         return tr!(lang, ex_status_absent).into();
     };
     let format_time_until = |time: Time| format_duration(lang, time - scene.time);
-    let (counts, count) = (set.counts, set.counts.add.max(0) + set.counts.del.max(0));
-    match (set.verdict, set.expected) {
-        (Some(Verdict::Waiting), Some(expected)) => match scene.pending().next() {
+    let (counts, unobserved_count) = (
+        replica_set.counts,
+        replica_set.counts.add.max(0) + replica_set.counts.del.max(0),
+    );
+    match (replica_set.verdict, replica_set.expected) {
+        (Some(Verdict::Waiting), Some(expected)) => match scene.pending_events().next() {
             Some((_, due)) if due > scene.time => {
                 tr!(
                     lang,
                     ex_status_waiting,
-                    count = count,
+                    count = unobserved_count,
                     delay = format_time_until(due)
                 )
             }
@@ -128,18 +131,18 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
                 tr!(
                     lang,
                     ex_status_stalled,
-                    count = count,
+                    count = unobserved_count,
                     delay = format_time_until(expected.holds_until())
                 )
             }
-            _ => tr!(lang, ex_status_expecting, count = count),
+            _ => tr!(lang, ex_status_expecting, count = unobserved_count),
         },
         (Some(Verdict::Expired), _) => tr!(lang, ex_status_expired).into(),
-        _ if let Some((time, count)) = set.retry => {
+        _ if let Some((time, failure_count)) = replica_set.retry => {
             tr!(
                 lang,
                 ex_status_retry,
-                count = count,
+                count = failure_count,
                 delay = format_time_until(time)
             )
         }

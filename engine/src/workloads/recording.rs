@@ -125,8 +125,8 @@ impl SyncRecord {
     /// The batches that have started up to `position`.
     pub fn batches_at(&self, position: usize) -> Vec<Batch> {
         let mut results = self.results(RequestKind::Create, position);
-        let started = self.batches.iter().filter(|batch| batch.0 <= position);
-        let batches = started.map(|&(_, size)| {
+        let started_batches = self.batches.iter().filter(|batch| batch.0 <= position);
+        let batches = started_batches.map(|&(_, size)| {
             let (created, rejected): (Vec<_>, Vec<_>) = results.by_ref().take(size).partition(|ok| *ok);
             Batch {
                 size,
@@ -197,8 +197,14 @@ impl Recording {
     pub fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
         let names = &world.cluster().names;
         let focus = self.focus.split_once('/');
-        stored_replica_sets(world).find(|set| {
-            focus.is_none_or(|focus| focus == (names.text(set.meta.namespace), names.text(set.meta.name)))
+        stored_replica_sets(world).find(|replica_set| {
+            focus.is_none_or(|focus| {
+                focus
+                    == (
+                        names.text(replica_set.meta.namespace),
+                        names.text(replica_set.meta.name),
+                    )
+            })
         })
     }
 
@@ -216,18 +222,20 @@ impl Recording {
     }
 
     fn record_sample(&mut self, world: &World) {
-        let key = |set: &Arc<Object>| queue_key(&world.cluster().names, set);
+        let key = |replica_set: &Arc<Object>| queue_key(&world.cluster().names, replica_set);
         if self.samples.is_empty() {
             self.replica_sets.extend(stored_replica_sets(world).map(key));
         }
         if self.focus.is_empty() {
             self.focus.extend(
                 stored_replica_sets(world)
-                    .find(|set| replicas(set) > Some(0))
+                    .find(|replica_set| replicas(replica_set) > Some(0))
                     .map(key),
             );
         }
-        let sample = self.focused(world).map(|set| Sample::new(world, set));
+        let sample = self
+            .focused(world)
+            .map(|replica_set| Sample::new(world, replica_set));
         self.samples.push(sample.unwrap_or_default());
     }
 }
@@ -306,17 +314,17 @@ impl Recorder for Recording {
 }
 
 impl Sample {
-    pub(super) fn new(world: &World, set: &Object) -> Self {
-        let uid = set.meta.uid;
-        let stored =
+    pub(super) fn new(world: &World, replica_set: &Object) -> Self {
+        let uid = replica_set.meta.uid;
+        let pods_in_api =
             stored_pods(world).filter(|pod| controller_of(pod).is_some_and(|owner| owner.uid == uid));
-        let cached = world.workloads().cache().pods.controlled_by(uid);
+        let pods_in_cache = world.workloads().cache().pods.controlled_by(uid);
         let (add, del) =
-            expectation_counters(world, set).map_or((0, 0), |expected| (expected.add, expected.del));
+            expectation_counters(world, replica_set).map_or((0, 0), |expected| (expected.add, expected.del));
         Sample {
-            desired: replicas(set).unwrap_or(0),
-            stored: stored.filter(|pod| is_active(pod)).count() as i64,
-            cached: cached.filter(|pod| is_active(pod)).count() as i64,
+            desired: replicas(replica_set).unwrap_or(0),
+            stored: pods_in_api.filter(|pod| is_active(pod)).count() as i64,
+            cached: pods_in_cache.filter(|pod| is_active(pod)).count() as i64,
             add,
             del,
         }
@@ -341,19 +349,19 @@ pub(super) fn stored_replica_sets(world: &World) -> impl Iterator<Item = &Arc<Ob
     let kind = world.cluster().kind_named(REPLICA_SET);
     kind.into_iter()
         .flat_map(|kind| world.api().of_kind(kind))
-        .filter(|set| replicas(set).is_some())
+        .filter(|replica_set| replicas(replica_set).is_some())
 }
 
-pub(super) fn replicas(set: &Object) -> Option<i64> {
-    let Facts::ReplicaSet(facts) = &set.facts else {
+pub(super) fn replicas(replica_set: &Object) -> Option<i64> {
+    let Facts::ReplicaSet(facts) = &replica_set.facts else {
         return None;
     };
     Some(facts.spec.replicas.into())
 }
 
-pub(super) fn expectation_counters(world: &World, set: &Object) -> Option<ControlleeExpectations> {
+pub(super) fn expectation_counters(world: &World, replica_set: &Object) -> Option<ControlleeExpectations> {
     let names = &world.cluster().names;
-    let key = names.find(&queue_key(names, set))?;
+    let key = names.find(&queue_key(names, replica_set))?;
     world
         .workloads()
         .replica_sets()?
@@ -364,6 +372,10 @@ pub(super) fn expectation_counters(world: &World, set: &Object) -> Option<Contro
 }
 
 /// Returns a ReplicaSet's key in the work queue: `namespace/name`.
-pub fn queue_key(names: &Names, set: &Object) -> String {
-    format!("{}/{}", names.text(set.meta.namespace), names.text(set.meta.name))
+pub fn queue_key(names: &Names, replica_set: &Object) -> String {
+    format!(
+        "{}/{}",
+        names.text(replica_set.meta.namespace),
+        names.text(replica_set.meta.name)
+    )
 }

@@ -169,12 +169,19 @@ impl RunView {
             ..RunView::default()
         };
         if let Some(focus) = recording.focused(world) {
-            let other = stored_replica_sets(world)
-                .filter(|set| is_related(focus, set))
-                .max_by_key(|set| replicas(set));
-            let sets: Vec<&Object> = [focus].into_iter().chain(other).map(AsRef::as_ref).collect();
-            view.sets = sets.iter().map(|set| SetView::new(world, set, time)).collect();
-            view.pods = pod_views(world, recording, &sets, informers[0]);
+            let related_set = stored_replica_sets(world)
+                .filter(|replica_set| is_related(focus, replica_set))
+                .max_by_key(|replica_set| replicas(replica_set));
+            let replica_sets: Vec<&Object> = [focus]
+                .into_iter()
+                .chain(related_set)
+                .map(AsRef::as_ref)
+                .collect();
+            view.sets = replica_sets
+                .iter()
+                .map(|replica_set| SetView::new(world, replica_set, time))
+                .collect();
+            view.pods = pod_views(world, recording, &replica_sets, informers[0]);
             view.quota = world
                 .api()
                 .quotas()
@@ -198,18 +205,18 @@ impl RunView {
 
     /// Whether the ReplicaSet with this key is shown.
     pub fn shows(&self, key: Name) -> bool {
-        self.sets.iter().any(|set| set.key == key)
+        self.sets.iter().any(|replica_set| replica_set.key == key)
     }
 }
 
 impl SetView {
-    fn new(world: &World, set: &Object, time: Time) -> Self {
+    fn new(world: &World, replica_set: &Object, time: Time) -> Self {
         let (names, workloads) = (&world.cluster().names, world.workloads());
-        let key = names.find(&queue_key(names, set)).unwrap_or_default();
+        let key = names.find(&queue_key(names, replica_set)).unwrap_or_default();
         let expectations = workloads
             .replica_sets()
             .map(|controller| controller.expectations());
-        let tracked = expectations
+        let tracked_pods = expectations
             .and_then(|expectations| expectations.tracked(key))
             .into_iter()
             .flatten();
@@ -219,20 +226,20 @@ impl SetView {
                 .delayed()
                 .find(|entry| entry.item == key && entry.failures > 0)
         });
-        let cached = workloads
+        let cached_replica_set = workloads
             .cache()
             .replica_sets
-            .get(set.meta.namespace, set.meta.name);
+            .get(replica_set.meta.namespace, replica_set.meta.name);
         SetView {
             key,
-            name: names.text(set.meta.name).to_owned(),
-            counts: Sample::new(world, set),
-            desired_cached: cached.and_then(|set| replicas(set)),
-            expected: expectation_counters(world, set),
+            name: names.text(replica_set.meta.name).to_owned(),
+            counts: Sample::new(world, replica_set),
+            desired_cached: cached_replica_set.and_then(|replica_set| replicas(replica_set)),
+            expected: expectation_counters(world, replica_set),
             verdict: expectations
                 .filter(|_| world.config().expectations)
                 .map(|expectations| expectations.counters().verdict(key, time)),
-            tracked: tracked.map(|pod| names.text(pod.name).to_owned()).collect(),
+            tracked: tracked_pods.map(|pod| names.text(pod.name).to_owned()).collect(),
             retry: retry.map(|retry| (retry.due, retry.failures)),
         }
     }
@@ -269,33 +276,35 @@ fn is_related(focus: &Object, other: &Object) -> bool {
 fn pod_views(
     world: &World,
     recording: &Recording,
-    sets: &[&Object],
+    replica_sets: &[&Object],
     informer: Option<&Informer>,
 ) -> Vec<PodView> {
     let names = &world.cluster().names;
-    let stored = stored_pods(world).map(|pod| (pod, 0, PodState::from_pod(pod), None));
-    let pending = informer
+    let api_entries = stored_pods(world).map(|pod| (pod, 0, PodState::from_pod(pod), None));
+    let watch_entries = informer
         .into_iter()
         .flat_map(Informer::pending)
         .map(|(due, event)| (&event.object, 1, event_type(event), Some(due)));
-    let cached = world
+    let cache_entries = world
         .workloads()
         .cache()
         .pods
         .iter()
         .map(|pod| (pod, 2, PodState::from_pod(pod), None));
-    let indexes: Map<Name, usize> = active_pods(world, sets[0])
+    let indexes: Map<Name, usize> = active_pods(world, replica_sets[0])
         .iter()
         .map(|pod| pod.meta.uid)
         .zip(0..)
         .collect();
     let mut views = Map::default();
-    for (pod, lane, state, due) in stored.chain(pending).chain(cached) {
+    for (pod, lane, state, due) in api_entries.chain(watch_entries).chain(cache_entries) {
         let (uid, name) = (pod.meta.uid, names.text(pod.meta.name));
-        let set = sets
+        let owner_index = replica_sets
             .iter()
-            .position(|set| Some(set.meta.uid) == controller_uid(pod));
-        if pod.meta.namespace != sets[0].meta.namespace || set.is_none() && controller_uid(pod).is_some() {
+            .position(|replica_set| Some(replica_set.meta.uid) == controller_uid(pod));
+        if pod.meta.namespace != replica_sets[0].meta.namespace
+            || owner_index.is_none() && controller_uid(pod).is_some()
+        {
             continue;
         }
         let (_, view) = views.entry(uid).or_insert_with(|| {
@@ -309,7 +318,7 @@ fn pod_views(
                 PodView {
                     uid,
                     name: name.to_owned(),
-                    set,
+                    set: owner_index,
                     index: indexes.get(&uid).copied(),
                     ..PodView::default()
                 },

@@ -1,4 +1,4 @@
-//! Everything that the picture shows of one run at one moment.
+//! A *scene*: everything that the expectations picture shows of one run at one moment.
 
 use super::recording::{Batch, Recording, RequestKind, SyncRecord};
 use super::run_view::{PodState, RunView, SetView, event_type};
@@ -40,7 +40,7 @@ pub struct Scene {
     pub(crate) sync: Option<SyncSummary>,
     pub(crate) requests: Requests,
     /// The observed creations and deletions that are drawn moving to their counters. Only animations set this.
-    pub(crate) observed: [i64; 2],
+    pub(crate) observed_counts: [i64; 2],
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -53,6 +53,7 @@ pub struct ScenePod {
     pub(crate) copies: [Option<PodCopy>; 2],
 }
 
+/// The version of a Pod in the API server or in the cache.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct PodCopy {
     pub state: PodState,
@@ -64,6 +65,7 @@ pub(crate) struct PodCopy {
 pub(crate) struct PodEvent {
     pub uid: String,
     pub version: u64,
+    /// The type of the event, or `Absent` if it was lost.
     pub kind: PodState,
     pub sent_at: Time,
     /// `None` if the event was lost.
@@ -77,7 +79,7 @@ pub(crate) struct Counters {
     pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
     pub verdict: Option<Verdict>,
-    pub retry: Option<Time>,
+    pub retry_at: Option<Time>,
 }
 
 /// The last sync of the ReplicaSet that [`Counters`] describes.
@@ -92,6 +94,7 @@ pub(crate) struct SyncSummary {
     pub decision: Decision,
 }
 
+/// What a sync decided to do. `Create` and `Delete` hold a number of Pods.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Decision {
     Create(usize),
@@ -109,9 +112,9 @@ pub(crate) struct Requests {
     /// The number of Pods to create.
     pub planned_creations: usize,
     pub batches: Vec<Batch>,
-    pub deleted: usize,
-    /// The latest group of requests, while it is drawn: the sync's total number of requests so far, and the size of the
-    /// group.
+    pub deletion_count: usize,
+    /// Set while the latest group of requests (a batch of creations, or the deletions) is drawn. It holds the number of
+    /// requests that the sync has sent so far, and the size of the group.
     pub latest_group: Option<(usize, usize)>,
 }
 
@@ -132,20 +135,21 @@ impl Scene {
             quota: view.quota,
             ..Scene::default()
         };
-        if let Some(set) = recording.focused(world) {
-            scene.namespace = world.cluster().names.text(set.meta.namespace).to_owned();
+        if let Some(replica_set) = recording.focused(world) {
+            scene.namespace = world.cluster().names.text(replica_set.meta.namespace).to_owned();
         }
         let past_effects = recording
             .effects
             .iter()
             .rev()
             .filter(|effect| effect.0 <= position);
-        let current = past_effects
-            .filter_map(|(.., effect)| view.sets.iter().find(|set| set.key == effect.key))
+        let current_replica_set = past_effects
+            .filter_map(|(.., effect)| view.sets.iter().find(|replica_set| replica_set.key == effect.key))
             .chain(&view.sets)
             .next();
-        if let Some(set) = current {
-            let is_past_sync_of_set = |sync: &&SyncRecord| sync.key == set.key && sync.start <= position;
+        if let Some(replica_set) = current_replica_set {
+            let is_past_sync_of_set =
+                |sync: &&SyncRecord| sync.key == replica_set.key && sync.start <= position;
             let mut syncs = recording
                 .syncs
                 .iter()
@@ -153,12 +157,12 @@ impl Scene {
                 .filter(is_past_sync_of_set)
                 .peekable();
             scene.counters = Counters {
-                name: set.name.clone(),
-                expected: set.verdict.and(set.expected),
-                verdict: set.verdict,
-                retry: set.retry.map(|retry| retry.0),
+                name: replica_set.name.clone(),
+                expected: replica_set.verdict.and(replica_set.expected),
+                verdict: replica_set.verdict,
+                retry_at: replica_set.retry.map(|retry| retry.0),
             };
-            scene.sync = syncs.peek().map(|sync| SyncSummary::new(sync, set));
+            scene.sync = syncs.peek().map(|sync| SyncSummary::new(sync, replica_set));
             if let Some(sync) = syncs.find(|sync| sync.changes_pod_count()) {
                 let is_last = scene.sync.is_some_and(|last| last.start == sync.start);
                 let is_recent = time - sync.time < SYNC_HIGHLIGHT_TIME || !sync.has_ended(position);
@@ -173,13 +177,13 @@ impl Scene {
 
     /// The type of the next watch event to arrive, and the name of its Pod.
     pub fn next_event(&self) -> Option<(&'static str, &str)> {
-        let (event, _) = self.pending().next()?;
+        let (event, _) = self.pending_events().next()?;
         let pod = self.pods.iter().find(|pod| pod.uid == event.uid)?;
         Some((event.type_name(), &pod.name))
     }
 
     /// The pending events, with their times of arrival.
-    pub(crate) fn pending(&self) -> impl Iterator<Item = (&PodEvent, Time)> {
+    pub(crate) fn pending_events(&self) -> impl Iterator<Item = (&PodEvent, Time)> {
         self.events.iter().filter_map(|event| Some((event, event.due?)))
     }
 }
@@ -202,8 +206,8 @@ impl PodCopy {
 }
 
 impl SyncSummary {
-    fn new(sync: &SyncRecord, set: &SetView) -> Self {
-        let verdict = set.verdict.and(sync.verdict);
+    fn new(sync: &SyncRecord, replica_set: &SetView) -> Self {
+        let verdict = replica_set.verdict.and(sync.verdict);
         let decision = match verdict {
             _ if sync.creations > 0 => Decision::Create(sync.creations),
             _ if sync.deletions > 0 => Decision::Delete(sync.deletions),
@@ -227,19 +231,21 @@ impl Requests {
             sync_start: sync.start,
             planned_creations: sync.creations,
             batches: sync.batches_at(position),
-            deleted: sync.results(RequestKind::Delete, position).count(),
+            deletion_count: sync.results(RequestKind::Delete, position).count(),
             latest_group: None,
         };
         let mut sizes = requests.batches.iter().map(|batch| batch.sent_count());
-        let count = sizes.rfind(|&sent| sent > 0).unwrap_or(requests.deleted);
-        if count > 0 && is_current {
-            requests.latest_group = Some((requests.sent_count(), count));
+        let group_size = sizes
+            .rfind(|&sent_count| sent_count > 0)
+            .unwrap_or(requests.deletion_count);
+        if group_size > 0 && is_current {
+            requests.latest_group = Some((requests.sent_count(), group_size));
         }
         requests
     }
 
     pub(crate) fn sent_count(&self) -> usize {
-        self.deleted + self.batches.iter().map(|batch| batch.sent_count()).sum::<usize>()
+        self.deletion_count + self.batches.iter().map(|batch| batch.sent_count()).sum::<usize>()
     }
 
     pub(crate) fn rejected_count(&self) -> usize {
@@ -251,20 +257,25 @@ fn scene_pods(world: &World, view: &RunView) -> Vec<ScenePod> {
     let names = &world.cluster().names;
     let owner_index = |pod: &Object| {
         let owner = names.text(controller_of(pod)?.name);
-        view.sets.iter().position(|set| set.name == owner)
+        view.sets.iter().position(|replica_set| replica_set.name == owner)
     };
     let cache = world.workloads().cache().pods.iter();
     let cached_owner_indexes: Map<Name, usize> = cache
         .filter_map(|pod| Some((pod.meta.uid, owner_index(pod)?)))
         .collect();
-    let copy = |state, set| (state != PodState::Absent).then_some(PodCopy { state, set });
+    let pod_copy = |state, replica_set_index| {
+        (state != PodState::Absent).then_some(PodCopy {
+            state,
+            set: replica_set_index,
+        })
+    };
     let pods = view.pods.iter().map(|pod| ScenePod {
         name: pod.name.clone(),
         index: pod.index,
         uid: names.text(pod.uid).to_owned(),
         copies: [
-            copy(pod.lanes[0], pod.set),
-            copy(pod.lanes[2], cached_owner_indexes.get(&pod.uid).copied()),
+            pod_copy(pod.lanes[0], pod.set),
+            pod_copy(pod.lanes[2], cached_owner_indexes.get(&pod.uid).copied()),
         ],
     });
     pods.collect()
@@ -282,15 +293,15 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
     let cached_versions: Map<Name, u64> = cache
         .map(|pod| (pod.meta.uid, pod.meta.resource_version))
         .collect();
-    let lost = view.pods.iter().filter_map(|pod| {
+    let lost_events = view.pods.iter().filter_map(|pod| {
         let mut losses = recording.lost_events.iter();
         let &(_, _, version) = losses.rfind(|loss| loss.0 <= view.position && loss.1 == pod.uid)?;
-        let is_missed = cached_versions
+        let is_cache_stale = cached_versions
             .get(&pod.uid)
             .map_or(pod.lanes[0] != PodState::Absent, |&cached_version| {
                 cached_version < version
             });
-        is_missed.then(|| PodEvent {
+        is_cache_stale.then(|| PodEvent {
             uid: names.text(pod.uid).to_owned(),
             version,
             kind: PodState::Absent,
@@ -298,8 +309,8 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
             due: None,
         })
     });
-    let pending = pod_informer(world).into_iter().flat_map(Informer::pending);
-    let pending = pending
+    let pending_events = pod_informer(world).into_iter().flat_map(Informer::pending);
+    let pending_events = pending_events
         .filter(|(_, event)| visible_uids.contains(&event.object.meta.uid))
         .map(|(due, event)| PodEvent {
             uid: names.text(event.object.meta.uid).to_owned(),
@@ -308,5 +319,5 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
             sent_at: event.at,
             due: Some(due),
         });
-    lost.chain(pending).collect()
+    lost_events.chain(pending_events).collect()
 }

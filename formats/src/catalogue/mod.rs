@@ -88,7 +88,7 @@ impl ToVariable for bool {
     }
 }
 
-macro_rules! numbers {
+macro_rules! impl_numeric_variables {
     ($($type:ty),*) => {$(
         impl ToVariable for $type {
             fn to_variable(&self) -> Variable<'_> {
@@ -97,7 +97,7 @@ macro_rules! numbers {
         }
     )*};
 }
-numbers!(u8, u16, u32, u64, usize, i32, i64);
+impl_numeric_variables!(u8, u16, u32, u64, usize, i32, i64);
 
 /// A part of a message from [`tr_parts!`](crate::tr_parts).
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -109,7 +109,7 @@ pub enum Piece<T> {
 }
 
 /// The character that is placed before and after the name of a slot while a message is formatted.
-const MARKER: char = '\0';
+const SLOT_MARKER: char = '\0';
 
 /// Returns a file's Chinese text if it is compiled in; see [`chinese::if_linked`].
 type LinkedSource = fn() -> Option<&'static str>;
@@ -189,16 +189,16 @@ impl Catalogue {
         let mut args = FluentArgs::with_capacity(slots.len() + variables.len());
         for &(name, value) in variables {
             match value {
-                Variable::Text(text) => args.set(name, text.replace(MARKER, "\u{fffd}")),
+                Variable::Text(text) => args.set(name, text.replace(SLOT_MARKER, "\u{fffd}")),
                 Variable::Number(number) => args.set(name, number),
             }
         }
         for &(name, _) in slots {
-            args.set(name, format!("{MARKER}{name}{MARKER}"));
+            args.set(name, format!("{SLOT_MARKER}{name}{SLOT_MARKER}"));
         }
         let text = self.resolve(lang, id, Some(&args));
         let pieces = text
-            .split(MARKER)
+            .split(SLOT_MARKER)
             .enumerate()
             .filter(|(_, text)| !text.is_empty());
         pieces
@@ -298,9 +298,12 @@ mod tests {
 
     #[test]
     fn supplied_text_provides_a_file_that_is_not_linked() {
-        static SECOND: Catalogue = Catalogue::on_demand("name = two\n", "www/b.ftl", || None);
+        static ON_DEMAND_FILE: Catalogue = Catalogue::on_demand("name = two\n", "www/b.ftl", || None);
         chinese::supply("\n### file www/a.ftl\nname = 一\n\n### file www/b.ftl\nname = 二\n".into());
-        assert_eq!(Lang::ALL.map(|lang| SECOND.text(lang, "name")), ["two", "二"]);
+        assert_eq!(
+            Lang::ALL.map(|lang| ON_DEMAND_FILE.text(lang, "name")),
+            ["two", "二"]
+        );
     }
 
     #[test]

@@ -33,6 +33,7 @@ pub(super) fn short_duration(duration: Duration) -> String {
     }
 }
 
+/// The underlying cause of one or more findings, with the ways to confirm and resolve it.
 #[derive(Clone, Debug)]
 pub(super) struct RootCause {
     pub(super) id: &'static str,
@@ -54,6 +55,7 @@ pub(super) struct RootCause {
 }
 
 impl RootCause {
+    /// Creates a cause whose outcome is [`Outcome::Stuck`], without evidence or remedies.
     pub(super) fn stuck(
         id: &'static str,
         title: Message,

@@ -140,13 +140,15 @@ impl Findings {
             .findings
             .iter()
             .map(|index| &self.diagnosis.findings[*index]);
-        let pending = findings.filter(|finding| {
+        let pending_deletions = findings.filter(|finding| {
             matches!(finding.outcome, Outcome::WillBeDeleted | Outcome::Slow)
                 || finding.outcome == Outcome::Stuck && cause.remedies.is_empty()
         });
         self.add_data_loss_warnings(
             &mut confirm,
-            &pending.map(|finding| &finding.object).collect::<Vec<_>>(),
+            &pending_deletions
+                .map(|finding| &finding.object)
+                .collect::<Vec<_>>(),
             &[],
             lang,
         );
@@ -196,27 +198,31 @@ impl Findings {
         step
     }
 
-    /// Adds data loss warnings for the `deleted` objects and the `destroyed` volumes to `step`. Returns the volumes and
-    /// claims that the warnings name.
+    /// Adds data loss warnings for `deleted_objects` and `destroyed_volumes` to `step`. Returns the volumes and claims
+    /// that the warnings name.
     fn add_data_loss_warnings(
         &self,
         step: &mut StepReport,
-        deleted: &[&Arc<Object>],
-        destroyed: &[Arc<Object>],
+        deleted_objects: &[&Arc<Object>],
+        destroyed_volumes: &[Arc<Object>],
         lang: Lang,
     ) -> Vec<String> {
         let into_vec = |names: Set<String>| Vec::from_iter(names);
-        let volumes = deleted
+        let volumes = deleted_objects
             .iter()
             .filter_map(|object| self.data_at_risk.volumes.get(&object.key()))
             .cloned();
         let volumes = into_vec(
             volumes
-                .chain(destroyed.iter().map(|volume| reference(&self.cluster, volume)))
+                .chain(
+                    destroyed_volumes
+                        .iter()
+                        .map(|volume| reference(&self.cluster, volume)),
+                )
                 .collect(),
         );
         let claims = into_vec(
-            deleted
+            deleted_objects
                 .iter()
                 .filter_map(|object| self.data_at_risk.claims.get(&object.key()))
                 .flatten()
@@ -235,24 +241,28 @@ impl Findings {
     }
 
     fn add_effects(&self, step: &mut StepReport, remedy: &Remedy, trial: &TrialResult, lang: Lang) {
-        let names = |objects: &mut dyn Iterator<Item = &Arc<Object>>| -> Vec<String> {
+        let display_names = |objects: &mut dyn Iterator<Item = &Arc<Object>>| -> Vec<String> {
             objects
                 .filter(|object| Some(object.key()) != remedy.simulated_only_deletion)
                 .map(|object| reference(&self.cluster, object))
                 .collect()
         };
-        let stuck =
+        let stuck_findings =
             self.diagnosis.findings.iter().filter(|finding| {
                 finding.outcome == Outcome::Stuck || finding.problem == Problem::Terminating
             });
-        let stuck: Set<_> = stuck.map(|finding| finding.object.key()).collect();
+        let stuck_keys: Set<_> = stuck_findings.map(|finding| finding.object.key()).collect();
         let immediate_deletions = || trial.removed.values().chain(trial.terminating.values());
-        let deleted: Vec<_> = immediate_deletions().chain(trial.later.values()).collect();
-        let data_loss = self.add_data_loss_warnings(step, &deleted, &trial.destroyed, lang);
+        let deleted_objects: Vec<_> = immediate_deletions().chain(trial.later.values()).collect();
+        let data_loss = self.add_data_loss_warnings(step, &deleted_objects, &trial.destroyed, lang);
         let effects = EffectsReport {
-            frees: names(&mut immediate_deletions().filter(|object| stuck.contains(&object.key()))),
-            deletes: names(&mut immediate_deletions().filter(|object| !stuck.contains(&object.key()))),
-            deletes_later: names(&mut trial.later.values()),
+            frees: display_names(
+                &mut immediate_deletions().filter(|object| stuck_keys.contains(&object.key())),
+            ),
+            deletes: display_names(
+                &mut immediate_deletions().filter(|object| !stuck_keys.contains(&object.key())),
+            ),
+            deletes_later: display_names(&mut trial.later.values()),
             data_loss,
         };
 
@@ -260,7 +270,7 @@ impl Findings {
             format_object_list(&effects.frees, lang)
                 .map(|list| tr!(lang, diagnosis_effect_frees, objects = list)),
         );
-        let no_deletions = if effects.frees.is_empty() {
+        let no_deletions_note = if effects.frees.is_empty() {
             tr!(lang, diagnosis_effect_nothing)
         } else {
             tr!(lang, diagnosis_effect_nothing_else)
@@ -268,15 +278,15 @@ impl Findings {
         step.notes.push(
             format_object_list(&effects.deletes, lang)
                 .map(|list| tr!(lang, diagnosis_effect_deletes, objects = list))
-                .unwrap_or_else(|| no_deletions.to_owned()),
+                .unwrap_or_else(|| no_deletions_note.to_owned()),
         );
         step.notes.extend(
             format_object_list(
-                &names(
+                &display_names(
                     &mut trial
                         .later
                         .values()
-                        .filter(|object| !stuck.contains(&object.key())),
+                        .filter(|object| !stuck_keys.contains(&object.key())),
                 ),
                 lang,
             )

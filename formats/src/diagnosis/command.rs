@@ -2,7 +2,7 @@
 
 use crate::forecast::sanitize;
 use crate::json::to_json;
-use crate::reference::{kubectl_resource_name, qualified};
+use crate::reference::{kubectl_resource_name, qualified_name};
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Missing, ReferenceChange};
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, OwnerReference};
@@ -86,14 +86,14 @@ pub(super) fn missing_input_command(cluster: &Cluster, finding: &Finding) -> Opt
     let arguments = match finding.missing.as_ref()? {
         Missing::Kind(kind) => format!("{} -A", shell_word(&kubectl_resource_name(cluster, *kind))),
         Missing::Definitions => "crd,apiservice".to_owned(),
-        Missing::GroupVersion(version) => shell_word(&format!(
+        Missing::GroupVersion(group_version) => shell_word(&format!(
             "apiservice/{}",
-            api_service_name(cluster.names.text(*version))
+            api_service_name(cluster.names.text(*group_version))
         )),
         Missing::Content(resources) => {
             let resources: Vec<String> = resources
                 .iter()
-                .map(|&(group, name)| qualified(cluster, name, group))
+                .map(|&(group, resource)| qualified_name(cluster, resource, group))
                 .collect();
             format!(
                 "{} -n {}",
@@ -115,11 +115,11 @@ fn patch_command(cluster: &Cluster, object: &Object, operations: &[Value]) -> St
 }
 
 fn patch_flags(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
-    let test =
+    let uid_test =
         json!({"op": "test", "path": "/metadata/uid", "value": sanitized_name(cluster, object.meta.uid)});
     format!(
         "--type=json -p {}",
-        shell_quote(&to_json(&[&[test], operations].concat()))
+        shell_quote(&to_json(&[&[uid_test], operations].concat()))
     )
 }
 
@@ -164,7 +164,10 @@ fn change_reference_operations(
 ) -> Vec<Value> {
     let mut operations = Vec::new();
     for (index, reference) in object.meta.owner_references.iter().enumerate().rev() {
-        let Some((_, change)) = changes.iter().find(|(changed, _)| changed == reference) else {
+        let Some((_, change)) = changes
+            .iter()
+            .find(|(changed_reference, _)| changed_reference == reference)
+        else {
             continue;
         };
         let path = format!("/metadata/ownerReferences/{index}");

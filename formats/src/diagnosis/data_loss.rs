@@ -2,7 +2,7 @@
 //! simulation leaves the object terminating.
 
 use crate::reference::reference;
-use crate::snapshot::view::{FIELD_PARSING_COST, View, items, string};
+use crate::snapshot::view::{FIELD_PARSING_COST, SnapshotView, array_items, str_or_empty};
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::ObjectKey;
@@ -19,12 +19,12 @@ pub(super) struct DataAtRisk {
 }
 
 impl DataAtRisk {
-    pub(super) async fn new(view: &View<'_>, pace: &mut Pace) -> Self {
+    pub(super) async fn new(view: &SnapshotView<'_>, pace: &mut Pace) -> Self {
         let mut at_risk = DataAtRisk::default();
         for claim in view.list(CLAIM) {
             pace.spend(2 * FIELD_PARSING_COST).await;
             let fields = view.fields(claim);
-            let volume = view.get_by_name(VOLUME, "", string(&fields["spec"]["volumeName"]));
+            let volume = view.get_by_name(VOLUME, "", str_or_empty(&fields["spec"]["volumeName"]));
             let volume_fields = volume.map(|volume| view.fields(volume)).unwrap_or_default();
             match volume.zip(volume_fields["spec"]["persistentVolumeReclaimPolicy"].as_str()) {
                 Some((_, "Retain")) => {}
@@ -51,7 +51,7 @@ impl DataAtRisk {
             .filter(|pod| terminating_namespaces.contains(&pod.meta.namespace))
         {
             let (namespace, fields) = (view.text(pod.meta.namespace), view.fields(pod));
-            let mounted_claims = items(&fields["spec"]["volumes"])
+            let mounted_claims = array_items(&fields["spec"]["volumes"])
                 .iter()
                 .filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str());
             let missing_claims =

@@ -13,7 +13,7 @@ pub(super) type Origins = Vec<(usize, usize)>;
 pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<Origins>> {
     // Group the edits by cause index, remedy index and the UID of the edited object. Edits of a webhook configuration
     // or an APIService use the empty UID, because these objects are in no chain of blockers.
-    let mut edits: Map<((usize, usize), Name), Vec<&Edit>> = Map::default();
+    let mut grouped_edits: Map<((usize, usize), Name), Vec<&Edit>> = Map::default();
     let mut causes_by_finding = vec![Vec::new(); findings.len()];
     for (cause_index, cause) in causes.iter().enumerate() {
         for (remedy_index, remedy) in cause.remedies.iter().enumerate() {
@@ -22,7 +22,7 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                     .object()
                     .filter(|_| cause.id != "webhook")
                     .map(|object| object.meta.uid);
-                edits
+                grouped_edits
                     .entry(((cause_index, remedy_index), uid.unwrap_or_default()))
                     .or_default()
                     .push(edit);
@@ -35,13 +35,13 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
     let origins = findings
         .iter_mut()
         .zip(causes_by_finding)
-        .map(|(finding, own_causes)| {
+        .map(|(finding, cause_indexes)| {
             let (key, uid) = (finding.object.key(), finding.object.meta.uid);
-            let targets = finding
+            let blocker_uids = finding
                 .chain
                 .iter()
                 .filter_map(|link| Some(link.blocker.target()?.uid));
-            let involved_uids: Set<Name> = [Name::EMPTY, uid].into_iter().chain(targets).collect();
+            let involved_uids: Set<Name> = [Name::EMPTY, uid].into_iter().chain(blocker_uids).collect();
             let mut fixes: Vec<(Fix, Origins)> = Vec::new();
             // One fix combines a remedy of each cause. It is offered only if every cause has a remedy that removes the
             // object in the simulation.
@@ -53,12 +53,12 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                 Origins::new(),
             );
             let mut is_complete = finding.more_links == 0;
-            for cause_index in own_causes {
+            for cause_index in cause_indexes {
                 let mut remedies = causes[cause_index].remedies.iter().enumerate();
                 if ["invalid-reference", "ownership-cycle", "owner-absent"].contains(&causes[cause_index].id)
                 {
                     fixes.extend(remedies.filter_map(|(remedy_index, remedy)| {
-                        let edits = edits
+                        let edits = grouped_edits
                             .get(&((cause_index, remedy_index), uid))?
                             .iter()
                             .map(|&edit| edit.clone())
@@ -75,18 +75,18 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                 }
                 let selected_remedy = remedies.find_map(|(remedy_index, remedy)| {
                     let trial = remedy.trial.as_ref()?;
-                    let own_edits: Vec<_> = involved_uids
+                    let relevant_edits: Vec<_> = involved_uids
                         .iter()
-                        .filter_map(|uid| edits.get(&((cause_index, remedy_index), *uid)))
+                        .filter_map(|uid| grouped_edits.get(&((cause_index, remedy_index), *uid)))
                         .flatten()
                         .collect();
-                    (!own_edits.is_empty()
+                    (!relevant_edits.is_empty()
                         && (trial.removed.contains_key(&key) || trial.later.contains_key(&key)))
-                    .then_some((remedy_index, own_edits))
+                    .then_some((remedy_index, relevant_edits))
                 });
                 is_complete &= selected_remedy.is_some();
-                if let Some((remedy_index, own_edits)) = selected_remedy {
-                    own_edits
+                if let Some((remedy_index, relevant_edits)) = selected_remedy {
+                    relevant_edits
                         .into_iter()
                         .for_each(|edit| merge_edit(&mut combined.0.edits, edit));
                     combined.1.push((cause_index, remedy_index));
@@ -95,7 +95,7 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
             if is_complete && !combined.1.is_empty() {
                 // Delete an object only after patching it, because the deletion changes the finalizers that the patch
                 // tests.
-                let patched: Set<_> = combined
+                let patched_keys: Set<_> = combined
                     .0
                     .edits
                     .iter()
@@ -105,7 +105,7 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                     .collect();
                 sort_by_key(
                     &mut combined.0.edits,
-                    |edit| matches!(edit, Edit::Delete { object, .. } if patched.contains(&object.key())),
+                    |edit| matches!(edit, Edit::Delete { object, .. } if patched_keys.contains(&object.key())),
                 );
                 fixes.insert(0, combined);
             }

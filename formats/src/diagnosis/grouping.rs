@@ -27,7 +27,7 @@ pub(super) struct Grouping {
     /// The most urgent first.
     pub(super) causes: Vec<RootCause>,
     /// For each pod that remains on a failed node, why it has not been evicted.
-    pub(super) stranded: Map<ObjectKey, Message>,
+    pub(super) stranded_reasons: Map<ObjectKey, Message>,
     /// The number of findings that are omitted because they are outside the selected namespace.
     pub(super) hidden_count: usize,
 }
@@ -37,9 +37,9 @@ pub(super) async fn group_findings(
     findings: &mut Vec<Finding>,
     pace: &mut Pace,
 ) -> Grouping {
-    let (mut waits, mut stranded) = (cx.run.waits(pace).await, find_stranded_pods(cx, pace).await);
+    let (mut waits, mut stranded_by_node) = (cx.run.waits(pace).await, find_stranded_pods(cx, pace).await);
     pace.spend(cx.run.world().api().len()).await;
-    findings.extend(stranded.values().flatten().map(stranded_finding));
+    findings.extend(stranded_by_node.values().flatten().map(stranded_finding));
     let total = findings.len();
     if let Some(namespace) = &cx.options.namespace {
         let is_selected = |object: &Object| is_in_namespace(cx.view.cluster, object, namespace);
@@ -50,13 +50,13 @@ pub(super) async fn group_findings(
         let scope = WaitGraph::new(&waits).blocking(selected_objects.map(|object| object.key()));
         findings.retain(|finding| scope.contains(&finding.object.key()));
         waits.retain(|wait| scope.contains(&wait.object.key()));
-        stranded
+        stranded_by_node
             .values_mut()
-            .for_each(|pods| pods.retain(|stranded| is_selected(&stranded.pod)));
+            .for_each(|pods| pods.retain(|stranded_pod| is_selected(&stranded_pod.pod)));
     }
-    let blocking_causes = roots::find_causes(cx, &waits, &stranded);
+    let blocking_causes = roots::find_causes(cx, &waits, &stranded_by_node);
     correct_outcomes(cx, findings, &blocking_causes);
-    add_conditions(cx, findings);
+    add_namespace_conditions(cx, findings);
     sort_by_key(findings, |finding| finding.outcome);
 
     let mut findings_by_object: Map<ObjectKey, Vec<usize>> = Map::default();
@@ -78,17 +78,17 @@ pub(super) async fn group_findings(
         ..cause
     });
     let mut causes: Vec<RootCause> = causes.filter(|cause| !cause.findings.is_empty()).collect();
-    let assigned = causes.iter().flat_map(|cause| &cause.findings).copied().collect();
-    causes.extend(remaining_causes(cx, findings, &assigned));
+    let assigned_indexes = causes.iter().flat_map(|cause| &cause.findings).copied().collect();
+    causes.extend(remaining_causes(cx, findings, &assigned_indexes));
     sort_by_key(&mut causes, |cause| {
         (urgency(cause), std::cmp::Reverse(cause.findings.len()))
     });
     Grouping {
         causes,
-        stranded: stranded
+        stranded_reasons: stranded_by_node
             .into_values()
             .flatten()
-            .map(|stranded| (stranded.pod.key(), stranded.reason))
+            .map(|stranded_pod| (stranded_pod.pod.key(), stranded_pod.reason))
             .collect(),
         hidden_count: total - findings.len(),
     }
@@ -118,14 +118,14 @@ fn urgency(cause: &RootCause) -> u8 {
     }
 }
 
-fn stranded_finding(stranded: &StrandedPod) -> Finding {
+fn stranded_finding(stranded_pod: &StrandedPod) -> Finding {
     Finding {
-        object: stranded.pod.clone(),
+        object: stranded_pod.pod.clone(),
         problem: STRANDED,
-        rule: Rule(stranded.rule),
+        rule: Rule(stranded_pod.rule),
         outcome: Outcome::Stays,
         at: None,
-        others: vec![Identity::of(&stranded.node, Name::V1, Name::NODE)],
+        others: vec![Identity::of(&stranded_pod.node, Name::V1, Name::NODE)],
         chain: Vec::new(),
         more_links: 0,
         why: Vec::new(),
@@ -138,7 +138,7 @@ fn stranded_finding(stranded: &StrandedPod) -> Finding {
 /// Adds the input's Namespace conditions to the chains of blockers. The chains lack these conditions, because the
 /// simulated namespace controller overwrites any condition that reports a problem that is not simulated, such as a
 /// failing webhook.
-fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
+fn add_namespace_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
     let blocked_namespaces = cx.active_obstacles().flat_map(|(_, obstacle)| {
         obstacle
             .blocked_requests
@@ -152,7 +152,7 @@ fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
         .iter_mut()
         .filter(|finding| finding.problem == Problem::Terminating)
     {
-        let Some((namespace, kind)) = blocked_namespaces.get(&finding.object.key()) else {
+        let Some((namespace, obstacle_kind)) = blocked_namespaces.get(&finding.object.key()) else {
             continue;
         };
         finding.chain.retain(|link| {
@@ -170,7 +170,7 @@ fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
             at: None,
         });
         finding.chain.splice(..0, links);
-        if let ObstacleKind::UndumpedContent(resources) = kind {
+        if let ObstacleKind::UndumpedContent(resources) = obstacle_kind {
             finding.missing = Some(Missing::Content(
                 resources
                     .iter()
@@ -188,16 +188,16 @@ fn correct_outcomes(
     findings: &mut [Finding],
     blocking_causes: &[(RootCause, Set<ObjectKey>)],
 ) {
-    let mut most_severe: Map<ObjectKey, Outcome> = Map::default();
+    let mut most_severe_outcomes: Map<ObjectKey, Outcome> = Map::default();
     for (cause, objects) in blocking_causes {
         for key in objects {
-            let outcome = most_severe.entry(*key).or_insert(cause.outcome);
+            let outcome = most_severe_outcomes.entry(*key).or_insert(cause.outcome);
             *outcome = cause.outcome.min(*outcome);
         }
     }
     let is_redacted_uid = |uid| is_redacted(&cx.view.cluster.names, uid);
     for finding in findings {
-        if let Some(&outcome) = most_severe
+        if let Some(&outcome) = most_severe_outcomes
             .get(&finding.object.key())
             .filter(|outcome| **outcome != Outcome::Stuck)
             && finding.outcome == Outcome::Stuck
@@ -215,7 +215,9 @@ fn correct_outcomes(
         if cx.is_snapshot()
             && !in_grace_period
             && deletion_age(&finding.object) >= STUCK_THRESHOLD
-            && finding.at.is_some_and(|at| at <= Time::from_secs(15))
+            && finding
+                .at
+                .is_some_and(|outcome_time| outcome_time <= Time::from_secs(15))
         {
             (finding.outcome, finding.at) = (Outcome::Stuck, None);
         }
@@ -247,16 +249,16 @@ enum Group {
     InProgress,
 }
 
-/// The causes that are not in the wait graph. `assigned` has the indexes of the findings that already have a cause.
-fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize>) -> Vec<RootCause> {
+/// The causes that are not in the wait graph. `assigned_indexes` identifies the findings that already have a cause.
+fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned_indexes: &Set<usize>) -> Vec<RootCause> {
     let reference_group = |finding: &Finding| {
-        let kind = match &finding.problem {
+        let owner_kind = match &finding.problem {
             Problem::Terminating | Problem::Follows(_) => return None,
             Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => reference.kind,
             _ => Name::EMPTY,
         };
         (finding.outcome != Outcome::CannotVerify)
-            .then(|| Group::Reference(problem_id(&finding.problem), finding.outcome, kind))
+            .then(|| Group::Reference(problem_id(&finding.problem), finding.outcome, owner_kind))
     };
     let mut groups: Map<Group, Vec<usize>> = Map::default();
     let mut invalid_reference_groups: Map<Name, Group> = Map::default();
@@ -269,13 +271,13 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
     for (index, finding) in findings
         .iter()
         .enumerate()
-        .filter(|(index, finding)| !assigned.contains(index) && reference_group(finding).is_none())
+        .filter(|(index, finding)| !assigned_indexes.contains(index) && reference_group(finding).is_none())
     {
-        let mut related = finding
+        let mut related_objects = finding
             .why
             .iter()
             .flat_map(|explanation| explanation.of.iter().chain(&explanation.refs));
-        let ancestor_group = related.find_map(|identity| invalid_reference_groups.get(&identity.uid));
+        let ancestor_group = related_objects.find_map(|identity| invalid_reference_groups.get(&identity.uid));
         let group = match finding.outcome {
             Outcome::CannotVerify => Group::Unverified(missing_input_command(cx.view.cluster, finding)),
             Outcome::Stuck => Group::Unexplained,
@@ -292,11 +294,11 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
         let cause = match group {
             Group::Reference(..) => {
                 grouped_findings.retain(|finding| reference_group(finding).is_some());
-                references::invalid_references(cx, &grouped_findings)
+                references::invalid_references_cause(cx, &grouped_findings)
             }
-            Group::Unverified(_) => references::unverified_findings(cx, &grouped_findings),
-            Group::Unexplained => finalizers::unexplained_deletion(cx, &objects),
-            Group::InProgress => finalizers::deletion_in_progress(cx, &objects),
+            Group::Unverified(_) => references::unverified_findings_cause(cx, &grouped_findings),
+            Group::Unexplained => finalizers::unexplained_deletion_cause(cx, &objects),
+            Group::InProgress => finalizers::in_progress_cause(cx, &objects),
         };
         RootCause {
             findings: indexes,

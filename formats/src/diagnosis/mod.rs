@@ -1,7 +1,9 @@
-//! Diagnoses a cluster: findings, their root causes, and advice that has been simulated.
+//! Diagnoses a cluster. A finding is a problem with one object. Findings are grouped by root cause, and each cause
+//! has remedies, which are simulated before they are offered.
 //!
-//! The core reports what each object waits for. `roots` and `grouping` turn that into causes, `advice` adds evidence
-//! and remedies, `run` simulates the remedies, and `vetting` removes those that are not justified or do not work.
+//! `kubeloupe_core` reports what each object waits for. `roots` and `grouping` turn that into causes, `advice` adds
+//! evidence and remedies, `run` simulates the remedies, and `vetting` removes those that are not justified or do not
+//! work.
 
 mod advice;
 mod cause;
@@ -105,7 +107,7 @@ impl Findings {
     pub fn describe(&self, finding: &Finding, lang: Lang) -> String {
         let stranded_reason = self
             .grouping
-            .stranded
+            .stranded_reasons
             .get(&finding.object.key())
             .filter(|_| finding.problem == grouping::STRANDED);
         stranded_reason.map_or_else(

@@ -84,7 +84,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         markdown,
         lang,
     };
-    let [minor, objects, deleting] =
+    let [minor, objects, terminating] =
         [cluster.minor as usize, diagnosis.objects, diagnosis.deleting].map(|number| number.to_string());
     writer.write_line(
         TITLE,
@@ -93,7 +93,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
             diagnosis_title,
             minor = minor,
             objects = objects,
-            terminating = deleting
+            terminating = terminating
         ),
     );
     for line in findings.summary(lang) {
@@ -118,7 +118,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
     }
     for (index, cause) in findings.causes(lang).enumerate().take(MAX_CAUSES) {
         writer.write_line(SECTION, &format!("{}. {}", index + 1, cause.what));
-        add_cause(&mut writer, findings, &cause);
+        write_cause(&mut writer, findings, &cause);
     }
     writer.write_omitted_count(PARAGRAPH, findings.grouping.causes.len(), MAX_CAUSES);
 
@@ -145,7 +145,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
     writer.text
 }
 
-fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport) {
+fn write_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport) {
     let lang = writer.lang;
     for line in &cause.evidence {
         writer.write_line(STEP, line);
@@ -169,7 +169,7 @@ fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport
                 duration = short_duration(Duration::from_secs(seconds))
             )
         }));
-        details.extend(finding.at.map(|at| {
+        details.extend(finding.at.map(|outcome_time| {
             // Qualify the forecast: the object may still exist only because the garbage collector is not working.
             if matches!(finding.problem, Problem::Reference { .. }) {
                 return tr!(lang, diagnosis_if_collector_works).to_owned();
@@ -177,7 +177,7 @@ fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport
             tr!(
                 lang,
                 diagnosis_expected_in,
-                duration = short_duration(at + Duration::from_millis(999) - Time::START)
+                duration = short_duration(outcome_time + Duration::from_millis(999) - Time::START)
             )
         }));
         let (object, description) = (

@@ -5,9 +5,9 @@ use super::finalizer::{KnownFinalizer, known_finalizer};
 use super::ids::{blocker_id, edit_id, fix_goal_id, outcome_id, problem_id};
 use super::{CauseReport, Findings};
 use crate::forecast::{ExplanationStepReport, explanation_step_report};
-use crate::json::in_order;
+use crate::json::serialize_sorted_map;
 use crate::json::to_json;
-use crate::reference::qualified;
+use crate::reference::qualified_name;
 use crate::reference::{identity_reference, reference};
 use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, edit_without_command, link_text};
@@ -39,13 +39,13 @@ pub struct Report<F = FixReport> {
     #[serde(rename = "collectorWaitsFor", default, skip_serializing_if = "Vec::is_empty")]
     pub collector_waits_for: Vec<String>,
     /// The number of findings per outcome.
-    #[serde(serialize_with = "in_order")]
+    #[serde(serialize_with = "serialize_sorted_map")]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, number>>"))]
     pub counts: SortedMap<&'static str, usize>,
     /// The findings, the most severe first.
     pub findings: Vec<FindingReport<F>>,
     /// Descriptions of the finalizers in the findings.
-    #[serde(serialize_with = "in_order")]
+    #[serde(serialize_with = "serialize_sorted_map")]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, KnownFinalizer>>"))]
     pub finalizers: SortedMap<String, FinalizerReport>,
 }
@@ -249,7 +249,7 @@ pub(super) fn awaited_resources(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec
         .iter()
         .map(|kind| cluster.kinds.get(*kind));
     kinds
-        .map(|kind| qualified(cluster, kind.resource, kind.group))
+        .map(|kind| qualified_name(cluster, kind.resource, kind.group))
         .collect()
 }
 
@@ -347,7 +347,7 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
         rule: finding.rule.0,
         what: findings.describe(finding, lang),
         deleted_for: seconds_since_deletion(&finding.object).map(|seconds| format!("{seconds}s")),
-        at: finding.at.map(|at| at.to_string()),
+        at: finding.at.map(|time| time.to_string()),
         others: finding
             .others
             .iter()
@@ -415,7 +415,7 @@ fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
         finalizer,
         what: link_text(link, cluster, lang),
         cause: link.is_cause,
-        at: link.at.map(|at| at.to_string()),
+        at: link.at.map(|time| time.to_string()),
     }
 }
 

@@ -5,7 +5,9 @@ use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
 use super::advice::{Context, backends, finalizers, jobs, namespaces, nodes, operators, references, storage};
 use super::cause::RootCause;
 use super::graph::{WaitGraph, successor};
-use crate::snapshot::obstacles::{JOB_FINALIZER, ObstacleKind, STUCK_THRESHOLD, deletion_age, retrying_job};
+use crate::snapshot::obstacles::{
+    JOB_TRACKING_FINALIZER, ObstacleKind, STUCK_THRESHOLD, deletion_age, retrying_job,
+};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
 use kubeloupe_core::apiserver::FailingRequest;
 use kubeloupe_core::controllers::is_operator_finalizer;
@@ -13,7 +15,8 @@ use kubeloupe_core::controllers::kinds::{CLAIM, POD, VOLUME};
 use kubeloupe_core::object::{GroupFailure, KindSource, Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 
-/// The end of a chain of [`Wait`]s. Waits with the same root share one [`RootCause`].
+/// The end of a chain of [`Wait`]s, each of which is a terminating object and one of its direct blockers. Waits with
+/// the same root share one [`RootCause`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Root {
     /// A blocker that no simulated controller models, such as a failing webhook, by its index in `Context::obstacles`.
@@ -26,36 +29,39 @@ enum Root {
     SnapshotNotReady(Name),
     /// Argo CD keeps its finalizer on this object for a reason that the input shows.
     ArgoCdWaits(Name, ObjectKey),
+    /// No controller removes this entry from a Namespace's `spec.finalizers`.
     SpecFinalizer(Name),
+    /// This node has failed, or its kubelet does not finish terminating pods.
     Node(Name),
     /// This Job keeps its finalizer on a failed pod until it has retried the pod's completion index.
     JobRetry(ObjectKey),
     /// This pod uses a terminating PersistentVolumeClaim. If several pods use the claim, this is the first of them that
     /// is not terminating.
     ClaimInUse(ObjectKey),
-    ClaimUsersUnknown {
-        overdue: bool,
-    },
+    /// A claim keeps its protection finalizer although no pod in the input uses it.
+    ClaimUsersUnknown { overdue: bool },
+    /// A terminating PersistentVolume is still bound to a claim.
     VolumeBound,
     /// Discovery of one group version fails.
-    Api(GroupFailure),
+    ApiUnavailable(GroupFailure),
     /// Discovery as a whole fails with this error.
-    Discovery(Name),
+    DiscoveryFailed(Name),
     /// Objects wait for each other. The number only distinguishes cycles.
     Cycle(usize),
     /// This owner waits for dependents that the garbage collector cannot process.
     InvalidDependent(ObjectKey),
     /// Only another DELETE request removes the object.
     Interrupted,
+    /// Nothing in the input explains why the object remains.
     Unexplained,
 }
 
-/// The causes of `waits` and of the pods that remain on failed nodes (`stranded`, by node name). Each cause comes with
-/// the objects that it blocks.
+/// The causes of `waits` and of the pods that remain on failed nodes (`stranded_by_node`). Each cause comes with the
+/// objects that it blocks.
 pub(super) fn find_causes(
     cx: &Context<'_>,
     waits: &[Wait],
-    stranded: &Map<Name, Vec<StrandedPod>>,
+    stranded_by_node: &Map<Name, Vec<StrandedPod>>,
 ) -> Vec<(RootCause, Set<ObjectKey>)> {
     let graph = WaitGraph::new(waits);
     let mut blocked_requests: Map<ObjectKey, Vec<(usize, FailingRequest)>> = Map::default();
@@ -75,10 +81,10 @@ pub(super) fn find_causes(
     }
     let mut roots: Map<Root, Vec<&Wait>> = Map::default();
     for object_waits in waits.chunk_by(|wait, next| wait.object.key() == next.object.key()) {
-        let object_requests = blocked_requests
+        let failing_requests = blocked_requests
             .get(&object_waits[0].object.key())
             .map_or(&[][..], Vec::as_slice);
-        for (index, _) in object_requests {
+        for (index, _) in failing_requests {
             roots
                 .entry(Root::Obstacle(*index))
                 .or_default()
@@ -86,7 +92,7 @@ pub(super) fn find_causes(
         }
         for wait in object_waits.iter().filter(|wait| {
             successor(wait).is_none()
-                && !object_requests
+                && !failing_requests
                     .iter()
                     .any(|(_, request)| request_explains_wait(*request, wait))
         }) {
@@ -102,17 +108,17 @@ pub(super) fn find_causes(
             .enumerate()
             .map(|(index, wait)| (Root::Cycle(index), vec![wait])),
     );
-    for node in stranded.keys() {
+    for node in stranded_by_node.keys() {
         roots.entry(Root::Node(*node)).or_default();
     }
     let causes = roots.into_iter().map(|(root, waits)| {
-        let stranded = match root {
-            Root::Node(node) => stranded.get(&node).map_or(&[][..], Vec::as_slice),
+        let stranded_pods = match root {
+            Root::Node(node) => stranded_by_node.get(&node).map_or(&[][..], Vec::as_slice),
             _ => &[],
         };
-        let mut blocked = graph.blocked_by(waits.iter().map(|wait| wait.object.key()));
-        blocked.extend(stranded.iter().map(|stranded| stranded.pod.key()));
-        (build_cause(cx, root, &waits, stranded), blocked)
+        let mut blocked_objects = graph.blocked_by(waits.iter().map(|wait| wait.object.key()));
+        blocked_objects.extend(stranded_pods.iter().map(|stranded_pod| stranded_pod.pod.key()));
+        (build_cause(cx, root, &waits, stranded_pods), blocked_objects)
     });
     causes.collect()
 }
@@ -135,7 +141,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         .iter()
         .filter_map(|wait| wait.target.as_ref())
         .filter(|target| cx.view.is_kind(target, POD));
-    let is_protected = || {
+    let has_volume_finalizer = || {
         object
             .meta
             .finalizers
@@ -158,11 +164,11 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
             }
             VOLUME_FINALIZER => Root::VolumeBound,
             name if !is_operator_finalizer(name)
-                && (is_protected() || !object.meta.grace_period_is_zero()) =>
+                && (has_volume_finalizer() || !object.meta.grace_period_is_zero()) =>
             {
                 return None;
             }
-            JOB_FINALIZER if retrying_job(&cx.view, object).is_some() => {
+            JOB_TRACKING_FINALIZER if retrying_job(&cx.view, object).is_some() => {
                 Root::JobRetry(retrying_job(&cx.view, object)?.key())
             }
             _ if operators::argo_cd_blocker(cx, finalizer, object).is_some() => {
@@ -181,8 +187,8 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         }
         Blocker::Dependent(_) if cx.view.is_kind(object, VOLUME) => Root::VolumeBound,
         Blocker::SilentNode(node) | Blocker::Unconfirmed(node) => Root::Node(node),
-        Blocker::Discovery(failure) => Root::Api(failure),
-        Blocker::WholeDiscovery(error) => Root::Discovery(error),
+        Blocker::Discovery(failure) => Root::ApiUnavailable(failure),
+        Blocker::WholeDiscovery(error) => Root::DiscoveryFailed(error),
         Blocker::UnmappedKind { .. } | Blocker::ScopeMismatch(_) | Blocker::Refusal { .. } => {
             Root::InvalidDependent(object.key())
         }
@@ -205,7 +211,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
     })
 }
 
-fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[StrandedPod]) -> RootCause {
+fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded_pods: &[StrandedPod]) -> RootCause {
     let mut objects: Vec<_> = waits.iter().map(|wait| wait.object.clone()).collect();
     objects.dedup_by_key(|object| object.key());
     match root {
@@ -214,34 +220,34 @@ fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Strand
             let (input_object, _) = &obstacle.blocked_requests[0];
             match &obstacle.kind {
                 ObstacleKind::Webhook(webhook) => backends::webhook_cause(cx, obstacle, webhook, &objects),
-                ObstacleKind::ContentError => namespaces::content_error(cx, input_object),
+                ObstacleKind::ContentError => namespaces::content_error_cause(cx, input_object),
                 ObstacleKind::UndumpedContent(resources) => {
-                    namespaces::unseen_content(cx, input_object, resources)
+                    namespaces::missing_content_cause(cx, input_object, resources)
                 }
-                ObstacleKind::StalledController => finalizers::unexplained_deletion(cx, &objects),
+                ObstacleKind::StalledController => finalizers::unexplained_deletion_cause(cx, &objects),
             }
         }
-        Root::Finalizer(finalizer) => finalizers::abandoned_finalizer(cx, finalizer, &objects),
-        Root::Finalizing(finalizer) => finalizers::pending_finalizer(cx, finalizer, &objects),
-        Root::SnapshotNotReady(finalizer) => operators::snapshot_not_ready(cx, finalizer, &objects),
-        Root::ArgoCdWaits(finalizer, _) => operators::argo_cd_waits(cx, finalizer, &objects),
-        Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer(cx, finalizer, &objects),
-        Root::Node(node) => nodes::failed_node(cx, node, &objects, stranded),
+        Root::Finalizer(finalizer) => finalizers::abandoned_finalizer_cause(cx, finalizer, &objects),
+        Root::Finalizing(finalizer) => finalizers::pending_finalizer_cause(cx, finalizer, &objects),
+        Root::SnapshotNotReady(finalizer) => operators::snapshot_not_ready_cause(cx, finalizer, &objects),
+        Root::ArgoCdWaits(finalizer, _) => operators::argo_cd_blocker_cause(cx, finalizer, &objects),
+        Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer_cause(cx, finalizer, &objects),
+        Root::Node(node) => nodes::failed_node_cause(cx, node, &objects, stranded_pods),
         Root::JobRetry(job) => {
-            jobs::awaiting_retry(cx, cx.view.get(job).expect("the Job is in the input"), &objects)
+            jobs::job_retry_cause(cx, cx.view.get(job).expect("the Job is in the input"), &objects)
         }
-        Root::ClaimInUse(pod) => storage::claim_in_use(
+        Root::ClaimInUse(pod) => storage::claim_in_use_cause(
             cx,
             cx.run.world().api().get(&pod).expect("a wait's target is stored"),
             waits,
         ),
-        Root::ClaimUsersUnknown { .. } => storage::claim_users_unknown(cx, &objects),
-        Root::VolumeBound => storage::volume_bound(cx, &objects),
-        Root::Api(failure) => backends::unavailable_api_cause(cx, failure, &objects),
-        Root::Discovery(error) => backends::discovery_cause(cx, error),
-        Root::Cycle(_) => references::deadlock(cx, waits[0]),
-        Root::InvalidDependent(_) => references::invalid_dependent(cx, waits),
-        Root::Interrupted => finalizers::interrupted_deletion(cx, &objects),
-        Root::Unexplained => finalizers::unexplained_deletion(cx, &objects),
+        Root::ClaimUsersUnknown { .. } => storage::claim_users_unknown_cause(cx, &objects),
+        Root::VolumeBound => storage::volume_bound_cause(cx, &objects),
+        Root::ApiUnavailable(failure) => backends::unavailable_api_cause(cx, failure, &objects),
+        Root::DiscoveryFailed(error) => backends::discovery_cause(cx, error),
+        Root::Cycle(_) => references::deadlock_cause(cx, waits[0]),
+        Root::InvalidDependent(_) => references::invalid_dependent_cause(cx, waits),
+        Root::Interrupted => finalizers::interrupted_deletion_cause(cx, &objects),
+        Root::Unexplained => finalizers::unexplained_deletion_cause(cx, &objects),
     }
 }

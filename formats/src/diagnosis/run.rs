@@ -8,7 +8,7 @@ use super::{Findings, finding_fixes, grouping, vetting};
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::forecast::Forecaster;
 use crate::snapshot::obstacles::{self, Obstacle};
-use crate::snapshot::view::View;
+use crate::snapshot::view::SnapshotView;
 use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::ForecastRun;
@@ -129,12 +129,12 @@ impl DiagnosisRun {
 /// Simulates every remedy, and removes the commands that do not work.
 async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace: &mut Pace) {
     let (causes, api) = (&mut findings.grouping.causes, baseline.world().api());
-    let is_untried = |remedy: &&Remedy| remedy.trial.is_none() && !remedy.to_fix().edits.is_empty();
+    let needs_simulation = |remedy: &&Remedy| remedy.trial.is_none() && !remedy.to_fix().edits.is_empty();
     for cause_index in 0..causes.len() {
         while let Some(fix) = causes[cause_index]
             .remedies
             .iter()
-            .find(is_untried)
+            .find(needs_simulation)
             .map(Remedy::to_fix)
         {
             let related_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
@@ -172,7 +172,7 @@ async fn analyse(
         .gaps()
         .map(|gaps| gaps.listed.clone())
         .unwrap_or_default();
-    let view = View::new(&cluster, run.objects(), &listed_kinds);
+    let view = SnapshotView::new(&cluster, run.objects(), &listed_kinds);
     pace.spend(object_count).await;
     // A recently renewed Lease confirms the time of the snapshot, because kubelets and leaders renew theirs every few
     // seconds. An older Lease is abandoned and confirms nothing.
@@ -203,7 +203,7 @@ async fn analyse(
     pace.spend(object_count).await;
     let view = &cx.view;
     vetting::vet_before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
-    let at_risk = DataAtRisk::new(view, pace).await;
+    let data_at_risk = DataAtRisk::new(view, pace).await;
     let has_future_timestamps = is_original_snapshot
         && view.objects().any(|object| {
             object.meta.creation_timestamp.max(
@@ -218,7 +218,7 @@ async fn analyse(
         diagnosis,
         grouping,
         fix_origins: Vec::new(),
-        data_at_risk: at_risk,
+        data_at_risk,
         has_future_timestamps,
         obstacles,
         options,
@@ -242,10 +242,10 @@ fn related_cause_edits(causes: &[RootCause], cause_index: usize, findings: &[Fin
     let mut related_causes: Vec<&RootCause> = related_causes.collect();
     // Webhooks come first, because they would reject the other edits.
     kubeloupe_core::sorted::sort_by_key(&mut related_causes, |cause| cause.id != "webhook");
-    let is_own = |cause: &RootCause| std::ptr::eq(cause, &causes[cause_index]) && cause.id != "webhook";
+    let is_excluded = |cause: &RootCause| std::ptr::eq(cause, &causes[cause_index]) && cause.id != "webhook";
     related_causes
         .into_iter()
-        .filter(|cause| !is_own(cause))
+        .filter(|cause| !is_excluded(cause))
         .flat_map(|cause| cause.resolution.iter().cloned())
         .collect()
 }

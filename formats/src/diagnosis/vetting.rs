@@ -1,29 +1,30 @@
-//! The rules that every remedy passes before it is offered.
+//! The checks that every remedy must pass before it is offered. Some apply before the remedy's trial, which is its
+//! simulation on a copy of the cluster, and some after.
 
 use super::cause::{Message, Remedy, RootCause, message};
 use super::grouping::STRANDED;
 use crate::dump::is_redacted;
-use crate::snapshot::view::View;
+use crate::snapshot::view::SnapshotView;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, FixGoal, Outcome};
 use kubeloupe_core::object::ObjectKey;
 
 /// The number of causes whose remedies are simulated. Each simulation covers the whole cluster, so without a limit the
 /// time would be quadratic.
-const MAX_SIMULATED: usize = 50;
+const MAX_SIMULATED_CAUSES: usize = 50;
 
 /// Removes the remedies that the input does not justify, before any is simulated. Also replaces the object in each edit
 /// with that object's state in the input, because the commands are built from that state.
 pub(super) fn vet_before_trials(
-    view: &View<'_>,
+    view: &SnapshotView<'_>,
     findings: &[Finding],
     causes: &mut [RootCause],
     is_snapshot: bool,
 ) {
-    let unverified = findings
+    let unverified_findings = findings
         .iter()
         .filter(|finding| finding.outcome == Outcome::CannotVerify);
-    let unverified: Set<ObjectKey> = unverified.map(|finding| finding.object.key()).collect();
+    let unverified_keys: Set<ObjectKey> = unverified_findings.map(|finding| finding.object.key()).collect();
     let mut simulated_count = 0;
     for cause in causes {
         let has_redacted_uid =
@@ -45,20 +46,21 @@ pub(super) fn vet_before_trials(
                 .filter(|input_object| input_object.meta.uid == object.meta.uid);
             input_object.is_some_and(|input_object| {
                 object.clone_from(input_object);
-                is_verified && !(changes_owners && unverified.contains(&input_object.key()))
+                is_verified && !(changes_owners && unverified_keys.contains(&input_object.key()))
             })
         });
         // Offer no command to finish a deletion that has not started in the snapshot. Such a deletion may be an
         // artefact of incomplete input.
-        let has_started = |key| {
+        let deletion_has_started = |key| {
             !is_snapshot
                 || view
                     .get(key)
                     .is_some_and(|input_object| input_object.meta.is_deleting())
         };
-        let mut affected = cause.findings.iter().map(|index| &findings[*index]);
-        let (affects_input, is_webhook) = (
-            affected.any(|finding| finding.problem == STRANDED || has_started(finding.object.key())),
+        let mut affected_findings = cause.findings.iter().map(|index| &findings[*index]);
+        let (has_started_in_input, is_webhook) = (
+            affected_findings
+                .any(|finding| finding.problem == STRANDED || deletion_has_started(finding.object.key())),
             cause.id == "webhook",
         );
         retain_edits(cause, message!(advice_withheld_not_started), |remedy, edit| {
@@ -67,7 +69,11 @@ pub(super) fn vet_before_trials(
                 .filter(|_| remedy.is_forced && !is_webhook)
                 .map(|object| object.key());
             remedy.goal != FixGoal::Frees
-                || affects_input && forced_key.into_iter().chain(remedy.must_remove).all(has_started)
+                || has_started_in_input
+                    && forced_key
+                        .into_iter()
+                        .chain(remedy.must_remove)
+                        .all(deletion_has_started)
         });
         if cause
             .remedies
@@ -75,31 +81,31 @@ pub(super) fn vet_before_trials(
             .any(|remedy| !remedy.edits.is_empty() || !remedy.assumed_edits.is_empty())
         {
             simulated_count += 1;
-            if simulated_count > MAX_SIMULATED {
+            if simulated_count > MAX_SIMULATED_CAUSES {
                 cause.remedies.clear();
                 cause
                     .evidence
-                    .push(message!(advice_withheld_limit, count = MAX_SIMULATED));
+                    .push(message!(advice_withheld_limit, count = MAX_SIMULATED_CAUSES));
             }
         }
     }
 }
 
 /// Removes the commands that failed in the simulation. The rest of their remedy must then be simulated again.
-/// `survives` returns whether an object is kept even without a remedy.
-pub(super) fn vet_after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) -> bool) {
+pub(super) fn vet_after_trial(cause: &mut RootCause, survives_without_remedy: impl Fn(ObjectKey) -> bool) {
     retain_edits(cause, message!(advice_withheld_failed), |remedy, edit| {
         let Some(trial) = &remedy.trial else { return true };
         let is_removed = |key| trial.removed.contains_key(&key) || trial.later.contains_key(&key);
         let is_kept = |key| {
-            (survives(key) || trial.saved.contains(&key))
+            (survives_without_remedy(key) || trial.saved.contains(&key))
                 && !trial.removed.contains_key(&key)
                 && !trial.terminating.contains_key(&key)
         };
-        let works = |key| !trial.refused.contains(&key) && (remedy.goal != FixGoal::Keeps || is_kept(key));
+        let edit_succeeds =
+            |key| !trial.refused.contains(&key) && (remedy.goal != FixGoal::Keeps || is_kept(key));
         trial.complete
             && remedy.must_remove.is_none_or(is_removed)
-            && edit.object().is_none_or(|object| works(object.key()))
+            && edit.object().is_none_or(|object| edit_succeeds(object.key()))
     });
 }
 

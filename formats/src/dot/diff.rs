@@ -99,14 +99,16 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     let uids: SortedSet<&String> = real.vertices.keys().chain(simulated.vertices.keys()).collect();
     for uid in uids {
         match (real.vertices.get(uid), simulated.vertices.get(uid)) {
-            (Some(found), Some(expected)) => compare_vertices(uid, found, expected, &mut differences),
-            (Some(found), None) => differences.push(Difference::ExtraNode {
+            (Some(real_vertex), Some(simulated_vertex)) => {
+                compare_vertices(uid, real_vertex, simulated_vertex, &mut differences)
+            }
+            (Some(real_vertex), None) => differences.push(Difference::ExtraNode {
                 uid: uid.clone(),
-                reference: found.reference(),
+                reference: real_vertex.reference(),
             }),
-            (None, Some(expected)) => differences.push(Difference::MissingNode {
+            (None, Some(simulated_vertex)) => differences.push(Difference::MissingNode {
                 uid: uid.clone(),
-                reference: expected.reference(),
+                reference: simulated_vertex.reference(),
             }),
             (None, None) => {}
         }
@@ -117,8 +119,8 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
             .map(|edge| (edge.dependent.clone(), edge.owner.clone()))
             .collect()
     };
-    let (found, expected) = (edge_endpoints(real), edge_endpoints(simulated));
-    let mut unmatched: SortedSet<&(String, String)> = expected.difference(&found).collect();
+    let (real_edges, simulated_edges) = (edge_endpoints(real), edge_endpoints(simulated));
+    let mut unmatched: SortedSet<&(String, String)> = simulated_edges.difference(&real_edges).collect();
     // Index the dependents of each missing owner. Because of the upstream bug described at `DotEdge::is_doubtful`, an
     // edge to such an owner may really lead to any of those dependents, including the edge's own source.
     let mut dependents: SortedMap<&str, Vec<&str>> = SortedMap::new();
@@ -140,7 +142,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
                 continue;
             }
         }
-        if !expected.contains(&pair) {
+        if !simulated_edges.contains(&pair) {
             let (dependent, owner) = pair;
             differences.push(Difference::ExtraEdge { dependent, owner });
         }
@@ -175,7 +177,7 @@ fn compare_vertices(uid: &str, real: &DotVertex, simulated: &DotVertex, differen
             simulated: format!("{} {}", simulated.api_version, simulated.reference()),
         });
     }
-    for (flag, found, expected) in [
+    for (flag, real_value, simulated_value) in [
         (Flag::Missing, real.is_missing, simulated.is_missing),
         (Flag::BeingDeleted, real.being_deleted, simulated.being_deleted),
         (
@@ -185,12 +187,12 @@ fn compare_vertices(uid: &str, real: &DotVertex, simulated: &DotVertex, differen
         ),
         (Flag::Virtual, real.is_virtual, simulated.is_virtual),
     ] {
-        if found != expected {
+        if real_value != simulated_value {
             differences.push(Difference::Flag {
                 uid: uid.to_owned(),
                 reference: real.reference(),
                 flag,
-                real: found,
+                real: real_value,
             });
         }
     }

@@ -14,7 +14,7 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
         max_nodes: limits.get(Limit::Objects),
         max_edges: limits.get(Limit::Objects).saturating_mul(8),
         graph: DotGraph::default(),
-        uids: SortedMap::new(),
+        uids_by_node_id: SortedMap::new(),
     };
     reader.read_header()?;
     while reader.read_statement()? {}
@@ -25,7 +25,7 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
     }
     let Reader {
         mut graph,
-        uids,
+        uids_by_node_id: uids,
         tokens,
         ..
     } = reader;
@@ -64,7 +64,7 @@ struct Reader<'t> {
     max_edges: u64,
     graph: DotGraph,
     /// Maps node ids to uids where the two differ.
-    uids: SortedMap<String, String>,
+    uids_by_node_id: SortedMap<String, String>,
 }
 
 impl Reader<'_> {
@@ -207,7 +207,7 @@ impl Reader<'_> {
         };
         let uid = match attributes.get("uid") {
             Some(uid) if *uid != id => {
-                self.uids.insert(id, uid.clone());
+                self.uids_by_node_id.insert(id, uid.clone());
                 uid.clone()
             }
             _ => id,

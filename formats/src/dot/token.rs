@@ -13,6 +13,7 @@ pub(super) enum Token {
 
 /// A tokenizer for DOT.
 pub(super) struct Tokens<'t> {
+    /// The name of the source, for errors.
     source: &'t str,
     text: &'t str,
     offset: usize,
@@ -32,8 +33,8 @@ impl<'t> Tokens<'t> {
     /// The next token and its byte offset, or `None` at the end.
     pub(super) fn next(&mut self) -> Result<Option<(usize, Token)>, LoadError> {
         self.skip_whitespace_and_comments();
-        let begin = self.offset;
-        let rest = &self.text[begin..];
+        let start = self.offset;
+        let rest = &self.text[start..];
         let Some(first) = rest.chars().next() else {
             return Ok(None);
         };
@@ -54,12 +55,12 @@ impl<'t> Tokens<'t> {
                 // An identifier may contain dashes, but ends before an arrow.
                 let length = rest[..length].find("->").unwrap_or(length);
                 self.offset += length;
-                self.check_length(begin, length)?;
+                self.check_length(start, length)?;
                 Token::Text(rest[..length].to_owned())
             }
-            other => return Err(self.syntax_error(begin, format!("unexpected character {other:?}"))),
+            other => return Err(self.syntax_error(start, format!("unexpected character {other:?}"))),
         };
-        Ok(Some((begin, token)))
+        Ok(Some((start, token)))
     }
 
     /// Skips whitespace and comments.
@@ -80,17 +81,17 @@ impl<'t> Tokens<'t> {
 
     /// Reads a quoted string with Go's escapes. An unknown escape keeps its backslash, as in DOT.
     fn read_quoted(&mut self) -> Result<String, LoadError> {
-        let begin = self.offset;
+        let start = self.offset;
         let mut text = String::new();
-        let mut characters = self.text[begin + 1..].char_indices();
+        let mut characters = self.text[start + 1..].char_indices();
         while let Some((offset, character)) = characters.next() {
             if text.len() as u64 > self.max_length {
                 break;
             }
             let escaped = match character {
                 '"' => {
-                    self.offset = begin + 1 + offset + 1;
-                    self.check_length(begin, text.len())?;
+                    self.offset = start + 1 + offset + 1;
+                    self.check_length(start, text.len())?;
                     return Ok(text);
                 }
                 '\\' => characters.next().map(|(_, escaped)| escaped),
@@ -111,7 +112,7 @@ impl<'t> Tokens<'t> {
                 '"' | '\\' => Some(escaped),
                 _ => None,
             };
-            let digits = match escaped {
+            let digit_count = match escaped {
                 'x' => 2,
                 'u' => 4,
                 'U' => 8,
@@ -119,29 +120,33 @@ impl<'t> Tokens<'t> {
             };
             if let Some(unescaped) = unescaped {
                 text.push(unescaped);
-            } else if digits > 0 {
-                let code: String = characters.by_ref().take(digits).map(|(_, digit)| digit).collect();
+            } else if digit_count > 0 {
+                let code: String = characters
+                    .by_ref()
+                    .take(digit_count)
+                    .map(|(_, digit)| digit)
+                    .collect();
                 let Ok(number) = u32::from_str_radix(&code, 16) else {
-                    let offset = begin + 1 + offset;
+                    let offset = start + 1 + offset;
                     return Err(self.syntax_error(
                         offset,
-                        format!("\\{escaped} must be followed by {digits} hexadecimal digits"),
+                        format!("\\{escaped} must be followed by {digit_count} hexadecimal digits"),
                     ));
                 };
                 // A single byte above 127 is not valid UTF-8.
-                let is_byte = escaped == 'x' && number > 0x7f;
-                let character = char::from_u32(number).filter(|_| !is_byte);
+                let is_non_ascii_byte = escaped == 'x' && number > 0x7f;
+                let character = char::from_u32(number).filter(|_| !is_non_ascii_byte);
                 text.push(character.unwrap_or(char::REPLACEMENT_CHARACTER));
             } else {
                 text.push('\\');
                 text.push(escaped);
             }
         }
-        self.check_length(begin, text.len())?;
-        Err(LoadError::for_document(self.place_at(begin), Problem::Truncated))
+        self.check_length(start, text.len())?;
+        Err(LoadError::for_document(self.place_at(start), Problem::Truncated))
     }
 
-    fn check_length(&self, begin: usize, length: usize) -> Result<(), LoadError> {
+    fn check_length(&self, start: usize, length: usize) -> Result<(), LoadError> {
         if length as u64 <= self.max_length {
             return Ok(());
         }
@@ -149,7 +154,7 @@ impl<'t> Tokens<'t> {
             limit: Limit::MessageBytes,
             value: self.max_length,
         };
-        Err(LoadError::for_document(self.place_at(begin), problem))
+        Err(LoadError::for_document(self.place_at(start), problem))
     }
 
     pub(super) fn truncated_error(&self) -> LoadError {

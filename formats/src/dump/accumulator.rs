@@ -1,5 +1,5 @@
-//! Accumulates the notes and drafts of all sources while they are parsed. A [`Draft`] is a parsed object whose kind is
-//! not resolved yet.
+//! Accumulates the notes and drafts of all sources while they are parsed. A [`Note`] reports something that the reader
+//! assumed, generated or skipped. A [`Draft`] is a parsed object whose kind is not resolved yet.
 
 use super::document::PartialDocument;
 use super::dot_objects;
@@ -145,7 +145,7 @@ impl Accumulator {
         let key = |draft: &Draft| (draft.kind, draft.meta.namespace, draft.meta.name, draft.meta.uid);
         let keys: Vec<_> = self.drafts.iter().map(key).collect();
         let mut keep_flags =
-            watch::remaining_after(&keys, &std::mem::take(&mut self.watch_events)).into_iter();
+            watch::keep_flags_after_events(&keys, &std::mem::take(&mut self.watch_events)).into_iter();
         self.drafts.retain(|_| keep_flags.next() == Some(true));
     }
 
@@ -245,12 +245,12 @@ impl Accumulator {
             self.notes.push(Note::MoreSkipped(self.skipped_without_note));
         }
         let skipped_files = std::mem::take(&mut self.skipped_files);
-        let note = |(reason, first, count)| Note::FilesPassedOver {
+        let to_note = |(reason, first, count)| Note::FilesPassedOver {
             why: reason,
             first,
             count,
         };
-        self.notes.extend(skipped_files.into_iter().map(note));
+        self.notes.extend(skipped_files.into_iter().map(to_note));
     }
 
     pub(super) fn observe_timestamp(&mut self, unix_ns: i64) {

@@ -143,9 +143,9 @@ impl Filter {
 
 /// The fields of a JSON object under construction, without the braces.
 #[derive(Default)]
-pub(super) struct Captured(String);
+pub(super) struct CapturedFields(String);
 
-impl Captured {
+impl CapturedFields {
     /// Copies the allowed part of the next value, and returns it.
     pub(super) fn read<'de>(
         &mut self,
@@ -273,15 +273,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn allowed_fields_under_unread_keys_are_in_marked_pod_templates() {
+    fn allowed_paths_under_unread_keys_contain_a_template_marker() {
         for (_, path) in fields_read() {
             // A key that ends with `!` is only tested for presence.
             let mut keys = path.split('.').map(|key| key.trim_end_matches('?'));
-            let is_marked = crate::input::TEMPLATE_MARKERS
+            let has_template_marker = crate::input::TEMPLATE_MARKERS
                 .iter()
                 .any(|marker| path.contains(marker));
             assert!(
-                !keys.any(|key| UNREAD_KEYS.contains(&key)) || is_marked && path.contains(".template."),
+                !keys.any(|key| UNREAD_KEYS.contains(&key))
+                    || has_template_marker && path.contains(".template."),
                 "{path}"
             );
         }

@@ -5,7 +5,7 @@ use super::draft::DraftFacts;
 use kubeloupe_core::object::{Kinds, Name, Names};
 
 /// The plural of the resource that a file holds: `cluster-resources/RESOURCE.json` or `…/RESOURCE/NAMESPACE.json`.
-pub(crate) fn resource_from_path(path: &str) -> Option<String> {
+pub(crate) fn resource_from_bundle_path(path: &str) -> Option<String> {
     let (_, rest) = path.rsplit_once("cluster-resources")?;
     let name = rest.strip_prefix(['/', '\\'])?.split(['/', '\\', '.']).next()?;
     Some(match name {
@@ -19,7 +19,7 @@ pub(crate) fn resource_from_path(path: &str) -> Option<String> {
 
 /// Whether a file lists the requests that failed while the bundle was collected.
 pub(super) fn is_error_list(path: &str) -> bool {
-    path.ends_with("-errors.json") && resource_from_path(path).is_some()
+    path.ends_with("-errors.json") && resource_from_bundle_path(path).is_some()
 }
 
 /// Sets the kind of the objects that have none, where the path of their file shows it.
@@ -36,7 +36,7 @@ pub(super) fn complete_kinds(accumulator: &mut Accumulator, names: &Names, kinds
             let resource = accumulator
                 .sources
                 .get(source)
-                .and_then(|path| resource_from_path(path));
+                .and_then(|path| resource_from_bundle_path(path));
             let mut all_kinds = kinds.ids().map(|id| kinds.get(id));
             let kind =
                 resource.and_then(|resource| all_kinds.find(|kind| names.text(kind.resource) == resource));
@@ -46,8 +46,8 @@ pub(super) fn complete_kinds(accumulator: &mut Accumulator, names: &Names, kinds
             continue;
         };
         (draft.kind, draft.api_version) = (kind.kind, kind.preferred());
-        if let DraftFacts::Undecided(parts) = std::mem::take(&mut draft.facts) {
-            draft.facts = parts.into_facts_for_kind(kind.kind, names);
+        if let DraftFacts::KindUnknown(body) = std::mem::take(&mut draft.facts) {
+            draft.facts = body.into_facts_for_kind(kind.kind, names);
         }
     }
 }

@@ -51,16 +51,18 @@ pub(crate) fn draft_to_object(
     make_relative(&mut meta.creation_timestamp);
     make_relative(&mut meta.deletion_timestamp);
     let facts = match facts {
-        DraftFacts::Undecided(parts) => parts.into_facts_for_kind(kind_name, names),
+        DraftFacts::KindUnknown(body) => body.into_facts_for_kind(kind_name, names),
         facts => facts,
     };
     // Match on the group too, because another API group may have a kind with the same name.
     let facts = match (names.text(kinds.get(kind).group), facts) {
-        ("", DraftFacts::Pod(pod, fields)) => Facts::Pod(PodFacts {
-            detail: fields.map(|fields| Arc::new(fields.into_pod(epoch, names))),
+        ("", DraftFacts::Pod(pod, node_fields)) => Facts::Pod(PodFacts {
+            detail: node_fields.map(|node_fields| Arc::new(node_fields.into_pod_detail(epoch, names))),
             ..pod
         }),
-        ("", DraftFacts::Node(fields)) => Facts::Node(Arc::new(fields.into_node(epoch, names))),
+        ("", DraftFacts::Node(node_fields)) => {
+            Facts::Node(Arc::new(node_fields.into_node_facts(epoch, names)))
+        }
         (
             "coordination.k8s.io",
             DraftFacts::Lease {
@@ -74,7 +76,7 @@ pub(crate) fn draft_to_object(
             let facts = namespace_facts(*namespace, meta.is_deleting(), epoch, names);
             Facts::Namespace(Arc::new(facts))
         }
-        ("apiextensions.k8s.io", DraftFacts::Definition(_)) => Facts::Crd(CrdFacts {
+        ("apiextensions.k8s.io", DraftFacts::Crd(_)) => Facts::Crd(CrdFacts {
             defines: defined_kind,
         }),
         ("networking.k8s.io", DraftFacts::IpAddress { namespace, name }) => {

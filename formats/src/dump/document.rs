@@ -2,10 +2,10 @@
 
 use super::accumulator::{Accumulator, Graph};
 use super::allow_list::{Filter, UNREAD_KEYS};
+use super::body::{KindClass, ObjectBody};
 use super::draft::{Draft, DraftFields};
 use super::metadata::Metadata;
 use super::note::Skipped;
-use super::parts::{KindClass, Parts};
 use super::watch::WatchEvent;
 use crate::error::Issue;
 use crate::error::{LoadError, Problem};
@@ -77,8 +77,8 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.accumulator.skip_file(error);
     }
 
-    fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
-        self.accumulator.note_skipped_file(name, why);
+    fn note_skipped_file(&mut self, name: String, reason: FileSkipReason) {
+        self.accumulator.note_skipped_file(name, reason);
     }
 
     fn graph(&mut self, text: &[u8]) {
@@ -129,10 +129,10 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     fn end(&mut self) -> Result<(), ReadError> {
         match self.accumulator.partial_document.take() {
             Some(partial) if partial.is_array => {
-                partial.close_list(self.accumulator, 0);
+                partial.finish_array(self.accumulator, 0);
                 Ok(())
             }
-            Some(partial) => partial.close(self.context, self.accumulator, 0),
+            Some(partial) => partial.finish_mapping(self.context, self.accumulator, 0),
             None => Ok(()),
         }
     }
@@ -208,7 +208,7 @@ impl Seed for Document<'_, '_> {
                 return Err(error);
             }
         }
-        partial.close(context, accumulator, item)
+        partial.finish_mapping(context, accumulator, item)
     }
 
     fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), ReadError> {
@@ -227,7 +227,7 @@ impl Seed for Document<'_, '_> {
             depth,
         }
         .list(list)?;
-        partial.close_list(accumulator, item);
+        partial.finish_array(accumulator, item);
         Ok(())
     }
 }
@@ -241,7 +241,7 @@ pub(super) struct PartialDocument {
     api_version: Name,
     kind: Name,
     metadata: Metadata,
-    parts: Parts,
+    body: ObjectBody,
     has_items: bool,
     /// `type` of a watch event, and whether it has an `object`.
     event: Option<WatchEvent>,
@@ -263,7 +263,7 @@ impl PartialDocument {
             api_version: Name::EMPTY,
             kind: Name::EMPTY,
             metadata: Metadata::default(),
-            parts: Parts::new(assumed_kind),
+            body: ObjectBody::new(assumed_kind),
             has_items: false,
             event: None,
             has_object: false,
@@ -285,14 +285,14 @@ impl PartialDocument {
             "apiVersion" => self.api_version = map.read(Text::new(context))?,
             "kind" => {
                 self.kind = map.read(Text::new(context))?;
-                self.parts.class = KindClass::from_kind(self.kind, context.names);
+                self.body.class = KindClass::from_kind(self.kind, context.names);
             }
             "metadata" => {
                 self.metadata = Metadata::default();
                 map.read(Mapping::strict(context, &mut self.metadata))?;
             }
-            "type" if self.is_untyped() => self.event = WatchEvent::from_type(&map.read(Excerpt)?),
-            "object" if self.is_untyped() => {
+            "type" if self.lacks_type_and_name() => self.event = WatchEvent::from_type(&map.read(Excerpt)?),
+            "object" if self.lacks_type_and_name() => {
                 self.has_object = true;
                 let depth = self.depth + 1;
                 context.check_limit(Limit::Depth, depth as usize)?;
@@ -315,7 +315,7 @@ impl PartialDocument {
                 })?;
             }
             "spec"
-                if self.parts.class == KindClass::Workload
+                if self.body.class == KindClass::Workload
                     && accumulator.repairs_uids
                     && !context.keep_workloads
                     && let Some(label) = accumulator
@@ -323,22 +323,22 @@ impl PartialDocument {
                         .label_to_sample(context.names, &self.metadata.meta) =>
             {
                 let spec = map.read_json_value()?;
-                self.parts.capture(key, &spec);
+                self.body.capture(key, &spec);
                 accumulator.templates.add(&self.metadata.meta, label, &spec);
             }
-            "spec" => self.parts.read_spec(context, map)?,
-            "status" => self.parts.read_status(context, map)?,
+            "spec" => self.body.read_spec(context, map)?,
+            "status" => self.body.read_status(context, map)?,
             "data" | "revision" => {
                 // kubectl prints `data` before `kind`. In the apps group, only a ControllerRevision has it.
                 if self.kind == Name::EMPTY && context.names.text(self.api_version).starts_with("apps/") {
-                    self.parts.class = KindClass::Revisioned;
+                    self.body.class = KindClass::RevisionHistory;
                 }
-                self.parts.read_revision_field(context, key, map)?;
+                self.body.read_revision_field(context, key, map)?;
             }
-            _ => self.parts.read_other(key, map)?,
+            _ => self.body.read_other_field(key, map)?,
         }
-        if self.parts.filter.is_none()
-            && self.parts.captured.is_empty()
+        if self.body.filter.is_none()
+            && self.body.captured.is_empty()
             && ![self.api_version, self.kind].contains(&Name::EMPTY)
         {
             let (group, _) = context
@@ -346,25 +346,26 @@ impl PartialDocument {
                 .text(self.api_version)
                 .split_once('/')
                 .unwrap_or_default();
-            self.parts.filter = Some(Filter::for_kind(group, context.names.text(self.kind)));
+            self.body.filter = Some(Filter::for_kind(group, context.names.text(self.kind)));
         }
         Ok(())
     }
 
     /// Whether no apiVersion, kind or name has been read yet.
-    fn is_untyped(&self) -> bool {
+    fn lacks_type_and_name(&self) -> bool {
         [self.api_version, self.kind, self.metadata.meta.name] == [Name::EMPTY; 3]
     }
 
     /// Finishes a document that is an array.
-    fn close_list(self, accumulator: &mut Accumulator, item: u32) {
+    fn finish_array(self, accumulator: &mut Accumulator, item: u32) {
         if accumulator.drafts.len() == self.first_draft {
             accumulator.remove_skipped_notes(self.first_note);
             accumulator.skip(accumulator.origin(item), Skipped::List);
         }
     }
 
-    fn close(
+    /// Finishes a document that is a mapping: a watch event, a `Status`, a list or an object.
+    fn finish_mapping(
         self,
         context: &mut Context<'_>,
         accumulator: &mut Accumulator,
@@ -375,7 +376,7 @@ impl PartialDocument {
         let object_count = accumulator.drafts.len() - self.first_draft;
         if let Some(event) = self
             .event
-            .filter(|_| self.has_object && self.is_untyped() && object_count <= 1)
+            .filter(|_| self.has_object && self.lacks_type_and_name() && object_count <= 1)
         {
             if event == WatchEvent::Other {
                 accumulator.remove_skipped_notes(self.first_note);
@@ -388,7 +389,7 @@ impl PartialDocument {
             return Ok(());
         }
         let is_top_level_list = self.has_items && !has_name && (self.depth, item) == (0, 0);
-        if context.yaml && is_top_level_list && is_cut_off(context.names.text(self.api_version), kind) {
+        if context.is_yaml && is_top_level_list && is_cut_off(context.names.text(self.api_version), kind) {
             // A cut-off list is an error in a dump, and `repairs_uids` is set only while a dump is read. In a file that
             // a scenario lists, it is only a warning, because a hand-written list may omit its kind.
             if accumulator.repairs_uids {
@@ -410,10 +411,10 @@ impl PartialDocument {
                 object_count as u64,
                 has_continue_token.then_some(remaining_item_count),
             );
-            let element = element_kind(kind).map(str::to_owned);
-            if let Some(element) = element {
-                let element = context.names.intern(&element);
-                fill_in_types(accumulator, self.first_draft, self.api_version, element);
+            let item_kind = element_kind(kind).map(str::to_owned);
+            if let Some(item_kind) = item_kind {
+                let item_kind = context.names.intern(&item_kind);
+                fill_in_type_meta(accumulator, self.first_draft, self.api_version, item_kind);
             }
             return Ok(());
         }
@@ -424,10 +425,10 @@ impl PartialDocument {
         }
         let origin = accumulator.origin(item);
         if !has_name {
-            let is_untyped = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
+            let lacks_type = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
             accumulator.skip(
                 origin,
-                if is_untyped {
+                if lacks_type {
                     Skipped::NoKind
                 } else {
                     Skipped::NoName
@@ -451,34 +452,34 @@ impl PartialDocument {
         for timestamp in [
             meta.creation_timestamp.map(|time| time.0),
             deletion_requested_at,
-            self.parts.renew_time,
+            self.body.renew_time,
         ]
         .into_iter()
         .flatten()
         {
             accumulator.observe_timestamp(timestamp);
         }
-        let class = self.parts.class;
-        let mut parts = self.parts;
+        let class = self.body.class;
+        let mut body = self.body;
         let allowed_annotations =
             (!annotations.is_empty()).then(|| Filter::annotations().apply(&annotations.clone().into()));
         let managed_fields_json =
             helm_policy_owners.map_or_else(String::new, |json| format!(r#","managedFields":{json}"#));
-        parts.captured.push(
+        body.captured.push(
             "metadata",
             allowed_annotations.map(|json| format!(r#"{{"annotations":{json}{managed_fields_json}}}"#)),
         );
-        let fields = parts.captured.take().map(|json| match parts.filter {
+        let fields = body.captured.take().map(|json| match body.filter {
             Some(_) => DraftFields::Final(context.names.intern(&json)),
             None => DraftFields::Provisional(json.into()),
         });
         let is_deployment = context.names.text(self.kind) == "Deployment"
             && context.names.text(self.api_version) == "apps/v1";
         // The deletion cost of a pod is read from its JSON, even if it has no spec.
-        if class == KindClass::Pod && !annotations.is_empty() && parts.keeps_full_json(context) {
-            parts.full_json.get_or_insert_default();
+        if class == KindClass::Pod && !annotations.is_empty() && body.keeps_full_json(context) {
+            body.full_json.get_or_insert_default();
         }
-        let full_json = parts.full_json.take().map(|mut full_json| {
+        let full_json = body.full_json.take().map(|mut full_json| {
             if is_deployment {
                 full_json["kind"] = "Deployment".into();
             }
@@ -488,7 +489,7 @@ impl PartialDocument {
             full_json
         });
         if let Some(full_json) = &full_json
-            && class != KindClass::Revisioned
+            && class != KindClass::RevisionHistory
         {
             let validation = crate::wire::check_workload(context.names, class == KindClass::Pod, full_json);
             validation.map_err(|error| context.fail(Problem::Patch(error.to_string())))?;
@@ -496,9 +497,9 @@ impl PartialDocument {
         if class == KindClass::Node && context.keep_nodes {
             accumulator.node_count += 1;
             context.check_limit(Limit::Nodes, accumulator.node_count)?;
-            parts.keep_node();
+            body.ensure_node_fields();
         }
-        let facts = parts.into_facts(class, context.names);
+        let facts = body.into_facts(class, context.names);
         let PartialDocument {
             api_version, kind, ..
         } = self;
@@ -526,7 +527,7 @@ fn assumed_kind(list_kind: &str) -> KindClass {
 }
 
 /// Copies a typed list's apiVersion and element kind to its elements, which omit both.
-fn fill_in_types(accumulator: &mut Accumulator, first_draft: usize, api_version: Name, kind: Name) {
+fn fill_in_type_meta(accumulator: &mut Accumulator, first_draft: usize, api_version: Name, kind: Name) {
     for draft in &mut accumulator.drafts[first_draft..] {
         if draft.kind == Name::EMPTY {
             draft.kind = kind;

@@ -1,5 +1,5 @@
-use super::node_parts::NodeParts;
-use super::parts::Parts;
+use super::body::ObjectBody;
+use super::node_fields::NodeControllerFields;
 use kubeloupe_core::object::{ConditionFact, Name, ObjectMeta, PodFacts};
 
 /// A parsed object whose kind is not resolved yet. Its times are in nanoseconds since 1970.
@@ -43,24 +43,25 @@ impl Draft {
     }
 }
 
-/// The kind-specific fields of a [`Draft`], which become its [`Facts`](kubeloupe_core::object::Facts).
+/// The kind-specific fields of a [`Draft`]. They become the object's [`Facts`](kubeloupe_core::object::Facts), which
+/// are the `spec` and `status` fields that the controllers read.
 #[derive(Default)]
 pub(crate) enum DraftFacts {
     #[default]
     None,
     /// The object has no `kind`. The enclosing list may supply it later.
-    Undecided(Box<Parts>),
+    KindUnknown(Box<ObjectBody>),
     /// A pod, with the fields that the node controllers read if those are kept.
-    Pod(PodFacts, Option<Box<NodeParts>>),
-    Node(Box<NodeParts>),
+    Pod(PodFacts, Option<Box<NodeControllerFields>>),
+    Node(Box<NodeControllerFields>),
     Namespace(Box<DraftNamespace>),
-    Definition(Box<DraftDefinition>),
+    Crd(Box<DraftCrd>),
     IpAddress {
         namespace: Name,
         name: Name,
     },
     /// Labels of the pod template of a ReplicationController or Job, sorted.
-    Template(Vec<(Name, Name)>),
+    TemplateLabels(Vec<(Name, Name)>),
     Lease {
         /// `spec.renewTime`.
         renew_time: i64,
@@ -86,7 +87,7 @@ pub(crate) struct DraftNamespace {
 
 /// The parts of a CustomResourceDefinition's spec that describe its kind.
 #[derive(Clone, Default)]
-pub(crate) struct DraftDefinition {
+pub(crate) struct DraftCrd {
     pub(crate) group: Name,
     pub(crate) kind: Name,
     pub(crate) plural: Name,

@@ -6,9 +6,10 @@
 mod accumulator;
 mod allow_list;
 mod assemble;
+mod body;
 mod bundle;
 mod convert;
-mod definition;
+mod custom_kinds;
 mod document;
 mod dot_objects;
 mod draft;
@@ -16,11 +17,10 @@ pub(crate) mod inference;
 mod leases;
 mod managed_fields;
 mod metadata;
-mod node_parts;
+mod node_fields;
 mod node_status;
 pub(crate) mod note;
 mod pages;
-mod parts;
 mod reader;
 mod shared_uids;
 mod source_notes;
@@ -37,13 +37,13 @@ pub use reader::{DumpReader, Progress};
 
 pub(crate) use accumulator::Accumulator;
 pub(crate) use assemble::{Assembled, assemble};
-pub(crate) use bundle::resource_from_path as bundle_resource;
+pub(crate) use bundle::resource_from_bundle_path;
 pub(crate) use convert::{allowed_fields, draft_to_object, intern_draft_fields};
-pub(crate) use definition::{CustomKind, group_of, guess_plural, register_crd_kind};
+pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
 pub(crate) use document::{Document, is_cut_off};
 pub(crate) use draft::{Draft, DraftFacts};
 pub(crate) use shared_uids::is_redacted;
-pub(crate) use watch::{WatchEvent, remaining_after};
+pub(crate) use watch::{WatchEvent, keep_flags_after_events};
 
 use crate::error::LoadError;
 use crate::input::{Context, Feed, Source};
@@ -117,7 +117,7 @@ pub fn read_dump(
 }
 
 /// Reads a source that a scenario lists under `files`.
-pub(crate) fn read_into(
+pub(crate) fn read_listed_file(
     source: Source<'_>,
     context: &mut Context<'_>,
     accumulator: &mut Accumulator,

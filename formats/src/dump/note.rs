@@ -27,7 +27,8 @@ pub enum Note {
     NamespaceDropped(Vec<ObjectKey>),
     /// This kind is known only from its objects. It is assumed to be served, and its plural and scope are guessed.
     KindAssumed(KindId),
-    /// An object uses an apiVersion that the chosen minor does not serve for its kind. It is assumed to be served.
+    /// An object uses an apiVersion that the simulated Kubernetes version does not serve for its kind. It is assumed to
+    /// be served.
     VersionAssumed { kind: KindId, api_version: Name },
     /// These objects had no apiVersion. Only one group has their kind, so that group was used.
     ApiVersionAssumed(Vec<ObjectKey>),
@@ -101,7 +102,7 @@ pub enum Note {
     OtherVersion {
         /// The server's `gitVersion`.
         server: String,
-        /// The minor that is simulated instead.
+        /// The minor version that is simulated instead.
         simulated: u32,
     },
     /// Lists in the result of a run exceed [`Limit::Recorded`](crate::limits::Limit::Recorded). Each field is the
@@ -132,10 +133,10 @@ pub enum Note {
     ControllerWithoutPods(&'static str),
     /// The scenario sets this flag, which has no effect in the simulation.
     FlagWithoutEffect(&'static str),
-    /// This minor is older than the versions that were compared with upstream, so only some of its behavior is known to
-    /// be simulated correctly.
+    /// This minor version is older than those that were compared with upstream, so only some of its behavior is known
+    /// to be simulated correctly.
     OlderMinor(u32),
-    /// This switch controls a mechanism that is not simulated.
+    /// This [`Switch`], a behavior that differs between Kubernetes versions, affects nothing that is simulated.
     SwitchWithoutEffect(Switch),
     /// This feature gate affects nothing that is simulated.
     GateWithoutEffect(Gate),

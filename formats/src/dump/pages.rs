@@ -30,13 +30,13 @@ pub(super) fn incomplete_lists(pages: &[Page]) -> Vec<(&Page, u64)> {
     let mut incomplete = Vec::new();
     for pages in lists.into_values() {
         let pages_with_token = pages.iter().rev().filter(|page| page.has_continue_token);
-        let Some(first) = pages_with_token.max_by_key(|page| page.remaining_item_count) else {
+        let Some(first_page) = pages_with_token.max_by_key(|page| page.remaining_item_count) else {
             continue;
         };
-        let later_item_count = pages.iter().map(|page| page.item_count).sum::<u64>() - first.item_count;
-        let missing_count = first.remaining_item_count.saturating_sub(later_item_count);
+        let later_item_count = pages.iter().map(|page| page.item_count).sum::<u64>() - first_page.item_count;
+        let missing_count = first_page.remaining_item_count.saturating_sub(later_item_count);
         if missing_count > 0 || pages.iter().all(|page| page.has_continue_token) {
-            incomplete.push((*first, missing_count));
+            incomplete.push((*first_page, missing_count));
         }
     }
     incomplete

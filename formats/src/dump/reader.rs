@@ -163,7 +163,8 @@ impl<'a> DumpReader<'a> {
         complete(self.finish_in_slices(&mut Pace::default()))
     }
 
-    /// [`Self::finish`] for a [`Job`](kubeloupe_core::job::Job). It pauses only after everything is read.
+    /// Like [`Self::finish`], but pauses regularly so that the caller stays responsive; see
+    /// [`Job`](kubeloupe_core::job::Job). It pauses only after all input is read.
     pub async fn finish_in_slices(mut self, pace: &mut Pace) -> (Cluster, Result<Dump, LoadError>) {
         let result = self.with_reader(|feed, reader| feed.finish(reader));
         bundle::complete_kinds(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);

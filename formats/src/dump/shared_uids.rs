@@ -35,17 +35,18 @@ pub(super) async fn repair(
             object.meta.uid,
             retained_index_by_uid.entry(object.meta.uid).or_insert(index),
         );
-        let other = &objects[*retained_index];
-        let (kind, other_kind) = (kinds.get(object.kind), kinds.get(other.kind));
-        let built_in = [kind, other_kind].map(|kind| kind.known_from == KindSource::BuiltIn);
-        let is_alias = (other.meta.namespace, other.meta.name) == (object.meta.namespace, object.meta.name)
-            && kind.group != other_kind.group
-            && (kind.kind == other_kind.kind || built_in != [true; 2]);
+        let retained_object = &objects[*retained_index];
+        let (kind, retained_kind) = (kinds.get(object.kind), kinds.get(retained_object.kind));
+        let built_in = [kind, retained_kind].map(|kind| kind.known_from == KindSource::BuiltIn);
+        let is_alias = (retained_object.meta.namespace, retained_object.meta.name)
+            == (object.meta.namespace, object.meta.name)
+            && kind.group != retained_kind.group
+            && (kind.kind == retained_kind.kind || built_in != [true; 2]);
         if is_placeholder(names.text(uid)) || *retained_index != index && !is_alias {
             overwritten_uids.insert(uid);
         } else if is_alias {
             aliased_uids.insert(uid);
-            if other_kind.custom && (!kind.custom || kind.known_from == KindSource::Crd) {
+            if retained_kind.custom && (!kind.custom || kind.known_from == KindSource::Crd) {
                 *retained_index = index;
             }
         }
@@ -54,16 +55,16 @@ pub(super) async fn repair(
     if aliased_uids.is_empty() && overwritten_uids.is_empty() {
         return Vec::new();
     }
-    let originals: Map<_, _> = aliased_uids
+    let retained_keys: Map<_, _> = aliased_uids
         .iter()
         .map(|uid| (*uid, objects[retained_index_by_uid[uid]].key()))
         .collect();
     let is_alias = |object: &Object| {
-        originals
+        retained_keys
             .get(&object.meta.uid)
             .is_some_and(|key| *key != object.key())
     };
-    let aliases: Set<_> = objects
+    let alias_uids_and_kinds: Set<_> = objects
         .iter()
         .filter(|object| is_alias(object))
         .map(|object| (object.meta.uid, Some(object.kind)))
@@ -98,15 +99,16 @@ pub(super) async fn repair(
         for owner in &mut owners {
             if overwritten_uids.contains(&owner.uid) {
                 owner.uid = derive_uid(owner.api_version, owner.kind, owner.name);
-            } else if aliases.contains(&(owner.uid, kinds.known(owner.api_version, owner.kind))) {
-                let kind = kinds.get(originals[&owner.uid].kind);
+            } else if alias_uids_and_kinds.contains(&(owner.uid, kinds.known(owner.api_version, owner.kind)))
+            {
+                let kind = kinds.get(retained_keys[&owner.uid].kind);
                 (owner.api_version, owner.kind) = (kind.preferred(), kind.kind);
             }
         }
         object.meta.owner_references = owners.into();
     }
     let duplicates_note =
-        (!originals.is_empty()).then(|| Note::Duplicates(originals.into_values().collect()));
+        (!retained_keys.is_empty()).then(|| Note::Duplicates(retained_keys.into_values().collect()));
     duplicates_note
         .into_iter()
         .chain((!redacted_keys.is_empty()).then_some(Note::SharedUid(redacted_keys)))

@@ -116,14 +116,14 @@ impl Accumulator {
         if self.has_read_data_since(start) {
             return Ok(());
         }
-        let has_errors = self
+        let lists_bundle_errors = self
             .sources
             .last()
             .is_some_and(|path| super::bundle::is_error_list(path))
             && self.checkpoint().skipped > start.skipped;
         Err(match self.source_notes.no_objects_problem.take() {
             Some(problem) => problem,
-            None if has_errors => Issue::BundleErrors.into(),
+            None if lists_bundle_errors => Issue::BundleErrors.into(),
             None => Problem::NothingFound,
         })
     }
@@ -149,26 +149,28 @@ impl Accumulator {
 
     fn record_kubectl_message(&mut self, line: u64, parsed_message: KubectlMessage) {
         let place = self.place_at(line);
-        let source = &mut self.source_notes;
+        let source_notes = &mut self.source_notes;
         match &parsed_message {
             KubectlMessage::Failure { message, .. } | KubectlMessage::NotFound(message) => {
-                source
+                source_notes
                     .no_objects_problem
                     .take_if(|problem| *problem == Issue::NoResources.into());
-                source
+                source_notes
                     .no_objects_problem
                     .get_or_insert(Issue::ErrorMessage(excerpt_with_length(message, 200)).into());
             }
             KubectlMessage::NoResources => {
-                source.no_objects_problem.get_or_insert(Issue::NoResources.into());
+                source_notes
+                    .no_objects_problem
+                    .get_or_insert(Issue::NoResources.into());
             }
             KubectlMessage::Other | KubectlMessage::LogsBegin | KubectlMessage::IncompleteDiscovery(_) => {}
         }
-        if parsed_message.is_failure() && source.failure_notes.len() < MAX_FAILURE_NOTES {
-            if source.failure_notes.contains_key(&parsed_message) {
+        if parsed_message.is_failure() && source_notes.failure_notes.len() < MAX_FAILURE_NOTES {
+            if source_notes.failure_notes.contains_key(&parsed_message) {
                 return;
             }
-            source
+            source_notes
                 .failure_notes
                 .insert(parsed_message.clone(), self.notes.len());
             match parsed_message {
@@ -195,10 +197,13 @@ impl Accumulator {
             }
             return;
         }
-        match source.messages_note.and_then(|index| self.notes.get_mut(index)) {
+        match source_notes
+            .messages_note
+            .and_then(|index| self.notes.get_mut(index))
+        {
             Some(Note::TextPassedOver { count, .. }) => *count = count.saturating_add(1),
             _ => {
-                source.messages_note = Some(self.notes.len());
+                source_notes.messages_note = Some(self.notes.len());
                 self.notes.push(Note::TextPassedOver { place, count: 1 });
             }
         }

@@ -23,12 +23,12 @@ impl WatchEvent {
 }
 
 /// For each object, whether it remains after `events`, which are sorted by the index of their object.
-pub(crate) fn remaining_after<K: Ord>(keys: &[K], events: &[(usize, WatchEvent)]) -> Vec<bool> {
+pub(crate) fn keep_flags_after_events<K: Ord>(keys: &[K], events: &[(usize, WatchEvent)]) -> Vec<bool> {
     let mut last_events = BTreeMap::new();
     let mut keep_flags = vec![true; keys.len()];
     for &(index, event) in events {
-        if let Some((earlier, _)) = last_events.insert(&keys[index], (index, event)) {
-            keep_flags[earlier] = false;
+        if let Some((earlier_index, _)) = last_events.insert(&keys[index], (index, event)) {
+            keep_flags[earlier_index] = false;
         }
     }
     for (key, keep) in keys.iter().zip(&mut keep_flags) {

@@ -46,7 +46,7 @@ pub enum Issue {
     DocumentTooLarge(u64),
     /// A zip archive exceeds this many MiB.
     ZipTooLarge(u64),
-    /// This switch follows the Kubernetes version and cannot be set.
+    /// This switch (a behavior that differs between Kubernetes versions) is determined by the version and cannot be set.
     FixedSwitch(String),
     /// Warning: a dump repeats this key.
     DuplicateKey(String),

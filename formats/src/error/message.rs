@@ -17,35 +17,35 @@ pub fn describe_error(error: &LoadError, lang: Lang) -> String {
 }
 
 /// Formats a location such as `dump.yaml, document 2, line 10, column 3`, omitting the unknown parts.
-pub(crate) fn describe_place(location: &Place, lang: Lang) -> String {
+pub(crate) fn describe_place(place: &Place, lang: Lang) -> String {
     let mut parts = Vec::new();
-    if !location.source.is_empty() {
-        parts.push(location.source.clone());
+    if !place.source.is_empty() {
+        parts.push(place.source.clone());
     }
-    if location.document > 0 {
+    if place.document > 0 {
         parts.push(tr!(
             lang,
             error_place_document,
-            number = location.document.to_string()
+            number = place.document.to_string()
         ));
     }
-    let (line, column) = (location.line.to_string(), location.column.to_string());
-    if location.line > 0 && location.column > 0 {
+    let (line, column) = (place.line.to_string(), place.column.to_string());
+    if place.line > 0 && place.column > 0 {
         parts.push(tr!(lang, error_place_line_column, line = line, column = column));
-    } else if location.line > 0 {
+    } else if place.line > 0 {
         parts.push(tr!(lang, error_place_line, line = line));
     }
     parts.join(lang.comma())
 }
 
 /// Formats the cause and the remedy.
-fn describe_problem(cause: &Problem, lang: Lang) -> String {
-    match cause.kind() {
+fn describe_problem(problem: &Problem, lang: Lang) -> String {
+    match problem.kind() {
         ProblemKind::Issue(issue) => issue.describe(lang),
         ProblemKind::NotScalable { kind, scalable } => {
             tr!(lang, error_not_scalable, kind = kind, kinds = scalable.join(", "))
         }
-        ProblemKind::Basic => describe_basic_problem(cause, lang),
+        ProblemKind::Basic => describe_basic_problem(problem, lang),
     }
 }
 

@@ -201,7 +201,7 @@ pub enum Expected {
     /// The version of the scenario file's format: `v1`.
     FormatVersion,
     Number,
-    /// A switch with its value: `NAME=on`.
+    /// A switch (a setting for behaviour that differs between Kubernetes versions) with its value: `NAME=on`.
     Setting,
 }
 

@@ -15,6 +15,7 @@ use std::sync::{Arc, OnceLock};
 pub struct DeletionAnalysis {
     cluster: Cluster,
     targets: Vec<Arc<Object>>,
+    /// One forecast per policy, each with its caveats and what follows once operators remove their finalizers.
     impacts: Vec<Impact>,
     /// Copies of the `forecast` of each of `impacts`, made on first use.
     forecasts: OnceLock<Vec<Forecast>>,
@@ -155,9 +156,11 @@ impl DeletionAnalysis {
 /// Computes a [`DeletionAnalysis`] a few steps at a time, so that the caller can show progress.
 #[derive(Clone, Debug)]
 pub struct DeletionAnalysisRun {
+    /// The targets of the deletion.
     keys: Vec<ObjectKey>,
     /// The policies that remain to be simulated, in reverse order.
     cascades: Vec<Cascade>,
+    /// The simulation of the current policy.
     run: Option<ImpactRun>,
     impacts: Vec<Impact>,
 }
@@ -230,7 +233,7 @@ impl DeletionAnalysisRun {
     /// Returns the forecasts of the policies that have been simulated.
     pub fn finish(mut self, forecaster: &Forecaster) -> DeletionAnalysis {
         for impact in &mut self.impacts {
-            super::unread::attribute_unknown_volumes(&mut impact.caveats, forecaster.notes());
+            super::unread::mark_forbidden_volumes(&mut impact.caveats, forecaster.notes());
         }
         let stored_object = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
         DeletionAnalysis {

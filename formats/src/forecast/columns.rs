@@ -7,7 +7,7 @@ pub(super) struct Columns {
     rows: Vec<Vec<String>>,
 }
 
-const GAP: usize = 2;
+const COLUMN_GAP: usize = 2;
 
 impl Columns {
     /// Appends a row.
@@ -16,18 +16,18 @@ impl Columns {
     }
 
     /// Appends the table as plain text, without trailing spaces.
-    pub(super) fn write_to(&self, text: &mut String) {
+    pub(super) fn write_plain_text(&self, text: &mut String) {
         let mut widths: Vec<usize> = Vec::new();
         for cells in &self.rows {
             widths.resize(widths.len().max(cells.len()), 0);
-            for (widest, cell) in widths.iter_mut().zip(cells) {
-                *widest = (*widest).max(width(cell));
+            for (column_width, cell) in widths.iter_mut().zip(cells) {
+                *column_width = (*column_width).max(display_width(cell));
             }
         }
         for cells in &self.rows {
             let mut line = String::new();
-            for (cell, widest) in cells.iter().zip(&widths) {
-                let padding = widest + GAP - width(cell);
+            for (cell, column_width) in cells.iter().zip(&widths) {
+                let padding = column_width + COLUMN_GAP - display_width(cell);
                 let _ = write!(line, "{cell}{:padding$}", "");
             }
             text.push_str(line.trim_end());
@@ -48,8 +48,8 @@ impl Columns {
 }
 
 /// The width of `text` in a terminal. CJK characters take two columns.
-fn width(text: &str) -> usize {
-    let columns = |c: char| {
+fn display_width(text: &str) -> usize {
+    let char_width = |c: char| {
         if matches!(c, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}' | '\u{fe30}'..='\u{fe6f}' | '\u{ff00}'..='\u{ff60}' | '\u{ffe0}'..='\u{ffe6}')
         {
             2
@@ -57,7 +57,7 @@ fn width(text: &str) -> usize {
             1
         }
     };
-    text.chars().map(columns).sum()
+    text.chars().map(char_width).sum()
 }
 
 #[cfg(test)]
@@ -70,7 +70,7 @@ mod tests {
         columns.push_row(vec!["对象".to_owned(), "a".to_owned(), String::new()]);
         columns.push_row(vec!["Pod x".to_owned(), "b".to_owned()]);
         let mut text = String::new();
-        columns.write_to(&mut text);
+        columns.write_plain_text(&mut text);
         assert_eq!(text, "对象   a\nPod x  b\n");
     }
 

@@ -21,7 +21,7 @@ pub(super) fn read_pruned(source: Source<'_>) -> Option<Result<Vec<ManifestEntry
     let is_error = |line: &&str| {
         ["error:", "Error from server", "The "]
             .iter()
-            .any(|start| line.starts_with(start))
+            .any(|prefix| line.starts_with(prefix))
     };
     if let Some(line) = text.lines().find(is_error) {
         return Some(Err(SelectionError::DryRunFailed {

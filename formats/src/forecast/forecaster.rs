@@ -6,7 +6,7 @@ use crate::Source;
 use crate::dump::{Dump, Note, Options, read_dump};
 use crate::epoch::Epoch;
 use crate::snapshot::Snapshot;
-use crate::version_choice::minor_note;
+use crate::version_choice::older_minor_note;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Baseline, Cascade, Forecast, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
@@ -142,8 +142,8 @@ impl Forecaster {
     }
 }
 
-/// Builds a [`Forecaster`] in short slices of work: syncs the informers, lets the controllers process their initial
-/// work, and runs the baseline, in which nothing is deleted.
+/// Builds a [`Forecaster`] incrementally, a few milliseconds at a time: syncs the informers, lets the controllers
+/// process their initial work, and runs the baseline, in which nothing is deleted.
 ///
 /// The result is deterministic, so clones share one computation.
 #[derive(Clone, Debug)]
@@ -161,15 +161,20 @@ enum State {
 impl Preparation {
     /// Starts from a dump that was read into `cluster`.
     pub fn new(cluster: Cluster, dump: Dump, config: Config) -> Self {
-        Self::with_listed(cluster, dump, &Set::default(), config)
+        Self::with_listed_kinds(cluster, dump, &Set::default(), config)
     }
 
     /// Like [`Self::new`], for a dump that is known to contain every object of the kinds in `listed_kinds`.
-    pub fn with_listed(cluster: Cluster, dump: Dump, listed_kinds: &Set<KindId>, config: Config) -> Self {
+    pub fn with_listed_kinds(
+        cluster: Cluster,
+        dump: Dump,
+        listed_kinds: &Set<KindId>,
+        config: Config,
+    ) -> Self {
         let steps = Arc::<AtomicU64>::default();
         let (listed_kinds, progress) = (listed_kinds.clone(), steps.clone());
         let job = Job::new(async move {
-            let version_note = minor_note(config.minor);
+            let version_note = older_minor_note(config.minor);
             let config = dump.config(config);
             let (mut objects, mut pace) = (Vec::with_capacity(dump.objects.len()), Pace::default());
             for object in dump.objects {
@@ -259,6 +264,7 @@ async fn prepare(
         ForecastLimits::default(),
     );
     let report_progress = |run: &ForecastRun| progress.store(world.steps() + run.steps(), Ordering::Relaxed);
+    // `unshare` copies large state that is shared with a clone. Pause after each copy, because it is slow.
     while settled_run.unshare() || !settled_run.settle_for(SLICE_STEPS) {
         report_progress(&settled_run);
         pace.end_slice().await;

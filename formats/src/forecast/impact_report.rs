@@ -1,10 +1,10 @@
 //! The JSON of a forecast: a [`Report`] in which each policy also has a summary, and what follows once operators remove
 //! their finalizers.
 
-use super::outages::outages;
+use super::outages::describe_outages;
 use super::report::{ForecastReport, ObjectReport, Report, object_reports, policy_report};
 use super::summary::{Summary, assumptions, warnings};
-use crate::json::in_order;
+use crate::json::serialize_sorted_map;
 use crate::json::to_json;
 use crate::skipped_input::SkippedInput;
 use crate::text::Lang;
@@ -20,7 +20,10 @@ use std::sync::Arc;
 struct ForecastDocument<'a> {
     kubeloupe: &'static str,
     kubernetes: String,
-    #[serde(skip_serializing_if = "SortedMap::is_empty", serialize_with = "in_order")]
+    #[serde(
+        skip_serializing_if = "SortedMap::is_empty",
+        serialize_with = "serialize_sorted_map"
+    )]
     switches: SortedMap<&'static str, bool>,
     /// The targets of the deletion.
     delete: Vec<String>,
@@ -66,7 +69,7 @@ impl<'a> ImpactReport<LazyObjectReports<'a>> {
             forecast: policy_report(&impact.cluster, targets, &impact.forecast, objects),
             summary: Summary::of(impact),
             if_finalized: LazyObjectReports(&impact.cluster, &impact.if_finalized),
-            warnings: [outages(impact, Lang::En), warnings(impact, Lang::En)].concat(),
+            warnings: [describe_outages(impact, Lang::En), warnings(impact, Lang::En)].concat(),
             assumptions: assumptions(impact, Lang::En),
         }
     }

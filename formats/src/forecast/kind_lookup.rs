@@ -43,16 +43,16 @@ pub(super) fn kind_names<'a>(
         .chain(short_names.iter().map(|(short_name, _)| names.text(*short_name)))
 }
 
-fn has_name(cluster: &Cluster, short_names: &[(Name, KindId)], id: KindId, resource_arg: &str) -> bool {
+fn has_name(cluster: &Cluster, short_names: &[(Name, KindId)], id: KindId, name: &str) -> bool {
     let names = &cluster.names;
     let kind = cluster.kinds.get(id);
     let (group, resource) = (names.text(kind.group), names.text(kind.resource));
-    resource == resource_arg
-        || names.text(kind.kind).to_ascii_lowercase() == resource_arg
+    resource == name
+        || names.text(kind.kind).to_ascii_lowercase() == name
         || short_names
             .iter()
-            .any(|&(short_name, kind_id)| kind_id == id && names.text(short_name) == resource_arg)
-        || SHORT_NAMES.contains(&(resource_arg, group, resource))
+            .any(|&(short_name, kind_id)| kind_id == id && names.text(short_name) == name)
+        || SHORT_NAMES.contains(&(name, group, resource))
 }
 
 /// Whether `qualifier` is the kind's group, or one of its versions and the group.
@@ -87,7 +87,7 @@ mod tests {
             ..Cluster::default()
         };
         cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), 37));
-        let text = |id| {
+        let kind_and_group = |id| {
             let kind = cluster.kinds.get(id);
             format!(
                 "{}.{}",
@@ -97,7 +97,7 @@ mod tests {
         };
         kinds_named(&cluster, &[], resource_arg)
             .into_iter()
-            .map(text)
+            .map(kind_and_group)
             .collect()
     }
 

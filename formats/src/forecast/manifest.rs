@@ -49,17 +49,18 @@ impl ManifestReader<'_> {
         if object.is_null() {
             return Ok(());
         }
-        let text = |value: &Value| value.as_str().filter(|text| !text.is_empty()).map(str::to_owned);
-        let kind = text(&object["kind"]).ok_or("kind")?;
+        let non_empty_string =
+            |value: &Value| value.as_str().filter(|text| !text.is_empty()).map(str::to_owned);
+        let kind = non_empty_string(&object["kind"]).ok_or("kind")?;
         if let Some(items) = object["items"].as_array().filter(|_| kind.ends_with("List")) {
             return items.iter().try_for_each(|item| self.add(item));
         }
-        let api_version = text(&object["apiVersion"]).ok_or("apiVersion")?;
+        let api_version = non_empty_string(&object["apiVersion"]).ok_or("apiVersion")?;
         self.entries.push(ManifestEntry {
             group: api_version.split_once('/').unwrap_or_default().0.to_owned(),
             kind,
-            namespace: text(&object["metadata"]["namespace"]),
-            name: text(&object["metadata"]["name"]).ok_or("metadata.name")?,
+            namespace: non_empty_string(&object["metadata"]["namespace"]),
+            name: non_empty_string(&object["metadata"]["name"]).ok_or("metadata.name")?,
             labels: object["metadata"]["labels"].clone(),
             annotations: object["metadata"]["annotations"].clone(),
         });

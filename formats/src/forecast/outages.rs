@@ -65,7 +65,7 @@ pub fn outage_title(lang: Lang) -> &'static str {
 
 /// Describes what stops working, in sentences. Objects that refer to the same missing object share one sentence.
 #[doc(hidden)]
-pub fn outages(impact: &Impact, lang: Lang) -> Vec<String> {
+pub fn describe_outages(impact: &Impact, lang: Lang) -> Vec<String> {
     let mut sentences = Vec::new();
     // Group the affected objects by the missing object, the reason, and whether this deletion removes the missing
     // object.

@@ -2,14 +2,14 @@
 
 use super::columns::Columns;
 use super::escape::{escape_markdown, sanitize};
-use super::outages::{outage_title, outages, stopped_objects};
+use super::outages::{describe_outages, outage_title, stopped_objects};
 use super::report::{cascade_id, rejected_targets};
 use super::summary::{
     Summary, Total, abbreviated_list, assumptions, final_stuck_count, headline, warnings,
     warnings_with_pod_names_from,
 };
 use super::symbol::outcome_symbol;
-use super::tree::{Row, rounded, rows};
+use super::tree::{Row, format_rounded_time, tree_rows};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
 use crate::reference::reference;
@@ -63,7 +63,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
     );
     writer.write_section(
         outage_title(lang),
-        merge_policy_sentences(impacts, lang, &|impact| outages(impact, lang)),
+        merge_policy_sentences(impacts, lang, &|impact| describe_outages(impact, lang)),
     );
     let all_warnings = |impact: &Impact| {
         [
@@ -90,7 +90,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
                 forecast_tree_built_in,
                 policies = policies.join(lang.comma())
             ),
-            &rows(impact, &impact.forecast.verdicts, lang),
+            &tree_rows(impact, &impact.forecast.verdicts, lang),
         );
         writer.write_tree(
             &tr!(
@@ -98,7 +98,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
                 forecast_tree_if_finalized,
                 policies = policies.join(lang.comma())
             ),
-            &rows(impact, &impact.if_finalized, lang),
+            &tree_rows(impact, &impact.if_finalized, lang),
         );
     }
     writer.write_section(
@@ -161,20 +161,23 @@ pub fn with_skipped_input(
     writer.text
 }
 
-/// Collects the `sentences` of all cascading policies, without duplicates. A sentence that holds for only some policies
+/// Collects the sentences of all cascading policies, without duplicates. A sentence that holds for only some policies
 /// is prefixed with their names, unless it already mentions `--cascade`.
 fn merge_policy_sentences(
     impacts: &[Impact],
     lang: Lang,
-    sentences: &dyn Fn(&Impact) -> Vec<String>,
+    sentences_of: &dyn Fn(&Impact) -> Vec<String>,
 ) -> impl Iterator<Item = String> {
-    let mut policies: Map<String, Set<&str>> = Map::new();
+    let mut policies_by_sentence: Map<String, Set<&str>> = Map::new();
     for impact in impacts {
-        for sentence in sentences(impact) {
-            policies.entry(sentence).or_default().insert(policy_id(impact));
+        for sentence in sentences_of(impact) {
+            policies_by_sentence
+                .entry(sentence)
+                .or_default()
+                .insert(policy_id(impact));
         }
     }
-    policies.into_iter().map(move |(sentence, policies)| {
+    policies_by_sentence.into_iter().map(move |(sentence, policies)| {
         if policies.len() == impacts.len() || sentence.contains("--cascade") {
             return sentence;
         }
@@ -217,8 +220,13 @@ fn request_warnings(targets: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec
     let already_terminating = targets
         .iter()
         .filter(|object| object.meta.is_deleting() && forecast.unchanged.contains(&object.key()));
-    let unfinished_warning =
-        (!forecast.quiescent).then(|| tr!(lang, forecast_cut_off, duration = rounded(forecast.end)));
+    let unfinished_warning = (!forecast.quiescent).then(|| {
+        tr!(
+            lang,
+            forecast_cut_off,
+            duration = format_rounded_time(forecast.end)
+        )
+    });
     rejected_targets(targets, forecast)
         .map(|object| {
             tr!(
@@ -316,13 +324,13 @@ impl ReportWriter {
             .iter()
             .map(|summary| (summary.built_in.counts(), summary.if_finalized.counts()))
             .collect();
-        for (row_index, &(label, _)) in counts[0].0.iter().enumerate() {
+        for (row_index, &(total, _)) in counts[0].0.iter().enumerate() {
             let cells = counts
                 .iter()
                 .zip(impacts)
                 .map(|((built_in_counts, finalized_counts), impact)| {
                     let initial_count = built_in_counts[row_index].1;
-                    let final_count = if label == Total::ObjectsStuck {
+                    let final_count = if total == Total::ObjectsStuck {
                         final_stuck_count(impact)
                     } else {
                         initial_count + finalized_counts[row_index].1
@@ -335,7 +343,7 @@ impl ReportWriter {
                 });
             let cells: Vec<String> = cells.collect();
             if cells.iter().any(|cell| cell != "0") {
-                add_row(label.text(self.lang), cells);
+                add_row(total.text(self.lang), cells);
             }
         }
         if impacts.iter().any(|impact| !impact.outages.is_empty()) {
@@ -348,14 +356,14 @@ impl ReportWriter {
             tr!(self.lang, forecast_duration),
             impacts
                 .iter()
-                .map(|impact| rounded(impact.forecast.end))
+                .map(|impact| format_rounded_time(impact.forecast.end))
                 .collect(),
         );
         self.text.push('\n');
         if self.markdown {
             columns.write_markdown(&mut self.text)
         } else {
-            columns.write_to(&mut self.text)
+            columns.write_plain_text(&mut self.text)
         }
     }
 

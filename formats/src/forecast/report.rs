@@ -1,7 +1,7 @@
 //! The JSON report of a forecast.
 
 use crate::dump::Note;
-use crate::json::in_order;
+use crate::json::serialize_sorted_map;
 use crate::json::to_json;
 use crate::reference::{identity_reference, reference};
 use crate::skipped_input::SkippedInput;
@@ -23,11 +23,12 @@ pub struct Report {
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour is simulated, such as `1.37`.
     pub kubernetes: String,
-    /// The switches that differ from the simulated version's defaults.
+    /// The switches (settings for behaviour that differs between Kubernetes versions) that are not at the simulated
+    /// version's default.
     #[serde(
         default,
         skip_serializing_if = "SortedMap::is_empty",
-        serialize_with = "in_order"
+        serialize_with = "serialize_sorted_map"
     )]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, boolean>>"))]
     pub switches: SortedMap<&'static str, bool>,
@@ -49,7 +50,7 @@ pub struct Report {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Forecast", concrete(O = Vec<ObjectReport>)))]
 pub struct ForecastReport<O = Vec<ObjectReport>> {
-    /// The policy.
+    /// The cascading policy.
     #[cfg_attr(test, ts(type = "Cascade"))]
     pub cascade: &'static str,
     /// Whether the cluster reached a steady state.
@@ -61,10 +62,10 @@ pub struct ForecastReport<O = Vec<ObjectReport>> {
     /// Digest of the final state.
     pub digest: String,
     /// The number of objects per outcome.
-    #[serde(serialize_with = "in_order")]
+    #[serde(serialize_with = "serialize_sorted_map")]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, number>>"))]
     pub counts: SortedMap<&'static str, usize>,
-    /// The delete requests that the API server rejects.
+    /// The targets whose delete request the API server rejects.
     pub refused: Vec<String>,
     /// Targets that are already terminating and are not changed by the request.
     pub unchanged: Vec<String>,
@@ -148,21 +149,21 @@ pub(super) fn build_report(
     }
 }
 
-/// The targets whose deletion the API server rejected. These have no verdict, unlike targets that were already
-/// terminating or had been removed.
+/// The targets whose deletion the API server rejected. These have no [`Verdict`] in the forecast, unlike targets that
+/// were already terminating or had been removed.
 pub(super) fn rejected_targets<'a>(
     targets: &'a [Arc<Object>],
     forecast: &'a Forecast,
 ) -> impl Iterator<Item = &'a Arc<Object>> {
     let identity = |object: &Object| (object.key(), object.meta.uid);
-    let with_verdict: kubeloupe_core::Set<_> = forecast
+    let objects_with_verdict: kubeloupe_core::Set<_> = forecast
         .verdicts
         .iter()
         .map(|verdict| identity(&verdict.object))
         .collect();
     targets
         .iter()
-        .filter(move |object| !with_verdict.contains(&identity(object)))
+        .filter(move |object| !objects_with_verdict.contains(&identity(object)))
 }
 
 /// Builds the structured report of a forecast.

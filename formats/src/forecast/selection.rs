@@ -129,14 +129,14 @@ impl Selection<'_> {
             may_be_empty |= is_dry_run;
             for entry in pruned.map_or_else(|| read_manifest(manifest), Ok)? {
                 // kubectl applies the selector to the labels in the manifest, not to those in the cluster.
-                let mut selector = selector.iter().filter(|_| !is_dry_run);
+                let mut applicable_selector = selector.iter().filter(|_| !is_dry_run);
                 // `helm template` prints hooks, but they are not part of the release.
-                if selector.any(|selector| !selector.matches(|key| entry.labels[key].as_str()))
+                if applicable_selector.any(|selector| !selector.matches(|key| entry.labels[key].as_str()))
                     || self.helm_uninstall && entry.annotations["helm.sh/hook"].is_string()
                 {
                     continue;
                 }
-                if let Some(key) = self.find(forecaster, manifest.name, &entry)? {
+                if let Some(key) = self.find_manifest_object(forecaster, manifest.name, &entry)? {
                     let concern = self.helm_concern(forecaster, &entry, key).filter(|_| !is_dry_run);
                     keys.extend((concern != Some(Concern::HelmKeeps)).then_some(key));
                     caveats.extend(concern.map(|concern| Caveat::About(concern, key)));
@@ -207,7 +207,7 @@ impl Selection<'_> {
     }
 
     /// Finds the object of an entry in the file `source`. Returns `None` if it is missing and may be skipped.
-    fn find(
+    fn find_manifest_object(
         &self,
         forecaster: &Forecaster,
         source: &str,

@@ -61,7 +61,7 @@ impl<'t> Parser<'t> {
 
     fn requirement(&mut self) -> Option<(&'t str, Requirement<'t>)> {
         let negated = self.eat("!");
-        let key = self.take(is_key)?;
+        let key = self.take_token_if(is_label_key)?;
         let requirement = if negated {
             Requirement::DoesNotExist
         } else if self.eat("=") || self.eat("==") {
@@ -84,11 +84,11 @@ impl<'t> Parser<'t> {
 
     /// A label value, which may be empty.
     fn value(&mut self) -> &'t str {
-        self.take(is_name).unwrap_or_default()
+        self.take_token_if(is_name).unwrap_or_default()
     }
 
     fn values(&mut self) -> Option<Vec<&'t str>> {
-        self.take(|token| token == "(")?;
+        self.take_token_if(|token| token == "(")?;
         let mut values = vec![self.value()];
         while self.eat(",") {
             values.push(self.value());
@@ -97,16 +97,16 @@ impl<'t> Parser<'t> {
     }
 
     fn number(&mut self) -> Option<i64> {
-        self.take(|token| is_name(token) && token.parse::<i64>().is_ok())?
+        self.take_token_if(|token| is_name(token) && token.parse::<i64>().is_ok())?
             .parse()
             .ok()
     }
 
     fn eat(&mut self, expected: &str) -> bool {
-        self.take(|token| token == expected).is_some()
+        self.take_token_if(|token| token == expected).is_some()
     }
 
-    fn take(&mut self, accept: impl Fn(&str) -> bool) -> Option<&'t str> {
+    fn take_token_if(&mut self, accept: impl Fn(&str) -> bool) -> Option<&'t str> {
         let symbol = SYMBOLS.iter().find(|symbol| self.rest.starts_with(**symbol));
         let end = symbol.map(|symbol| symbol.len()).or_else(|| {
             self.rest
@@ -120,7 +120,7 @@ impl<'t> Parser<'t> {
     }
 }
 
-fn is_key(text: &str) -> bool {
+fn is_label_key(text: &str) -> bool {
     let Some((prefix, name)) = text.split_once('/') else {
         return is_name(text);
     };

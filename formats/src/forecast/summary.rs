@@ -134,8 +134,8 @@ pub struct Summary {
 impl Summary {
     /// Summarises both stages.
     pub fn of(impact: &Impact) -> Self {
-        let references = |subject: fn(&Caveat) -> Option<ObjectKey>| {
-            let keys: Set<ObjectKey> = impact.caveats.iter().filter_map(subject).collect();
+        let references = |key_of: fn(&Caveat) -> Option<ObjectKey>| {
+            let keys: Set<ObjectKey> = impact.caveats.iter().filter_map(key_of).collect();
             keys.iter()
                 .map(|key| key_reference(&impact.cluster, *key))
                 .collect()
@@ -196,7 +196,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         }
     };
     let mut lines = Vec::new();
-    for ((label, built_in_count), (_, if_finalized_count)) in summary
+    for ((total, built_in_count), (_, if_finalized_count)) in summary
         .built_in
         .counts()
         .into_iter()
@@ -205,13 +205,13 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         let count = match if_finalized_count {
             0 if built_in_count == 0
                 && matches!(
-                    label,
+                    total,
                     Total::VolumesReleased | Total::ObjectsOrphaned | Total::ObjectsKeepingAnOwner
                 ) =>
             {
                 continue;
             }
-            _ if label == Total::ObjectsStuck && !impact.if_finalized.is_empty() => tr!(
+            _ if total == Total::ObjectsStuck && !impact.if_finalized.is_empty() => tr!(
                 lang,
                 forecast_count_stuck_later,
                 now = built_in_count.to_string(),
@@ -226,17 +226,22 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
             ),
         };
         let count = match summary.not_ready.len() {
-            pods @ 1.. if label == Total::ObjectsCreated => {
-                tr!(lang, outage_created_not_ready, count = count, pods = pods)
+            unready_count @ 1.. if total == Total::ObjectsCreated => {
+                tr!(
+                    lang,
+                    outage_created_not_ready,
+                    count = count,
+                    pods = unready_count
+                )
             }
             _ => count,
         };
-        let names = match label {
+        let names = match total {
             Total::VolumesDestroyed => claims(Verdict::destroys_data),
             Total::VolumesReleased => claims(Verdict::releases_volume),
             _ => Vec::new(),
         };
-        lines.push((label.text(lang), with_names(count, names)));
+        lines.push((total.text(lang), with_names(count, names)));
     }
     let at_risk: Vec<String> = summary.claims_at_risk.iter().map(without_kind).collect();
     if !at_risk.is_empty() {
@@ -273,7 +278,7 @@ pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
 /// Like [`warnings`], but takes the names of new pods from `first`, the forecast for the first cascading policy. Each
 /// policy generates different random suffixes, so equivalent warnings would otherwise differ.
 pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang: Lang) -> Vec<String> {
-    let mut pods = first.caveats.iter().filter_map(Caveat::unready_pod);
+    let mut first_policy_pods = first.caveats.iter().filter_map(Caveat::unready_pod);
     let namespace_and_prefix = |pod: ObjectKey| {
         let (prefix, suffix) = impact.cluster.names.text(pod.name).rsplit_once('-')?;
         (suffix.len() == 5).then_some((pod.namespace, prefix))
@@ -284,13 +289,13 @@ pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang
         .filter(|caveat| caveat.is_warning())
         .filter_map(|caveat| {
             if let (Caveat::About(concern, _), Some(own_pod)) = (caveat, caveat.unready_pod())
-                && let Some(pod) = pods.next()
+                && let Some(pod) = first_policy_pods.next()
                 && namespace_and_prefix(own_pod)
                     .is_some_and(|prefix| Some(prefix) == namespace_and_prefix(pod))
             {
-                return describe(impact, &Caveat::About(*concern, pod), lang);
+                return describe_caveat(impact, &Caveat::About(*concern, pod), lang);
             }
-            describe(impact, caveat, lang)
+            describe_caveat(impact, caveat, lang)
         })
         .chain(limit_warnings(impact, lang))
         .collect()
@@ -299,16 +304,15 @@ pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang
 /// The assumptions behind the effects of the deletion, one sentence each.
 pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
     let cluster = &impact.cluster;
-    let finalized: Set<_> = impact
+    let finalized_uids: Set<_> = impact
         .if_finalized
         .iter()
         .map(|verdict| verdict.object.meta.uid)
         .collect();
-    let first_stage = impact
-        .forecast
-        .verdicts
-        .iter()
-        .filter(|verdict| impact.is_relevant(verdict) && !finalized.contains(&verdict.object.meta.uid));
+    let first_stage =
+        impact.forecast.verdicts.iter().filter(|verdict| {
+            impact.is_relevant(verdict) && !finalized_uids.contains(&verdict.object.meta.uid)
+        });
     let distinct_assumptions: Set<&Assumption> = first_stage
         .chain(&impact.if_finalized)
         .flat_map(|verdict| &verdict.assumes)
@@ -318,7 +322,7 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .caveats
         .iter()
         .filter(|caveat| !caveat.is_warning())
-        .filter_map(|caveat| describe(impact, caveat, lang));
+        .filter_map(|caveat| describe_caveat(impact, caveat, lang));
     caveats
         .collect::<Set<String>>()
         .into_iter()
@@ -330,7 +334,7 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .collect()
 }
 
-fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
+fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
     let cluster = &impact.cluster;
     if let Caveat::About(Concern::HelmKeeps, key) = *caveat
         && impact.relevant_verdicts().any(|verdict| {
@@ -378,7 +382,7 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
                 Concern::NodeUnresponsive => tr!(lang, outage_node_unresponsive, object = object),
                 Concern::VolumeUnreachable => tr!(lang, outage_volume_unreachable, object = object),
                 Concern::ConfigurationMissing => tr!(lang, outage_configuration_missing, object = object),
-                Concern::TemplateStalled => tr!(lang, outage_template_stalled, object = object),
+                Concern::TemplateUnready => tr!(lang, outage_template_stalled, object = object),
                 Concern::VolumeMayBeLocal => tr!(lang, outage_volume_may_be_local, object = object),
                 Concern::NamespaceStuck => tr!(lang, forecast_data_loss_in_namespace, object = object),
                 Concern::VolumeStranded => tr!(lang, outage_volume_stranded, object = object),

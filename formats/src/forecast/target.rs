@@ -120,8 +120,9 @@ impl<'t> Target<'t> {
             Some((namespace, name)) => (Some(namespace), name),
             None => (None, path),
         };
-        let complete = !kind.is_empty() && namespace != Some("") && !name.is_empty() && !name.contains('/');
-        complete.then_some(Target {
+        let is_complete =
+            !kind.is_empty() && namespace != Some("") && !name.is_empty() && !name.contains('/');
+        is_complete.then_some(Target {
             kind,
             namespace,
             name,
@@ -198,7 +199,7 @@ fn similar_names<'a>(name: &str, known_names: impl Iterator<Item = &'a str>) -> 
 
 /// Formats the error, with suggestions if there are any.
 pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
-    let alternatives = |list: &[String]| {
+    let join_with_or = |list: &[String]| {
         list.iter()
             .cloned()
             .reduce(|first, second| tr!(lang, target_or, first = first, second = second))
@@ -208,7 +209,7 @@ pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
         TargetError::UnknownKind {
             word: kind_name,
             near: suggestions,
-        } => match alternatives(suggestions) {
+        } => match join_with_or(suggestions) {
             Some(suggestions) => tr!(
                 lang,
                 target_similar_kind,
@@ -223,7 +224,7 @@ pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
         TargetError::NotFound {
             text,
             near: suggestions,
-        } => match alternatives(suggestions) {
+        } => match join_with_or(suggestions) {
             Some(suggestions) => tr!(
                 lang,
                 target_similar_object,

@@ -11,7 +11,7 @@ use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
 use kubeloupe_core::workloads::controller_of;
 
 /// Similar siblings that are not replicas share one row when there are more of them than this.
-const MAX_UNFOLDED: usize = 20;
+const MAX_UNGROUPED_SIBLINGS: usize = 20;
 
 /// Deeper rows are not indented further.
 const MAX_DEPTH: usize = 12;
@@ -27,12 +27,12 @@ pub(super) struct Row {
 }
 
 /// The rows for the verdicts that the deletion causes, depth first.
-pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row> {
+pub(super) fn tree_rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row> {
     let verdicts: Vec<&Verdict> = verdicts
         .iter()
         .filter(|verdict| impact.is_relevant(verdict))
         .collect();
-    let parents = parents(&verdicts);
+    let parents = parent_indexes(&verdicts);
     let mut children = vec![Vec::new(); verdicts.len()];
     let mut roots = Vec::new();
     for (index, parent) in parents.iter().enumerate() {
@@ -60,15 +60,17 @@ pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row
                     .rev()
                     .map(|group| (group, depth)),
             );
-            let Some((group, level)) = stack.pop() else { break };
-            let folded: Vec<&Verdict> = group.iter().map(|&index| verdicts[index]).collect();
-            rows.push(row(&impact.cluster, &folded, level, lang));
+            let Some((group, group_depth)) = stack.pop() else {
+                break;
+            };
+            let group_verdicts: Vec<&Verdict> = group.iter().map(|&index| verdicts[index]).collect();
+            rows.push(build_row(&impact.cluster, &group_verdicts, group_depth, lang));
             siblings = group
                 .iter()
                 .flat_map(|&index| &children[index])
                 .copied()
                 .collect();
-            depth = MAX_DEPTH.min(level + 1);
+            depth = MAX_DEPTH.min(group_depth + 1);
         }
     }
     rows
@@ -82,38 +84,39 @@ fn has_reason(verdict: &Verdict, reason: Reason) -> bool {
 }
 
 /// For each verdict, the index of its owner, or else of the object, Namespace or CRD that caused it.
-fn parents(verdicts: &[&Verdict]) -> Vec<Option<usize>> {
-    let (mut uids, mut namespaces, mut crds) = (Map::new(), Map::new(), Map::new());
+fn parent_indexes(verdicts: &[&Verdict]) -> Vec<Option<usize>> {
+    let (mut index_by_uid, mut index_by_namespace, mut crd_index_by_kind) =
+        (Map::new(), Map::new(), Map::new());
     for (index, Verdict { object, .. }) in verdicts.iter().enumerate() {
-        uids.insert(object.meta.uid, index);
+        index_by_uid.insert(object.meta.uid, index);
         match object.facts {
-            Facts::Namespace(_) => namespaces.insert(object.meta.name, index),
-            Facts::Crd(CrdFacts { defines: Some(kind) }) => crds.insert(kind, index),
+            Facts::Namespace(_) => index_by_namespace.insert(object.meta.name, index),
+            Facts::Crd(CrdFacts { defines: Some(kind) }) => crd_index_by_kind.insert(kind, index),
             _ => None,
         };
     }
-    let parent = |verdict: &&Verdict| {
+    let find_parent = |verdict: &&Verdict| {
         let object = &verdict.object;
         let causes = verdict
             .why
             .iter()
             .filter(|step| step.of.is_none())
             .flat_map(|step| &step.refs);
-        let mut related = object
+        let mut related_uids = object
             .meta
             .owner_references
             .iter()
             .map(|owner| owner.uid)
             .chain(causes.map(|cause| cause.uid));
-        let parent_index = related
-            .find_map(|uid| uids.get(&uid))
-            .or_else(|| namespaces.get(&object.meta.namespace))
-            .or_else(|| crds.get(&object.kind));
+        let parent_index = related_uids
+            .find_map(|uid| index_by_uid.get(&uid))
+            .or_else(|| index_by_namespace.get(&object.meta.namespace))
+            .or_else(|| crd_index_by_kind.get(&object.kind));
         parent_index
             .copied()
             .filter(|_| !has_reason(verdict, Reason::Requested))
     };
-    verdicts.iter().map(parent).collect()
+    verdicts.iter().map(find_parent).collect()
 }
 
 /// Groups the siblings that share a row.
@@ -123,8 +126,9 @@ fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> 
         let verdict = verdicts[index];
         let replica_of =
             controller_of(&verdict.object).filter(|_| matches!(verdict.object.facts, Facts::Pod(_)));
+        // With very many siblings, the replicas of different controllers share one row.
         let replica_of = replica_of.map(|owner| {
-            if siblings.len() > MAX_UNFOLDED * MAX_UNFOLDED {
+            if siblings.len() > MAX_UNGROUPED_SIBLINGS * MAX_UNGROUPED_SIBLINGS {
                 Name::EMPTY
             } else {
                 owner.uid
@@ -141,20 +145,21 @@ fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> 
             .or_default()
             .push(index);
     }
-    let split = groups.drain().flat_map(|((replica_of, ..), group)| {
-        if replica_of.is_some() || group.len() > MAX_UNFOLDED {
+    let row_groups = groups.drain().flat_map(|((replica_of, ..), group)| {
+        if replica_of.is_some() || group.len() > MAX_UNGROUPED_SIBLINGS {
             vec![group]
         } else {
             group.into_iter().map(|index| vec![index]).collect()
         }
     });
-    split.collect()
+    row_groups.collect()
 }
 
-fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
+fn build_row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
     let first = group[0];
     let mut label = reference(cluster, &first.object);
     if group.len() > 1 {
+        // Shorten the label to the longest common prefix that ends at a separator.
         for other in group {
             let other = reference(cluster, &other.object);
             while !other.starts_with(&label) || !label.ends_with([' ', '/', '-']) {
@@ -178,7 +183,7 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
             lang,
             forecast_fate_after,
             outcome = outcome_label,
-            duration = rounded(at)
+            duration = format_rounded_time(at)
         ),
         None => outcome_label.to_owned(),
     };
@@ -191,7 +196,7 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
     }
 }
 
-fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Option<String> {
+fn explain(cluster: &Cluster, verdict: &Verdict, is_nested: bool, lang: Lang) -> Option<String> {
     if !verdict.waits_for.is_empty() {
         let blocker_texts = blockers(cluster, verdict, lang);
         return Some(tr!(
@@ -216,7 +221,7 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
     } else {
         own_steps.next()
     }?;
-    let implied = matches!(
+    let is_implied_by_parent = matches!(
         step.reason,
         Reason::OwnersAbsent
             | Reason::OwnerWaits
@@ -224,7 +229,7 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
             | Reason::NamespaceDeleted
             | Reason::DefinitionDeleted
     ) || verdict.fate == ObjectOutcome::Created;
-    if step.reason == Reason::Requested || nested && implied {
+    if step.reason == Reason::Requested || is_nested && is_implied_by_parent {
         return None;
     }
     let refs: Vec<String> = step
@@ -234,7 +239,8 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
         .collect();
     let reason = explanation(step, lang);
     Some(
-        if refs.is_empty() || nested && verdict.fate == ObjectOutcome::Deleted || verdict.releases_volume() {
+        if refs.is_empty() || is_nested && verdict.fate == ObjectOutcome::Deleted || verdict.releases_volume()
+        {
             reason.to_owned()
         } else {
             tr!(
@@ -248,7 +254,7 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
 }
 
 /// Formats a time rounded to the second, and omits the seconds if it is an hour or more: `30s`, `1m2s`, `2h5m`.
-pub fn rounded(time: Time) -> String {
+pub fn format_rounded_time(time: Time) -> String {
     match time.0.saturating_add(500_000_000) / 1_000_000_000 {
         ..=0 => "<1s".to_owned(),
         seconds @ 1..60 => format!("{seconds}s"),

@@ -4,7 +4,7 @@ use super::target::Target;
 use super::{Forecaster, Selection, SelectionError, kinds_named};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
-use crate::reference::qualified;
+use crate::reference::qualified_name;
 use kubeloupe_core::analyse::{Caveat, Concern};
 use kubeloupe_core::object::KindId;
 
@@ -35,16 +35,16 @@ impl Selection<'_> {
         let (Some(access), cluster) = (self.access, forecaster.cluster()) else {
             return Ok(());
         };
-        let is_covered = namespace.map_or(allows_partial, |name| access.namespace.as_deref() == Some(name));
+        let one_namespace_suffices =
+            namespace.map_or(allows_partial, |name| access.namespace.as_deref() == Some(name));
         for kind in kinds.iter().map(|kind| cluster.kinds.get(*kind)) {
-            let resource = qualified(cluster, kind.resource, kind.group);
+            let resource = qualified_name(cluster, kind.resource, kind.group);
             if access.forbidden.contains(&resource)
-                || access.namespace_only.contains(&resource) && !is_covered
+                || access.namespace_only.contains(&resource) && !one_namespace_suffices
             {
                 return Err(SelectionError::Forbidden(resource));
             }
-            let is_read_failure =
-                |note: &Note| matches!(note, Note::NotRead { what, .. } if *what == resource);
+            let is_read_failure = |note: &Note| matches!(note, Note::NotRead { what: unread_resource, .. } if *unread_resource == resource);
             if access.skipped.contains(&resource) || forecaster.notes().iter().any(is_read_failure) {
                 return Err(SelectionError::NotListed(resource));
             }
@@ -55,9 +55,9 @@ impl Selection<'_> {
 
 /// If `notes` say that listing PersistentVolumes or their claims was forbidden, changes each warning about an unknown
 /// volume to one that gives this reason.
-pub(super) fn attribute_unknown_volumes(caveats: &mut [Caveat], notes: &[Note]) {
+pub(super) fn mark_forbidden_volumes(caveats: &mut [Caveat], notes: &[Note]) {
     let is_forbidden = notes.iter().any(|note| {
-        matches!(note, Note::NotRead { what, why: NotListed::Forbidden } if what.starts_with("persistentvolume"))
+        matches!(note, Note::NotRead { what: resource, why: NotListed::Forbidden } if resource.starts_with("persistentvolume"))
     });
     for caveat in caveats.iter_mut().filter(|_| is_forbidden) {
         if let Caveat::About(concern @ Concern::VolumeUnknown, _) = caveat {

@@ -6,9 +6,9 @@ pub(super) struct Buffer<'a> {
     bytes: Cow<'a, [u8]>,
     offset: usize,
     /// How many bytes were dropped from the front.
-    dropped: u64,
+    dropped_bytes: u64,
     /// How many unread bytes the consumer waits for.
-    needed: usize,
+    needed_bytes: usize,
     closed: bool,
 }
 
@@ -37,7 +37,7 @@ impl<'a> Buffer<'a> {
 
     /// Whether the consumer cannot continue until more bytes arrive.
     pub(super) fn is_waiting(&self) -> bool {
-        !self.closed && self.unread().len() < self.needed
+        !self.closed && self.unread().len() < self.needed_bytes
     }
 
     #[inline]
@@ -53,24 +53,24 @@ impl<'a> Buffer<'a> {
 
     pub(super) fn consume(&mut self, count: usize) {
         self.offset += count;
-        self.needed = 0;
+        self.needed_bytes = 0;
     }
 
     /// How many bytes were consumed in total.
     pub(super) fn position(&self) -> u64 {
-        self.dropped + self.offset as u64
+        self.dropped_bytes + self.offset as u64
     }
 
     /// How many bytes have arrived in total.
     pub(super) fn received(&self) -> u64 {
-        self.dropped + self.bytes.len() as u64
+        self.dropped_bytes + self.bytes.len() as u64
     }
 
     /// Drops the consumed bytes, and records that the consumer needs `count` unread bytes to continue. Does not block.
     pub(super) fn wait_for(&mut self, count: usize) {
         self.bytes.to_mut().drain(..self.offset);
-        self.dropped += self.offset as u64;
-        (self.offset, self.needed) = (0, count);
+        self.dropped_bytes += self.offset as u64;
+        (self.offset, self.needed_bytes) = (0, count);
     }
 
     /// Returns `true` if at least `count` unread bytes are available, or if no more will arrive. Otherwise calls

@@ -12,7 +12,7 @@ pub(crate) struct Context<'n> {
     pub(crate) names: &'n mut Names,
     pub(crate) limits: Limits,
     /// The input is YAML, where the type of a plain scalar depends on the type that the reader requests.
-    pub(crate) yaml: bool,
+    pub(crate) is_yaml: bool,
     /// Keep the fields that the workload controllers read.
     pub(crate) keep_workloads: bool,
     /// Keep the fields of Nodes, pods and Leases that the node controllers read.
@@ -41,7 +41,7 @@ pub(crate) enum SourceDiagnostic {
     UnrecognizedLine,
     /// Unsupported content, such as a table. It is reported as the error if the source turns out to have no objects.
     Unusable(Issue),
-    /// A warning, with its detail.
+    /// A warning about the source.
     Issue(Issue),
 }
 
@@ -52,9 +52,12 @@ pub(crate) struct Checkpoint {
     pub(crate) objects: usize,
     /// Objects whose kind is not known yet.
     pub(crate) pending: usize,
+    /// Node objects.
     pub(crate) nodes: usize,
+    /// Dumps of the garbage collector's graph.
     pub(crate) graphs: usize,
     pub(crate) lists: u64,
+    /// Pages of paginated lists.
     pub(crate) pages: usize,
     pub(crate) notes: usize,
     pub(crate) skipped: u64,
@@ -155,7 +158,7 @@ impl<'n> Context<'n> {
         Context {
             names,
             limits,
-            yaml: false,
+            is_yaml: false,
             keep_workloads: false,
             keep_nodes: false,
             error: PendingError::default(),

@@ -1,8 +1,9 @@
 use super::buffer::Buffer;
-use super::unpack::{CHUNK, UnpackStep};
+use super::unpack::{CHUNK_BYTES, UnpackStep};
 use crate::error::Problem;
 
-/// Converts UTF-16, which PowerShell's `>` writes, to UTF-8.
+/// Converts UTF-16, which PowerShell's `>` writes, to UTF-8. Holds the function that decodes one code unit in the
+/// input's byte order.
 #[derive(Debug)]
 pub(super) struct Utf16(fn([u8; 2]) -> u16);
 
@@ -18,6 +19,7 @@ impl Utf16 {
         }
     }
 
+    /// Converts the next chunk of `input`, and appends it to `output`.
     pub(super) fn step(
         &self,
         input: &mut Buffer<'_>,
@@ -30,7 +32,7 @@ impl Utf16 {
         if bytes.is_empty() {
             return Ok(UnpackStep::End);
         }
-        let (pairs, _) = bytes[..bytes.len().min(CHUNK)].as_chunks::<2>();
+        let (pairs, _) = bytes[..bytes.len().min(CHUNK_BYTES)].as_chunks::<2>();
         let mut units: Vec<u16> = pairs.iter().copied().map(self.0).collect();
         // The second half of a surrogate pair may be in the next chunk.
         units.pop_if(|unit| (0xd800..0xdc00).contains(unit));

@@ -18,12 +18,12 @@ pub(super) fn read(
     let Some(parse) = parser() else {
         return Err(source_error(&place.source, Problem::YamlNotBuiltIn));
     };
-    let mut parse = |node| {
+    let mut parse = |rejected_node| {
         parse(
             text,
             Request {
                 bounds,
-                refusal: node,
+                refusal: rejected_node,
             },
         )
     };
@@ -47,7 +47,7 @@ pub(super) fn has_anchors(text: &str, documents: &mut dyn Documents<'_>) -> bool
         bounds: bounds(&limits.with(Limit::Aliases, 0)),
         refusal: None,
     };
-    let (.., problem) = last_fault(&parse(text, request), &limits);
+    let (.., problem) = final_error(&parse(text, request), &limits);
     matches!(
         problem,
         Problem::Limit {
@@ -70,8 +70,8 @@ fn read_parsed(
     let limits = documents.context().limits;
     let events = parse(None);
     let mut reader = Reader::new(&events, limits);
-    let outcome = reader.node(|node| read(documents, node));
-    let Err(error) = outcome.and_then(|()| reader.end()) else {
+    let outcome = reader.read_node(|node| read(documents, node));
+    let Err(error) = outcome.and_then(|()| reader.expect_end()) else {
         let Some((line, key)) = reader.events.duplicate_keys().next() else {
             return Ok(());
         };
@@ -90,11 +90,11 @@ fn read_parsed(
         documents.report(line, SourceDiagnostic::Issue(Issue::DuplicateKey(excerpt(key))));
         return Ok(());
     };
-    let (line, column, problem) = match reader.stop {
-        Some(Stop::Fault(fault)) => fault,
+    let (line, column, problem) = match reader.stop_reason {
+        Some(StopReason::Fault(fault)) => fault,
         // Events carry no positions, so the text is parsed again to locate the rejected node.
-        Some(Stop::Rejected(node)) => {
-            let (line, column, problem) = last_fault(&parse(Some(node)), &limits);
+        Some(StopReason::Rejected(node)) => {
+            let (line, column, problem) = final_error(&parse(Some(node)), &limits);
             let message = error.to_string();
             let problem = if message.is_empty() {
                 problem
@@ -103,7 +103,7 @@ fn read_parsed(
             };
             (line, column, problem)
         }
-        Some(Stop::Malformed) | None => malformed_events(),
+        Some(StopReason::Malformed) | None => malformed_events(),
     };
     let place = Place {
         line: place.line + line.saturating_sub(1),
@@ -126,19 +126,21 @@ fn bounds(limits: &Limits) -> Bounds {
 type LocatedProblem = (u64, u64, Problem);
 
 /// The error with which `events` end.
-fn last_fault(events: &[u8], limits: &Limits) -> LocatedProblem {
+fn final_error(events: &[u8], limits: &Limits) -> LocatedProblem {
     let mut events = Events::new(events);
     loop {
         match events.read() {
-            Ok(Event::Fault { line, column, fault }) => return (line, column, problem_of(fault, limits)),
+            Ok(Event::Fault { line, column, fault }) => {
+                return (line, column, fault_to_problem(fault, limits));
+            }
             Ok(Event::End) | Err(DecodeError) => return malformed_events(),
             Ok(_) => {}
         }
     }
 }
 
-fn problem_of(fault: Fault<'_>, limits: &Limits) -> Problem {
-    let limit = |limit| Problem::Limit {
+fn fault_to_problem(fault: Fault<'_>, limits: &Limits) -> Problem {
+    let limit_exceeded = |limit| Problem::Limit {
         limit,
         value: limits.get(limit),
     };
@@ -147,9 +149,9 @@ fn problem_of(fault: Fault<'_>, limits: &Limits) -> Problem {
         found,
     };
     match fault {
-        Fault::Depth => limit(Limit::Depth),
-        Fault::Aliases => limit(Limit::Aliases),
-        Fault::Expansion => limit(Limit::AliasExpansion),
+        Fault::Depth => limit_exceeded(Limit::Depth),
+        Fault::Aliases => limit_exceeded(Limit::Aliases),
+        Fault::Expansion => limit_exceeded(Limit::AliasExpansion),
         Fault::Number => not_a_string(Found::Number),
         Fault::Word => not_a_string(Found::Bool),
         Fault::Truncated => Problem::Truncated,
@@ -164,7 +166,7 @@ fn malformed_events() -> LocatedProblem {
 }
 
 /// Why reading stopped.
-enum Stop {
+enum StopReason {
     /// The parser reported an error.
     Fault(LocatedProblem),
     /// A visitor rejected a node.
@@ -183,8 +185,8 @@ struct Reader<'e> {
     node_count: u32,
     depth: u64,
     /// Whether no event of the current node has been read yet.
-    unread: bool,
-    stop: Option<Stop>,
+    is_node_unread: bool,
+    stop_reason: Option<StopReason>,
 }
 
 impl<'e> Reader<'e> {
@@ -195,30 +197,30 @@ impl<'e> Reader<'e> {
             peeked: None,
             node_count: 0,
             depth: 0,
-            unread: false,
-            stop: None,
+            is_node_unread: false,
+            stop_reason: None,
         }
     }
 
-    fn event(&mut self) -> Result<Event<'e>, ReadError> {
-        self.unread = false;
+    fn next_event(&mut self) -> Result<Event<'e>, ReadError> {
+        self.is_node_unread = false;
         if let Some(event) = self.peeked.take() {
             return Ok(event);
         }
         match self.events.read() {
             Ok(Event::Fault { line, column, fault }) => {
-                let problem = problem_of(fault, &self.limits);
-                Err(self.fail(Stop::Fault((line, column, problem))))
+                let problem = fault_to_problem(fault, &self.limits);
+                Err(self.fail(StopReason::Fault((line, column, problem))))
             }
             Ok(event) => Ok(event),
-            Err(DecodeError) => Err(self.fail(Stop::Malformed)),
+            Err(DecodeError) => Err(self.fail(StopReason::Malformed)),
         }
     }
 
     /// Records why reading stopped. The first reason is kept.
     #[cold]
-    fn fail(&mut self, stop: Stop) -> ReadError {
-        self.stop.get_or_insert(stop);
+    fn fail(&mut self, reason: StopReason) -> ReadError {
+        self.stop_reason.get_or_insert(reason);
         ReadError::default()
     }
 
@@ -230,16 +232,19 @@ impl<'e> Reader<'e> {
     }
 
     /// Passes the next node to `read`. Skips the node if `read` leaves it unread.
-    fn node<T>(&mut self, read: impl FnOnce(Node<'_, 'e>) -> Result<T, ReadError>) -> Result<T, ReadError> {
+    fn read_node<T>(
+        &mut self,
+        read: impl FnOnce(Node<'_, 'e>) -> Result<T, ReadError>,
+    ) -> Result<T, ReadError> {
         let number = self.begin_node();
-        self.unread = true;
+        self.is_node_unread = true;
         let outcome = read(Node { reader: self, number });
-        if outcome.is_ok() && self.unread {
+        if outcome.is_ok() && self.is_node_unread {
             self.skip()?;
         }
         outcome.inspect_err(|_| {
             // The innermost node fails first, so it is the one that is recorded.
-            self.fail(Stop::Rejected(RejectedNode {
+            self.fail(StopReason::Rejected(RejectedNode {
                 node: number,
                 as_text: false,
             }));
@@ -249,14 +254,15 @@ impl<'e> Reader<'e> {
     /// Skips the rest of the current node.
     fn skip(&mut self) -> Result<(), ReadError> {
         let mut depth = 0_u32;
-        let before = self.node_count;
+        let initial_node_count = self.node_count;
         loop {
-            let event = self.event()?;
+            let event = self.next_event()?;
             match event {
+                // This is the source text of the next number, not a node of its own.
                 Event::Spelled(_) => continue,
                 Event::List | Event::Mapping => depth += 1,
                 Event::Close if depth > 0 => depth -= 1,
-                Event::Close | Event::End => return Err(self.fail(Stop::Malformed)),
+                Event::Close | Event::End => return Err(self.fail(StopReason::Malformed)),
                 _ => {}
             }
             if event != Event::Close {
@@ -264,7 +270,7 @@ impl<'e> Reader<'e> {
             }
             if depth == 0 {
                 // The current node was already counted.
-                self.node_count = self.node_count.saturating_sub(1).max(before);
+                self.node_count = self.node_count.saturating_sub(1).max(initial_node_count);
                 return Ok(());
             }
         }
@@ -275,16 +281,16 @@ impl<'e> Reader<'e> {
         self.depth += 1;
         // The parser limits the depth too. This check protects the stack from a malformed event stream.
         if self.depth > self.limits.get(Limit::Depth) + 1 {
-            return Err(self.fail(Stop::Malformed));
+            return Err(self.fail(StopReason::Malformed));
         }
         Ok(Collection(self))
     }
 
     /// Fails if any event follows the document.
-    fn end(&mut self) -> Result<(), ReadError> {
-        match self.event()? {
+    fn expect_end(&mut self) -> Result<(), ReadError> {
+        match self.next_event()? {
             Event::End => Ok(()),
-            _ => Err(self.fail(Stop::Malformed)),
+            _ => Err(self.fail(StopReason::Malformed)),
         }
     }
 }
@@ -300,12 +306,12 @@ impl<'e> Node<'_, 'e> {
         self,
         mut read: impl FnMut(&str, Node<'_, 'e>) -> Result<(), ReadError>,
     ) -> Result<(), ReadError> {
-        if self.reader.event()? != Event::Mapping {
+        if self.reader.next_event()? != Event::Mapping {
             return Err(ReadError::custom("expected a mapping"));
         }
         let mut map = self.reader.enter()?;
         while let Some(key) = map.key()? {
-            map.0.node(|value| read(&key, value))?;
+            map.0.read_node(|value| read(&key, value))?;
         }
         Ok(())
     }
@@ -315,14 +321,14 @@ impl<'e> Node<'_, 'e> {
         self,
         mut read: impl FnMut(Node<'_, 'e>) -> Result<(), ReadError>,
     ) -> Result<(), ReadError> {
-        let event = self.reader.event()?;
+        let event = self.reader.next_event()?;
         if event != Event::List {
             self.reader.peeked = Some(event);
             return self.reader.skip();
         }
         let mut list = self.reader.enter()?;
         while list.has_next()? {
-            list.0.node(&mut read)?;
+            list.0.read_node(&mut read)?;
         }
         Ok(())
     }
@@ -332,9 +338,10 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
     type Error = ReadError;
 
     fn deserialize_any<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
-        let mut event = self.reader.event()?;
+        let mut event = self.reader.next_event()?;
+        // Skip the source text that precedes a number.
         if let Event::Spelled(_) = event {
-            event = self.reader.event()?;
+            event = self.reader.next_event()?;
         }
         match event {
             Event::Null => visitor.visit_unit(),
@@ -348,19 +355,20 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
             Event::List => visitor.visit_seq(self.reader.enter()?),
             Event::Mapping => visitor.visit_map(self.reader.enter()?),
             Event::Spelled(_) | Event::Close | Event::End | Event::Fault { .. } => {
-                Err(self.reader.fail(Stop::Malformed))
+                Err(self.reader.fail(StopReason::Malformed))
             }
         }
     }
 
     fn deserialize_str<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
-        match self.reader.event()? {
+        match self.reader.next_event()? {
             Event::Text(text) => visitor.visit_borrowed_str(text),
+            // A number is accepted as a string: use its source text, and skip the numeric value that follows.
             Event::Spelled(text) => {
-                self.reader.event()?;
+                self.reader.next_event()?;
                 visitor.visit_borrowed_str(text)
             }
-            _ => Err(self.reader.fail(Stop::Rejected(RejectedNode {
+            _ => Err(self.reader.fail(StopReason::Rejected(RejectedNode {
                 node: self.number,
                 as_text: true,
             }))),
@@ -368,7 +376,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
     }
 
     fn deserialize_option<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
-        match self.reader.event()? {
+        match self.reader.next_event()? {
             Event::Null => visitor.visit_none(),
             event => {
                 self.reader.peeked = Some(event);
@@ -410,7 +418,7 @@ impl<'e> SeqAccess<'e> for Collection<'_, 'e> {
 impl Collection<'_, '_> {
     /// Returns whether the collection has another node. If not, consumes the event that closes the collection.
     fn has_next(&mut self) -> Result<bool, ReadError> {
-        match self.0.event()? {
+        match self.0.next_event()? {
             Event::Close => self.0.depth -= 1,
             event => self.0.peeked = Some(event),
         }
@@ -426,7 +434,7 @@ impl<'e> MapAccess<'e> for Collection<'_, 'e> {
     }
 
     fn next_value_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<S::Value, ReadError> {
-        self.0.node(|node| seed.deserialize(node))
+        self.0.read_node(|node| seed.deserialize(node))
     }
 }
 
@@ -458,10 +466,10 @@ mod tests {
         let mut names = Names::default();
         let mut documents = AcceptAll(Context::new(&mut names, Limits::default()));
         let mut read = |mut parse: F| {
-            let document = &mut |documents: &mut dyn Documents<'_>, node: Node<'_, '_>| {
+            let read_root = &mut |documents: &mut dyn Documents<'_>, node: Node<'_, '_>| {
                 documents.document(1, Input::Yaml(node))
             };
-            read_parsed(Place::default(), &mut parse, &mut documents, document)
+            read_parsed(Place::default(), &mut parse, &mut documents, read_root)
         };
         parsers.into_iter().map(&mut read).collect()
     }
@@ -523,8 +531,8 @@ mod tests {
 
     #[test]
     fn unbounded_nesting_does_not_overflow_the_stack() {
-        let list = events("[]", None)[0];
-        let error = read_one(|_| vec![list; 1_000_000]).expect_err("the lists are never closed");
+        let list_start_byte = events("[]", None)[0];
+        let error = read_one(|_| vec![list_start_byte; 1_000_000]).expect_err("the lists are never closed");
         assert_eq!(error.problem, malformed_events().2);
     }
 

@@ -2,7 +2,7 @@
 
 use super::buffer::Buffer;
 use super::stream::Stream;
-use super::unpack::{CHUNK, UnpackStep, Unpacker};
+use super::unpack::{CHUNK_BYTES, UnpackStep, Unpacker};
 use super::{Checkpoint, Documents, Source, SourceDiagnostic, source_error};
 use crate::error::Issue;
 use crate::error::{LoadError, Problem};
@@ -19,11 +19,12 @@ pub(crate) struct Feed<'a> {
     queued: VecDeque<Queued<'a>>,
     /// The current source, then what is being unpacked from it. Each layer fills the input of the next.
     layers: Vec<Layer<'a>>,
-    /// The current source's number among the streamed ones, and its size.
-    stream: Option<usize>,
-    size: u64,
+    /// The current source's index among the streamed sources, or `None` if it is not streamed.
+    streamed_index: Option<usize>,
+    /// The size of the current source.
+    source_size: u64,
     /// The number of streamed sources added so far.
-    stream_count: usize,
+    streamed_count: usize,
     /// If true, a source must be a single file, and an archive is an error.
     single_file: bool,
     /// The number of files begun so far, including those in archives.
@@ -38,7 +39,7 @@ pub(crate) struct Feed<'a> {
 #[derive(Debug)]
 struct Queued<'a> {
     layer: Layer<'a>,
-    stream: Option<usize>,
+    streamed_index: Option<usize>,
 }
 
 #[derive(Debug)]
@@ -59,7 +60,7 @@ enum Stage {
     Detecting,
     Unpacking {
         unpacker: Unpacker,
-        unpacked: u64,
+        unpacked_bytes: u64,
     },
     Text(Box<Stream>),
     /// Reading failed. The remaining input is consumed before the error is reported, because a checksum in a lower
@@ -101,20 +102,24 @@ impl<'a> Feed<'a> {
     pub(crate) fn add_streamed(&mut self, name: String, size: u64, skip_if_invalid: bool) {
         self.queue(
             Layer::new(name, skip_if_invalid, Buffer::default(), size),
-            Some(self.stream_count),
+            Some(self.streamed_count),
         );
-        self.stream_count += 1;
+        self.streamed_count += 1;
     }
 
-    fn queue(&mut self, layer: Layer<'a>, stream: Option<usize>) {
+    fn queue(&mut self, layer: Layer<'a>, streamed_index: Option<usize>) {
         self.total_source_bytes = self.total_source_bytes.saturating_add(layer.size);
-        self.queued.push_back(Queued { layer, stream });
+        self.queued.push_back(Queued {
+            layer,
+            streamed_index,
+        });
     }
 
-    /// The number of the streamed source whose next chunk is needed to continue.
+    /// The index of the streamed source whose next chunk is needed to continue.
     pub(crate) fn awaited_source(&self) -> Option<usize> {
         let is_waiting = self.layers.iter().all(|layer| layer.input.is_waiting());
-        self.stream.filter(|_| is_waiting && !self.layers.is_empty())
+        self.streamed_index
+            .filter(|_| is_waiting && !self.layers.is_empty())
     }
 
     /// Appends a chunk to the current source. An empty chunk ends it.
@@ -126,23 +131,23 @@ impl<'a> Feed<'a> {
             [] => layer.input.close(),
             _ => layer.input.append(chunk),
         }
-        let excess_bytes = layer.input.received().saturating_sub(self.size);
-        self.size += excess_bytes;
+        let excess_bytes = layer.input.received().saturating_sub(self.source_size);
+        self.source_size += excess_bytes;
         self.total_source_bytes = self.total_source_bytes.saturating_add(excess_bytes);
     }
 
     /// How many bytes of the sources were read, and how many there are.
     pub(crate) fn progress(&self) -> (u64, u64) {
-        let current = self.layers.first().map_or(0, |layer| match &layer.stage {
+        let current_source_bytes = self.layers.first().map_or(0, |layer| match &layer.stage {
             Stage::Unpacking {
                 unpacker: Unpacker::Zip(zip),
                 ..
             } => zip.position(),
-            Stage::Done => self.size,
+            Stage::Done => self.source_size,
             _ => layer.input.position(),
         });
         (
-            self.finished_source_bytes.saturating_add(current),
+            self.finished_source_bytes.saturating_add(current_source_bytes),
             self.total_source_bytes,
         )
     }
@@ -156,10 +161,14 @@ impl<'a> Feed<'a> {
         let mut remaining_budget = budget;
         while remaining_budget > 0 {
             if self.layers.is_empty() {
-                let Some(Queued { layer, stream }) = self.queued.pop_front() else {
+                let Some(Queued {
+                    layer,
+                    streamed_index,
+                }) = self.queued.pop_front()
+                else {
                     break;
                 };
-                (self.stream, self.size) = (stream, layer.size);
+                (self.streamed_index, self.source_size) = (streamed_index, layer.size);
                 self.begin_file(layer, documents)?;
             }
             let Some(level) = self.layers.iter().rposition(|layer| !layer.input.is_waiting()) else {
@@ -202,7 +211,7 @@ impl<'a> Feed<'a> {
         let bytes = self.layers.pop().map_or(0, |layer| layer.text_bytes());
         self.text_bytes = self.text_bytes.saturating_add(bytes);
         if self.layers.is_empty() {
-            self.finished_source_bytes = self.finished_source_bytes.saturating_add(self.size);
+            self.finished_source_bytes = self.finished_source_bytes.saturating_add(self.source_size);
         }
     }
 
@@ -220,13 +229,13 @@ impl<'a> Feed<'a> {
             .check(Limit::SourceBytes, bytes)
             .and_then(|()| limits.check(Limit::InputBytes, self.text_bytes.saturating_add(bytes)))
             .map_err(|problem| source_error(&layer.name, problem))?;
-        let before = layer.input.position();
+        let start_position = layer.input.position();
         match &mut layer.stage {
             Stage::Detecting => self.detect(documents).map(|()| 0),
             Stage::Unpacking { .. } => self.unpack(level, documents),
             Stage::Text(stream) => {
                 let ended = stream.advance(&mut layer.input, documents, budget)?;
-                let bytes_processed = (layer.input.position() - before) as usize;
+                let bytes_processed = (layer.input.position() - start_position) as usize;
                 if ended {
                     // Report an empty file, because it may result from a failed export or a full disk. The exception is
                     // the error list of a support bundle, which may be empty on purpose.
@@ -278,7 +287,7 @@ impl<'a> Feed<'a> {
         }
         layer.stage = Stage::Unpacking {
             unpacker,
-            unpacked: 0,
+            unpacked_bytes: 0,
         };
         if !is_archive {
             let inner = Layer::new(layer.name.clone(), layer.skip_if_invalid, Buffer::default(), 0);
@@ -290,7 +299,11 @@ impl<'a> Feed<'a> {
     fn unpack(&mut self, level: usize, documents: &mut dyn Documents<'_>) -> Result<usize, LoadError> {
         let (layers, upper_layers) = self.layers.split_at_mut(level + 1);
         let layer = &mut layers[level];
-        let Stage::Unpacking { unpacker, unpacked } = &mut layer.stage else {
+        let Stage::Unpacking {
+            unpacker,
+            unpacked_bytes,
+        } = &mut layer.stage
+        else {
             return Ok(0);
         };
         // Between the files of an archive, nothing is written.
@@ -299,15 +312,19 @@ impl<'a> Feed<'a> {
             .first_mut()
             .map_or(&mut unused, |next| &mut next.input);
         let limits = documents.context().limits;
-        let error = |problem| source_error(&layer.name, problem);
-        let (bytes_read, bytes_written) = (layer.input.position(), output.received());
-        let step = unpacker.step(&mut layer.input, output, &limits).map_err(error)?;
+        let to_load_error = |problem| source_error(&layer.name, problem);
+        let (input_start, output_start) = (layer.input.position(), output.received());
+        let step = unpacker
+            .step(&mut layer.input, output, &limits)
+            .map_err(to_load_error)?;
         let (bytes_read, bytes_written) = (
-            layer.input.position() - bytes_read,
-            output.received() - bytes_written,
+            layer.input.position() - input_start,
+            output.received() - output_start,
         );
-        *unpacked += bytes_written;
-        limits.check(Limit::UnpackedBytes, *unpacked).map_err(error)?;
+        *unpacked_bytes += bytes_written;
+        limits
+            .check(Limit::UnpackedBytes, *unpacked_bytes)
+            .map_err(to_load_error)?;
         match step {
             UnpackStep::More => {}
             UnpackStep::Skipped { name, reason } => {
@@ -329,7 +346,7 @@ impl<'a> Feed<'a> {
                 layer.stage = Stage::Done;
             }
         }
-        Ok(bytes_read.max(bytes_written).min(CHUNK as u64) as usize)
+        Ok(bytes_read.max(bytes_written).min(CHUNK_BYTES as u64) as usize)
     }
 
     fn fail(
@@ -347,6 +364,7 @@ impl<'a> Feed<'a> {
         if level == 0 || layer.input.is_closed() || is_limit && !layer.skip_if_invalid {
             return self.skip_file(error, documents);
         }
+        // Cancel any wait for more input.
         layer.input.consume(0);
         layer.stage = Stage::Failed(error);
         Ok(())

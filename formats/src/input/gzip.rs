@@ -1,5 +1,5 @@
 use super::buffer::Buffer;
-use super::unpack::{CHUNK, UnpackStep};
+use super::unpack::{CHUNK_BYTES, UnpackStep};
 use crate::error::Problem;
 use flate2::write::GzDecoder;
 use std::io::Write;
@@ -17,14 +17,19 @@ impl Gzip {
         input: &mut Buffer<'_>,
         output: &mut Buffer<'_>,
     ) -> Result<UnpackStep, Problem> {
-        let output_limit = output.received() + CHUNK as u64;
-        let input_limit = input.position() + CHUNK as u64;
+        let output_limit = output.received() + CHUNK_BYTES as u64;
+        let input_limit = input.position() + CHUNK_BYTES as u64;
         while output.received() < output_limit && input.position() < input_limit && input.ensure_available(1)
         {
             let bytes = input.unread();
             let Some(member) = &mut self.member else {
                 // bsdtar pads its output with zeros.
-                match bytes.iter().take(CHUNK).take_while(|byte| **byte == 0).count() {
+                match bytes
+                    .iter()
+                    .take(CHUNK_BYTES)
+                    .take_while(|byte| **byte == 0)
+                    .count()
+                {
                     _ if bytes.is_empty() => return Ok(UnpackStep::End),
                     0 => self.member = Some(Box::new(GzDecoder::new(Vec::new()))),
                     zeros => input.consume(zeros),

@@ -80,13 +80,15 @@ impl OpenDocument {
         cursor: &mut Cursor<'_>,
         documents: &mut dyn Documents<'_>,
     ) -> Result<bool, ParseError> {
-        let (closing, expected) = match self.level {
+        let (closing_bracket, error_message) = match self.level {
             Level::Fields => (b'}', "expected `,` or `}`"),
             Level::Items(_) | Level::Elements(_) => (b']', "expected `,` or `]`"),
         };
         match (self.expects, cursor.peek()?) {
-            (Expects::Value, next) if next == closing => return Err(cursor.syntax_error("trailing comma")),
-            (_, next) if next == closing => {
+            (Expects::Value, next) if next == closing_bracket => {
+                return Err(cursor.syntax_error("trailing comma"));
+            }
+            (_, next) if next == closing_bracket => {
                 cursor.offset += 1;
                 return self.close(cursor, documents);
             }
@@ -94,7 +96,7 @@ impl OpenDocument {
                 cursor.offset += 1;
                 self.expects = Expects::Value;
             }
-            (Expects::CommaOrEnd, _) => return Err(cursor.syntax_error(expected)),
+            (Expects::CommaOrEnd, _) => return Err(cursor.syntax_error(error_message)),
             (Expects::Value | Expects::ValueOrEnd, _) => self.read_value(cursor, documents)?,
         }
         Ok(false)
@@ -111,11 +113,11 @@ impl OpenDocument {
         };
         let index = *count;
         let checkpoint = documents.checkpoint();
-        if let Err(failure) = cursor.read_value(|input| documents.element(index, Input::Json(input))) {
+        if let Err(error) = cursor.read_value(|input| documents.element(index, Input::Json(input))) {
             documents.restore(&checkpoint);
             // Wait for more text if the error is at the end of what has arrived. serde_json looks for the closing
             // bracket before it locates an error, so the next chunk can change the position.
-            if !cursor.is_complete && failure.offset + 1 >= cursor.bytes.len() {
+            if !cursor.is_complete && error.offset + 1 >= cursor.bytes.len() {
                 return Err(cursor.truncated_error());
             }
             let context = documents.context();
@@ -123,7 +125,7 @@ impl OpenDocument {
             if in_items {
                 context.add_to_path(Segment::Field("items".to_owned()));
             }
-            return Err(failure);
+            return Err(error);
         }
         *count = count.saturating_add(1);
         self.expects = Expects::CommaOrEnd;
@@ -241,9 +243,9 @@ impl<'a> Cursor<'a> {
             return self.truncated_error();
         }
         let value = &self.bytes[self.offset..];
-        let newline = error.line().checked_sub(2);
-        let line = newline.and_then(|number| memchr::memchr_iter(b'\n', value).nth(number));
-        let offset = line.map_or(0, |newline| newline + 1) + error.column();
+        let newline_index = error.line().checked_sub(2);
+        let preceding_newline = newline_index.and_then(|index| memchr::memchr_iter(b'\n', value).nth(index));
+        let offset = preceding_newline.map_or(0, |newline| newline + 1) + error.column();
         let offset = self.offset + offset.saturating_sub(1).min(value.len());
         let message = message
             .rsplit_once(" at line ")
@@ -262,12 +264,12 @@ impl ParseError {
         }
     }
 
-    /// The problem to report. If the nesting was too deep, `depth` is reported as the limit.
-    pub(super) fn into_problem(self, depth: u64) -> Problem {
+    /// The problem to report. If the nesting was too deep, `max_depth` is reported as the limit.
+    pub(super) fn into_problem(self, max_depth: u64) -> Problem {
         match &self.problem {
             Problem::Syntax(message) if message.starts_with("recursion limit exceeded") => Problem::Limit {
                 limit: Limit::Depth,
-                value: depth,
+                value: max_depth,
             },
             _ => self.problem,
         }

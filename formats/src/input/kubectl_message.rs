@@ -119,10 +119,13 @@ pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
     })
 }
 
-/// Whether `line` is the end marker that matches the start marker `begin`. kubectl adds no newline to a log that lacks
-/// one, so the marker may follow other text.
-pub(super) fn ends_logs(line: &[u8], begin: &[u8]) -> bool {
-    let container = begin.trim_ascii_end().get(LOGS_BEGIN.len()..).unwrap_or_default();
+/// Whether `line` is the end marker that matches `start_marker`. kubectl adds no newline to a log that lacks one, so
+/// the end marker may follow other text.
+pub(super) fn ends_logs(line: &[u8], start_marker: &[u8]) -> bool {
+    let container = start_marker
+        .trim_ascii_end()
+        .get(LOGS_BEGIN.len()..)
+        .unwrap_or_default();
     let before = line.trim_ascii_end().strip_suffix(container);
     line.starts_with(LOGS_END) || before.is_some_and(|before| before.ends_with(LOGS_END))
 }
@@ -202,8 +205,8 @@ mod tests {
 
     #[test]
     fn logs_end_at_the_matching_marker() {
-        let begin = b"==== START logs for container c of pod n/p ====\n";
-        for (line, ends) in [
+        let start_marker = b"==== START logs for container c of pod n/p ====\n";
+        for (line, expected) in [
             ("==== END logs for container c of pod n/p ====\n", true),
             (
                 "no newline==== END logs for container c of pod n/p ====\r\n",
@@ -213,7 +216,7 @@ mod tests {
             ("says ==== END logs for nothing\n", false),
             ("{}", false),
         ] {
-            assert_eq!(ends_logs(line.as_bytes(), begin), ends, "{line}");
+            assert_eq!(ends_logs(line.as_bytes(), start_marker), expected, "{line}");
         }
     }
 }

@@ -2,21 +2,21 @@ use super::buffer::Buffer;
 
 /// Tracks the position in a [`Buffer`] of text. Each byte is counted once.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Lines {
+pub(super) struct LineCounter {
     /// How many of the buffer's consumed bytes are counted.
-    counted: usize,
+    counted_bytes: usize,
     newlines: u64,
     /// How many bytes of the buffer's first line were dropped.
-    dropped: u64,
+    dropped_line_bytes: u64,
 }
 
-impl Lines {
+impl LineCounter {
     /// The line of the first unread byte, from 1.
     #[inline]
     pub(super) fn line(&mut self, input: &Buffer<'_>) -> u64 {
         let consumed = input.consumed();
-        self.newlines += count_newlines(&consumed[self.counted..]);
-        self.counted = consumed.len();
+        self.newlines += count_newlines(&consumed[self.counted_bytes..]);
+        self.counted_bytes = consumed.len();
         1 + self.newlines
     }
 
@@ -25,15 +25,15 @@ impl Lines {
         let consumed = input.consumed();
         match memchr::memrchr(b'\n', consumed) {
             Some(newline) => (consumed.len() - newline) as u64,
-            None => 1 + self.dropped + consumed.len() as u64,
+            None => 1 + self.dropped_line_bytes + consumed.len() as u64,
         }
     }
 
     /// Consumes exactly one line, of `length` bytes, and counts it without searching it for line breaks again.
     #[inline]
     pub(super) fn consume_line(&mut self, input: &mut Buffer<'_>, length: usize) {
-        if self.counted == input.consumed().len() {
-            self.counted += length;
+        if self.counted_bytes == input.consumed().len() {
+            self.counted_bytes += length;
             self.newlines += u64::from(input.unread()[..length].ends_with(b"\n"));
         }
         input.consume(length);
@@ -42,7 +42,7 @@ impl Lines {
     /// Calls [`Buffer::wait_for`], and accounts for the bytes that it drops.
     pub(super) fn wait_for(&mut self, input: &mut Buffer<'_>, count: usize) {
         self.line(input);
-        (self.dropped, self.counted) = (self.column(input) - 1, 0);
+        (self.dropped_line_bytes, self.counted_bytes) = (self.column(input) - 1, 0);
         input.wait_for(count);
     }
 }
@@ -67,7 +67,7 @@ mod tests {
 
     #[test]
     fn positions_survive_dropping_the_consumed_bytes() {
-        let (mut lines, mut input) = (Lines::default(), Buffer::default());
+        let (mut lines, mut input) = (LineCounter::default(), Buffer::default());
         input.append(b"a\nbcd\n\ne");
         let positions = [(); 7].map(|()| {
             input.consume(1);

@@ -98,12 +98,12 @@ pub(super) fn is_plain_text(line: &[u8]) -> bool {
 pub(super) fn without_colours(line: &[u8]) -> Option<Vec<u8>> {
     memchr::memchr(0x1b, line)?;
     let mut parts = line.split(|byte| *byte == 0x1b);
-    let mut plain = parts.next()?.to_vec();
+    let mut uncoloured = parts.next()?.to_vec();
     for part in parts {
-        let code = part.iter().position(u8::is_ascii_alphabetic);
-        plain.extend_from_slice(&part[code.map_or(0, |end| end + 1)..]);
+        let escape_end = part.iter().position(u8::is_ascii_alphabetic);
+        uncoloured.extend_from_slice(&part[escape_end.map_or(0, |end| end + 1)..]);
     }
-    Some(plain)
+    Some(uncoloured)
 }
 
 /// Whether `line` is a shell prompt, or a command without one.
@@ -132,8 +132,8 @@ fn first_words(line: &[u8]) -> impl Iterator<Item = &str> {
 
 /// Whether `line` is the header of a kubectl table, such as `NAME   READY   STATUS`.
 fn is_table_header(line: &[u8]) -> bool {
-    let starts = [&b"NAME  "[..], b"NAMESPACE  ", b"LAST SEEN  "];
-    starts.iter().any(|start| line.starts_with(start)) && !line.iter().any(u8::is_ascii_lowercase)
+    let prefixes = [&b"NAME  "[..], b"NAMESPACE  ", b"LAST SEEN  "];
+    prefixes.iter().any(|prefix| line.starts_with(prefix)) && !line.iter().any(u8::is_ascii_lowercase)
 }
 
 /// Whether `line` looks like the output of `kubectl get -o name`, such as `deployment.apps/web`.

@@ -19,12 +19,12 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
         let (column, content) = line.after_dashes();
         let Some(key) = content.strip_suffix(':').filter(|key| is_plain_key(key)) else {
             // Skip the lines that may continue this line's value, because they could be inside a string.
-            let continues_from = match (has_key(content), line.is_item()) {
+            let continuation_indent = match (has_key(content), line.is_item()) {
                 (true, _) => column + 1,
                 (false, true) => line.indent + 1,
                 (false, false) => line.indent.min(parent_column + 1),
             };
-            while lines.next_if(|next| next.indent >= continues_from).is_some() {}
+            while lines.next_if(|next| next.indent >= continuation_indent).is_some() {}
             continue;
         };
         parent_column = column;

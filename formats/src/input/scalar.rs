@@ -103,7 +103,7 @@ impl Seed for Text<'_, '_> {
     fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Name, ReadError> {
         // Request a string from YAML, by way of `SerdeAdapter::visit_some`. The parser then keeps the original text of a
         // value such as `1234e567`, which is infinite as a number.
-        if self.context.yaml {
+        if self.context.is_yaml {
             input
                 .deserialize_option(SerdeAdapter(self))
                 .map_err(ReadError::custom)

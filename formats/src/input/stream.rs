@@ -1,7 +1,7 @@
 use super::buffer::Buffer;
 use super::json::{self, Cursor, OpenDocument, ParseError};
 use super::kubectl_message::{self, KubectlMessage};
-use super::lines::{Lines, has_marker};
+use super::lines::{LineCounter, has_marker};
 use super::pasted::{
     NonYamlBlock, fence_length, is_fence, is_plain_text, is_prompt, may_be_yaml, without_colours,
 };
@@ -11,7 +11,8 @@ use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::Limit;
 
-/// The size limit of what has to be in memory at once: a line, a list item, or a YAML document that cannot be split.
+/// The size limit of a piece of text that is parsed at once: a line, a list item, or a YAML document that cannot be
+/// split.
 const MAX_PIECE_BYTES: usize = 128 << 20;
 
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
@@ -21,7 +22,7 @@ const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 #[derive(Debug, Default)]
 pub(super) struct Stream {
     name: String,
-    lines: Lines,
+    lines: LineCounter,
     /// How many documents were begun.
     document_count: u32,
     state: State,
@@ -83,7 +84,7 @@ impl Stream {
     ) -> Result<bool, LoadError> {
         let end_position = input.position().saturating_add(budget as u64);
         while input.position() < end_position {
-            documents.context().yaml = matches!(self.state, State::Yaml(_));
+            documents.context().is_yaml = matches!(self.state, State::Yaml(_));
             let step = match self.state {
                 _ if self.log_start_marker.is_some() => self.skip_log_line(input, documents),
                 State::BetweenDocuments => self.read_between_documents(input, documents)?,
@@ -242,7 +243,7 @@ impl Stream {
             );
         }
         self.log_start_marker
-            .take_if(|begin| line.is_empty() || kubectl_message::ends_logs(line, begin));
+            .take_if(|start_marker| line.is_empty() || kubectl_message::ends_logs(line, start_marker));
         input.consume(line.len());
         Step::Continue
     }
@@ -321,11 +322,11 @@ impl Stream {
             }
             Ok(false) if documents.needs_line() => documents.set_line(self.lines.line(input)),
             Ok(false) => {}
-            Err(failure) if failure.problem == Problem::Truncated && !input.is_closed() => {
+            Err(error) if error.problem == Problem::Truncated && !input.is_closed() => {
                 documents.context().error = Default::default();
                 return Ok(Step::Wait);
             }
-            Err(failure) => return Err(self.json_error(input, failure, documents)),
+            Err(error) => return Err(self.json_error(input, error, documents)),
         }
         input.consume(cursor.offset);
         Ok(Step::Continue)
@@ -349,13 +350,13 @@ impl Stream {
     fn json_error(
         &mut self,
         input: &Buffer<'_>,
-        failure: ParseError,
+        error: ParseError,
         documents: &mut dyn Documents<'_>,
     ) -> LoadError {
         let mut place = self.place(input);
-        (place.line, place.column) = failure.position(input.unread(), (place.line, place.column));
+        (place.line, place.column) = error.position(input.unread(), (place.line, place.column));
         let context = documents.context();
-        let problem = failure.into_problem(context.limits.get(Limit::Depth));
+        let problem = error.into_problem(context.limits.get(Limit::Depth));
         context.take_error(place, problem)
     }
 

@@ -2,7 +2,7 @@
 
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
-use super::unpack::{CHUNK, UnpackStep, is_archive_entry};
+use super::unpack::{CHUNK_BYTES, UnpackStep, is_archive_entry};
 use crate::error::Problem;
 use tar::EntryType;
 
@@ -16,7 +16,7 @@ pub(super) struct Tar {
     bytes_to_copy: Option<u64>,
     bytes_to_skip: u64,
     /// The header of a long name or of pax records, whose content is next.
-    record: Option<Header>,
+    pending_record: Option<Header>,
     /// The name and size that such a record gives to the next entry.
     next_name: Option<String>,
     next_size: Option<u64>,
@@ -35,10 +35,10 @@ impl Tar {
         output: &mut Buffer<'_>,
     ) -> Result<UnpackStep, Problem> {
         let in_content = self.bytes_to_copy.is_some() || self.bytes_to_skip > 0;
-        let needed = match &self.record {
+        let needed = match &self.pending_record {
             _ if in_content || self.ended => 1,
             Some(header) => header.size as usize,
-            None => BLOCK,
+            None => BLOCK_BYTES,
         };
         if self.bytes_to_copy == Some(0) {
             output.close();
@@ -49,13 +49,13 @@ impl Tar {
             return Ok(UnpackStep::More);
         }
         let bytes = input.unread();
-        if bytes.is_empty() && !in_content && self.record.is_none() {
+        if bytes.is_empty() && !in_content && self.pending_record.is_none() {
             return Ok(UnpackStep::End);
         }
         if bytes.len() < needed {
             return Err(Problem::Damaged);
         }
-        let available = bytes.len().min(CHUNK) as u64;
+        let available = bytes.len().min(CHUNK_BYTES) as u64;
         let consumed = if let Some(remaining) = &mut self.bytes_to_copy {
             let count = available.min(*remaining);
             output.append(&bytes[..count as usize]);
@@ -68,7 +68,7 @@ impl Tar {
         } else if self.ended {
             // Consume the bytes after the end marker, so that the checksum of an enclosing gzip file is verified.
             available
-        } else if let Some(header) = self.record.take() {
+        } else if let Some(header) = self.pending_record.take() {
             let (name, size) = match header.kind {
                 Kind::LongName => (Some(nul_terminated_string(&bytes[..needed])), None),
                 _ => parse_pax_records(&bytes[..needed]),
@@ -78,14 +78,14 @@ impl Tar {
             header.size
         } else {
             let block = *bytes.first_chunk().ok_or(Problem::Damaged)?;
-            input.consume(BLOCK);
+            input.consume(BLOCK_BYTES);
             return self.read_header(&block);
         };
         input.consume(consumed as usize);
         Ok(UnpackStep::More)
     }
 
-    fn read_header(&mut self, block: &[u8; BLOCK]) -> Result<UnpackStep, Problem> {
+    fn read_header(&mut self, block: &[u8; BLOCK_BYTES]) -> Result<UnpackStep, Problem> {
         if block.iter().all(|&byte| byte == 0) {
             self.ended = true;
             return Ok(UnpackStep::More);
@@ -103,7 +103,7 @@ impl Tar {
         }
         let skip_reason = match header.kind {
             Kind::LongName | Kind::PaxRecords => {
-                self.record = Some(header);
+                self.pending_record = Some(header);
                 return Ok(UnpackStep::More);
             }
             Kind::File if is_archive_entry(&header.name) => {
@@ -126,11 +126,11 @@ impl Tar {
 }
 
 fn padding(size: u64) -> u64 {
-    size.next_multiple_of(BLOCK as u64) - size
+    size.next_multiple_of(BLOCK_BYTES as u64) - size
 }
 
 /// The size of a header. Contents are padded to a multiple of it.
-pub(super) const BLOCK: usize = 512;
+pub(super) const BLOCK_BYTES: usize = 512;
 
 /// The header of an archive entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -159,12 +159,12 @@ enum Kind {
 pub(super) fn is_header(block: &[u8]) -> bool {
     block.get(257..262) == Some(b"ustar")
         && block
-            .first_chunk::<BLOCK>()
+            .first_chunk::<BLOCK_BYTES>()
             .is_some_and(|block| parse_header(block).is_some())
 }
 
 /// Parses a header. Returns `None` if its checksum or size is invalid.
-fn parse_header(block: &[u8; BLOCK]) -> Option<Header> {
+fn parse_header(block: &[u8; BLOCK_BYTES]) -> Option<Header> {
     let header = tar::Header::from_byte_slice(block);
     let mut expected = header.clone();
     expected.set_cksum();
@@ -233,8 +233,12 @@ mod tests {
             parse_pax_records(b"28 path=namespaces/a/b.yaml\n12 size=123\n"),
             (Some("namespaces/a/b.yaml".to_owned()), Some(123))
         );
-        for broken in [&b"99 path=x\n"[..], b"x path=y\n", b"3 ", b"", b"0 a", b"2 a"] {
-            assert_eq!(parse_pax_records(broken), (None, None), "{broken:?}");
+        for invalid_records in [&b"99 path=x\n"[..], b"x path=y\n", b"3 ", b"", b"0 a", b"2 a"] {
+            assert_eq!(
+                parse_pax_records(invalid_records),
+                (None, None),
+                "{invalid_records:?}"
+            );
         }
     }
 

@@ -10,7 +10,7 @@ use crate::error::Problem;
 use crate::limits::Limits;
 
 /// About how many bytes one step unpacks.
-pub(super) const CHUNK: usize = 256 << 10;
+pub(super) const CHUNK_BYTES: usize = 256 << 10;
 
 /// Converts the bytes of a file to those of the files in it.
 #[derive(Debug)]
@@ -42,7 +42,7 @@ pub(super) enum UnpackStep {
 
 impl Unpacker {
     /// How many bytes [`Self::detect`] needs.
-    pub(super) const DETECTION_BYTES: usize = tar::BLOCK;
+    pub(super) const DETECTION_BYTES: usize = tar::BLOCK_BYTES;
 
     /// The unpacker for a file that starts with `bytes`, or `None` for UTF-8 text.
     pub(super) fn detect(bytes: &[u8]) -> Result<Option<Self>, Problem> {

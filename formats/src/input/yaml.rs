@@ -14,6 +14,7 @@ const SPLIT_THRESHOLD_BYTES: usize = 64 << 10;
 /// The top-level keys that show where one object ends and the next begins.
 const BOUNDARY_KEYS: [&[u8]; 4] = [b"apiVersion:", b"kind:", b"items:", b"metadata:"];
 // Indexes into `BOUNDARY_KEYS`.
+const API_VERSION: usize = 0;
 const ITEMS: usize = 2;
 const METADATA: usize = 3;
 
@@ -30,12 +31,12 @@ pub(super) struct YamlDocument {
     /// The indentation of the top level, if it is a block mapping or list.
     top_level_indent: Option<usize>,
     /// Which keys of [`BOUNDARY_KEYS`] the document has.
-    keys: [bool; BOUNDARY_KEYS.len()],
-    list: ListPosition,
+    seen_keys: [bool; BOUNDARY_KEYS.len()],
+    list_position: ListPosition,
     /// The offset and line of each item in `text`.
     items: VecDeque<(usize, u64)>,
     /// The number of items parsed so far. `None` until the document is split into items.
-    parsed_items: Option<u32>,
+    parsed_item_count: Option<u32>,
 }
 
 /// Where the current line is, relative to the document's top-level `items`.
@@ -69,10 +70,10 @@ impl YamlDocument {
             place,
             first_content_line: None,
             top_level_indent: None,
-            keys: [false; BOUNDARY_KEYS.len()],
-            list: ListPosition::BeforeItems,
+            seen_keys: [false; BOUNDARY_KEYS.len()],
+            list_position: ListPosition::BeforeItems,
             items: VecDeque::new(),
-            parsed_items: None,
+            parsed_item_count: None,
         }
     }
 
@@ -83,8 +84,8 @@ impl YamlDocument {
 
     /// Whether the document has no top-level key of a Kubernetes object or a scenario.
     pub(super) fn is_prose(&self) -> bool {
-        let has = |word: &[u8]| memchr::memmem::find(&self.text, word).is_some();
-        self.keys == [false; BOUNDARY_KEYS.len()] && !has(b"kind") && !has(b"kubeloupe")
+        let contains = |word: &[u8]| memchr::memmem::find(&self.text, word).is_some();
+        self.seen_keys == [false; BOUNDARY_KEYS.len()] && !contains(b"kind") && !contains(b"kubeloupe")
     }
 
     /// The line numbers of the text that is not parsed yet.
@@ -106,10 +107,10 @@ impl YamlDocument {
             }
         }
         // Skipped lines, such as kubectl's warnings, become empty so that the others keep their numbers.
-        let skipped = (number - self.next_line) as usize;
-        self.text.resize(self.text.len() + skipped, b'\n');
+        let skipped_lines = (number - self.next_line) as usize;
+        self.text.resize(self.text.len() + skipped_lines, b'\n');
         if !is_blank {
-            self.track(number, indent, content);
+            self.track_structure(number, indent, content);
         }
         self.text.resize(self.text.len() + indent, b' ');
         self.text.extend_from_slice(content);
@@ -135,27 +136,32 @@ impl YamlDocument {
             return LineKind::Inside;
         }
         // A repeated top-level key begins a new document, as in output that was appended with `>>`.
-        let repeats = boundary_key_index(content).is_some_and(|key| key != METADATA && self.keys[key])
-            && (self.keys[ITEMS] || self.keys[METADATA]);
+        let repeats_key = boundary_key_index(content)
+            .is_some_and(|key| key != METADATA && self.seen_keys[key])
+            && (self.seen_keys[ITEMS] || self.seen_keys[METADATA]);
         let ends_block = || {
-            repeats
+            repeats_key
                 || indent == 0 && json::starts_document(content)
                 || content.trim_ascii_end() == b"NOTES:"
-                || self.keys[0]
+                || self.seen_keys[API_VERSION]
                     && (is_plain_text(content)
                         || NonYamlBlock::starting_at(content) == Some(NonYamlBlock::Description))
                 || is_prompt(content)
         };
-        let ends = has_marker(content, b"---")
+        let ends_document = has_marker(content, b"---")
             || has_marker(content, b"...")
             || is_fence(content)
             || self.top_level_indent.is_some() && ends_block();
-        if ends { LineKind::Outside } else { LineKind::Inside }
+        if ends_document {
+            LineKind::Outside
+        } else {
+            LineKind::Inside
+        }
     }
 
     /// Updates the document's indentation, top-level keys and list position for a new line.
     #[inline]
-    fn track(&mut self, number: u64, indent: usize, content: &[u8]) {
+    fn track_structure(&mut self, number: u64, indent: usize, content: &[u8]) {
         if self.first_content_line.is_none() {
             let is_marker = has_marker(content, b"---");
             if content.starts_with(b"%") || is_marker && content[3..].trim_ascii().is_empty() {
@@ -167,17 +173,18 @@ impl YamlDocument {
         }
         let at_top_level = Some(indent) == self.top_level_indent;
         if at_top_level && let Some(key) = boundary_key_index(content) {
-            self.keys[key] = true;
+            self.seen_keys[key] = true;
         }
         let is_item = || content[0] == b'-' && content.get(1).is_none_or(u8::is_ascii_whitespace);
-        self.list = match self.list {
-            ListPosition::Items(outer) if indent > outer => return,
+        self.list_position = match self.list_position {
+            ListPosition::Items(item_indent) if indent > item_indent => return,
             ListPosition::BeforeItems if at_top_level && content.trim_ascii_end() == BOUNDARY_KEYS[ITEMS] => {
                 ListPosition::BeforeFirstItem
             }
             ListPosition::BeforeItems => ListPosition::BeforeItems,
-            list if (list == ListPosition::BeforeFirstItem || list == ListPosition::Items(indent))
-                && is_item() =>
+            position
+                if (position == ListPosition::BeforeFirstItem || position == ListPosition::Items(indent))
+                    && is_item() =>
             {
                 self.items.push_back((self.text.len(), number));
                 ListPosition::Items(indent)
@@ -190,31 +197,32 @@ impl YamlDocument {
 
     /// Parses the items that are complete, if the document is a long list.
     pub(super) fn read_items(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
-        if self.items.len() < 2 || self.parsed_items.is_none() && self.text.len() < SPLIT_THRESHOLD_BYTES {
+        if self.items.len() < 2 || self.parsed_item_count.is_none() && self.text.len() < SPLIT_THRESHOLD_BYTES
+        {
             return Ok(());
         }
         let mut parsed_bytes = 0;
         loop {
             // The first piece is the text before the items.
-            let next = usize::from(self.parsed_items.is_some());
-            let Some(&(end, line)) = self.items.get(next) else {
+            let next_item_index = usize::from(self.parsed_item_count.is_some());
+            let Some(&(end, line)) = self.items.get(next_item_index) else {
                 break;
             };
             let piece = self.standalone_piece(parsed_bytes, end)?;
             // Stop splitting at an anchor, because a later item may refer to it.
             if events::has_anchors(&piece, documents)
-                || next == 0 && !documents.begin(self.place.document, false)
+                || next_item_index == 0 && !documents.begin(self.place.document, false)
             {
-                self.list = ListPosition::Unsplit;
+                self.list_position = ListPosition::Unsplit;
                 self.items.clear();
                 break;
             }
             let piece = prune(&piece, documents.unused_keys(&piece));
-            self.parsed_items = Some(self.read_piece(&piece, documents)?);
-            if next == 0 {
+            self.parsed_item_count = Some(self.read_piece(&piece, documents)?);
+            if next_item_index == 0 {
                 documents.begin_items();
             }
-            self.items.drain(..next);
+            self.items.drain(..next_item_index);
             (parsed_bytes, self.place.line) = (end, line);
         }
         self.text.drain(..parsed_bytes);
@@ -226,7 +234,8 @@ impl YamlDocument {
 
     /// Parses what is left at the end of the document.
     pub(super) fn finish(self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
-        let lacks_kind = matches!(self.keys, [true, false, true, _]);
+        // kubectl prints `kind` after `items`, so a list that has `apiVersion` and `items` but no `kind` may be truncated.
+        let lacks_kind = matches!(self.seen_keys, [true, false, true, _]);
         let last_line = self.next_line - 1;
         self.read_rest(documents).map_err(|mut error| {
             let is_limit = matches!(error.problem, Problem::Limit { .. });
@@ -241,11 +250,11 @@ impl YamlDocument {
     }
 
     fn read_rest(self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
-        let Some(start) = self.first_content_line else {
+        let Some(first_line) = self.first_content_line else {
             return Ok(());
         };
         let piece = self.standalone_piece(0, self.text.len())?;
-        if self.parsed_items.is_some() {
+        if self.parsed_item_count.is_some() {
             self.read_piece(&piece, documents)?;
             documents.end().map_err(|error| {
                 let place = Place {
@@ -262,7 +271,7 @@ impl YamlDocument {
                 documents.document(number, Input::Yaml(input))
             })?;
         }
-        documents.set_line(start);
+        documents.set_line(first_line);
         Ok(())
     }
 
@@ -274,7 +283,7 @@ impl YamlDocument {
             let place = self.place.clone();
             LoadError::for_document(Place { line, ..place }, Problem::NotText)
         })?;
-        Ok(match self.parsed_items {
+        Ok(match self.parsed_item_count {
             Some(_) => [&" ".repeat(self.top_level_indent.unwrap_or(0)), "items:\n", text].concat(),
             None => text.to_owned(),
         })
@@ -282,9 +291,9 @@ impl YamlDocument {
 
     /// Reads the fields and items of a piece, and returns the total number of items parsed.
     fn read_piece(&self, piece: &str, documents: &mut dyn Documents<'_>) -> Result<u32, LoadError> {
-        let mut index = self.parsed_items.unwrap_or(0);
+        let mut index = self.parsed_item_count.unwrap_or(0);
         let place = Place {
-            line: self.place.line - u64::from(self.parsed_items.is_some()),
+            line: self.place.line - u64::from(self.parsed_item_count.is_some()),
             ..self.place.clone()
         };
         events::read(place, piece, documents, &mut |documents, input| {

@@ -1,6 +1,6 @@
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
-use super::unpack::{CHUNK, UnpackStep, is_archive_entry};
+use super::unpack::{CHUNK_BYTES, UnpackStep, is_archive_entry};
 use crate::error::Issue;
 use crate::error::Problem;
 use crate::limits::{Limit, Limits};
@@ -24,13 +24,14 @@ pub(super) struct Zip {
 
 #[derive(Debug)]
 enum Entry {
-    File(String, Content),
+    File(String, FileInfo),
     Skipped(String, FileSkipReason),
 }
 
 #[derive(Debug)]
-struct Content {
-    data: Range<usize>,
+struct FileInfo {
+    /// The range of the archive that holds the file's bytes that are not extracted yet.
+    range: Range<usize>,
     deflated: bool,
     size: u64,
     checksum: u32,
@@ -38,7 +39,7 @@ struct Content {
 
 #[derive(Debug)]
 struct OpenFile {
-    content: Content,
+    info: FileInfo,
     inflater: Option<Decompress>,
     crc: Crc,
 }
@@ -67,7 +68,7 @@ impl Zip {
         };
         if let Some(file) = &mut self.current_file {
             let ended = file.extract(archive, output)?;
-            self.position = self.position.max(file.content.data.start);
+            self.position = self.position.max(file.info.range.start);
             if ended {
                 output.close();
                 self.current_file = None;
@@ -77,12 +78,12 @@ impl Zip {
         Ok(match entries.pop_front() {
             None => UnpackStep::End,
             Some(Entry::Skipped(name, reason)) => UnpackStep::Skipped { name, reason },
-            Some(Entry::File(name, content)) => {
-                let size = content.size;
+            Some(Entry::File(name, info)) => {
+                let size = info.size;
                 self.current_file = Some(OpenFile {
-                    inflater: content.deflated.then(|| Decompress::new(false)),
+                    inflater: info.deflated.then(|| Decompress::new(false)),
                     crc: Crc::new(),
-                    content,
+                    info,
                 });
                 UnpackStep::File { name, size }
             }
@@ -93,9 +94,9 @@ impl Zip {
 impl OpenFile {
     /// Appends the next chunk of the file. Returns whether it was the last.
     fn extract(&mut self, archive: &[u8], output: &mut Buffer<'_>) -> Result<bool, Problem> {
-        let content = &mut self.content;
-        let data = archive.get(content.data.clone()).ok_or(Problem::Damaged)?;
-        let mut chunk = Vec::with_capacity(content.size.clamp(1, CHUNK as u64) as usize);
+        let info = &mut self.info;
+        let data = archive.get(info.range.clone()).ok_or(Problem::Damaged)?;
+        let mut chunk = Vec::with_capacity(info.size.clamp(1, CHUNK_BYTES as u64) as usize);
         let (consumed, ended) = match &mut self.inflater {
             Some(inflater) => {
                 let before = inflater.total_in();
@@ -104,17 +105,17 @@ impl OpenFile {
                 ((inflater.total_in() - before) as usize, ended)
             }
             None => {
-                chunk.extend_from_slice(&data[..data.len().min(CHUNK)]);
+                chunk.extend_from_slice(&data[..data.len().min(CHUNK_BYTES)]);
                 (chunk.len(), chunk.len() == data.len())
             }
         };
-        content.data.start += consumed;
+        info.range.start += consumed;
         self.crc.update(&chunk);
         output.append(&chunk);
         let is_intact = if ended {
-            (output.received(), self.crc.sum()) == (content.size, content.checksum)
+            (output.received(), self.crc.sum()) == (info.size, info.checksum)
         } else {
-            output.received() <= content.size && consumed + chunk.len() > 0
+            output.received() <= info.size && consumed + chunk.len() > 0
         };
         is_intact.then_some(ended).ok_or(Problem::Damaged)
     }
@@ -142,13 +143,13 @@ fn read_directory(bytes: &[u8], limits: &Limits) -> Result<VecDeque<Entry>, Prob
         } else {
             let entry = archive.get_entry(record.wayfinder());
             let (start, end) = entry.map_err(|_| Problem::Damaged)?.compressed_data_range();
-            let content = Content {
-                data: start as usize..end as usize,
+            let info = FileInfo {
+                range: start as usize..end as usize,
                 deflated,
                 size: record.uncompressed_size_hint(),
                 checksum: record.crc32(),
             };
-            Entry::File(name, content)
+            Entry::File(name, info)
         });
         limits.check(Limit::Files, entries.len() as u64)?;
     }

@@ -40,7 +40,7 @@ pub(super) enum RootDiscovery {
     /// Aggregated discovery, which includes the resources.
     Aggregated(Vec<GroupVersion>),
     /// Legacy discovery, which only names the group versions. Each must be requested separately.
-    Names(Vec<String>),
+    Legacy(Vec<String>),
 }
 
 /// The media types of aggregated discovery, newest first, followed by plain JSON for older servers.
@@ -48,6 +48,7 @@ pub(super) const ACCEPT: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=
     application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,\
     application/json";
 
+/// The union of the documents that `/api` and `/apis` can return.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Root {
@@ -156,8 +157,8 @@ pub(super) fn read_root(body: &[u8]) -> Option<RootDiscovery> {
             });
             Some(RootDiscovery::Aggregated(group_versions.collect()))
         }
-        "APIVersions" => Some(RootDiscovery::Names(root.versions)),
-        "APIGroupList" => Some(RootDiscovery::Names(
+        "APIVersions" => Some(RootDiscovery::Legacy(root.versions)),
+        "APIGroupList" => Some(RootDiscovery::Legacy(
             root.groups.into_iter().flat_map(group_version_names).collect(),
         )),
         _ => None,
@@ -196,14 +197,14 @@ impl ApiResource {
         namespaced: bool,
         verbs: &[String],
     ) -> Self {
-        let has = |verb: &str| verbs.iter().any(|item| item == verb);
+        let has_verb = |verb: &str| verbs.iter().any(|item| item == verb);
         ApiResource {
             resource,
             kind,
             short_names,
             namespaced,
-            is_readable: has("list") && has("delete"),
-            monitored: has("list") && has("watch") && has("delete"),
+            is_readable: has_verb("list") && has_verb("delete"),
+            monitored: has_verb("list") && has_verb("watch") && has_verb("delete"),
         }
     }
 }
@@ -260,13 +261,13 @@ mod tests {
                  "singularResource":"deployment","shortNames":["deploy"],"verbs":["create","delete","list","watch"],
                  "subresources":[{"subresource":"scale","verbs":["get"]}]}]}]},
             {"metadata":{"name":"metrics.k8s.io"},"versions":[{"version":"v1beta1","freshness":"Stale"}]}]}"#;
-        let Some(RootDiscovery::Aggregated(found)) = read_root(body) else {
+        let Some(RootDiscovery::Aggregated(group_versions)) = read_root(body) else {
             panic!("expected aggregated discovery");
         };
-        assert_eq!(found[0].name, "apps/v1");
-        assert_eq!(found[0].group(), "apps");
+        assert_eq!(group_versions[0].name, "apps/v1");
+        assert_eq!(group_versions[0].group(), "apps");
         assert_eq!(
-            found[0].resources,
+            group_versions[0].resources,
             [ApiResource {
                 resource: "deployments".into(),
                 kind: "Deployment".into(),
@@ -276,22 +277,22 @@ mod tests {
                 monitored: true,
             }]
         );
-        assert_eq!(found[0].failure, None);
-        assert_eq!(found[1].failure, Some(NotListed::Status(503)));
+        assert_eq!(group_versions[0].failure, None);
+        assert_eq!(group_versions[1].failure, Some(NotListed::Status(503)));
     }
 
     #[test]
     fn legacy_discovery_lists_group_versions() {
         assert_eq!(
             read_root(br#"{"kind":"APIVersions","versions":["v1"]}"#),
-            Some(RootDiscovery::Names(vec!["v1".into()]))
+            Some(RootDiscovery::Legacy(vec!["v1".into()]))
         );
         let body = br#"{"kind":"APIGroupList","groups":[{"name":"batch","versions":[
             {"groupVersion":"batch/v1beta1","version":"v1beta1"},{"groupVersion":"batch/v1","version":"v1"}],
             "preferredVersion":{"groupVersion":"batch/v1","version":"v1"}}]}"#;
         assert_eq!(
             read_root(body),
-            Some(RootDiscovery::Names(vec![
+            Some(RootDiscovery::Legacy(vec![
                 "batch/v1".into(),
                 "batch/v1beta1".into()
             ]))
@@ -306,8 +307,8 @@ mod tests {
             {"name":"pods","singularName":"pod","namespaced":true,"kind":"Pod","verbs":["delete","get","list","watch"]},
             {"name":"pods/log","singularName":"","namespaced":true,"kind":"Pod","verbs":["get"]},
             {"name":"bindings","singularName":"binding","namespaced":true,"kind":"Binding","verbs":["create"]}]}"#;
-        let found = read_group_version(body).unwrap();
-        let readable: Vec<(&str, bool)> = found
+        let group_version = read_group_version(body).unwrap();
+        let readable: Vec<(&str, bool)> = group_version
             .resources
             .iter()
             .map(|item| (item.resource.as_str(), item.is_readable))

@@ -10,7 +10,7 @@ pub(super) struct Listing {
     pub(super) drafts: Vec<Draft>,
     pub(super) continue_token: Option<String>,
     /// The last page's `remainingItemCount`.
-    pub(super) remaining: u64,
+    pub(super) remaining_item_count: u64,
     /// Listing all namespaces was forbidden, so the fallback namespace is listed.
     pub(super) uses_fallback_namespace: bool,
     restarts: u8,
@@ -66,7 +66,7 @@ impl Listing {
                 self.restarts += 1;
                 self.drafts.clear();
                 self.continue_token = None;
-                self.remaining = 0;
+                self.remaining_item_count = 0;
                 NextAction::RequestPage
             }
             Reply::Answer { status, .. } => self.fail(NotListed::from_status(status)),
@@ -81,7 +81,7 @@ impl Listing {
         };
         let is_empty = drafts.is_empty();
         self.drafts.extend(drafts);
-        self.remaining = metadata.remaining_item_count.unwrap_or(0);
+        self.remaining_item_count = metadata.remaining_item_count.unwrap_or(0);
         let previous_token = self.continue_token.take();
         self.continue_token = metadata.continue_token.filter(|token| !token.is_empty());
         if self.continue_token.is_none() {
@@ -99,7 +99,7 @@ impl Listing {
     pub(super) fn fail(&mut self, reason: NotListed) -> NextAction {
         self.drafts = Vec::new();
         self.continue_token = None;
-        self.remaining = 0;
+        self.remaining_item_count = 0;
         self.outcome = Some(Err(reason));
         NextAction::Done
     }
@@ -128,7 +128,7 @@ mod tests {
         assert_eq!(
             (
                 listing.continue_token.as_deref(),
-                listing.remaining,
+                listing.remaining_item_count,
                 listing.drafts.len()
             ),
             (Some("abc"), 7, 1)

@@ -51,7 +51,7 @@ pub(super) fn merge_resources(group_versions: &[GroupVersion]) -> Vec<Resource> 
                     && existing
                         .served_versions
                         .first()
-                        .is_some_and(|first| group_of_text(first) == group)
+                        .is_some_and(|first| api_group(first) == group)
             };
             let name = group_version.name.clone();
             match resources.iter_mut().find(is_same_resource) {
@@ -81,7 +81,7 @@ pub(super) fn merge_resources(group_versions: &[GroupVersion]) -> Vec<Resource> 
     resources
 }
 
-fn group_of_text(group_version: &str) -> &str {
+fn api_group(group_version: &str) -> &str {
     group_version.split_once('/').map_or("", |(group, _)| group)
 }
 
@@ -120,7 +120,7 @@ pub(super) fn register_kinds(
         };
         let plural = names.intern(&resource.resource);
         let Some(existing_id) = kinds.find_by_group(group, kind) else {
-            let custom = CustomKind {
+            let custom_kind = CustomKind {
                 group,
                 kind,
                 resource: plural,
@@ -128,21 +128,21 @@ pub(super) fn register_kinds(
                 versions,
                 known_from: KindSource::Stated,
             };
-            let mut kind = custom.into_kind();
+            let mut kind = custom_kind.into_kind();
             kind.monitored = resource.monitored;
             return kinds.add(kind);
         };
-        let mut extended = kinds.get(existing_id).clone();
-        let unserved = extended
+        let mut updated_kind = kinds.get(existing_id).clone();
+        let undiscovered_versions = updated_kind
             .versions
             .iter()
             .filter(|old| versions.iter().all(|new| new.api_version != old.api_version));
-        versions.extend(unserved.copied().collect::<Vec<_>>());
-        extended.versions = versions;
-        extended.scope = scope;
-        extended.resource = plural;
-        extended.monitored &= resource.monitored;
-        kinds.add(extended)
+        versions.extend(undiscovered_versions.copied().collect::<Vec<_>>());
+        updated_kind.versions = versions;
+        updated_kind.scope = scope;
+        updated_kind.resource = plural;
+        updated_kind.monitored &= resource.monitored;
+        kinds.add(updated_kind)
     };
     resources.iter().map(register).collect()
 }

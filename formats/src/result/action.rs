@@ -109,7 +109,7 @@ fn describe_node_action(cluster: &Cluster, action: NodeAction) -> String {
         NodeAction::TaintTick => "taint loop".to_owned(),
         NodeAction::Pass => "monitor nodes".to_owned(),
         NodeAction::One(choice) => {
-            let verb = match choice {
+            let label = match choice {
                 NodeChoice::Beat(_) => "heartbeat",
                 NodeChoice::Node(_) => "node changed",
                 NodeChoice::Pod(_) => "pod bound",
@@ -123,15 +123,15 @@ fn describe_node_action(cluster: &Cluster, action: NodeAction) -> String {
                 NodeChoice::EvaluateBriefly(_) => "monitor nodes: evaluate with six tries",
                 NodeChoice::EndPass(_) => "monitor nodes: end",
             };
-            format!("{verb} {}", choice_subject(cluster, choice))
+            format!("{label} {}", choice_subject(cluster, choice))
                 .trim_end()
                 .to_owned()
         }
     }
 }
 
-/// The node, pod or zones that a node controller's step concerns. Empty if it concerns a whole pass of the node monitor
-/// over all nodes.
+/// The node, pod or zones that a node controller's step concerns. Empty if it concerns the node lifecycle controller's
+/// whole periodic health check of all nodes.
 pub fn choice_subject(cluster: &Cluster, choice: NodeChoice) -> String {
     let text = |name: Name| cluster.names.text(name);
     match choice {
@@ -146,7 +146,7 @@ pub fn choice_subject(cluster: &Cluster, choice: NodeChoice) -> String {
         | NodeChoice::Deletion(pod)
         | NodeChoice::Timer(pod) => format!("{}/{}", text(pod.namespace), text(pod.name)),
         NodeChoice::Zone(zone) => zone_name(zone, &cluster.names),
-        // `late_zones` is a bit set of the zones that the pass visits last. List their numbers, counting from 1.
+        // `late_zones` is a bit set of the zones that the health check visits last. List their numbers, counting from 1.
         NodeChoice::EndPass(ZoneOrder::Late(late_zones)) if late_zones > 0 => {
             let zones: Vec<String> = (0..u64::BITS)
                 .filter(|zone| late_zones >> zone & 1 == 1)

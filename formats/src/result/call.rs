@@ -65,8 +65,8 @@ impl CallResult {
             at: at.to_string(),
             by: actor_id(call.by),
             verb: wire::verb(verb),
-            reference: reference(cluster, call),
-            policy: options.and_then(|options| policy(cluster, options)),
+            reference: target_reference(cluster, call),
+            policy: options.and_then(|options| propagation_policy_text(cluster, options)),
             preconditions: preconditions(cluster, uid_and_version),
             code: call.response.code,
             reason: call.response.reason().map(wire::reason),
@@ -79,7 +79,7 @@ impl CallResult {
     }
 }
 
-fn policy(cluster: &Cluster, options: &DeleteOptions) -> Option<String> {
+fn propagation_policy_text(cluster: &Cluster, options: &DeleteOptions) -> Option<String> {
     options
         .policy
         .map(|policy| wire::policy(&cluster.names, policy).to_owned())
@@ -93,7 +93,7 @@ fn preconditions(cluster: &Cluster, uid_and_version: (Option<Name>, Option<u64>)
     })
 }
 
-fn reference(cluster: &Cluster, call: &Call) -> String {
+fn target_reference(cluster: &Cluster, call: &Call) -> String {
     let target = &call.request.target;
     let kind = cluster.kinds.get(target.kind);
     let name = match &call.request.verb {

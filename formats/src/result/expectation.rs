@@ -39,8 +39,8 @@ pub(super) fn check_expectation(
             .iter()
             .any(|object| expectation.object.matches(cluster, object))
     };
-    // For a created object, the expected time may also match its last write instead of its creation. Existing `v1`
-    // scenario files rely on this.
+    // For a created object, the expected time may also match its last write instead of its creation. `v1` scenario
+    // files rely on this.
     let match_last_write = || {
         let mut created = candidates
             .iter()
@@ -88,9 +88,7 @@ fn meets_expectation(
     at: Option<Time>,
     expectation: &Expectation,
 ) -> bool {
-    let outcome_matches = expectation
-        .fate
-        .is_none_or(|outcome_matches| outcome_matches == verdict.fate);
+    let outcome_matches = expectation.fate.is_none_or(|expected| expected == verdict.fate);
     let time_matches = expectation
         .at
         .is_none_or(|expected| at.is_some_and(|at| expected.holds(at)));

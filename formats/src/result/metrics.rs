@@ -12,16 +12,16 @@ pub struct MetricsResult {
     /// The number of times that discovery returned no resources or monitors failed to sync.
     #[serde(rename = "garbagecollector_controller_resources_sync_error_total")]
     pub resources_sync_errors: u64,
-    /// The queues.
+    /// One entry per work queue.
     pub workqueue: Vec<QueueResult>,
-    /// The collector's graph.
+    /// The garbage collector's dependency graph.
     pub graph: GraphResult,
     /// The absent-owner cache.
     #[serde(rename = "absentOwnerCache")]
     pub absent_owner_cache: CacheResult,
     /// The number of resources that the garbage collector watches.
     pub monitors: u64,
-    /// The rate limit of the collector's client.
+    /// Delays caused by the rate limit of the garbage collector's client.
     pub client: ClientResult,
     /// One entry per zone. Present if the node lifecycle controller runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -106,7 +106,7 @@ pub struct ClientResult {
 impl MetricsResult {
     /// The current metrics of a simulated cluster.
     pub fn of(world: &World) -> Self {
-        let metrics = Self::without_nodes(world.metrics());
+        let metrics = Self::without_node_metrics(world.metrics());
         let Some(nodes) = world.nodes() else {
             return metrics;
         };
@@ -122,7 +122,7 @@ impl MetricsResult {
         to_json(self)
     }
 
-    fn without_nodes(metrics: Metrics) -> Self {
+    fn without_node_metrics(metrics: Metrics) -> Self {
         MetricsResult {
             node_collector: None,
             pod_deletions: None,

@@ -47,7 +47,8 @@ pub struct ConditionResult {
 pub struct PassResult {
     /// The virtual time.
     pub at: String,
-    /// `podsFirst`, `contentRemains`, `contentFails`, `discoveryIncomplete` or `finalize`.
+    /// How the sync ended: `podsFirst` (Pods must be deleted before other content), `contentRemains`, `contentFails`
+    /// (deleting some content failed), `discoveryIncomplete` or `finalize`.
     #[cfg_attr(
         test,
         ts(type = "'podsFirst' | 'contentRemains' | 'contentFails' | 'discoveryIncomplete' | 'finalize'")
@@ -65,13 +66,13 @@ pub struct PassResult {
 }
 
 /// The maximum number of syncs that are listed per namespace.
-const MAX_PASSES: usize = 100;
+const MAX_SYNCS: usize = 100;
 
 /// Records the namespace controller's syncs, by namespace.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct PassRecorder(Vec<(Name, Vec<PassResult>)>);
+pub(crate) struct NamespaceSyncRecorder(Vec<(Name, Vec<PassResult>)>);
 
-impl PassRecorder {
+impl NamespaceSyncRecorder {
     /// Records the effects of a step that ended at `at`.
     pub(crate) fn record(&mut self, effects: &[Effect], at: Time) {
         for effect in effects {
@@ -80,7 +81,7 @@ impl PassRecorder {
                     item,
                     decision: Decision::Namespace(decision),
                     ..
-                } => self.add(item, decision, at),
+                } => self.add_sync(item, decision, at),
                 Effect::Enqueued {
                     queue: QueueName::Namespace,
                     item: Item::Namespace { name },
@@ -88,8 +89,8 @@ impl PassRecorder {
                     ..
                 } => {
                     let entry = self.0.iter_mut().find(|(namespace, _)| namespace == name);
-                    if let Some(pass) = entry.and_then(|(_, passes)| passes.last_mut()) {
-                        pass.next = Some(due.to_string());
+                    if let Some(sync) = entry.and_then(|(_, syncs)| syncs.last_mut()) {
+                        sync.next = Some(due.to_string());
                     }
                 }
                 _ => {}
@@ -97,7 +98,7 @@ impl PassRecorder {
         }
     }
 
-    fn add(&mut self, item: &Identity, decision: &NamespaceDecision, at: Time) {
+    fn add_sync(&mut self, namespace_identity: &Identity, decision: &NamespaceDecision, at: Time) {
         let (outcome, count, estimate_seconds) = match *decision {
             NamespaceDecision::PodsFirst { pods } => ("podsFirst", Some(pods), None),
             NamespaceDecision::ContentRemains { objects, estimate_s } => {
@@ -107,21 +108,24 @@ impl PassRecorder {
             NamespaceDecision::DiscoveryIncomplete => ("discoveryIncomplete", None, None),
             NamespaceDecision::Finalize => ("finalize", None, None),
         };
-        let pass = PassResult {
+        let sync = PassResult {
             at: at.to_string(),
             outcome,
             count,
             estimate_seconds,
             next: None,
         };
-        let index = self.0.iter().position(|(namespace, _)| *namespace == item.name);
+        let index = self
+            .0
+            .iter()
+            .position(|(namespace, _)| *namespace == namespace_identity.name);
         let index = index.unwrap_or_else(|| {
-            self.0.push((item.name, Vec::new()));
+            self.0.push((namespace_identity.name, Vec::new()));
             self.0.len() - 1
         });
-        let passes = &mut self.0[index].1;
-        if passes.len() < MAX_PASSES {
-            passes.push(pass);
+        let syncs = &mut self.0[index].1;
+        if syncs.len() < MAX_SYNCS {
+            syncs.push(sync);
         }
     }
 
@@ -136,12 +140,12 @@ impl PassRecorder {
         let mut results: Vec<NamespaceResult> = self
             .0
             .iter()
-            .map(|(name, passes)| {
+            .map(|(name, syncs)| {
                 namespace_result(
                     cluster,
                     *name,
                     find_namespace(*name).map(AsRef::as_ref),
-                    passes.clone(),
+                    syncs.clone(),
                 )
             })
             .collect();
@@ -166,7 +170,7 @@ fn namespace_result(
     cluster: &Cluster,
     name: Name,
     stored: Option<&Object>,
-    passes: Vec<PassResult>,
+    syncs: Vec<PassResult>,
 ) -> NamespaceResult {
     let names = &cluster.names;
     let facts = stored.and_then(|object| match &object.facts {
@@ -192,6 +196,6 @@ fn namespace_result(
                 message: message(names, names.text(name), condition),
             })
             .collect(),
-        passes,
+        passes: syncs,
     }
 }

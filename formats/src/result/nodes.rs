@@ -74,8 +74,8 @@ pub(crate) fn node_results(cluster: &Cluster, effect: &Effect, at: Time) -> Vec<
         status,
     };
     let mut results = Vec::new();
-    let ready = |facts: &NodeFacts| Some(facts.condition(Name::READY)?.status);
-    if let Some(status) = ready(new).filter(|_| ready(old) != ready(new)) {
+    let ready_status = |facts: &NodeFacts| Some(facts.condition(Name::READY)?.status);
+    if let Some(status) = ready_status(new).filter(|_| ready_status(old) != ready_status(new)) {
         results.push(result("ready", None, Some(ConditionStatus::text(status))));
     }
     let taints_only_in = |facts: &NodeFacts, other: &NodeFacts| -> Vec<String> {

@@ -1,8 +1,8 @@
 //! Runs a scenario and records its result.
 
 use super::{
-    CallResult, EventResult, NodeResult, PassRecorder, RefusalResult, ScenarioResult, StepResult, ZoneResult,
-    node_results, scenario_result, zone_result,
+    CallResult, EventResult, NamespaceSyncRecorder, NodeResult, RejectionResult, ScenarioResult, StepResult,
+    ZoneResult, node_results, scenario_result, zone_result,
 };
 use crate::dump::Note;
 use crate::limits::{Limit, Limits};
@@ -34,13 +34,13 @@ pub struct ScenarioRun<'s> {
     world: World,
     observer: Observer,
     progress: ScenarioProgress,
-    steps: u64,
-    end: Option<End>,
+    step_count: u64,
+    end_reason: Option<EndReason>,
     /// The time of the most recent action from the scenario file.
     last_action_at: Time,
     calls: CappedList<CallResult>,
-    rejections: CappedList<RefusalResult>,
-    passes: PassRecorder,
+    rejections: CappedList<RejectionResult>,
+    namespace_syncs: NamespaceSyncRecorder,
     events: CappedList<EventResult>,
     nodes: CappedList<NodeResult>,
     zones: CappedList<ZoneResult>,
@@ -50,32 +50,32 @@ pub struct ScenarioRun<'s> {
 /// A list that stops growing at [`Limit::Recorded`] and counts the omitted entries.
 #[derive(Clone, Debug)]
 struct CappedList<T> {
-    list: Vec<T>,
+    entries: Vec<T>,
     limit: u64,
-    omitted: u64,
+    omitted_count: u64,
 }
 
 impl<T> CappedList<T> {
     fn new(limits: &Limits) -> Self {
         CappedList {
-            list: Vec::new(),
+            entries: Vec::new(),
             limit: limits.get(Limit::Recorded),
-            omitted: 0,
+            omitted_count: 0,
         }
     }
 
-    fn push(&mut self, entry: impl FnOnce() -> T) {
-        if (self.list.len() as u64) < self.limit {
-            self.list.push(entry());
+    fn push(&mut self, make_entry: impl FnOnce() -> T) {
+        if (self.entries.len() as u64) < self.limit {
+            self.entries.push(make_entry());
         } else {
-            self.omitted += 1;
+            self.omitted_count += 1;
         }
     }
 }
 
 /// How a run ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum End {
+enum EndReason {
     /// The cluster reached a steady state.
     Quiescent,
     /// The run reached its time limit or step limit.
@@ -101,12 +101,12 @@ impl<'s> ScenarioRun<'s> {
             observer: Observer::new(&world),
             world,
             progress: ScenarioProgress::default(),
-            steps: 0,
-            end: None,
+            step_count: 0,
+            end_reason: None,
             last_action_at: Time::START,
             calls: CappedList::new(&options.limits),
             rejections: CappedList::new(&options.limits),
-            passes: PassRecorder::default(),
+            namespace_syncs: NamespaceSyncRecorder::default(),
             events: CappedList::new(&options.limits),
             nodes: CappedList::new(&options.limits),
             zones: CappedList::new(&options.limits),
@@ -117,17 +117,17 @@ impl<'s> ScenarioRun<'s> {
     /// Takes up to `steps` steps. Returns whether the run has ended.
     pub fn advance(&mut self, steps: u64) -> bool {
         for _ in 0..steps {
-            if self.end.is_some() {
+            if self.end_reason.is_some() {
                 break;
             }
             self.step();
         }
-        self.end.is_some()
+        self.end_reason.is_some()
     }
 
     /// The number of steps taken so far.
     pub fn steps(&self) -> u64 {
-        self.steps
+        self.step_count
     }
 
     /// The current state of the simulated cluster.
@@ -138,26 +138,26 @@ impl<'s> ScenarioRun<'s> {
     /// Returns the result. A run that has not ended is reported as not quiescent.
     pub fn finish(&self) -> ScenarioResult {
         let mut result = scenario_result(&self.scenario, &self.world, &self.observer, &self.forecast());
-        let rejections = self.rejections.list.iter();
+        let rejections = self.rejections.entries.iter();
         result
             .notes
             .extend(rejections.map(|rejection| rejection.note(Lang::En)));
         result.notes.extend(self.avoided_taint_note());
-        result.refused.clone_from(&self.rejections.list);
-        result.namespaces = self.passes.finish(&self.world);
-        result.calls.clone_from(&self.calls.list);
-        result.events.clone_from(&self.events.list);
-        result.nodes.clone_from(&self.nodes.list);
-        result.zones.clone_from(&self.zones.list);
-        result.trace = self.trace.as_ref().map(|trace| trace.list.clone());
-        let omitted = Note::Omitted {
-            calls: self.calls.omitted,
-            events: self.events.omitted,
-            steps: self.trace.as_ref().map_or(0, |trace| trace.omitted),
-            nodes: self.nodes.omitted + self.zones.omitted,
+        result.refused.clone_from(&self.rejections.entries);
+        result.namespaces = self.namespace_syncs.finish(&self.world);
+        result.calls.clone_from(&self.calls.entries);
+        result.events.clone_from(&self.events.entries);
+        result.nodes.clone_from(&self.nodes.entries);
+        result.zones.clone_from(&self.zones.entries);
+        result.trace = self.trace.as_ref().map(|trace| trace.entries.clone());
+        let omitted_note = Note::Omitted {
+            calls: self.calls.omitted_count,
+            events: self.events.omitted_count,
+            steps: self.trace.as_ref().map_or(0, |trace| trace.omitted_count),
+            nodes: self.nodes.omitted_count + self.zones.omitted_count,
         };
         if !matches!(
-            omitted,
+            omitted_note,
             Note::Omitted {
                 calls: 0,
                 events: 0,
@@ -165,7 +165,7 @@ impl<'s> ScenarioRun<'s> {
                 nodes: 0
             }
         ) {
-            let text = describe_note(&omitted, self.world.cluster(), Lang::En);
+            let text = describe_note(&omitted_note, self.world.cluster(), Lang::En);
             result.notes.push(text);
         }
         result
@@ -183,7 +183,7 @@ impl<'s> ScenarioRun<'s> {
 
     /// The outcome for every object so far, as a forecast without deletion targets.
     pub fn forecast(&self) -> Forecast {
-        let quiescent = self.end == Some(End::Quiescent);
+        let quiescent = self.end_reason == Some(EndReason::Quiescent);
         Forecast {
             question: ForecastQuery {
                 delete: Vec::new(),
@@ -198,14 +198,14 @@ impl<'s> ScenarioRun<'s> {
             },
             quiescent,
             unchanged: Vec::new(),
-            steps: self.steps,
+            steps: self.step_count,
             digest: self.world.digest(),
         }
     }
 
     fn step(&mut self) {
-        if self.steps >= self.scenario.max_steps {
-            self.end = Some(End::LimitReached);
+        if self.step_count >= self.scenario.max_steps {
+            self.end_reason = Some(EndReason::LimitReached);
             return;
         }
         match next_step(
@@ -224,10 +224,10 @@ impl<'s> ScenarioRun<'s> {
                 if let Some(action) = sleep {
                     self.apply(&action);
                 }
-                self.end = Some(if quiescent {
-                    End::Quiescent
+                self.end_reason = Some(if quiescent {
+                    EndReason::Quiescent
                 } else {
-                    End::LimitReached
+                    EndReason::LimitReached
                 });
             }
         }
@@ -237,13 +237,13 @@ impl<'s> ScenarioRun<'s> {
         let mut effects = Effects::default();
         if self.world.apply_with(action, &mut effects).is_err() {
             // Only a schedule that chooses an impossible action gets here. Report the state reached so far.
-            self.end = Some(End::LimitReached);
+            self.end_reason = Some(EndReason::LimitReached);
             return;
         }
         let at = self.world.now();
         self.observer.record(&self.world, effects.as_slice());
-        self.steps += 1;
-        self.passes.record(effects.as_slice(), at);
+        self.step_count += 1;
+        self.namespace_syncs.record(effects.as_slice(), at);
         let cluster = self.world.cluster();
         for (index, effect) in effects.as_slice().iter().enumerate() {
             match effect {
@@ -261,7 +261,7 @@ impl<'s> ScenarioRun<'s> {
                         }
                     });
                     if call.by == Actor::Client
-                        && let Some(rejection) = RefusalResult::of(cluster, call, at)
+                        && let Some(rejection) = RejectionResult::of(cluster, call, at)
                     {
                         self.rejections.push(|| rejection);
                     }
@@ -282,7 +282,7 @@ impl<'s> ScenarioRun<'s> {
             }
         }
         if let Some(trace) = &mut self.trace {
-            trace.push(|| StepResult::of(cluster, self.steps - 1, at, action, effects.as_slice()));
+            trace.push(|| StepResult::of(cluster, self.step_count - 1, at, action, effects.as_slice()));
         }
     }
 }

@@ -1,10 +1,10 @@
 use super::expectation::check_expectation;
 use super::{
     CallResult, EventResult, ExpectationResult, MetricsResult, NamespaceResult, NodeResult, ObjectResult,
-    RefusalResult, StepResult, ZoneResult,
+    RejectionResult, StepResult, ZoneResult,
 };
 use crate::forecast::forecast_report;
-use crate::json::in_order;
+use crate::json::serialize_sorted_map;
 use crate::json::to_json;
 use crate::scenario::Scenario;
 use crate::skipped_input::SkippedInput;
@@ -29,7 +29,7 @@ pub struct ScenarioResult {
     #[serde(
         default,
         skip_serializing_if = "SortedMap::is_empty",
-        serialize_with = "in_order"
+        serialize_with = "serialize_sorted_map"
     )]
     #[cfg_attr(test, ts(type = "Readonly<Record<string, boolean>>"))]
     pub switches: SortedMap<&'static str, bool>,
@@ -52,7 +52,7 @@ pub struct ScenarioResult {
     /// Every request, in order.
     pub calls: Vec<CallResult>,
     /// The actions of the scenario that the API server rejected.
-    pub refused: Vec<RefusalResult>,
+    pub refused: Vec<RejectionResult>,
     /// Events that controllers recorded.
     pub events: Vec<EventResult>,
     /// Namespaces that were being deleted.

@@ -68,7 +68,7 @@ impl EffectResult {
             Item::Namespace { name } => format!("Namespace {}", cluster.names.text(*name)),
             Item::Key { queue, key } => workload_key(&cluster.names, *queue, *key),
         };
-        let (effect_type, rule, reference, by) = match effect {
+        let (effect_type, rule, reference, actor) = match effect {
             Effect::Written { after, by, rule, .. } => (
                 "written",
                 Some(*rule),
@@ -143,7 +143,7 @@ impl EffectResult {
             effect_type,
             rule: rule.map(|rule| rule.0),
             reference,
-            by: by.map(actor_id),
+            by: actor.map(actor_id),
             text: sentence(effect, &cluster.names, &cluster.kinds, Lang::En),
         }
     }

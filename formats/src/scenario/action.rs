@@ -3,7 +3,7 @@
 use super::derive::{Record, Variants, fail, readers, record, with_context, wrong_type};
 use super::fault::{DraftFault, OneFault};
 use super::fields::{
-    GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, first_empty,
+    GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, first_empty_field,
     read_bounded_integer, read_one_of, read_variant,
 };
 use crate::dump::{Accumulator, Document, Draft};
@@ -52,6 +52,7 @@ pub(super) struct DraftPatch {
     pub(super) body: Map<String, Value>,
 }
 
+/// One field of an action: its time, or its verb with the verb's arguments.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 enum ActionField {
@@ -108,7 +109,7 @@ readers! {
         let kind = read_one_of(input, Vocabulary::SCALABLE_KIND, &["ReplicaSet", "Deployment", "StatefulSet"])?;
         with_context(|context| Ok(context.names.intern(kind)))
     }
-    Metadata(input) -> Value { MetadataSeed.read(input) }
+    Metadata(input) -> Value { PatchMetadataSeed.read(input) }
     /// Unlike `Option<Value>`, this distinguishes `null` from an absent field.
     AnyValue(input) -> Value { Value::deserialize(input).map_err(ReadError::custom) }
     /// Skips a value that can hold secrets.
@@ -136,13 +137,14 @@ pub(super) struct Delete {
     preconditions: Preconditions,
     #[serde(with = "InternedList")]
     dry_run: Vec<Name>,
+    /// Whether to send a request body that the API server cannot parse.
     #[serde(with = "OptionalBool")]
     malformed_options: Option<bool>,
 }
 
 impl Record for Delete {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("kind", self.kind), ("name", self.name)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind), ("name", self.name)])
     }
 }
 
@@ -154,14 +156,14 @@ impl Delete {
             namespace: self.namespace,
             name: self.name,
         };
-        let version = self.preconditions.resource_version;
+        let resource_version = self.preconditions.resource_version;
         let options = DeleteOptions {
             grace_period_s: self.grace_period_seconds,
             orphan_dependents: self.orphan_dependents,
             policy: self.propagation_policy,
             uid: self.preconditions.uid,
             // A resourceVersion that is not a number matches no object.
-            resource_version: version.map(|version| version.parse().unwrap_or(u64::MAX)),
+            resource_version: resource_version.map(|version| version.parse().unwrap_or(u64::MAX)),
             dry_run: self.dry_run.into(),
             malformed: self.malformed_options == Some(true),
         };
@@ -169,6 +171,7 @@ impl Delete {
     }
 }
 
+/// The values of `propagationPolicy`.
 #[derive(Deserialize)]
 #[serde(remote = "Policy")]
 pub(super) enum PolicyDef {
@@ -204,8 +207,8 @@ struct Scale {
 }
 
 impl Record for Scale {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("kind", self.kind), ("name", self.name)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind), ("name", self.name)])
             .or(self.replicas.is_none().then_some("replicas"))
     }
 }
@@ -222,6 +225,7 @@ impl Scale {
     }
 }
 
+/// An update of a Namespace's `finalize` subresource, which replaces `spec.finalizers`.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 struct Finalize {
@@ -232,8 +236,8 @@ struct Finalize {
 }
 
 impl Record for Finalize {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("name", self.name)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("name", self.name)])
     }
 }
 
@@ -260,6 +264,7 @@ pub(super) struct Patch {
     namespace: Name,
     #[serde(with = "Interned")]
     name: Name,
+    /// The patch type: a JSON merge patch or a strategic merge patch.
     #[serde(rename = "type", with = "PatchType")]
     form: PatchForm,
     #[serde(rename = "subresource", with = "IsStatus")]
@@ -277,8 +282,8 @@ pub(super) struct Patch {
 }
 
 impl Record for Patch {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("kind", self.kind), ("name", self.name)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind), ("name", self.name)])
     }
 }
 
@@ -317,9 +322,9 @@ pub(super) enum PatchFormDef {
 }
 
 /// Reads the `metadata` of a patch, and skips the fields that can hold secrets.
-struct MetadataSeed;
+struct PatchMetadataSeed;
 
-impl Seed for MetadataSeed {
+impl Seed for PatchMetadataSeed {
     type Value = Value;
 
     fn token(self, token: Token<'_>) -> Result<Value, ReadError> {
@@ -330,7 +335,7 @@ impl Seed for MetadataSeed {
         let mut metadata = Map::new();
         while let Some(key) = map.key()? {
             let value = match &*key {
-                "annotations" => map.read(KeysSeed)?,
+                "annotations" => map.read(KeysOnlySeed)?,
                 "managedFields" => map.ignore().map(|()| Value::Null)?,
                 _ => map.read_json_value()?,
             };
@@ -341,9 +346,9 @@ impl Seed for MetadataSeed {
 }
 
 /// Reads the keys of a mapping, and skips its values.
-struct KeysSeed;
+struct KeysOnlySeed;
 
-impl Seed for KeysSeed {
+impl Seed for KeysOnlySeed {
     type Value = Value;
 
     fn token(self, _: Token<'_>) -> Result<Value, ReadError> {

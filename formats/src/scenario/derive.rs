@@ -1,9 +1,9 @@
 //! Connects derived `Deserialize` implementations to the reader's [`Context`].
 //!
-//! Names must be interned in the order of the file, because the hash of the simulation's state depends on that order,
-//! and a derived implementation takes no arguments. So [`read_document`] moves the context into a thread-local while it
-//! reads. The adapters here add what serde lacks: typed problems with a field path, limits, and `null` as an empty
-//! collection.
+//! Names must be interned in the order of the file, because the hash of the simulation's state depends on that order.
+//! A derived implementation cannot be passed the interner as an argument, so [`read_document`] moves the context into a
+//! thread-local while it reads. The adapters here add what serde lacks: typed errors with a field path, size limits,
+//! and `null` as an empty collection.
 
 use crate::dump::Accumulator;
 use crate::error::{Expected, Issue, LoadError, Place, Problem, Vocabulary, closest_match};
@@ -21,32 +21,32 @@ use std::marker::PhantomData;
 use std::{fmt, iter, mem};
 
 /// An owned [`Context`], and the objects read so far.
-struct State {
+struct ReadState {
     names: Names,
     limits: Limits,
     /// The context's `yaml`, `keep_workloads` and `keep_nodes`.
     options: (bool, bool, bool),
     error: PendingError,
-    objects: Objects,
+    objects: ParsedObjects,
 }
 
 /// The content of the scenario's `objects` field.
 #[derive(Default)]
-pub(super) struct Objects {
+pub(super) struct ParsedObjects {
     pub(super) accumulator: Accumulator,
     pub(super) count: u32,
 }
 
 thread_local! {
-    static STATE: RefCell<Option<State>> = const { RefCell::new(None) };
+    static STATE: RefCell<Option<ReadState>> = const { RefCell::new(None) };
 }
 
 /// Calls `run` with the context and the objects of the enclosing [`read_document`]. Calls must not be nested.
-pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut Objects) -> T) -> T {
+pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut ParsedObjects) -> T) -> T {
     STATE.with_borrow_mut(|state| {
         let state = state.as_mut().expect("called inside read_document");
         let mut context = Context::new(&mut state.names, state.limits);
-        (context.yaml, context.keep_workloads, context.keep_nodes) = state.options;
+        (context.is_yaml, context.keep_workloads, context.keep_nodes) = state.options;
         context.error = mem::take(&mut state.error);
         let result = run(&mut context, &mut state.objects);
         state.error = context.error;
@@ -58,6 +58,7 @@ pub(super) fn with_context<T>(run: impl FnOnce(&mut Context<'_>) -> T) -> T {
     with_state(|context, _| run(context))
 }
 
+/// Records `problem` in the context, and returns the error that stops reading.
 pub(super) fn fail(problem: Problem) -> ReadError {
     with_context(|context| context.fail(problem))
 }
@@ -82,10 +83,10 @@ pub(super) fn read_document(
     context: &mut Context<'_>,
     read: ReadInput<'_>,
 ) -> Result<Accumulator, LoadError> {
-    let mut objects = Objects::default();
+    let mut objects = ParsedObjects::default();
     objects.accumulator.begin_source(source.name);
     objects.accumulator.begin_document(1);
-    let mut reader = SingleDocument {
+    let mut reader = SingleDocumentReader {
         context,
         objects,
         read,
@@ -108,24 +109,26 @@ pub(super) fn read_document(
 fn no_break_space_after_key(source: Source<'_>, error: Option<&LoadError>) -> Option<u64> {
     memchr::memmem::find(source.bytes, ":\u{a0}".as_bytes())?;
     let mut lines = str::from_utf8(source.bytes).ok()?.lines().zip(1..);
-    let (_, number) = lines.find(|(line, number)| {
-        let (prefix, _) = line.split_once(":\u{a0}").unwrap_or_default();
-        let key = prefix.trim_start_matches([' ', '-']);
-        let has_error = error.is_some_and(|error| (*number..=number + 1).contains(&error.place.line));
+    let (_, line_number) = lines.find(|(line, line_number)| {
+        let (before_colon, _) = line.split_once(":\u{a0}").unwrap_or_default();
+        let key = before_colon.trim_start_matches([' ', '-']);
+        let has_error =
+            error.is_some_and(|error| (*line_number..=line_number + 1).contains(&error.place.line));
         !key.is_empty()
             && key.bytes().all(|byte| byte.is_ascii_alphanumeric())
-            && (key == prefix || has_error)
+            && (key == before_colon || has_error)
     })?;
-    Some(number)
+    Some(line_number)
 }
 
-struct SingleDocument<'c, 'n> {
+/// Reads a source that must contain only one document, with the context moved into [`STATE`].
+struct SingleDocumentReader<'c, 'n> {
     context: &'c mut Context<'n>,
-    objects: Objects,
+    objects: ParsedObjects,
     read: ReadInput<'c>,
 }
 
-impl<'n> Documents<'n> for SingleDocument<'_, 'n> {
+impl<'n> Documents<'n> for SingleDocumentReader<'_, 'n> {
     fn context(&mut self) -> &mut Context<'n> {
         self.context
     }
@@ -139,10 +142,10 @@ impl<'n> Documents<'n> for SingleDocument<'_, 'n> {
         if number > 1 {
             return Err(context.fail(Problem::SecondDocument));
         }
-        STATE.set(Some(State {
+        STATE.set(Some(ReadState {
             names: mem::take(context.names),
             limits: context.limits,
-            options: (context.yaml, context.keep_workloads, context.keep_nodes),
+            options: (context.is_yaml, context.keep_workloads, context.keep_nodes),
             error: PendingError::default(),
             objects: mem::take(&mut self.objects),
         }));
@@ -153,7 +156,8 @@ impl<'n> Documents<'n> for SingleDocument<'_, 'n> {
     }
 }
 
-/// Defines value readers. Each works in `#[serde(with = "…")]`, also for an `Option`, and as the element of a
+/// Defines value readers. An entry `Reader(input) -> T { … }` defines a unit struct `Reader` whose `read` function has
+/// that body. A reader works in `#[serde(with = "Reader")]`, also for an `Option<T>`, and as the element reader of a
 /// [`ListOf`].
 macro_rules! readers {
     ($($(#[$doc:meta])* $name:ident($input:ident) -> $type:ty $body:block)*) => {$(
@@ -184,7 +188,8 @@ pub(super) use readers;
 pub(super) struct UnknownName(pub(super) &'static [&'static str]);
 
 impl UnknownName {
-    /// Reports `name` as an unknown word of `vocabulary`, or as an unknown field if that is `None`.
+    /// Reports `name` as an unknown keyword in `vocabulary`, the set of allowed values, or as an unknown field if
+    /// `vocabulary` is `None`.
     pub(super) fn report(self, name: &str, vocabulary: Option<Vocabulary>) -> ReadError {
         let (name, known) = (excerpt(name), self.0);
         let nearest = closest_match(&name, known);
@@ -223,10 +228,13 @@ impl Error for UnknownName {
 }
 
 /// A mapping with one invalid key. A derived type that reads it fails with the list of its valid names.
-type Probe = MapAccessDeserializer<MapDeserializer<'static, iter::Once<(&'static str, ())>, UnknownName>>;
+type InvalidKeyMap =
+    MapAccessDeserializer<MapDeserializer<'static, iter::Once<(&'static str, ())>, UnknownName>>;
 
 /// The field or variant names that a derived `deserialize` function accepts.
-pub(super) fn accepted_names<T>(deserialize: fn(Probe) -> Result<T, UnknownName>) -> &'static [&'static str] {
+pub(super) fn accepted_names<T>(
+    deserialize: fn(InvalidKeyMap) -> Result<T, UnknownName>,
+) -> &'static [&'static str] {
     let probe = MapAccessDeserializer::new(MapDeserializer::new(iter::once(("", ()))));
     deserialize(probe).err().map_or(&[], |error| error.0)
 }
@@ -237,11 +245,13 @@ struct KeyTrackingMap<'de, A> {
     key: Option<Cow<'de, str>>,
     /// Whether `key` has yet to be passed to the derived type.
     peeked: bool,
+    /// How errors describe an unknown key. See [`UnknownName::report`].
     vocabulary: Option<Vocabulary>,
 }
 
 impl<'de, A: MapReader<'de>> KeyTrackingMap<'de, A> {
-    fn run<T>(
+    /// Wraps `map` and passes it to `read`. If that fails, adds the current key to the error's path.
+    fn read_with<T>(
         map: A,
         vocabulary: Option<Vocabulary>,
         read: impl FnOnce(&mut Self) -> Result<T, ReadError>,
@@ -259,7 +269,7 @@ impl<'de, A: MapReader<'de>> KeyTrackingMap<'de, A> {
         result
     }
 
-    fn peek(&mut self) -> Result<Option<Cow<'de, str>>, ReadError> {
+    fn peek_key(&mut self) -> Result<Option<Cow<'de, str>>, ReadError> {
         if !mem::replace(&mut self.peeked, true) {
             // A syntax error after a value is not part of that field.
             self.key = None;
@@ -273,7 +283,9 @@ impl<'de, A: MapReader<'de>> MapAccess<'de> for KeyTrackingMap<'de, A> {
     type Error = ReadError;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, ReadError> {
-        let Some(key) = self.peek()? else { return Ok(None) };
+        let Some(key) = self.peek_key()? else {
+            return Ok(None);
+        };
         self.peeked = false;
         let field = seed.deserialize(StrDeserializer::<UnknownName>::new(&key));
         field
@@ -296,10 +308,10 @@ fn empty_if_null<T: Default>(token: Token<'_>, expected: Expected) -> Result<T, 
 /// A derived struct with `#[serde(default, deny_unknown_fields)]`.
 pub(super) trait Record: DeserializeOwned + Default {
     /// The term that error messages use for a key, such as "flag". `None` selects "field".
-    const KEYS: Option<Vocabulary> = None;
+    const KEY_VOCABULARY: Option<Vocabulary> = None;
 
     /// The first required field that is absent or empty.
-    fn missing(&self) -> Option<&'static str> {
+    fn missing_field(&self) -> Option<&'static str> {
         None
     }
 }
@@ -314,7 +326,7 @@ impl<T: Record> Seed for RecordSeed<T> {
     }
 
     fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<T, ReadError> {
-        KeyTrackingMap::run(map, T::KEYS, |map| {
+        KeyTrackingMap::read_with(map, T::KEY_VOCABULARY, |map| {
             T::deserialize(MapAccessDeserializer::new(map))
         })
     }
@@ -322,7 +334,7 @@ impl<T: Record> Seed for RecordSeed<T> {
 
 pub(super) fn read_record<'de, T: Record>(input: impl Deserializer<'de>) -> Result<T, ReadError> {
     let record = RecordSeed::<T>(PhantomData).read(input)?;
-    match record.missing() {
+    match record.missing_field() {
         Some(field) => Err(fail(Problem::MissingField(field))),
         None => Ok(record),
     }
@@ -334,7 +346,7 @@ pub(super) fn record<'de, D: Deserializer<'de>, T: Record>(input: D) -> Result<T
 }
 
 /// Reads each entry of a mapping as a variant of the derived enum `T`, and passes it to the callback with its key. The
-/// vocabulary is used as in [`Record::KEYS`].
+/// vocabulary is used as in [`Record::KEY_VOCABULARY`].
 pub(super) struct Variants<'f, T>(
     pub(super) Option<Vocabulary>,
     pub(super) &'f mut dyn FnMut(&str, T) -> Result<(), ReadError>,
@@ -348,8 +360,8 @@ impl<T: DeserializeOwned> Seed for Variants<'_, T> {
     }
 
     fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<(), ReadError> {
-        KeyTrackingMap::run(map, self.0, |map| {
-            while let Some(key) = map.peek()? {
+        KeyTrackingMap::read_with(map, self.0, |map| {
+            while let Some(key) = map.peek_key()? {
                 (self.1)(&key, T::deserialize(MapAccessDeserializer::new(&mut *map))?)?;
             }
             Ok(())
@@ -358,7 +370,7 @@ impl<T: DeserializeOwned> Seed for Variants<'_, T> {
 }
 
 /// Reads a mapping with arbitrary keys. The function `key` parses each key, and also receives the entry's position,
-/// counted from 1.
+/// counted from 1. `value` is the reader of the values.
 pub(super) struct Entries<K, S> {
     pub(super) key: fn(&str, usize) -> Result<K, ReadError>,
     pub(super) value: S,
@@ -372,7 +384,7 @@ impl<K, V, S: Copy + for<'de> DeserializeSeed<'de, Value = V>> Seed for Entries<
     }
 
     fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<Self::Value, ReadError> {
-        KeyTrackingMap::run(map, None, |map| {
+        KeyTrackingMap::read_with(map, None, |map| {
             let mut entries = Vec::new();
             while let Some(key) = map.key()? {
                 entries.push((

@@ -76,7 +76,7 @@ impl Comparison {
             ("", Operator::Equal),
         ]
         .into_iter()
-        .find_map(|(sign, operator)| Some((operator, text.strip_prefix(sign)?)))?;
+        .find_map(|(symbol, operator)| Some((operator, text.strip_prefix(symbol)?)))?;
         let duration = parse_duration(rest.trim())?;
         Some(Comparison {
             operator,
@@ -98,14 +98,14 @@ impl Comparison {
 
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let sign = match self.operator {
+        let symbol = match self.operator {
             Operator::Less => "<",
             Operator::LessOrEqual => "<=",
             Operator::Equal => "==",
             Operator::GreaterOrEqual => ">=",
             Operator::Greater => ">",
         };
-        write!(f, "{sign} {}", self.time)
+        write!(f, "{symbol} {}", self.time)
     }
 }
 
@@ -173,6 +173,7 @@ impl fmt::Display for ExpectedWait {
     }
 }
 
+/// The value of `expect`.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct Expect {
@@ -198,6 +199,7 @@ pub(super) struct DraftExpectation {
 
 impl Record for DraftExpectation {}
 
+/// The values of an expectation's `fate` field.
 #[derive(Deserialize)]
 #[serde(remote = "ObjectOutcome", rename_all = "lowercase")]
 pub(super) enum OutcomeDef {

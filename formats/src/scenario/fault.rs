@@ -2,7 +2,7 @@
 
 use super::action::only_verb;
 use super::derive::{Record, Variants, accepted_names, readers, record};
-use super::fields::{GoDuration, Interned, InternedList, OptionalInteger, first_empty};
+use super::fields::{GoDuration, Interned, InternedList, OptionalInteger, first_empty_field};
 use super::node_fault::DraftNodeFault;
 use crate::error::Vocabulary;
 use crate::input::{ReadError, Seed};
@@ -12,7 +12,7 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum DraftFault {
-    /// Any node or zone fault. [`DraftNodeFault::complete`] records which key was used.
+    /// Any node or zone fault. [`DraftNodeFault::set_key_and_validate`] records which key was used.
     #[serde(rename = "zoneOutage", alias = "zoneRecovers")]
     #[serde(alias = "nodeOutage", alias = "nodeRecovers")]
     #[serde(alias = "leaseStops", alias = "leaseResumes")]
@@ -27,9 +27,9 @@ pub(super) enum DraftFault {
     MonitorRecovers(#[serde(deserialize_with = "record")] Monitor),
     LagEvents(#[serde(deserialize_with = "record")] EventLag),
     LoseEvents(#[serde(deserialize_with = "record")] LostEvents),
-    LoseNextAdd(#[serde(deserialize_with = "record")] Watch),
-    LoseNextDeletion(#[serde(deserialize_with = "record")] Watch),
-    Relist(#[serde(deserialize_with = "record")] Watch),
+    LoseNextAdd(#[serde(deserialize_with = "record")] WatchTarget),
+    LoseNextDeletion(#[serde(deserialize_with = "record")] WatchTarget),
+    Relist(#[serde(deserialize_with = "record")] WatchTarget),
     Quota(#[serde(deserialize_with = "record")] Quota),
     IgnoreExpectations(#[serde(deserialize_with = "record")] NoFields),
     /// Undoes `IgnoreExpectations`, so that the workload controllers use their expectations again.
@@ -70,7 +70,7 @@ pub(super) struct DiscoveryFault {
 }
 
 impl Record for DiscoveryFault {
-    fn missing(&self) -> Option<&'static str> {
+    fn missing_field(&self) -> Option<&'static str> {
         self.group_versions.is_empty().then_some("groupVersions")
     }
 }
@@ -86,8 +86,8 @@ pub(super) struct Monitor {
 }
 
 impl Record for Monitor {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("kind", self.kind)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind)])
     }
 }
 
@@ -102,8 +102,8 @@ pub(super) struct EventLag {
 }
 
 impl Record for EventLag {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("kind", self.kind)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind)])
     }
 }
 
@@ -117,24 +117,26 @@ pub(super) struct LostEvents {
 }
 
 impl Record for LostEvents {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("kind", self.kind)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind)])
     }
 }
 
+/// The workload controllers' watch on one kind.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub(super) struct Watch {
+pub(super) struct WatchTarget {
     #[serde(with = "Interned")]
     pub(super) kind: Name,
 }
 
-impl Record for Watch {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("kind", self.kind)])
+impl Record for WatchTarget {
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind)])
     }
 }
 
+/// A limit on the number of unfinished pods in a namespace. Without `pods`, the limit is removed.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct Quota {
@@ -145,7 +147,7 @@ pub(super) struct Quota {
 }
 
 impl Record for Quota {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("namespace", self.namespace)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("namespace", self.namespace)])
     }
 }

@@ -40,8 +40,8 @@ pub(super) fn invalid_value(expected: Expected, value: &dyn Display) -> ReadErro
     with_context(|context| context.invalid_value(expected, &value.to_string()))
 }
 
-/// The first of the required fields that is empty.
-pub(super) fn first_empty(fields: &[(&'static str, Name)]) -> Option<&'static str> {
+/// The key of the first entry of `fields` whose value is empty.
+pub(super) fn first_empty_field(fields: &[(&'static str, Name)]) -> Option<&'static str> {
     fields
         .iter()
         .find(|field| field.1 == Name::EMPTY)
@@ -93,7 +93,7 @@ pub(super) fn read_one_of<'de>(
         known
             .iter()
             .copied()
-            .find(|known| *known == name)
+            .find(|known_name| *known_name == name)
             .ok_or(UnknownName(known))
     })
 }

@@ -5,9 +5,9 @@ use super::derive::{Variants, check_limit, read_document};
 use super::fault::Monitor;
 use super::flags::{Flags, set_if_some};
 use super::resolve::{resolve, resolve_action};
-use super::schema::{DeclaredKind, Field};
+use super::schema::{DeclaredKind, ScenarioField};
 use super::{Expectation, Loader, Scenario, Until};
-use crate::dump::{Accumulator, read_into};
+use crate::dump::{Accumulator, read_listed_file};
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::input::{Context, ReadError, Seed, Source};
@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 /// A parsed scenario file whose references to kinds, nodes and zones are not resolved yet.
 #[derive(Default)]
-pub(super) struct File {
+pub(super) struct ScenarioFile {
     pub(super) title: String,
     pub(super) config: Config,
     /// The Kubernetes version, switches and feature gates.
@@ -38,8 +38,10 @@ pub(super) struct File {
     pub(super) accumulator: Accumulator,
     has_format_version: bool,
     controllers: Option<Vec<&'static str>>,
-    snapshot: bool,
-    settle: bool,
+    /// Whether the objects are a dump of a running cluster.
+    is_snapshot: bool,
+    /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
+    should_settle: bool,
     pub(super) flags: Vec<Flags>,
 }
 
@@ -56,22 +58,22 @@ pub(super) fn read(
     // Keep all fields, because `controllers` may come after `objects`.
     context.keep_workloads = true;
     context.keep_nodes = true;
-    let mut file = File::read(source, &mut context)?;
-    if file.controllers.is_some() || file.snapshot {
-        let names = file
-            .controllers
-            .as_deref()
-            .unwrap_or(&["garbagecollector", "namespace", "kubelet"]);
+    let mut file = ScenarioFile::read(source, &mut context)?;
+    if file.controllers.is_some() || file.is_snapshot {
+        let controller_names =
+            file.controllers
+                .as_deref()
+                .unwrap_or(&["garbagecollector", "namespace", "kubelet"]);
         file.config.select(
-            ControllerSet::from_names(names.iter().copied()).unwrap_or_default(),
-            file.snapshot,
+            ControllerSet::from_names(controller_names.iter().copied()).unwrap_or_default(),
+            file.is_snapshot,
         );
     }
     if !allow_reconcilers {
         file.config.disable_reconcilers();
     }
-    context.keep_workloads = file.config.runs_workloads() && !file.snapshot;
-    context.keep_nodes = file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.snapshot;
+    context.keep_workloads = file.config.runs_workloads() && !file.is_snapshot;
+    context.keep_nodes = file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.is_snapshot;
     let place = Place {
         source: source.name.to_owned(),
         document: 1,
@@ -82,7 +84,7 @@ pub(super) fn read(
     }
     file.version_choice = file.version_choice.merged_with(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
-    let should_settle = file.settle;
+    let should_settle = file.should_settle;
     let mut scenario = resolve(file, names, place, limits)?;
     if should_settle {
         super::settle::settle(&mut scenario);
@@ -97,13 +99,13 @@ pub(super) fn read_action(
     epoch: Epoch,
     limits: Limits,
 ) -> Result<Action, LoadError> {
-    let (workloads, keep_nodes) = (
+    let (keep_workloads, keep_nodes) = (
         world.config().runs_workloads() && !world.config().is_snapshot(),
         world.config().nodes.is_on() || world.config().runs_reconcilers(),
     );
     let cluster = world.cluster_mut();
     let mut context = Context::new(Arc::make_mut(&mut cluster.names), limits);
-    context.keep_workloads = workloads;
+    context.keep_workloads = keep_workloads;
     context.keep_nodes = keep_nodes;
     let mut action = None;
     read_document(source, &mut context, &mut |input| {
@@ -123,15 +125,15 @@ pub(super) fn read_action(
 pub(super) fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<String>, LoadError> {
     let mut names = Names::default();
     let mut context = Context::new(&mut names, limits.for_scenario());
-    Ok(File::read(source, &mut context)?.files)
+    Ok(ScenarioFile::read(source, &mut context)?.files)
 }
 
-/// Loads and reads the dumps listed under `files`. `bytes` is the size of the input so far.
+/// Loads and reads the dumps listed under `files`. `total_bytes` is the size of the input so far.
 fn read_files(
     context: &mut Context<'_>,
-    file: &mut File,
+    file: &mut ScenarioFile,
     loader: Loader<'_>,
-    mut bytes: u64,
+    mut total_bytes: u64,
     place: &Place,
 ) -> Result<(), LoadError> {
     for (index, name) in std::mem::take(&mut file.files).into_iter().enumerate() {
@@ -142,15 +144,15 @@ fn read_files(
                 reason,
             })
         })?;
-        bytes = bytes.saturating_add(content.len() as u64);
+        total_bytes = total_bytes.saturating_add(content.len() as u64);
         let max_bytes = context.limits.get(Limit::InputBytes);
-        if bytes > max_bytes {
+        if total_bytes > max_bytes {
             return Err(file_error(Problem::Limit {
                 limit: Limit::InputBytes,
                 value: max_bytes,
             }));
         }
-        read_into(
+        read_listed_file(
             Source {
                 name: &name,
                 bytes: &content,
@@ -162,7 +164,7 @@ fn read_files(
     Ok(())
 }
 
-impl File {
+impl ScenarioFile {
     /// Parses a scenario file. If a JSON file repeats a key, the file is parsed again without the overridden entries.
     fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         Self::read_once(source, context).or_else(|error| {
@@ -177,53 +179,53 @@ impl File {
     }
 
     fn read_once(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
-        let mut file = File::default();
+        let mut file = ScenarioFile::default();
         file.accumulator = read_document(source, context, &mut |input| {
-            Variants(None, &mut |_, field| file.add(field)).read(input)
+            Variants(None, &mut |_, field| file.apply_field(field)).read(input)
         })?;
         Ok(file)
     }
 
-    fn add(&mut self, field: Field) -> Result<(), ReadError> {
+    fn apply_field(&mut self, field: ScenarioField) -> Result<(), ReadError> {
         match field {
-            Field::Kubeloupe(()) => self.has_format_version = true,
-            Field::Title(title) => self.title = title,
-            Field::Kubernetes(minor) => self.version_choice.minor = Some(minor),
-            Field::Switches(switches) => self.version_choice.switches.extend(without_nulls(switches)),
-            Field::FeatureGates(gates) => self.version_choice.gates.extend(without_nulls(gates)),
-            Field::Seed(seed) => self.seed = seed,
-            Field::Schedule(schedule) => self.schedule = Some(schedule),
-            Field::StepByRequest(enabled) => self.config.set_step_by_request(enabled == Some(true)),
-            Field::Controllers(names) => self.controllers = Some(names),
-            Field::Snapshot(snapshot) => self.snapshot = snapshot == Some(true),
-            Field::Settle(settle) => self.settle = settle == Some(true),
-            Field::Flags(flags) => self.flags.push(flags),
-            Field::Latency(latency) => {
+            ScenarioField::Kubeloupe(()) => self.has_format_version = true,
+            ScenarioField::Title(title) => self.title = title,
+            ScenarioField::Kubernetes(minor) => self.version_choice.minor = Some(minor),
+            ScenarioField::Switches(switches) => self.version_choice.switches.extend(without_nulls(switches)),
+            ScenarioField::FeatureGates(gates) => self.version_choice.gates.extend(without_nulls(gates)),
+            ScenarioField::Seed(seed) => self.seed = seed,
+            ScenarioField::Schedule(schedule) => self.schedule = Some(schedule),
+            ScenarioField::StepByRequest(enabled) => self.config.set_step_by_request(enabled == Some(true)),
+            ScenarioField::Controllers(names) => self.controllers = Some(names),
+            ScenarioField::Snapshot(snapshot) => self.is_snapshot = snapshot == Some(true),
+            ScenarioField::Settle(settle) => self.should_settle = settle == Some(true),
+            ScenarioField::Flags(flags) => self.flags.push(flags),
+            ScenarioField::Latency(latency) => {
                 set_if_some(&mut self.config.watch_latency, latency.watch);
                 set_if_some(&mut self.config.api_latency, latency.api);
                 set_if_some(&mut self.config.pod_start, latency.pod_start.map(Some));
             }
-            Field::Finalizers(finalizers) => {
-                let list = &mut self.config.finalizer_controllers;
+            ScenarioField::Finalizers(finalizers) => {
+                let controllers = &mut self.config.finalizer_controllers;
                 for (name, delay) in finalizers {
-                    list.retain(|(existing, _)| *existing != name);
-                    list.push((name, delay));
+                    controllers.retain(|(existing, _)| *existing != name);
+                    controllers.push((name, delay));
                 }
-                check_limit(Limit::Finalizers, list.len())?;
+                check_limit(Limit::Finalizers, controllers.len())?;
             }
-            Field::Kinds(kinds) => self.kinds.extend(kinds),
-            Field::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
+            ScenarioField::Kinds(kinds) => self.kinds.extend(kinds),
+            ScenarioField::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
             // `read_document` collects the objects.
-            Field::Objects(()) => {}
-            Field::Generate(topology) => self.generate = Some(topology),
-            Field::Nodes(settings) => settings.apply(&mut self.config),
-            Field::Files(names) => self.files.extend(names),
-            Field::Actions(actions) => self.actions.extend(actions),
-            Field::Until(until) => self.until = Some(until),
-            Field::MaxSteps(steps) => self.max_steps = steps,
-            Field::Expect(expect) => self.expectations.extend(expect.objects),
+            ScenarioField::Objects(()) => {}
+            ScenarioField::Generate(topology) => self.generate = Some(topology),
+            ScenarioField::Nodes(settings) => settings.apply(&mut self.config),
+            ScenarioField::Files(names) => self.files.extend(names),
+            ScenarioField::Actions(actions) => self.actions.extend(actions),
+            ScenarioField::Until(until) => self.until = Some(until),
+            ScenarioField::MaxSteps(steps) => self.max_steps = steps,
+            ScenarioField::Expect(expect) => self.expectations.extend(expect.objects),
             // `kubeloupe_engine::lesson` and `kubeloupe_puzzle` read these.
-            Field::Lesson(_) | Field::Puzzle(_) => {}
+            ScenarioField::Lesson(_) | ScenarioField::Puzzle(_) => {}
         }
         Ok(())
     }

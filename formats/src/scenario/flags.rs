@@ -51,7 +51,7 @@ pub(super) struct Flags {
 }
 
 impl Record for Flags {
-    const KEYS: Option<Vocabulary> = Some(Vocabulary::Flag);
+    const KEY_VOCABULARY: Option<Vocabulary> = Some(Vocabulary::Flag);
 }
 
 impl Flags {

@@ -5,7 +5,7 @@ use super::fields::{OptionalBool, read_bounded_integer, read_integer};
 use crate::epoch::Epoch;
 use crate::input::ReadError;
 use crate::limits::Limit;
-use crate::snapshot::nodes::{default_tolerations, ready_node, ready_pod};
+use crate::snapshot::nodes::{default_tolerations, ready_node_facts, ready_pod_facts};
 use crate::wire::workload_facts;
 use kubeloupe_core::object::{Facts, Kinds, List, Name, Names, Object, ObjectMeta, OwnerReference, Time};
 use serde::{Deserialize, Serialize};
@@ -101,14 +101,17 @@ impl Topology {
     pub fn objects(self, names: &mut Names, kinds: &Kinds) -> impl Iterator<Item = Object> {
         let [default_namespace, app_label, apps, apps_v1, replica_set, pod] =
             ["default", "app", "apps", "apps/v1", "ReplicaSet", "Pod"].map(|text| names.intern(text));
-        let [node_kind, set_kind, pod_kind] =
+        let [node_kind, replica_set_kind, pod_kind] =
             [(Name::EMPTY, Name::NODE), (apps, replica_set), (Name::EMPTY, pod)]
                 .map(|(group, kind)| kinds.find_by_group(group, kind));
-        let (node_facts, pod_facts) = (ready_node(), ready_pod(names, self.toleration_seconds));
+        let (node_facts, pod_facts) = (
+            ready_node_facts(),
+            ready_pod_facts(names, self.toleration_seconds),
+        );
         let digit_count = self.nodes_per_zone.to_string().len().max(2);
         let mut node_names = Vec::new();
         // The labels and owner references that each ReplicaSet gives to its pods.
-        let mut pod_metadata_by_set: Vec<(List<_>, List<_>)> = Vec::new();
+        let mut pod_metadata_by_replica_set: Vec<(List<_>, List<_>)> = Vec::new();
         (0..self.object_count()).map_while(move |index| {
             let mut meta = ObjectMeta {
                 namespace: default_namespace,
@@ -130,7 +133,7 @@ impl Topology {
                 node_names.push(meta.name);
                 (node_kind?, node_facts.clone())
             } else if index < self.nodes() + self.replica_set_count() {
-                let name = format!("app-{}", pod_metadata_by_set.len() + 1);
+                let name = format!("app-{}", pod_metadata_by_replica_set.len() + 1);
                 meta.name = names.intern(&name);
                 meta.labels = vec![(app_label, meta.name)].into();
                 let owner = OwnerReference {
@@ -141,13 +144,13 @@ impl Topology {
                     controller: Some(true),
                     ..OwnerReference::default()
                 };
-                pod_metadata_by_set.push((meta.labels.clone(), vec![owner].into()));
+                pod_metadata_by_replica_set.push((meta.labels.clone(), vec![owner].into()));
                 (
-                    set_kind?,
+                    replica_set_kind?,
                     workload_facts(
                         names,
                         kinds,
-                        set_kind?,
+                        replica_set_kind?,
                         Epoch::DEFAULT,
                         &self.replica_set_json(&name),
                     )?,
@@ -157,7 +160,7 @@ impl Topology {
                 let (mut facts, index_on_node) = (pod_facts.clone()?, index % self.pods_per_node);
                 facts.node = node_names[(index / self.pods_per_node) as usize];
                 meta.name = names.intern(&format!("{}-pod-{}", names.text(facts.node), index_on_node + 1));
-                (meta.labels, meta.owner_references) = pod_metadata_by_set
+                (meta.labels, meta.owner_references) = pod_metadata_by_replica_set
                     .get(index_on_node as usize)
                     .cloned()
                     .unwrap_or_default();
@@ -169,19 +172,19 @@ impl Topology {
     }
 
     fn replica_set_json(self, name: &str) -> serde_json::Value {
-        let (labels, count) = (json!({ "app": name }), self.nodes());
+        let (labels, replicas) = (json!({ "app": name }), self.nodes());
         let pod_spec = json!({
             "containers": [{ "name": "app", "image": "app:1" }],
             "tolerations": default_tolerations(self.toleration_seconds)
         });
         json!({
             "spec": {
-                "replicas": count,
+                "replicas": replicas,
                 "selector": { "matchLabels": labels },
                 "template": { "metadata": { "labels": labels }, "spec": pod_spec }
             },
             "status": {
-                "replicas": count, "fullyLabeledReplicas": count, "readyReplicas": count, "availableReplicas": count
+                "replicas": replicas, "fullyLabeledReplicas": replicas, "readyReplicas": replicas, "availableReplicas": replicas
             }
         })
     }

@@ -3,14 +3,14 @@ use super::derive::accepted_names;
 use super::expectation::{DraftExpectation, Expect, OutcomeDef};
 use super::fault::Monitor;
 use super::flags::Flags;
-use super::schema::{DeclaredKind, Field, FinalizerController, ScheduleDef};
+use super::schema::{DeclaredKind, FinalizerController, ScenarioField, ScheduleDef};
 use kubeloupe_core::controllers::ControllerSet;
 use serde::Deserialize;
 
 /// The field names and keywords of scenario files, except those of individual faults.
 pub fn keywords() -> impl Iterator<Item = &'static str> {
     let lists = [
-        accepted_names(Field::deserialize),
+        accepted_names(ScenarioField::deserialize),
         accepted_names(super::generate::DraftTopology::deserialize),
         accepted_names(super::node_settings::NodeSettings::deserialize),
         accepted_names(FinalizerController::deserialize),

@@ -47,6 +47,7 @@ pub fn bind_action(world: &World, action: &Action) -> Action {
     bound_action
 }
 
+/// Turns `request` into an update that sets the target's replicas. Returns `None` if the target does not exist.
 fn bind_scale(world: &World, request: &mut Request, replicas: i32) -> Option<()> {
     let mut object = Object::clone(world.api().get(&request.target.key())?);
     if let Facts::ReplicaSet(facts) = &mut object.facts {
@@ -58,6 +59,8 @@ fn bind_scale(world: &World, request: &mut Request, replicas: i32) -> Option<()>
     Some(())
 }
 
+/// Replaces a `replicaset/NAME/…` reference in `request` with the Pod's name. Returns `None` if there is no such
+/// reference, or if it matches no Pod.
 fn bind_pod(world: &World, request: &mut Request) -> Option<()> {
     let cluster = world.cluster();
     let Target { kind, namespace, .. } = request.target;

@@ -53,7 +53,7 @@ pub struct Scenario {
     pub config: Config,
     /// The seed of random schedules.
     pub seed: u64,
-    /// How steps are chosen.
+    /// How the next step is chosen when several are possible.
     pub schedule: Schedule,
     /// The interned strings and the kinds.
     pub cluster: Cluster,

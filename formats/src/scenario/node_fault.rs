@@ -23,17 +23,22 @@ pub(super) struct DraftNodeFault {
     /// For `clockBack`: how far the node's clock is set back.
     #[serde(with = "GoDuration")]
     pub(super) by: Option<Duration>,
+    /// For `cacheStalls`, `cacheResumes` and `apiErrors`: the affected kind.
     #[serde(with = "KindName")]
     pub(super) kind: Option<Keyword>,
+    /// For `kubeletReports`: the status of the Ready condition.
     #[serde(with = "Readiness")]
     pub(super) ready: Option<ConditionStatus>,
+    /// For `apiErrors`: the verb of the requests that fail.
     #[serde(with = "VerbName")]
     pub(super) verb: Option<RefusedVerb>,
+    /// For `apiErrors`: the name of the object whose requests fail. Empty for any object.
     #[serde(with = "Interned")]
     pub(super) name: Name,
     /// For `apiErrors`: the number of requests that fail.
     #[serde(with = "PositiveCount")]
     pub(super) times: Option<u32>,
+    /// For `apiErrors`: the status reason of the failures.
     #[serde(with = "ReasonName")]
     pub(super) reason: Option<Reason>,
     /// For a fault that names a zone: the maximum number of its nodes that are affected.
@@ -55,9 +60,9 @@ impl DraftNodeFault {
     }
 
     /// Sets the fault's key and checks that its required fields are present.
-    pub(super) fn set_key_and_validate(&mut self, fault: &'static str) -> Result<(), ReadError> {
-        self.fault = fault;
-        let missing_field = match fault {
+    pub(super) fn set_key_and_validate(&mut self, key: &'static str) -> Result<(), ReadError> {
+        self.fault = key;
+        let missing_field = match key {
             "zoneOutage" | "zoneRecovers" => self.zone.is_none().then_some("zone"),
             "apiErrors" if self.verb.is_none() => Some("verb"),
             "apiErrors" | "cacheStalls" | "cacheResumes" => self.kind.is_none().then_some("kind"),

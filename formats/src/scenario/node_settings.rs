@@ -16,8 +16,11 @@ pub(super) struct NodeSettings {
     lease_renew_interval: Option<Duration>,
     #[serde(with = "Interval")]
     status_report_interval: Option<Duration>,
+    /// Whether the node controllers continue from the state in a dump, instead of starting at time 0.
     #[serde(with = "OptionalBool")]
     from_dump: Option<bool>,
+    /// Whether one node is still tainted when the periodic health check stops its zone's evictions. See
+    /// [`Config::taint_during_pass`].
     #[serde(with = "OptionalBool")]
     taint_during_pass: Option<bool>,
 }
@@ -27,10 +30,10 @@ impl Record for NodeSettings {}
 impl NodeSettings {
     pub(super) fn apply(self, config: &mut Config) {
         config.set_taint_during_pass(self.taint_during_pass);
-        let config = &mut config.nodes;
-        set_if_some(&mut config.renew_interval, self.lease_renew_interval);
-        set_if_some(&mut config.report_interval, self.status_report_interval);
-        set_if_some(&mut config.found_running, self.from_dump);
+        let node_config = &mut config.nodes;
+        set_if_some(&mut node_config.renew_interval, self.lease_renew_interval);
+        set_if_some(&mut node_config.report_interval, self.status_report_interval);
+        set_if_some(&mut node_config.found_running, self.from_dump);
     }
 }
 

@@ -8,19 +8,19 @@ use std::collections::BTreeMap;
 pub(super) fn blank_overridden(json: &[u8]) -> Option<Vec<u8>> {
     let mut blanked = json.to_vec();
     // For each open object: the offset of each entry, and the index of each key's latest entry.
-    let mut objects: Vec<(Vec<usize>, BTreeMap<String, usize>)> = Vec::new();
+    let mut open_objects: Vec<(Vec<usize>, BTreeMap<String, usize>)> = Vec::new();
     let mut offset = 0;
     while let Some(&byte) = json.get(offset) {
         let start = offset;
         offset += 1;
         match byte {
-            b'{' => objects.push(Default::default()),
-            b'}' => drop(objects.pop()),
+            b'{' => open_objects.push(Default::default()),
+            b'}' => drop(open_objects.pop()),
             b'"' => {
                 let mut strings = Deserializer::from_slice(&json[start..]).into_iter::<String>();
                 let key = strings.next()?.ok()?;
                 offset = start + strings.byte_offset();
-                if let [_, .., (entry_offsets, latest_by_key)] = &mut objects[..]
+                if let [_, .., (entry_offsets, latest_by_key)] = &mut open_objects[..]
                     && json[offset..].trim_ascii_start().starts_with(b":")
                 {
                     entry_offsets.push(start);

@@ -9,7 +9,7 @@ use super::derive::{
 use super::expectation::Expect;
 use super::fault::Monitor;
 use super::fields::{
-    GoDuration, Interned, Keyword, OptionalBool, PlainString, Scalar, duration_from_token, first_empty,
+    GoDuration, Interned, Keyword, OptionalBool, PlainString, Scalar, duration_from_token, first_empty_field,
     read_bounded_integer, read_one_of, read_variant, read_with_parser,
 };
 use super::flags::Flags;
@@ -30,7 +30,7 @@ use serde::Deserialize;
 /// extend it.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) enum Field {
+pub(super) enum ScenarioField {
     Kubeloupe(#[serde(with = "FormatVersion")] ()),
     Title(#[serde(with = "PlainString")] String),
     Kubernetes(#[serde(with = "Minor")] u32),
@@ -38,8 +38,10 @@ pub(super) enum Field {
     FeatureGates(#[serde(with = "Gates")] Vec<(Gate, Option<bool>)>),
     Seed(#[serde(with = "RandomSeed")] Option<u64>),
     Schedule(#[serde(with = "ScheduleName")] Schedule),
+    /// Whether each API request of a worker is a step of its own.
     StepByRequest(#[serde(with = "OptionalBool")] Option<bool>),
     Controllers(#[serde(with = "Controllers")] Vec<Keyword>),
+    /// Whether the objects are a dump of a running cluster.
     Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
     Settle(#[serde(with = "OptionalBool")] Option<bool>),
@@ -47,6 +49,7 @@ pub(super) enum Field {
     Latency(#[serde(deserialize_with = "record")] Latency),
     Finalizers(#[serde(with = "Finalizers")] Vec<(Name, Duration)>),
     Kinds(#[serde(with = "Kinds")] Vec<DeclaredKind>),
+    /// The kinds that the garbage collector cannot list from the start, so that their monitors do not sync.
     UnsyncedMonitors(#[serde(with = "Monitors")] Vec<Monitor>),
     Objects(#[serde(with = "Objects")] ()),
     Generate(#[serde(with = "Generate")] Topology),
@@ -56,7 +59,9 @@ pub(super) enum Field {
     Until(#[serde(with = "End")] Until),
     MaxSteps(#[serde(with = "Steps")] Option<u64>),
     Expect(#[serde(deserialize_with = "record")] Expect),
+    /// Read by `kubeloupe_engine::lesson`.
     Lesson(serde::de::IgnoredAny),
+    /// Read by `kubeloupe_puzzle`.
     Puzzle(serde::de::IgnoredAny),
 }
 
@@ -67,6 +72,7 @@ pub(super) enum ScheduleDef {
     Random,
 }
 
+/// The value of `latency`: the delays of watch events, API requests and pod startup.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct Latency {
@@ -108,8 +114,8 @@ pub(super) struct DeclaredKind {
 }
 
 impl Record for DeclaredKind {
-    fn missing(&self) -> Option<&'static str> {
-        first_empty(&[("apiVersion", self.api_version), ("kind", self.kind)])
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("apiVersion", self.api_version), ("kind", self.kind)])
     }
 }
 

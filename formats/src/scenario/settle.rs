@@ -19,7 +19,7 @@ pub(super) fn settle(scenario: &mut Scenario) {
     // settling would then lie in the future.
     let config = &mut setup_scenario.config;
     config.pod_start = config.pod_start.map(|_| Duration(0));
-    // Taint eviction stays on, because Pods get their default tolerations only with a node controller.
+    // Taint eviction stays on, because Pods get their default tolerations only if a node controller runs.
     (config.nodes.lifecycle, config.nodes.heartbeats) = (false, false);
     let (mut world, mut progress) = (
         setup_scenario.world(setup_scenario.seed),

@@ -29,8 +29,9 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
         .collect();
     // `v1.` is the APIService of the core group, so it is present whenever APIServices were dumped.
     let dump_is_conclusive = |api_version: &str, group: Name| {
-        let name = api_version.rsplit('/').collect::<Vec<_>>().join(".");
-        api_services.contains("v1.") && (crd_groups.contains(&group) || !api_services.contains(&name))
+        let api_service_name = api_version.rsplit('/').collect::<Vec<_>>().join(".");
+        api_services.contains("v1.")
+            && (crd_groups.contains(&group) || !api_services.contains(&api_service_name))
     };
     let kinds = cluster.kinds.ids().map(|id| cluster.kinds.get(id));
     let built_in_groups: Set<Name> = kinds
@@ -100,8 +101,11 @@ pub(super) fn add_namespaces(
         spec_finalizers: List::from_iter([Name::KUBERNETES]),
         ..NamespaceFacts::default()
     }));
-    for owner in placeholders.iter_mut().filter(|owner| owner.kind == kind) {
-        Arc::make_mut(owner).facts = facts.clone();
+    for placeholder in placeholders
+        .iter_mut()
+        .filter(|placeholder| placeholder.kind == kind)
+    {
+        Arc::make_mut(placeholder).facts = facts.clone();
     }
     let namespaces = objects
         .iter()
@@ -150,15 +154,15 @@ pub(super) fn link_replica_sets(
             )
         })
         .collect();
-    for set in placeholders
+    for replica_set in placeholders
         .iter_mut()
         .filter(|object| cluster.is_kind(object.kind, ("apps", "ReplicaSet")))
     {
-        if let Some((name, hash)) = cluster.names.text(set.meta.name).rsplit_once('-')
+        if let Some((name, hash)) = cluster.names.text(replica_set.meta.name).rsplit_once('-')
             && safe_decode(hash).is_some()
-            && let Some(owner) = deployments.get(&(set.meta.namespace, name))
+            && let Some(owner) = deployments.get(&(replica_set.meta.namespace, name))
         {
-            Arc::make_mut(set).meta.owner_references =
+            Arc::make_mut(replica_set).meta.owner_references =
                 List::from_iter([controller_reference(cluster, owner)]);
         }
     }

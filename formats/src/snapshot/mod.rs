@@ -1,4 +1,5 @@
-//! Prepares the objects of a dump for simulation: adds what they imply, and finds what they leave unknown.
+//! Prepares the objects of a dump for simulation: adds the kinds, Namespaces and owners that they imply, and records
+//! which information is missing.
 
 mod implied;
 pub(crate) mod nodes;
@@ -55,7 +56,8 @@ impl Snapshot {
         ))
     }
 
-    /// Like [`Snapshot::new`], but pauses regularly so that it can run as a [`Job`](kubeloupe_core::job::Job).
+    /// Like [`Snapshot::new`], but pauses regularly so that it can run as a [`Job`](kubeloupe_core::job::Job). `pace`
+    /// counts the work done and decides when to pause.
     pub async fn in_slices(
         mut cluster: Cluster,
         mut objects: Vec<Arc<Object>>,
@@ -71,7 +73,7 @@ impl Snapshot {
         pace.spend(objects.len()).await;
         let mut obstacles = Vec::new();
         if is_snapshot {
-            let view = view::View::new(&cluster, objects.iter(), listed_kinds);
+            let view = view::SnapshotView::new(&cluster, objects.iter(), listed_kinds);
             pace.spend(objects.len()).await;
             obstacles = obstacles::find(&view);
             pace.spend(objects.len()).await;
@@ -114,7 +116,7 @@ impl Snapshot {
         }
         for obstacle in &obstacles {
             for (object, request) in &obstacle.blocked_requests {
-                world.hold(
+                world.inject_failure(
                     object.key(),
                     *request,
                     obstacle

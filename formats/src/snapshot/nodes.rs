@@ -1,7 +1,7 @@
 //! Converts the fields that were kept from a dump ([`Names::fields`]) into the data that the node controllers read.
 
-use super::view::{fields, items, string};
-use super::workloads::reader;
+use super::view::{array_items, fields, str_or_empty};
+use super::workloads::workload_reader;
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::wire::read_pod;
 use kubeloupe_core::Map;
@@ -53,7 +53,7 @@ impl NodeSnapshot {
         }
     }
 
-    /// The new [`Facts`] of an object, or `None` if it needs no change.
+    /// The new typed `spec` and `status` fields ([`Facts`]) of an object, or `None` if it needs no change.
     pub fn facts(&mut self, names: &mut Names, kinds: &Kinds, object: &Object) -> Option<Facts> {
         let kind = kinds.get(object.kind);
         match (names.text(kind.group), names.text(kind.kind), &object.facts) {
@@ -67,7 +67,7 @@ impl NodeSnapshot {
                         if self.assumes_tolerations {
                             fields["spec"]["tolerations"] = default_tolerations(300);
                         }
-                        let mut reader = reader(names, Name::EMPTY);
+                        let mut reader = workload_reader(names, Name::EMPTY);
                         reader.epoch = self.epoch;
                         read_pod(&mut reader, &fields).ok()?.detail
                     });
@@ -76,7 +76,7 @@ impl NodeSnapshot {
                     ..*pod
                 }))
             }
-            ("", "Node", _) if self.assumes_ready => Some(ready_node()),
+            ("", "Node", _) if self.assumes_ready => Some(ready_node_facts()),
             ("", "Node", _) => Some(self.read_node_facts(&fields(names, object), names)),
             ("coordination.k8s.io", "Lease", Facts::None) => Some(Facts::Lease(LeaseFacts {
                 renew_time: self.parse_time(&fields(names, object)["spec"]["renewTime"]),
@@ -87,18 +87,18 @@ impl NodeSnapshot {
 
     fn read_node_facts(&self, fields: &Value, names: &mut Names) -> Facts {
         let time = |value| self.parse_time(value).map(Time::as_stored);
-        let taints = items(&fields["spec"]["taints"]).iter().map(|taint| Taint {
-            key: names.intern(string(&taint["key"])),
-            value: names.intern(string(&taint["value"])),
-            effect: names.intern(string(&taint["effect"])),
+        let taints = array_items(&fields["spec"]["taints"]).iter().map(|taint| Taint {
+            key: names.intern(str_or_empty(&taint["key"])),
+            value: names.intern(str_or_empty(&taint["value"])),
+            effect: names.intern(str_or_empty(&taint["effect"])),
             time_added: time(&taint["timeAdded"]),
         });
         let taints = taints.collect();
-        let conditions = items(&fields["status"]["conditions"])
+        let conditions = array_items(&fields["status"]["conditions"])
             .iter()
             .map(|condition| NodeCondition {
-                kind: names.intern(string(&condition["type"])),
-                status: ConditionStatus::parse(string(&condition["status"])),
+                kind: names.intern(str_or_empty(&condition["type"])),
+                status: ConditionStatus::parse(str_or_empty(&condition["status"])),
                 reason: Name::EMPTY,
                 last_heartbeat: time(&condition["lastHeartbeatTime"]),
                 last_transition: time(&condition["lastTransitionTime"]),
@@ -127,7 +127,7 @@ fn is_prepared(object: &Object) -> bool {
     }
 }
 
-pub(crate) fn ready_node() -> Facts {
+pub(crate) fn ready_node_facts() -> Facts {
     let conditions = [
         (Name::MEMORY_PRESSURE, ConditionStatus::False, Name::EMPTY),
         (Name::DISK_PRESSURE, ConditionStatus::False, Name::EMPTY),
@@ -149,12 +149,12 @@ pub(crate) fn ready_node() -> Facts {
     }))
 }
 
-pub(crate) fn ready_pod(names: &mut Names, toleration_seconds: u32) -> Option<PodFacts> {
+pub(crate) fn ready_pod_facts(names: &mut Names, toleration_seconds: u32) -> Option<PodFacts> {
     let pod = json!({
         "spec": { "terminationGracePeriodSeconds": 30, "tolerations": default_tolerations(toleration_seconds) },
         "status": { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }] }
     });
-    read_pod(&mut reader(names, Name::EMPTY), &pod).ok()
+    read_pod(&mut workload_reader(names, Name::EMPTY), &pod).ok()
 }
 
 /// The tolerations that the DefaultTolerationSeconds admission plugin adds.

@@ -2,7 +2,7 @@
 //! controllers would complete these deletions, so the simulated API server is set to fail the requests that would
 //! complete them.
 
-use super::view::{View, items, string};
+use super::view::{SnapshotView, array_items, str_or_empty};
 pub(crate) use super::webhooks::{BackendFailure, Webhook};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::FailingRequest;
@@ -16,7 +16,7 @@ use std::sync::Arc;
 /// How long a deletion can wait for a built-in controller or a storage driver before it counts as stuck.
 pub(crate) const STUCK_THRESHOLD: Duration = Duration::from_secs(300);
 
-pub(crate) const JOB_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
+pub(crate) const JOB_TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// Something outside the simulation that blocks deletions.
 #[derive(Clone, Debug)]
@@ -29,9 +29,9 @@ pub(crate) struct Obstacle {
 #[derive(Clone, Debug)]
 pub(crate) enum ObstacleKind {
     Webhook(Webhook),
-    /// A namespace reports an error other than a failed webhook call.
+    /// A namespace's conditions report that deleting its content failed, for a reason other than a failed webhook call.
     ContentError,
-    /// A namespace reports content of these resources, which were not dumped.
+    /// A namespace's conditions report remaining objects of these resources, which were not dumped.
     UndumpedContent(Vec<ResourceCount>),
     /// A released volume, a VolumeAttachment or a stopped pod still has a finalizer that a simulated controller would remove.
     StalledController,
@@ -47,7 +47,7 @@ impl Obstacle {
     }
 }
 
-pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
+pub(crate) fn find(view: &SnapshotView<'_>) -> Vec<Obstacle> {
     let mut obstacles = super::webhooks::find(view);
     let mut add = |kind, object: &Arc<Object>, request| {
         obstacles.push(Obstacle {
@@ -57,20 +57,24 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
     };
     // Map a kind to its group and resource. Without a CRD the resource name is a guess, so use `None`, which stands for
     // any resource of the group.
-    let resource = |kind: KindId| {
+    let group_resource = |kind: KindId| {
         let kind = view.cluster.kinds.get(kind);
         (
             kind.group,
             (kind.known_from != KindSource::Objects).then_some(kind.resource),
         )
     };
-    let listed_resources: Set<_> = view.listed_kinds.iter().map(|kind| resource(*kind)).collect();
+    let listed_resources: Set<_> = view
+        .listed_kinds
+        .iter()
+        .map(|kind| group_resource(*kind))
+        .collect();
     let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
     let terminating: Set<Name> = terminating.map(|object| object.meta.name).collect();
     let dumped_resources: Set<_> = view
         .objects()
         .filter(|object| !terminating.is_empty() && terminating.contains(&object.meta.namespace))
-        .map(|object| (object.meta.namespace, resource(object.kind)))
+        .map(|object| (object.meta.namespace, group_resource(object.kind)))
         .collect();
     let dumped_finalizers: Set<_> = view
         .objects()
@@ -148,16 +152,17 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
 
 /// Returns the pod's Job if the namespace is terminating and the Job is waiting to retry the pod's completion index.
 /// The Job keeps its finalizer on the pod until a replacement exists, but the namespace rejects new pods (CTL-28).
-pub(crate) fn retrying_job<'a>(view: &View<'a>, pod: &Object) -> Option<&'a Arc<Object>> {
+pub(crate) fn retrying_job<'a>(view: &SnapshotView<'a>, pod: &Object) -> Option<&'a Arc<Object>> {
     let (owner, namespace) = (controller_of(pod)?, view.text(pod.meta.namespace));
     view.get_by_name(NAMESPACE, "", namespace)
         .filter(|namespace| namespace.meta.is_deleting())?;
     let job = view.get_by_name(JOB, namespace, view.text(owner.name))?;
     let (job_fields, pod_fields) = (view.fields(job), view.fields(pod));
-    let failures =
-        string(&pod_fields["metadata"]["annotations"]["batch.kubernetes.io/job-index-failure-count"]);
-    let has_retries = failures.parse().unwrap_or(0) < job_fields["spec"]["backoffLimitPerIndex"].as_u64()?;
-    let is_running = items(&job_fields["status"]["conditions"])
+    let failure_count =
+        str_or_empty(&pod_fields["metadata"]["annotations"]["batch.kubernetes.io/job-index-failure-count"]);
+    let has_retries =
+        failure_count.parse().unwrap_or(0) < job_fields["spec"]["backoffLimitPerIndex"].as_u64()?;
+    let is_running = array_items(&job_fields["status"]["conditions"])
         .iter()
         .all(|condition| condition["status"] != "True" || condition["type"] == "Suspended");
     (job.meta.uid == owner.uid && !job.meta.is_deleting() && has_retries && is_running).then_some(job)
@@ -201,7 +206,7 @@ pub(crate) fn remaining_finalizers(namespace: &Object) -> impl Iterator<Item = N
 
 /// The error with which the API server rejected the deletion of a namespace's content. Messages about remaining content
 /// are parsed into other variants, so they do not match.
-pub(super) fn content_error<'a>(view: &View<'a>, namespace: &Object) -> Option<&'a str> {
+pub(super) fn content_error<'a>(view: &SnapshotView<'a>, namespace: &Object) -> Option<&'a str> {
     true_conditions(namespace).find_map(|condition| match condition.message {
         ConditionMessage::Text(text) if condition.kind == Name::NAMESPACE_DELETION_CONTENT_FAILURE => {
             Some(view.text(text))

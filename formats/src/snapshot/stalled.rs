@@ -1,6 +1,6 @@
 //! Finds the pod templates in a snapshot whose pods do not become ready, as in a stalled rollout.
 
-use super::view::{fields, items};
+use super::view::{array_items, fields};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::{have_same_template, is_healthy};
 use kubeloupe_core::object::{Facts, Name, Object};
@@ -13,7 +13,7 @@ use std::sync::Arc;
 ///
 /// A pod counts only if a kubelet or the scheduler has written to its status, and its node has not failed.
 pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Name, Vec<Arc<Object>>> {
-    let has_failed = |object: &&Arc<Object>| {
+    let is_failed_node = |object: &&Arc<Object>| {
         matches!(&object.facts, Facts::Node(node) if node.taints.iter().any(|taint| {
             [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE].contains(&taint.key)
         }))
@@ -28,7 +28,7 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
         let failed_nodes = failed_nodes.get_or_insert_with(|| {
             objects
                 .iter()
-                .filter(has_failed)
+                .filter(is_failed_node)
                 .map(|node| node.meta.name)
                 .collect()
         });
@@ -41,7 +41,7 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
             .any(|other| have_same_template(cluster, pod, other))
         {
             let status = &fields(&cluster.names, pod)["status"];
-            let has_reason = items(&status["conditions"])
+            let has_reason = array_items(&status["conditions"])
                 .iter()
                 .any(|condition| condition["reason"].is_string());
             template_pods.extend((has_reason || status["containerStatuses"].is_array()).then(|| pod.clone()));

@@ -21,17 +21,17 @@ pub(crate) fn fields(names: &Names, object: &Object) -> Value {
 }
 
 /// The elements of a JSON array; none for any other value.
-pub(crate) fn items(value: &Value) -> &[Value] {
+pub(crate) fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// A JSON string; empty for any other value.
-pub(crate) fn string(value: &Value) -> &str {
+pub(crate) fn str_or_empty(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
 /// The objects of a snapshot, indexed by kind and key.
-pub(crate) struct View<'a> {
+pub(crate) struct SnapshotView<'a> {
     pub(crate) cluster: &'a Cluster,
     /// The kinds for which the snapshot has every object in the cluster.
     pub(crate) listed_kinds: &'a Set<KindId>,
@@ -40,7 +40,7 @@ pub(crate) struct View<'a> {
     by_key: Map<KindId, OnceLock<Map<ObjectKey, &'a Arc<Object>>>>,
 }
 
-impl<'a> View<'a> {
+impl<'a> SnapshotView<'a> {
     pub(crate) fn new(
         cluster: &'a Cluster,
         objects: impl Iterator<Item = &'a Arc<Object>>,
@@ -50,7 +50,7 @@ impl<'a> View<'a> {
         for object in objects {
             by_kind.entry(object.kind).or_default().push(object);
         }
-        View {
+        SnapshotView {
             cluster,
             listed_kinds,
             by_key: by_kind.keys().map(|kind| (*kind, OnceLock::new())).collect(),
@@ -71,13 +71,13 @@ impl<'a> View<'a> {
     }
 
     pub(crate) fn get(&self, key: ObjectKey) -> Option<&'a Arc<Object>> {
-        let index = || {
+        let build_index = || {
             self.by_kind[&key.kind]
                 .iter()
                 .map(|&object| (object.key(), object))
                 .collect()
         };
-        let by_key = self.by_key.get(&key.kind)?.get_or_init(index);
+        let by_key = self.by_key.get(&key.kind)?.get_or_init(build_index);
         by_key.get(&key).copied()
     }
 
@@ -110,7 +110,7 @@ impl<'a> View<'a> {
     /// The `Ready` condition of a Node or pod; `null` if it has none.
     pub(crate) fn ready_condition(&self, object: &Object) -> Value {
         let fields = self.fields(object);
-        items(&fields["status"]["conditions"])
+        array_items(&fields["status"]["conditions"])
             .iter()
             .find(|condition| condition["type"] == "Ready")
             .cloned()

@@ -2,7 +2,7 @@
 //! the field descriptions in `pkg/apis/admissionregistration/types.go`.
 
 use super::obstacles::{Obstacle, ObstacleKind, content_error};
-use super::view::{View, items, string};
+use super::view::{SnapshotView, array_items, str_or_empty};
 use crate::wire::selector_matches;
 use kubeloupe_core::apiserver::FailingRequest;
 use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, SERVICE};
@@ -12,7 +12,7 @@ use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-const GROUP: &str = "admissionregistration.k8s.io";
+const ADMISSION_GROUP: &str = "admissionregistration.k8s.io";
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Webhook {
@@ -34,7 +34,7 @@ pub(crate) enum BackendFailure {
 
 impl BackendFailure {
     /// Returns why a Service cannot respond, or `None` if the snapshot shows no such reason.
-    pub(crate) fn detect(view: &View<'_>, namespace: &str, name: &str) -> Option<Self> {
+    pub(crate) fn detect(view: &SnapshotView<'_>, namespace: &str, name: &str) -> Option<Self> {
         let Some(service) = view.get_by_name(SERVICE, namespace, name) else {
             return has_all_objects(view, SERVICE, namespace).then_some(BackendFailure::NoService);
         };
@@ -52,12 +52,12 @@ impl BackendFailure {
 
 /// Whether the snapshot appears to have all objects of `kind` in `namespace`. It must have at least one object of that
 /// kind, either in `namespace` or, if it appears to have been taken with `--all-namespaces`, in any namespace.
-fn has_all_objects(view: &View<'_>, kind: GroupKind, namespace: &str) -> bool {
+fn has_all_objects(view: &SnapshotView<'_>, kind: GroupKind, namespace: &str) -> bool {
     let mut namespaces = view.objects().map(|object| view.text(object.meta.namespace));
-    let all_namespaces = view.get_by_name(SERVICE, "default", "kubernetes").is_some()
+    let covers_all_namespaces = view.get_by_name(SERVICE, "default", "kubernetes").is_some()
         && namespaces.any(|other| !["", "default"].contains(&other));
     view.list(kind)
-        .any(|object| all_namespaces || view.text(object.meta.namespace) == namespace)
+        .any(|object| covers_all_namespaces || view.text(object.meta.namespace) == namespace)
 }
 
 /// The webhooks that an error message reports as unreachable.
@@ -68,7 +68,7 @@ pub(super) fn webhook_names_in_error(error: &str) -> impl Iterator<Item = &str> 
         .filter_map(|rest| rest.split('"').next())
 }
 
-pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
+pub(super) fn find(view: &SnapshotView<'_>) -> Vec<Obstacle> {
     let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
     let terminating: Map<Name, _> = terminating.map(|object| (object.meta.name, object)).collect();
     let affected_objects: Vec<_> = view
@@ -97,11 +97,14 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
     };
     let mut obstacles = Vec::new();
     for configuration in view
-        .list((GROUP, "MutatingWebhookConfiguration"))
-        .chain(view.list((GROUP, "ValidatingWebhookConfiguration")))
+        .list((ADMISSION_GROUP, "MutatingWebhookConfiguration"))
+        .chain(view.list((ADMISSION_GROUP, "ValidatingWebhookConfiguration")))
     {
-        for webhook in items(&view.fields(configuration)["webhooks"]) {
-            let (name, service) = (string(&webhook["name"]), &webhook["clientConfig"]["service"]);
+        for webhook in array_items(&view.fields(configuration)["webhooks"]) {
+            let (name, service) = (
+                str_or_empty(&webhook["name"]),
+                &webhook["clientConfig"]["service"],
+            );
             let service = service["namespace"].as_str().zip(service["name"].as_str());
             let backend_failure =
                 service.and_then(|(namespace, name)| BackendFailure::detect(view, namespace, name));
@@ -151,9 +154,9 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
 
 /// Whether the API server is certain to call the webhook. CEL is not evaluated, so this is `false` for a webhook with
 /// `matchConditions`.
-fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object) -> bool {
+fn intercepts(view: &SnapshotView<'_>, webhook: &Value, operation: &str, object: &Object) -> bool {
     let names = &view.cluster.names;
-    let matches = |rule: &Value| rule_matches(view.cluster, rule, operation, object.kind);
+    let matches_request = |rule: &Value| rule_matches(view.cluster, rule, operation, object.kind);
     let selects_namespace = |selector: &Value| {
         let namespace = if view.is_kind(object, NAMESPACE) {
             object.meta.name
@@ -166,8 +169,8 @@ fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object
                 .get_by_name(NAMESPACE, "", view.text(namespace))
                 .is_some_and(|namespace| selector_matches(names, selector, &namespace.meta.labels))
     };
-    items(&webhook["matchConditions"]).is_empty()
-        && items(&webhook["rules"]).iter().any(matches)
+    array_items(&webhook["matchConditions"]).is_empty()
+        && array_items(&webhook["rules"]).iter().any(matches_request)
         && selects_namespace(&webhook["namespaceSelector"])
         && selector_matches(names, &webhook["objectSelector"], &object.meta.labels)
 }

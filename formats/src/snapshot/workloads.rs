@@ -4,7 +4,7 @@
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
 //! current ReplicaSet, and the hasher's state is recovered from that ReplicaSet's `pod-template-hash`.
 
-use super::view::{FIELD_PARSING_COST, fields, items};
+use super::view::{FIELD_PARSING_COST, array_items, fields};
 use crate::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, TemplateHasher, WorkloadReader, is_workload_annotation, read_deployment, read_pod,
@@ -22,7 +22,8 @@ use kubeloupe_core::{Map, Set};
 use serde_json::Value;
 use std::sync::Arc;
 
-/// Sets the [`Facts`] of the Nodes, pods, ReplicaSets and Deployments. Returns what the dump lacks.
+/// Sets the typed `spec` and `status` fields ([`Facts`]) of the Nodes, pods, ReplicaSets and Deployments. Returns what
+/// the dump lacks.
 pub(super) async fn prepare(
     cluster: &mut Cluster,
     objects: &mut [Arc<Object>],
@@ -75,7 +76,7 @@ pub(super) async fn prepare(
         // as a quota.
         let is_blocked = Some(object.kind) != stateful_set_kind && dumped_count < desired_count.unwrap_or(0);
         let mut is_complete = !pods_are_missing && !is_blocked && spec["template"].is_object();
-        let mut volumes = items(&spec["template"]["spec"]["volumes"]).iter();
+        let mut volumes = array_items(&spec["template"]["spec"]["volumes"]).iter();
         let is_claim =
             |volume: &Value| volume["persistentVolumeClaim"].is_object() || volume["ephemeral"].is_object();
         if pods_are_missing && (volumes.any(is_claim) || spec["volumeClaimTemplates"][0].is_object()) {
@@ -83,7 +84,7 @@ pub(super) async fn prepare(
         }
         if Some(object.kind) == replica_set_kind {
             let facts = is_complete
-                .then(|| read_replica_set(&mut reader(names, uid), &fields).ok())
+                .then(|| read_replica_set(&mut workload_reader(names, uid), &fields).ok())
                 .flatten();
             let facts = facts
                 .filter(|facts| {
@@ -107,10 +108,10 @@ pub(super) async fn prepare(
         .filter(|object| Some(object.kind) == deployment_kind)
     {
         pace.spend(2 * FIELD_PARSING_COST).await;
-        let sets: Option<Vec<_>> = replica_sets
+        let owned_replica_sets: Option<Vec<_>> = replica_sets
             .remove(&object.meta.uid)
             .and_then(|sets| sets.into_iter().collect());
-        let facts = sets.and_then(|sets| deployment_facts(names, object, &sets));
+        let facts = owned_replica_sets.and_then(|sets| deployment_facts(names, object, &sets));
         gaps.incomplete.extend(facts.is_none().then_some(object.meta.uid));
         Arc::make_mut(object).facts = facts.unwrap_or_default();
     }
@@ -118,12 +119,20 @@ pub(super) async fn prepare(
 }
 
 /// A reader that derives a template's content digest from `uid`, so that it differs between objects.
-pub(super) fn reader(names: &mut Names, uid: Name) -> WorkloadReader<'_, impl TemplateHasher + use<>> {
-    let content = names.hash_of(uid).into();
+pub(super) fn workload_reader(
+    names: &mut Names,
+    uid: Name,
+) -> WorkloadReader<'_, impl TemplateHasher + use<>> {
+    let content_digest = names.hash_of(uid).into();
     WorkloadReader {
         names,
         epoch: Epoch::DEFAULT,
-        template: move |_: &Value| Some(HashedTemplate { state: 0, content }),
+        template: move |_: &Value| {
+            Some(HashedTemplate {
+                state: 0,
+                content: content_digest,
+            })
+        },
         keep_annotation: is_workload_annotation,
     }
 }
@@ -142,7 +151,9 @@ async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut
         let cached_count = details.len();
         let detail = details.entry(names.fields_name(pod.meta.uid)).or_insert_with(|| {
             let fields = fields(names, pod);
-            let detail = read_pod(&mut reader(names, Name::EMPTY), &fields).ok()?.detail?;
+            let detail = read_pod(&mut workload_reader(names, Name::EMPTY), &fields)
+                .ok()?
+                .detail?;
             Some(Arc::new(PodDetail {
                 conditions: List::from_iter(detail.condition(Name::READY).copied()),
                 ..PodDetail::clone(&detail)
@@ -177,9 +188,13 @@ fn node_facts(names: &mut Names, node: &Object) -> Facts {
     }))
 }
 
-fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFacts>]) -> Option<Facts> {
+fn deployment_facts(
+    names: &mut Names,
+    object: &Object,
+    replica_sets: &[Arc<ReplicaSetFacts>],
+) -> Option<Facts> {
     let fields = Some(fields(names, object)).filter(|fields| fields["spec"]["template"].is_object())?;
-    let facts = read_deployment(&mut reader(names, Name::EMPTY), &fields).ok()?;
+    let facts = read_deployment(&mut workload_reader(names, Name::EMPTY), &fields).ok()?;
     let mut facts = with_defaults(names, facts);
     let lookup = |pairs: &[(Name, Name)], key: &str| {
         pairs
@@ -192,23 +207,26 @@ fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFa
             .parse::<u64>()
             .ok()
     };
-    let current = sets
+    let current_replica_set = replica_sets
         .iter()
         .max_by_key(|set| (revision(&set.annotations), set.spec.replicas))?;
-    if revision(&current.annotations) < revision(&facts.annotations)
-        || !facts.spec.selector.matches(&current.spec.template.labels)
+    if revision(&current_replica_set.annotations) < revision(&facts.annotations)
+        || !facts
+            .spec
+            .selector
+            .matches(&current_replica_set.spec.template.labels)
     {
         return None;
     }
-    let labels = &current.spec.template.labels;
-    let mut state = Fnv1a(
+    let labels = &current_replica_set.spec.template.labels;
+    let mut hasher = Fnv1a(
         lookup(labels, "pod-template-hash")
             .and_then(safe_decode)
             .unwrap_or_default(),
     );
     // The label also hashes the collisionCount, so undo that step to get the state after the template alone.
     if let Some(count) = facts.status.collision_count {
-        state.unwrite(&u64::from(count.cast_unsigned()).to_le_bytes());
+        hasher.unwrite(&u64::from(count.cast_unsigned()).to_le_bytes());
     }
     facts.spec.template = Arc::new(PodTemplate {
         labels: labels
@@ -216,8 +234,8 @@ fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFa
             .copied()
             .filter(|pair| names.text(pair.0) != "pod-template-hash")
             .collect(),
-        hash_state: state.0,
-        ..PodTemplate::clone(&current.spec.template)
+        hash_state: hasher.0,
+        ..PodTemplate::clone(&current_replica_set.spec.template)
     });
     // Remove the progress deadline. Exceeding it changes only a condition, but its timer would keep the run going for
     // ten minutes.

@@ -4,7 +4,7 @@ use super::TemplateObject;
 use super::lineage::{Lineage, owner_groups};
 use super::revisions::same_template;
 use crate::dump::inference::InferredVersion;
-use crate::dump::{Note, WatchEvent, remaining_after};
+use crate::dump::{Note, WatchEvent, keep_flags_after_events};
 use crate::minor::parse_minor;
 use kubeloupe_core::hash::Value;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
@@ -40,7 +40,9 @@ impl Templates {
     /// The version that the Nodes and ReplicaSets of the input indicate.
     pub fn infer_version(&self) -> Option<InferredVersion> {
         let mut order: Vec<usize> = (0..self.objects.len()).collect();
-        sort_by_key(&mut order, |&index| self.lineages[index].created.as_str());
+        sort_by_key(&mut order, |&index| {
+            self.lineages[index].creation_timestamp.as_str()
+        });
         let replica_sets = order.into_iter().rev().filter_map(|index| {
             let object = &self.objects[index];
             let label = object.hash_label.as_deref()?;
@@ -61,7 +63,10 @@ impl Templates {
         let mut current = vec![None; self.objects.len()];
         for mut group in owner_groups(&self.with_lineages()) {
             sort_by_key(&mut group.replica_sets, |&index| {
-                (&self.lineages[index].created, &self.objects[index].name)
+                (
+                    &self.lineages[index].creation_timestamp,
+                    &self.objects[index].name,
+                )
             });
             for deployment in group.deployments {
                 let mut sets = group.replica_sets.iter().map(|&index| &self.objects[index]);
@@ -102,7 +107,7 @@ impl Templates {
             .objects
             .iter()
             .map(|object| (object.reference(), &object.uid));
-        let remains = remaining_after(&keys.collect::<Vec<_>>(), events);
+        let remains = keep_flags_after_events(&keys.collect::<Vec<_>>(), events);
         let entries = self.objects.drain(..).zip(self.lineages.drain(..)).zip(remains);
         (self.objects, self.lineages) = entries
             .filter_map(|(entry, remains)| remains.then_some(entry))

@@ -82,7 +82,7 @@ impl CollisionReport {
 /// # Errors
 /// Fails if the result exceeds a size limit.
 pub fn with_image(template: &Template, image: &str) -> Result<Template, HashError> {
-    template.changed(|root| {
+    template.with_change(|root| {
         let containers = root.get_mut("spec").and_then(|spec| spec.get_mut("containers"));
         if let Some(Value::List(containers)) = containers
             && let Some(first) = containers.first_mut()

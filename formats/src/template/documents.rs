@@ -1,7 +1,7 @@
 //! Finds the objects with pod templates in documents.
 
 use super::collection::Templates;
-use crate::dump::{Accumulator, FileSkipReason, WatchEvent, bundle_resource, is_cut_off};
+use crate::dump::{Accumulator, FileSkipReason, WatchEvent, is_cut_off, resource_from_bundle_path};
 use crate::error::Issue;
 use crate::error::{self, Expected, LoadError, Problem};
 use crate::input::{
@@ -45,7 +45,7 @@ type Fields = Vec<(Box<str>, Value)>;
 #[derive(Default)]
 pub(super) struct ReaderState {
     pub(super) templates: Templates,
-    /// The collector of the dump reader, used here only for its notes and watch events.
+    /// The dump reader's accumulator, used here only for its notes and watch events.
     pub(super) accumulator: Accumulator,
     /// The document that is being streamed field by field.
     partial_document: Option<PartialDocument>,
@@ -66,7 +66,7 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
 
     fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
         self.state.accumulator.begin_document(number);
-        Document::new(self.context, self.state, None).read(input)
+        DocumentSeed::new(self.context, self.state, None).read(input)
     }
 
     fn begin(&mut self, number: u32, _: bool) -> bool {
@@ -79,9 +79,9 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
         let Some(mut document) = self.state.partial_document.take() else {
             return map.ignore();
         };
-        let outcome = document.read_field(self.context, self.state, key, map);
+        let result = document.read_field(self.context, self.state, key, map);
         self.state.partial_document = Some(document);
-        outcome
+        result
     }
 
     fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
@@ -89,12 +89,12 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
             document.item_count = Some(u64::from(index) + 1);
             document.item_kind().to_owned()
         });
-        Document::new(self.context, self.state, assumed_kind).read(input)
+        DocumentSeed::new(self.context, self.state, assumed_kind).read(input)
     }
 
     fn end(&mut self) -> Result<(), ReadError> {
         match self.state.partial_document.take() {
-            Some(document) => document.close(self.context, self.state, None),
+            Some(document) => document.finish(self.context, self.state, None),
             None => Ok(()),
         }
     }
@@ -148,9 +148,9 @@ struct PartialDocument {
     /// Whether it has an `object` field, as a watch event does.
     has_object: bool,
     /// The number of templates that had been found when this document began.
-    first_template: usize,
+    templates_start: usize,
     /// The length of `ReaderState::kindless_items` when this document began.
-    first_kindless_item: usize,
+    kindless_items_start: usize,
 }
 
 impl PartialDocument {
@@ -160,8 +160,8 @@ impl PartialDocument {
             value_budget: context.limits.get(Limit::TemplateValues),
             item_count: None,
             has_object: false,
-            first_template: state.templates.objects().len(),
-            first_kindless_item: state.kindless_items.len(),
+            templates_start: state.templates.objects().len(),
+            kindless_items_start: state.kindless_items.len(),
         }
     }
 
@@ -188,10 +188,10 @@ impl PartialDocument {
     ) -> Result<(), ReadError> {
         if key == "items" {
             let kind = self.item_kind().to_owned();
-            self.item_count = Some(map.read(Items(Document::new(context, state, Some(kind))))?);
+            self.item_count = Some(map.read(ItemsSeed(DocumentSeed::new(context, state, Some(kind))))?);
         } else if key == "object" && self.get("apiVersion").is_none() {
             self.has_object = true;
-            map.read(Document::new(context, state, None))?;
+            map.read(DocumentSeed::new(context, state, None))?;
         } else if READ_FIELDS.contains(&key) {
             let value_budget = &mut self.value_budget;
             self.fields.push((
@@ -207,26 +207,26 @@ impl PartialDocument {
         Ok(())
     }
 
-    /// Finishes the document. `assumed_kind` is as in [`Document`].
-    fn close(
+    /// Finishes the document. `assumed_kind` is as in [`DocumentSeed`].
+    fn finish(
         mut self,
         context: &mut Context<'_>,
         state: &mut ReaderState,
         assumed_kind: Option<String>,
     ) -> Result<(), ReadError> {
         if let Some(event) = WatchEvent::from_type(self.text("type")).filter(|_| self.has_object) {
-            let has_template = state.templates.objects().len() == self.first_template + 1;
+            let has_template = state.templates.objects().len() == self.templates_start + 1;
             state
                 .accumulator
-                .record_watch_event(has_template.then_some(self.first_template), event);
+                .record_watch_event(has_template.then_some(self.templates_start), event);
             return Ok(());
         }
         let (api_version, kind) = (self.text("apiVersion"), self.text("kind"));
         if let Some(item_count) = self.item_count {
-            if context.yaml && assumed_kind.is_none() && is_cut_off(api_version, kind) {
+            if context.is_yaml && assumed_kind.is_none() && is_cut_off(api_version, kind) {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }
-            self.close_list(state, item_count);
+            self.finish_list(state, item_count);
         } else if kind == "Status" && self.text("status") == "Failure" {
             state.accumulator.record_status(self.text("message"));
             return Ok(());
@@ -245,20 +245,20 @@ impl PartialDocument {
         )
     }
 
-    fn close_list(&self, state: &mut ReaderState, item_count: u64) {
+    fn finish_list(&self, state: &mut ReaderState, item_count: u64) {
         let metadata = |name| self.get("metadata").and_then(|metadata| metadata.get(name));
         let text = |name| metadata(name).and_then(Value::as_text).unwrap_or_default();
         let remaining = match metadata("remainingItemCount") {
             Some(Value::Int(count)) => count.unsigned_abs(),
             _ => 0,
         };
-        let list = (self.text("kind"), text("resourceVersion").parse().unwrap_or(0));
+        let list_key = (self.text("kind"), text("resourceVersion").parse().unwrap_or(0));
         state.accumulator.record_page(
-            list,
+            list_key,
             item_count,
             (!text("continue").is_empty()).then_some(remaining),
         );
-        state.assign_kind(self.first_kindless_item, self.item_kind());
+        state.assign_kind(self.kindless_items_start, self.item_kind());
     }
 }
 
@@ -272,16 +272,16 @@ impl ReaderState {
         }
     }
 
-    /// Assigns `kind` to the `kindless_items` from index `first` on, and adds them. If `kind` is empty, it is inferred
+    /// Assigns `kind` to the `kindless_items` from index `start` on, and adds them. If `kind` is empty, it is inferred
     /// from the file's path in a support bundle.
-    fn assign_kind(&mut self, first: usize, kind: &str) {
-        let resource = bundle_resource(self.accumulator.source_name()).unwrap_or_default();
+    fn assign_kind(&mut self, start: usize, kind: &str) {
+        let resource = resource_from_bundle_path(self.accumulator.source_name()).unwrap_or_default();
         let singular = resource.strip_suffix('s').unwrap_or_default();
         let kind_from_path = BUNDLE_KINDS
             .into_iter()
             .find(|kind| kind.eq_ignore_ascii_case(singular));
         let kind = Some(kind).filter(|kind| !kind.is_empty()).or(kind_from_path);
-        for mut fields in self.kindless_items.split_off(first) {
+        for mut fields in self.kindless_items.split_off(start) {
             fields.extend(kind.map(|kind| ("kind".into(), Value::text(kind))));
             self.add(fields);
         }
@@ -289,16 +289,16 @@ impl ReaderState {
 }
 
 /// Deserializes an object or a list of objects.
-struct Document<'c, 'n> {
+struct DocumentSeed<'c, 'n> {
     context: &'c mut Context<'n>,
     state: &'c mut ReaderState,
     /// `Some` for an item of a list: the kind to assume if the item has none, or empty if that is unknown.
     assumed_kind: Option<String>,
 }
 
-impl<'c, 'n> Document<'c, 'n> {
+impl<'c, 'n> DocumentSeed<'c, 'n> {
     fn new(context: &'c mut Context<'n>, state: &'c mut ReaderState, assumed_kind: Option<String>) -> Self {
-        Document {
+        DocumentSeed {
             context,
             state,
             assumed_kind,
@@ -306,7 +306,7 @@ impl<'c, 'n> Document<'c, 'n> {
     }
 }
 
-impl Seed for Document<'_, '_> {
+impl Seed for DocumentSeed<'_, '_> {
     type Value = ();
 
     fn token(self, _: Token<'_>) -> Result<(), ReadError> {
@@ -321,22 +321,22 @@ impl Seed for Document<'_, '_> {
                 return Err(error);
             }
         }
-        document.close(self.context, self.state, self.assumed_kind)
+        document.finish(self.context, self.state, self.assumed_kind)
     }
 
     fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), ReadError> {
-        let first = self.state.kindless_items.len();
+        let start = self.state.kindless_items.len();
         let kind = self.assumed_kind.unwrap_or_default();
-        Items(Document::new(self.context, self.state, Some(kind))).list(list)?;
-        self.state.assign_kind(first, "");
+        ItemsSeed(DocumentSeed::new(self.context, self.state, Some(kind))).list(list)?;
+        self.state.assign_kind(start, "");
         Ok(())
     }
 }
 
 /// Deserializes each item of a list with the given seed, and returns the number of items.
-struct Items<'c, 'n>(Document<'c, 'n>);
+struct ItemsSeed<'c, 'n>(DocumentSeed<'c, 'n>);
 
-impl Seed for Items<'_, '_> {
+impl Seed for ItemsSeed<'_, '_> {
     type Value = u64;
 
     fn token(self, _: Token<'_>) -> Result<u64, ReadError> {
@@ -344,10 +344,10 @@ impl Seed for Items<'_, '_> {
     }
 
     fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<u64, ReadError> {
-        let Items(item_seed) = self;
+        let ItemsSeed(item_seed) = self;
         let mut index = 0;
         loop {
-            match list.read(Document::new(
+            match list.read(DocumentSeed::new(
                 item_seed.context,
                 item_seed.state,
                 item_seed.assumed_kind.clone(),

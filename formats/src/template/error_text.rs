@@ -142,7 +142,7 @@ mod tests {
 
     #[test]
     fn errors_name_the_field_and_a_remedy() {
-        for (container, en, zh) in [
+        for (container, english, chinese) in [
             (
                 r#""ports":[{"containerPort":"80"}]"#,
                 "spec.containers[0].ports[0].containerPort: expected a 32-bit integer, found a string. Use a number without quotes, such as 8080.",
@@ -179,8 +179,8 @@ mod tests {
                 .template
                 .clone()
                 .expect("the template is well-formed");
-            let error = prepare(&template, Form::Manifest, NEWEST_MINOR).expect_err(en);
-            for (lang, expected) in [(Lang::En, en), (Lang::Zh, zh)] {
+            let error = prepare(&template, Form::Manifest, NEWEST_MINOR).expect_err(english);
+            for (lang, expected) in [(Lang::En, english), (Lang::Zh, chinese)] {
                 let message = describe_hash_error(&error, lang);
                 assert!(message.contains(expected), "{message}");
                 assert!(message.contains("spec.containers[0]."), "{message}");

@@ -14,7 +14,7 @@ pub struct Lineage {
     pub(super) owner: Option<Owner>,
     pub(super) revision: Option<i64>,
     /// The creationTimestamp. The API server writes UTC, so these sort as text.
-    pub(super) created: String,
+    pub(super) creation_timestamp: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,7 +29,10 @@ impl Lineage {
     /// The fields of `metadata` that give `object` this lineage when it is read again.
     pub fn metadata(&self, object: &TemplateObject) -> serde_json::Value {
         let mut metadata = json!({});
-        for (field, text) in [("uid", &object.uid), ("creationTimestamp", &self.created)] {
+        for (field, text) in [
+            ("uid", &object.uid),
+            ("creationTimestamp", &self.creation_timestamp),
+        ] {
             if !text.is_empty() {
                 metadata[field] = json!(text);
             }
@@ -46,7 +49,7 @@ impl Lineage {
 
     pub(super) fn from_object(value: &Value, object: &TemplateObject) -> Self {
         let mut lineage = Lineage {
-            created: text_at(value, &["metadata", "creationTimestamp"]).to_owned(),
+            creation_timestamp: text_at(value, &["metadata", "creationTimestamp"]).to_owned(),
             ..Lineage::default()
         };
         let owner = |kind: &str, name: &str, uid: &str| Owner {
@@ -96,21 +99,22 @@ pub(super) struct OwnerGroup<'a> {
 
 /// One group for each controller that has a ReplicaSet in `objects`, sorted by reference.
 pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Vec<OwnerGroup<'a>> {
+    // Each entry is an object's owner, its name and its index in `objects`.
     let owners = objects.iter().enumerate();
     let mut entries: Vec<(&Owner, &str, usize)> = owners
         .filter_map(|(index, (object, lineage))| Some((lineage.owner.as_ref()?, object.name.as_str(), index)))
         .collect();
     sort_by(&mut entries, Ord::cmp);
     let mut groups = Vec::new();
-    for same_owner_entries in entries.chunk_by(|a, b| a.0.reference == b.0.reference) {
-        let (deployments, sets): (Vec<_>, Vec<(&Owner, &str, usize)>) = same_owner_entries
+    for same_reference_entries in entries.chunk_by(|a, b| a.0.reference == b.0.reference) {
+        let (deployments, replica_set_entries): (Vec<_>, Vec<(&Owner, &str, usize)>) = same_reference_entries
             .iter()
             .partition(|(.., index)| objects[*index].0.kind == "Deployment");
-        for sets in sets.chunk_by(|a, b| a.0 == b.0) {
-            let owner = sets[0].0;
+        for same_uid_entries in replica_set_entries.chunk_by(|a, b| a.0 == b.0) {
+            let owner = same_uid_entries[0].0;
             // Overlapping files list a ReplicaSet more than once. Keep the copy with the highest revision, which is the
             // newest because a rollback raises the revision.
-            let mut replica_sets: Vec<usize> = sets
+            let mut replica_sets: Vec<usize> = same_uid_entries
                 .chunk_by(|a, b| a.1 == b.1)
                 .filter_map(|copies| {
                     copies
@@ -126,7 +130,7 @@ pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Ve
                 let lineage = objects[index].1;
                 (
                     lineage.revision.filter(|_| all_have_revision),
-                    &lineage.created,
+                    &lineage.creation_timestamp,
                     lineage.revision,
                 )
             };

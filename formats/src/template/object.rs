@@ -56,10 +56,10 @@ impl TemplateObject {
             Ok(template) => form_of(template),
             Err(_) => Form::Manifest,
         };
-        let label = object
+        let hash_label = object
             .at(&["metadata", "labels", HASH_LABEL])
             .and_then(Value::as_text);
-        let count = match object.at(&["status", "collisionCount"]) {
+        let collision_count = match object.at(&["status", "collisionCount"]) {
             Some(Value::Int(count)) => i32::try_from(*count).ok(),
             _ => None,
         };
@@ -71,9 +71,9 @@ impl TemplateObject {
             uid,
             template,
             form,
-            collision_count: count,
+            collision_count,
             hash_label: (kind == "ReplicaSet")
-                .then_some(label)
+                .then_some(hash_label)
                 .flatten()
                 .map(str::to_owned),
         })

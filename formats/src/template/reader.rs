@@ -19,8 +19,8 @@ pub fn read_templates(sources: &[Source<'_>], limits: Limits) -> Result<Vec<Temp
     let mut objects = Vec::new();
     for source in sources {
         objects.extend(TemplateReader::new(source.name, source.bytes, limits)?.finish()?);
-        let within_limit = limits.check(crate::limits::Limit::Objects, objects.len() as u64);
-        within_limit.map_err(|problem| source_error(source.name, problem))?;
+        let limit_check = limits.check(crate::limits::Limit::Objects, objects.len() as u64);
+        limit_check.map_err(|problem| source_error(source.name, problem))?;
     }
     Ok(objects)
 }
@@ -32,6 +32,7 @@ pub struct TemplateReader<'a> {
     name: Option<String>,
     names: Names,
     limits: Limits,
+    /// The sources, and the current read position in them.
     feed: Feed<'a>,
     state: ReaderState,
     error: Option<LoadError>,

@@ -5,12 +5,12 @@ use super::object::TemplateObject;
 use super::revisions::{RevisionHistory, histories};
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{
-    Difference, Explained, HashSource, Origin, Sides, compare, explain, find_hash_sources,
+    AnnotatedDump, Difference, DumpedTexts, HashSource, Origin, compare, explain, find_hash_sources,
 };
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
-    Certainty, Form, HashError, Integers, Prepared, controller_revision_name, prepare, replica_set_name,
-    revision_data, revision_hash, truncates_replica_set_names, unknown_fields,
+    Certainty, Form, HashError, Integers, PreparedTemplate, controller_revision_name, prepare,
+    replica_set_name, revision_data, revision_hash, truncates_replica_set_names, unknown_fields,
 };
 use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde::Serialize;
@@ -66,6 +66,7 @@ pub(super) struct TemplateReport {
     /// The ReplicaSet in the input that has this Deployment's template.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) current_replica_set: Option<String>,
+    /// For a ReplicaSet, the result of reproducing its `pod-template-hash` label.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) label: Option<LabelReport>,
     /// With `explain`, the text that is hashed.
@@ -81,24 +82,27 @@ pub(super) struct TemplateReport {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateHash"))]
 pub(super) struct HashRow {
+    /// The Kubernetes version, such as `1.37`.
     pub(super) kubernetes: String,
     #[serde(skip)]
     pub(super) minor: u32,
     pub(super) hash: String,
+    /// The value of the `pod-template-hash` label. It differs from `hash` only in old versions.
     pub(super) label: String,
+    /// The name of the ReplicaSet or ControllerRevision that the controller would create.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) name: Option<String>,
     /// The 32-bit FNV sum, before encoding.
     pub(super) sum: u32,
-    // Whether the hash is verified. False for a manifest if the defaults that this version's API server applies were
-    // not recorded.
+    /// Whether the hash is verified. False for a manifest if the defaults that this version's API server applies were
+    /// not recorded.
     pub(super) certain: bool,
-    // Whether the hash depends on the controller manager's time zone.
+    /// Whether the hash depends on the controller manager's time zone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) depends_on_zone: bool,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) unknown_fields: Vec<String>,
-    // The fields that this version drops because their feature gate is off.
+    /// The fields that this version drops because their feature gate is off.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) dropped_fields: Vec<String>,
 }
@@ -109,9 +113,9 @@ pub(super) struct HashRow {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HashLabel"))]
 pub(super) struct LabelReport {
     pub(super) label: String,
-    // The largest collisionCount that was tried.
+    /// The largest collisionCount that was tried.
     pub(super) tried_counts: i32,
-    // The versions and collision counts that reproduce the label.
+    /// The versions and collision counts that reproduce the label.
     pub(super) made_by: Vec<LabelMatch>,
     /// The cluster's version, if the label was not reproduced and the cluster is newer than every supported version.
     /// The label then cannot be checked.
@@ -146,10 +150,11 @@ pub(super) struct HashInput {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplatePart"))]
 pub(super) struct PartRow {
     pub(super) field: String,
-    // The field's path in the Go types.
+    /// The field's path in the Go types.
     pub(super) go: String,
     pub(super) start: usize,
     pub(super) end: usize,
+    /// The source of the value: `given` (the input), `rewritten` (the input, normalized), `default` or `zero` (unset).
     pub(super) origin: &'static str,
     #[serde(skip)]
     pub(super) is_leaf: bool,
@@ -160,11 +165,12 @@ pub(super) struct PartRow {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateComparison"))]
 pub(super) struct Comparison {
+    /// The first of the two objects or Kubernetes versions that are compared.
     pub(super) first: String,
     pub(super) second: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) same_hash: Option<bool>,
-    // Whether the Deployment controller's `EqualIgnoreHash` treats the templates as equal.
+    /// Whether the Deployment controller's `EqualIgnoreHash` treats the templates as equal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) equal_for_api: Option<bool>,
     pub(super) differences: Vec<DifferenceRow>,
@@ -176,8 +182,9 @@ pub(super) struct Comparison {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateDifference"))]
 pub(super) struct DifferenceRow {
     pub(super) field: String,
-    // The field's path in the Go types.
+    /// The field's path in the Go types.
     pub(super) go: String,
+    /// The field's part of the first hashed text, if that text has the field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) first: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -285,7 +292,7 @@ impl TemplateReport {
         if !unknown_paths.is_empty() {
             return Err(HashError::UnknownFields(unknown_paths));
         }
-        let mut explanations: Vec<(u32, Explained)> = Vec::new();
+        let mut explanations: Vec<(u32, AnnotatedDump)> = Vec::new();
         for &minor in &options.minors {
             let prepared = prepare(&template, object.form, minor)?;
             self.hashes
@@ -309,8 +316,8 @@ impl TemplateReport {
                 });
             }
         }
-        if let Some((minor, explained)) = explanations.into_iter().next() {
-            self.dump = Some(hash_input(minor, explained));
+        if let Some((minor, explanation)) = explanations.into_iter().next() {
+            self.dump = Some(hash_input(minor, explanation));
         }
         if let Some(label) = &object.hash_label {
             let sources = find_hash_sources(&template, Form::Stored, label, options.most)?;
@@ -325,16 +332,16 @@ impl TemplateReport {
     }
 }
 
-fn hash_row(object: &TemplateObject, prepared: &Prepared, collision_count: Option<i32>) -> HashRow {
+fn hash_row(object: &TemplateObject, prepared: &PreparedTemplate, collision_count: Option<i32>) -> HashRow {
     let hash = prepared.hash(collision_count);
-    let encoded = hash.encoded();
+    let encoded_hash = hash.encoded();
     let name = match object.kind.as_str() {
         "Deployment" => Some(replica_set_name(
             &object.name,
-            &encoded,
+            &encoded_hash,
             truncates_replica_set_names(prepared.minor),
         )),
-        "DaemonSet" => Some(format!("{}-{encoded}", object.name)),
+        "DaemonSet" => Some(format!("{}-{encoded_hash}", object.name)),
         // The ControllerRevision's name hashes its data. The collisionCount defaults to 0 (HS-17, HS-18, HS-22).
         "StatefulSet" => {
             let data = revision_data(prepared, Integers::Float64);
@@ -347,7 +354,7 @@ fn hash_row(object: &TemplateObject, prepared: &Prepared, collision_count: Optio
         kubernetes: format_version(prepared.minor),
         minor: prepared.minor,
         label: hash.label(prepared.minor),
-        hash: encoded,
+        hash: encoded_hash,
         name: name.filter(|_| !object.name.is_empty()),
         sum: hash.sum,
         certain: prepared.certainty() == Certainty::Certain,
@@ -365,10 +372,10 @@ fn label_match(source: HashSource) -> LabelMatch {
     }
 }
 
-fn hash_input(minor: u32, explained: Explained) -> HashInput {
+fn hash_input(minor: u32, explanation: AnnotatedDump) -> HashInput {
     HashInput {
         kubernetes: format_version(minor),
-        parts: explained
+        parts: explanation
             .parts
             .into_iter()
             .map(|part| PartRow {
@@ -385,15 +392,15 @@ fn hash_input(minor: u32, explained: Explained) -> HashInput {
                 is_leaf: part.is_leaf,
             })
             .collect(),
-        text: explained.text,
+        text: explanation.text,
     }
 }
 
 fn difference_row(difference: Difference) -> DifferenceRow {
     let (first, second) = match difference.dumped {
-        Sides::First(text) => (Some(text), None),
-        Sides::Second(text) => (None, Some(text)),
-        Sides::Both(first, second) => (Some(first), Some(second)),
+        DumpedTexts::First(text) => (Some(text), None),
+        DumpedTexts::Second(text) => (None, Some(text)),
+        DumpedTexts::Both(first, second) => (Some(first), Some(second)),
     };
     DifferenceRow {
         field: difference.field,
@@ -410,12 +417,13 @@ fn compare_templates(
     options: &HashOptions,
 ) -> Result<Comparison, HashError> {
     let minor = options.minors.first().copied().unwrap_or(DEFAULT_MINOR);
-    let prepare_and_explain = |object: &TemplateObject| -> Result<(Prepared, Explained), HashError> {
-        let template = object.template.clone()?.without_hash_label();
-        let prepared = prepare(&template, object.form, minor)?;
-        let explained = explain(&prepared, &template)?;
-        Ok((prepared, explained))
-    };
+    let prepare_and_explain =
+        |object: &TemplateObject| -> Result<(PreparedTemplate, AnnotatedDump), HashError> {
+            let template = object.template.clone()?.without_hash_label();
+            let prepared = prepare(&template, object.form, minor)?;
+            let explanation = explain(&prepared, &template)?;
+            Ok((prepared, explanation))
+        };
     let (left, right) = (prepare_and_explain(first)?, prepare_and_explain(second)?);
     Ok(Comparison {
         first: first.reference(),

@@ -67,22 +67,23 @@ pub struct TemplateChange {
     pub after: Option<String>,
 }
 
+/// Builds the history of each controller. A [`Lineage`] has an object's controller and revision number.
 pub(super) fn histories(objects: &[(&TemplateObject, &Lineage)]) -> Vec<RevisionHistory> {
     let mut histories = Vec::new();
     for group in owner_groups(objects) {
-        let sets = &group.replica_sets;
+        let replica_sets = &group.replica_sets;
         let compare = |from: usize, to: usize| RevisionComparison::new(objects[from], objects[to]);
         let mut comparisons = Vec::new();
         for &deployment in &group.deployments {
-            if !sets
+            if !replica_sets
                 .iter()
                 .any(|&set| same_template(objects[set].0, objects[deployment].0))
             {
-                comparisons.push(compare(sets[0], deployment));
+                comparisons.push(compare(replica_sets[0], deployment));
             }
         }
         comparisons.dedup();
-        comparisons.extend(sets.windows(2).map(|pair| compare(pair[1], pair[0])));
+        comparisons.extend(replica_sets.windows(2).map(|pair| compare(pair[1], pair[0])));
         histories.push(RevisionHistory {
             reference: group.owner.reference.clone(),
             comparisons,
@@ -98,16 +99,16 @@ impl RevisionComparison {
         let &(object, lineage) = objects.get(index)?;
         let owner = lineage.owner.as_ref()?;
         let mut groups = owner_groups(objects).into_iter();
-        let sets = groups
+        let replica_sets = groups
             .find(|group| group.owner == owner || group.deployments.contains(&index))?
             .replica_sets;
-        let position = sets.iter().position(|&set| match object.kind.as_str() {
+        let position = replica_sets.iter().position(|&set| match object.kind.as_str() {
             "Deployment" => same_template(objects[set].0, object),
             _ => objects[set].0.name == object.name,
         });
         let (from, to) = match position {
-            Some(position) => (*sets.get(position + 1)?, sets[position]),
-            None => (sets[0], index),
+            Some(position) => (*replica_sets.get(position + 1)?, replica_sets[position]),
+            None => (replica_sets[0], index),
         };
         Some(Self::new(objects[from], objects[to]))
     }
@@ -135,9 +136,9 @@ pub(super) fn same_template(first: &TemplateObject, second: &TemplateObject) -> 
 /// fields that a version does not have.
 fn compare_fields(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<FieldChange>> {
     for minor in (OLDEST_MINOR..=NEWEST_MINOR).rev() {
-        let prepared =
+        let prepare_object =
             |object: &TemplateObject| prepare(object.template.as_ref().ok()?, object.form, minor).ok();
-        let (before, after) = (prepared(from)?, prepared(to)?);
+        let (before, after) = (prepare_object(from)?, prepare_object(to)?);
         if before.unknown.is_empty() && after.unknown.is_empty() {
             return Some(field_changes(&before, &after));
         }
@@ -147,7 +148,7 @@ fn compare_fields(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<Fiel
 
 fn template_change(change: FieldChange) -> TemplateChange {
     // Parse and encode the JSON again to remove Go's escapes for `&`, `<` and `>`, which are common in commands.
-    let json = |value: Value| {
+    let to_json_text = |value: Value| {
         let text = go_json(&value, Integers::Exact);
         serde_json::from_str::<serde_json::Value>(&text).map_or(text, |value| crate::json::to_json(&value))
     };
@@ -160,7 +161,7 @@ fn template_change(change: FieldChange) -> TemplateChange {
             _ if change.reordered => "reordered",
             _ => "changed",
         },
-        before: change.before.map(json),
-        after: change.after.map(json),
+        before: change.before.map(to_json_text),
+        after: change.after.map(to_json_text),
     }
 }

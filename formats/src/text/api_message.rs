@@ -1,7 +1,7 @@
 //! Reproduces the API server's error messages.
 
 use super::validation_message::{
-    DNS_LABEL_PATTERN, label_key_errors, label_value_errors, regex_error, subdomain_error, too_long,
+    DNS_LABEL_PATTERN, label_key_errors, label_value_errors, regex_error, subdomain_error, too_long_error,
 };
 use crate::json::to_json;
 use crate::wire;
@@ -154,24 +154,24 @@ impl StatusFormatter<'_> {
                 self.text(self.object_name())
             ),
         };
-        let mut causes: Vec<String> = Vec::new();
+        let mut messages: Vec<String> = Vec::new();
         for cause in &status.causes {
             // A repeated cause (API-8) is listed once.
             for error in self.cause_messages(cause) {
-                let cause = format!("{}: {error}", wire::field(cause.field));
-                if !causes.contains(&cause) {
-                    causes.push(cause);
+                let message = format!("{}: {error}", wire::field(cause.field));
+                if !messages.contains(&message) {
+                    messages.push(message);
                 }
             }
         }
-        match causes.as_slice() {
+        match messages.as_slice() {
             // An invalid pod update without causes is a forbidden change to the spec, which `Field` cannot name.
             [] if self.kind.graceful && matches!(self.request.verb, Verb::Update(_)) => format!(
                 "{subject} is invalid: spec: Forbidden: pod updates may not change spec.nodeName or \
                  spec.terminationGracePeriodSeconds, and may only add to spec.tolerations or change tolerationSeconds"
             ),
-            [cause] => format!("{subject} is invalid: {cause}"),
-            causes => format!("{subject} is invalid: [{}]", causes.join(", ")),
+            [message] => format!("{subject} is invalid: {message}"),
+            messages => format!("{subject} is invalid: [{}]", messages.join(", ")),
         }
     }
 
@@ -288,8 +288,8 @@ impl StatusFormatter<'_> {
         let form = NameForm::for_kind(&self.cluster.names, self.kind);
         let name = self.text(self.object_name());
         match form {
-            NameForm::Label if field == Field::NameLength => too_long(63, "characters"),
-            _ if field == Field::NameLength => too_long(253, "characters"),
+            NameForm::Label if field == Field::NameLength => too_long_error(63, "characters"),
+            _ if field == Field::NameLength => too_long_error(253, "characters"),
             // A valid subdomain that is not a valid label must contain dots.
             NameForm::Label if NameForm::Subdomain.has_valid_syntax(name) => {
                 "must not contain dots".to_owned()
@@ -344,8 +344,8 @@ impl StatusFormatter<'_> {
         };
         let mut owners: Vec<OwnerReference> = Vec::new();
         for owner in references {
-            let keeps_all = !self.cluster.has(Switch::ApiDuplicateOwnersDropped);
-            if keeps_all || !owners.contains(owner) {
+            let keeps_duplicates = !self.cluster.has(Switch::ApiDuplicateOwnersDropped);
+            if keeps_duplicates || !owners.contains(owner) {
                 owners.push(*owner);
             }
         }
@@ -379,7 +379,7 @@ impl StatusFormatter<'_> {
     }
 
     fn owner_json(&self, reference: &OwnerReference) -> String {
-        let flag = |name: &str, flag: Option<bool>| {
+        let flag_field = |name: &str, flag: Option<bool>| {
             flag.map_or_else(String::new, |flag| format!(",\"{name}\":{flag}"))
         };
         let text = |name: Name| self.quoted(name);
@@ -390,8 +390,8 @@ impl StatusFormatter<'_> {
             text(reference.kind),
             text(reference.name),
             text(reference.uid),
-            flag("controller", reference.controller),
-            flag("blockOwnerDeletion", reference.block_owner_deletion),
+            flag_field("controller", reference.controller),
+            flag_field("blockOwnerDeletion", reference.block_owner_deletion),
         )
     }
 

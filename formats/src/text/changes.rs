@@ -1,7 +1,7 @@
 //! Describes how an object or a garbage collector node changed.
 
 use super::Lang;
-use super::part::{Part, identifier, join_parts, owner, parts};
+use super::part::{Part, identifier, join_parts, owner_part, parts};
 use kubeloupe_core::object::{
     ConditionStatus, Facts, Name, Names, NamespaceFacts, NamespacePhase, NodeFacts, Object, OwnerReference,
     PodFacts, PodPhase, Taint,
@@ -90,10 +90,10 @@ impl Changes<'_> {
     }
 
     fn add_deletion_changes(&mut self, before: &Object, after: &Object) {
-        let grace = after.meta.deletion_grace_period_s.unwrap_or(0);
-        let seconds = [identifier(grace.to_string())];
+        let grace_period_s = after.meta.deletion_grace_period_s.unwrap_or(0);
+        let seconds = [identifier(grace_period_s.to_string())];
         if after.meta.is_deleting() && !before.meta.is_deleting() {
-            if grace > 0 {
+            if grace_period_s > 0 {
                 self.descriptions.push(parts!(
                     self.lang,
                     step_change_deletion_began_with_grace,
@@ -127,7 +127,7 @@ impl Changes<'_> {
         namespace: Name,
     ) {
         let owners: Vec<Vec<Part>> = references
-            .map(|reference| vec![owner(self.names, reference, namespace)])
+            .map(|reference| vec![owner_part(self.names, reference, namespace)])
             .collect();
         self.add(message, owners);
     }
@@ -171,6 +171,7 @@ impl Changes<'_> {
         );
     }
 
+    /// Adds the changes to [`Facts`], the `spec` and `status` fields that the controllers read.
     fn add_facts_changes(&mut self, old: &Facts, new: &Facts) {
         match (old, new) {
             (Facts::Pod(old), Facts::Pod(new)) => self.add_pod_changes(old, new),
@@ -193,25 +194,25 @@ impl Changes<'_> {
             self.descriptions.push(parts!(
                 self.lang,
                 step_change_phase,
-                [phase = [identifier(pod_phase(new.phase))]]
+                [phase = [identifier(phase_name(new.phase))]]
             ));
         }
-        let ready = |facts: &PodFacts| {
+        let ready_status = |facts: &PodFacts| {
             let detail = facts.detail.as_deref()?;
             Some(detail.condition(Name::READY)?.status)
         };
-        self.add_ready_change(ready(old), ready(new));
+        self.add_ready_change(ready_status(old), ready_status(new));
         let conditions = |facts: &PodFacts| facts.detail.as_ref().map(|detail| detail.conditions.clone());
-        if ready(old) == ready(new) && conditions(old) != conditions(new) {
+        if ready_status(old) == ready_status(new) && conditions(old) != conditions(new) {
             self.descriptions
                 .push(parts!(self.lang, step_change_conditions, []));
         }
     }
 
     fn add_node_changes(&mut self, old: &NodeFacts, new: &NodeFacts) {
-        let ready = |facts: &NodeFacts| Some(facts.condition(Name::READY)?.status);
-        self.add_ready_change(ready(old), ready(new));
-        if ready(old) == ready(new) && old.conditions != new.conditions {
+        let ready_status = |facts: &NodeFacts| Some(facts.condition(Name::READY)?.status);
+        self.add_ready_change(ready_status(old), ready_status(new));
+        if ready_status(old) == ready_status(new) && old.conditions != new.conditions {
             self.descriptions
                 .push(parts!(self.lang, step_change_conditions, []));
         }
@@ -282,7 +283,7 @@ pub fn taint_text(names: &Names, taint: &Taint) -> String {
     }
 }
 
-fn pod_phase(phase: PodPhase) -> &'static str {
+fn phase_name(phase: PodPhase) -> &'static str {
     match phase {
         PodPhase::Pending => "Pending",
         PodPhase::Running => "Running",

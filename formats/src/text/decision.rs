@@ -1,7 +1,7 @@
 //! Describes the decisions of the garbage collector and the namespace controller.
 
 use super::effect::Formatter;
-use super::part::{Part, identifier, owner, parts};
+use super::part::{Part, identifier, owner_part, parts};
 use crate::wire;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::sim::{Decision, NamespaceDecision};
@@ -55,7 +55,7 @@ impl Formatter<'_> {
                     self.names.text(reference.api_version),
                     self.names.text(reference.kind)
                 );
-                let owner = [owner(self.names, reference, item.namespace)];
+                let owner = [owner_part(self.names, reference, item.namespace)];
                 parts!(
                     self.lang,
                     step_decided_unmapped,
@@ -63,7 +63,7 @@ impl Formatter<'_> {
                 )
             }
             Decision::ScopeMismatch { reference } => {
-                let owner = [owner(self.names, reference, item.namespace)];
+                let owner = [owner_part(self.names, reference, item.namespace)];
                 parts!(self.lang, step_decided_scope, [object = object, owner = owner])
             }
             Decision::Unreadable => parts!(self.lang, step_decided_unreadable, [object = object]),

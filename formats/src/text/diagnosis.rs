@@ -1,7 +1,7 @@
 //! Describes the findings, blockers and fixes of a diagnosis.
 
 use super::Lang;
-use super::part::{join, object};
+use super::part::{join, object_part};
 use crate::condition;
 use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{
@@ -88,32 +88,53 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
     }
 }
 
-/// Describes what is wrong with an owner reference. `actual` names the objects that it partly matches, if any.
-fn fault_text(fault: ReferenceFault, owner: &str, actual: &str, kind: &str, lang: Lang) -> String {
-    match (fault, !actual.is_empty()) {
+/// Describes what is wrong with an owner reference. `related_objects` names the objects that the reference partly
+/// matches, if any.
+fn fault_text(fault: ReferenceFault, owner: &str, related_objects: &str, kind: &str, lang: Lang) -> String {
+    match (fault, !related_objects.is_empty()) {
         (ReferenceFault::OtherNamespace, _) => tr!(
             lang,
             finding_fault_other_namespace,
             owner = owner,
-            actual = actual
+            actual = related_objects
         ),
         (ReferenceFault::NamespacedOwner, true) => tr!(
             lang,
             finding_fault_namespaced_owner_found,
             owner = owner,
-            actual = actual
+            actual = related_objects
         ),
         (ReferenceFault::NamespacedOwner, false) => tr!(lang, finding_fault_namespaced_owner, owner = owner),
-        (ReferenceFault::WrongKind, _) => tr!(lang, finding_fault_wrong_kind, actual = actual, kind = kind),
-        (ReferenceFault::WrongName, _) => tr!(lang, finding_fault_wrong_name, owner = owner, actual = actual),
+        (ReferenceFault::WrongKind, _) => tr!(
+            lang,
+            finding_fault_wrong_kind,
+            actual = related_objects,
+            kind = kind
+        ),
+        (ReferenceFault::WrongName, _) => tr!(
+            lang,
+            finding_fault_wrong_name,
+            owner = owner,
+            actual = related_objects
+        ),
         (ReferenceFault::WrongApiVersion, _) => tr!(
             lang,
             finding_fault_wrong_api_version,
-            actual = actual,
+            actual = related_objects,
             kind = kind
         ),
-        (ReferenceFault::Recreated, _) => tr!(lang, finding_fault_recreated, owner = owner, actual = actual),
-        (ReferenceFault::WrongUid, _) => tr!(lang, finding_fault_wrong_uid, owner = owner, actual = actual),
+        (ReferenceFault::Recreated, _) => tr!(
+            lang,
+            finding_fault_recreated,
+            owner = owner,
+            actual = related_objects
+        ),
+        (ReferenceFault::WrongUid, _) => tr!(
+            lang,
+            finding_fault_wrong_uid,
+            owner = owner,
+            actual = related_objects
+        ),
         (ReferenceFault::NoUid, _) => tr!(lang, finding_fault_no_uid, owner = owner),
         (ReferenceFault::UnknownKind, _) => tr!(lang, finding_fault_unknown_kind, owner = owner, kind = kind),
         (ReferenceFault::Absent, _) => tr!(lang, finding_fault_absent, owner = owner),
@@ -121,7 +142,7 @@ fn fault_text(fault: ReferenceFault, owner: &str, actual: &str, kind: &str, lang
     }
 }
 
-/// Describes what the object of `link` waits for.
+/// Describes one entry in a finding's chain of blockers: what the entry's object waits for.
 pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     match &link.blocker {
@@ -134,7 +155,7 @@ pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
             tr!(
                 lang,
                 finding_blocker_user,
-                object = object(names, *dependent).text()
+                object = object_part(names, *dependent).text()
             )
         }
         other => blocker(other, cluster, lang),
@@ -144,7 +165,7 @@ pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
 /// Describes what blocks a deletion.
 pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
-    let name_of = |identity: &Identity| join(&[object(names, *identity)]);
+    let name_of = |identity: &Identity| join(&[object_part(names, *identity)]);
     match blocker {
         Blocker::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
@@ -244,7 +265,7 @@ fn cause_text(cause: &Cause, lang: Lang) -> &'static str {
 /// Describes what the dump lacks.
 pub fn missing_data_text(missing_data: &Missing, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
-    let resource = |group: Name, resource: Name| match group {
+    let qualified_resource = |group: Name, resource: Name| match group {
         Name::EMPTY => names.text(resource).to_owned(),
         group => format!("{}.{}", names.text(resource), names.text(group)),
     };
@@ -265,7 +286,7 @@ pub fn missing_data_text(missing_data: &Missing, cluster: &Cluster, lang: Lang) 
         Missing::Content(resources) => {
             let resources: Vec<String> = resources
                 .iter()
-                .map(|&(group, name)| resource(group, name))
+                .map(|&(group, name)| qualified_resource(group, name))
                 .collect();
             tr!(lang, fix_missing_content, resources = resources.join(","))
         }

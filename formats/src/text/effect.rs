@@ -3,8 +3,8 @@
 use super::Lang;
 use super::changes::{node_changes, object_changes};
 use super::event_message::event_message;
-use super::node_effect::node_effect;
-use super::part::{Part, identifier, join, object, owner, parts, text, time};
+use super::node_effect::node_effect_parts;
+use super::part::{Part, identifier, join, object_part, owner_part, parts, text, time_part};
 use super::request::{request_parts, response_parts};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::gc::{GraphChangeKind, Identity, Round};
@@ -128,7 +128,7 @@ impl Formatter<'_> {
                     self.queue_part(*queue),
                     queue_reason_text(*reason, self.lang),
                 );
-                let due = due.map(|due| time(due.0));
+                let due = due.map(|due| time_part(due.0));
                 match (due, failures) {
                     (None, _) => parts!(
                         self.lang,
@@ -272,7 +272,7 @@ impl Formatter<'_> {
                 because: reason,
                 ..
             } => {
-                let owner = [owner(self.names, reference, item.namespace)];
+                let owner = [owner_part(self.names, reference, item.namespace)];
                 let class = class_text(*class, self.lang);
                 let reason = class_reason_text(*reason, self.lang);
                 parts!(
@@ -297,10 +297,10 @@ impl Formatter<'_> {
                 parts!(
                     self.lang,
                     step_waits,
-                    [actor = self.actor_part(*actor), duration = time(delay.0)]
+                    [actor = self.actor_part(*actor), duration = time_part(delay.0)]
                 )
             }
-            Effect::Nodes { effect, .. } => node_effect(effect, self.names, self.lang),
+            Effect::Nodes { effect, .. } => node_effect_parts(effect, self.names, self.lang),
             Effect::DiscoveryRound { round, .. } => vec![text(discovery_round_text(*round, self.lang))],
             Effect::MapperReset { .. } => parts!(self.lang, step_mapper_reset, []),
             Effect::MonitorsStarted { count, .. } => {
@@ -328,10 +328,10 @@ impl Formatter<'_> {
                 parts!(
                     self.lang,
                     step_throttled,
-                    [actor = self.actor_part(*actor), duration = time(delay.0)]
+                    [actor = self.actor_part(*actor), duration = time_part(delay.0)]
                 )
             }
-            Effect::ClockMoved { to } => parts!(self.lang, step_clock_moved, [time = time(to.0)]),
+            Effect::ClockMoved { to } => parts!(self.lang, step_clock_moved, [time = time_part(to.0)]),
         }
     }
 
@@ -372,7 +372,7 @@ impl Formatter<'_> {
     }
 
     pub(super) fn identity_part(&self, identity: Identity) -> [Part; 1] {
-        [object(self.names, identity)]
+        [object_part(self.names, identity)]
     }
 
     fn object_part(&self, object: &Object) -> [Part; 1] {

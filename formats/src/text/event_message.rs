@@ -38,12 +38,14 @@ pub fn event_message(names: &Names, record: &EventRecord) -> String {
             )
         }
         EventReason::PodNodeNotReady => "Node is not ready".to_owned(),
-        EventReason::MarkingForDeletion => format!("Marking for deletion {}", pod_name(names, record)),
-        EventReason::CancellingDeletion => format!("Cancelling deletion of {}", pod_name(names, record)),
+        EventReason::MarkingForDeletion => format!("Marking for deletion {}", pod_description(names, record)),
+        EventReason::CancellingDeletion => {
+            format!("Cancelling deletion of {}", pod_description(names, record))
+        }
     }
 }
 
-fn pod_name(names: &Names, record: &EventRecord) -> String {
+fn pod_description(names: &Names, record: &EventRecord) -> String {
     let pod = record.regarding;
     format!("Pod {}/{}", names.text(pod.namespace), names.text(pod.name))
 }
@@ -87,12 +89,12 @@ pub fn workload_event(
                     name_text(*set)
                 ),
             ),
-            DeploymentEvent::CreateFailed(set, error) => (
+            DeploymentEvent::CreateFailed(replica_set, error) => (
                 "Warning",
                 "ReplicaSetCreateError",
                 format!(
                     "Failed to create new replica set {:?}: {}",
-                    name_text(*set),
+                    name_text(*replica_set),
                     error_text(error)
                 ),
             ),

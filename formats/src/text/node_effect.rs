@@ -1,16 +1,16 @@
 //! Describes the effects of the node lifecycle and taint eviction controllers.
 
 use super::Lang;
-use super::part::{Part, identifier, parts, text, time};
+use super::part::{Part, identifier, parts, text, time_part};
 use kubeloupe_core::nodes::{NodeEffect, Rate, SkipReason, ZoneKey, ZoneState};
 use kubeloupe_core::object::{Name, Names};
 
-pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec<Part> {
-    let node = |name: &Name| [identifier(names.text(*name))];
-    let zone = |key: &ZoneKey| [identifier(zone_name(*key, names))];
-    let state = |state: ZoneState| state_text(state, lang);
-    let number = |number: &dyn ToString| [text(number.to_string())];
-    let pod = |namespace: &Name, name: &Name| {
+pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec<Part> {
+    let node_part = |name: &Name| [identifier(names.text(*name))];
+    let zone_part = |key: &ZoneKey| [identifier(zone_name(*key, names))];
+    let describe_state = |state: ZoneState| zone_state_text(state, lang);
+    let number_part = |number: &dyn ToString| [text(number.to_string())];
+    let pod_part = |namespace: &Name, name: &Name| {
         [identifier(format!(
             "{}/{}",
             names.text(*namespace),
@@ -29,7 +29,11 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
         } => parts!(
             lang,
             node_no_heartbeat,
-            [node = node(name), time = time(since.0), grace = time(grace.0)]
+            [
+                node = node_part(name),
+                time = time_part(since.0),
+                grace = time_part(grace.0)
+            ]
         ),
         NodeEffect::Skipped {
             node: name,
@@ -37,43 +41,51 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
         } => parts!(
             lang,
             node_skipped,
-            [node = node(name)],
+            [node = node_part(name)],
             reason = skip_reason_text(*reason, lang)
         ),
         NodeEffect::LeaseRecorded { node: name, version } => {
             parts!(
                 lang,
                 node_lease_recorded,
-                [node = node(name), version = number(version)]
+                [node = node_part(name), version = number_part(version)]
             )
         }
         NodeEffect::Queued {
             node: name,
             zone: key,
-        } => parts!(lang, node_queued, [node = node(name), zone = zone(key)]),
+        } => parts!(lang, node_queued, [node = node_part(name), zone = zone_part(key)]),
         NodeEffect::Unqueued {
             node: name,
             zone: key,
-        } => parts!(lang, node_unqueued, [node = node(name), zone = zone(key)]),
+        } => parts!(
+            lang,
+            node_unqueued,
+            [node = node_part(name), zone = zone_part(key)]
+        ),
         NodeEffect::Token {
             zone: key,
             node: name,
             tainted,
         } => {
             if *tainted {
-                parts!(lang, node_token, [zone = zone(key), node = node(name)])
+                parts!(lang, node_token, [zone = zone_part(key), node = node_part(name)])
             } else {
-                parts!(lang, node_token_wasted, [zone = zone(key), node = node(name)])
+                parts!(
+                    lang,
+                    node_token_wasted,
+                    [zone = zone_part(key), node = node_part(name)]
+                )
             }
         }
         NodeEffect::ZoneAdded { zone: key, qps } => {
             parts!(
                 lang,
                 node_zone_added,
-                [zone = zone(key), rate = number(&qps.get())]
+                [zone = zone_part(key), rate = number_part(&qps.get())]
             )
         }
-        NodeEffect::ZoneForgotten { zone: key } => parts!(lang, node_zone_forgotten, [zone = zone(key)]),
+        NodeEffect::ZoneForgotten { zone: key } => parts!(lang, node_zone_forgotten, [zone = zone_part(key)]),
         NodeEffect::ZoneChanged {
             zone: key,
             from,
@@ -86,26 +98,28 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
             lang,
             node_zone_changed,
             [
-                zone = zone(key),
+                zone = zone_part(key),
                 rate = [text(rate_text(*qps, *limiter_replaced, lang))]
             ],
-            from = state(*from),
-            to = state(*to),
+            from = describe_state(*from),
+            to = describe_state(*to),
             not_ready = not_ready,
             count = size
         ),
         NodeEffect::MasterDisruptionEntered => parts!(lang, node_master_disruption_entered, []),
         NodeEffect::MasterDisruptionLeft => parts!(lang, node_master_disruption_left, []),
-        NodeEffect::ReadyWritten { node: name, .. } => parts!(lang, node_ready_written, [node = node(name)]),
+        NodeEffect::ReadyWritten { node: name, .. } => {
+            parts!(lang, node_ready_written, [node = node_part(name)])
+        }
         NodeEffect::EvictionSet { namespace, name, at } => {
             parts!(
                 lang,
                 node_eviction_set,
-                [pod = pod(namespace, name), time = time(at.0)]
+                [pod = pod_part(namespace, name), time = time_part(at.0)]
             )
         }
         NodeEffect::EvictionCancelled { namespace, name } => {
-            parts!(lang, node_eviction_cancelled, [pod = pod(namespace, name)])
+            parts!(lang, node_eviction_cancelled, [pod = pod_part(namespace, name)])
         }
         NodeEffect::Heartbeats { leases, statuses } => {
             parts!(lang, node_heartbeats, [], leases = leases, statuses = statuses)
@@ -117,9 +131,9 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
         } => parts!(
             lang,
             node_kubelet_unreachable,
-            [node = node(node_name), pod = pod(namespace, name)]
+            [node = node_part(node_name), pod = pod_part(namespace, name)]
         ),
-        NodeEffect::WouldCrash { node: name } => parts!(lang, node_would_crash, [node = node(name)]),
+        NodeEffect::WouldCrash { node: name } => parts!(lang, node_would_crash, [node = node_part(name)]),
     }
 }
 
@@ -133,7 +147,7 @@ pub fn zone_name(zone: ZoneKey, names: &Names) -> String {
     }
 }
 
-fn state_text(state: ZoneState, lang: Lang) -> &'static str {
+fn zone_state_text(state: ZoneState, lang: Lang) -> &'static str {
     match state {
         ZoneState::Initial => tr!(lang, node_zone_initial),
         ZoneState::Normal => tr!(lang, node_zone_normal),

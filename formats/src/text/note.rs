@@ -141,15 +141,15 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             item,
             why: reason,
         } => {
-            let mut place = describe_place(location, lang);
+            let mut location_text = describe_place(location, lang);
             if let Some(item) = item {
-                place.push_str(lang.comma());
-                place.push_str(&format!("items[{item}]"));
+                location_text.push_str(lang.comma());
+                location_text.push_str(&format!("items[{item}]"));
             }
             tr!(
                 lang,
                 note_skipped,
-                place = place,
+                place = location_text,
                 reason = skip_reason_text(*reason, lang)
             )
         }
@@ -289,8 +289,8 @@ fn not_listed_reason_text(reason: NotListed, lang: Lang) -> String {
     text.to_owned()
 }
 
-/// Describes a version that is older than those compared with upstream, by listing how it is known to differ from the
-/// oldest of them.
+/// Describes a version that is older than [`COMPARED_MINORS`], the versions whose simulation was compared with the
+/// upstream source. Lists the known differences from the oldest compared version.
 fn older_minor_text(minor: u32, lang: Lang) -> String {
     let differences = changes_between(*COMPARED_MINORS.start(), minor)
         .into_iter()
@@ -308,14 +308,14 @@ fn older_minor_text(minor: u32, lang: Lang) -> String {
 pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
     let mut skipped_file_count: usize = 0;
-    let mut reported: SortedSet<(&str, &str)> = SortedSet::new();
-    let mut counts: SortedMap<(&str, &str), u64> = SortedMap::new();
+    let mut summarized_keys: SortedSet<(&str, &str)> = SortedSet::new();
+    let mut skip_counts: SortedMap<(&str, &str), u64> = SortedMap::new();
     for note in notes {
         if let Note::Skipped {
             place, why: reason, ..
         } = note
         {
-            *counts.entry((&place.source, reason.as_str())).or_default() += 1;
+            *skip_counts.entry((&place.source, reason.as_str())).or_default() += 1;
         }
     }
     // List missing input first, so that notes about harmless files do not use up the limit of `MAX_NAMED`.
@@ -336,10 +336,10 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
                 ..
             } => {
                 let key = (location.source.as_str(), reason.as_str());
-                let count = counts.get(&key).copied().unwrap_or(1);
+                let count = skip_counts.get(&key).copied().unwrap_or(1);
                 if count <= MAX_NAMED as u64 {
                     lines.push(describe_note(note, cluster, lang));
-                } else if reported.insert(key) {
+                } else if summarized_keys.insert(key) {
                     lines.push(tr!(
                         lang,
                         note_skipped_more,

@@ -33,7 +33,7 @@ pub fn join(parts: &[Part]) -> String {
 }
 
 /// `Kind namespace/name`, or `Kind name`.
-pub(super) fn object(names: &Names, identity: Identity) -> Part {
+pub(super) fn object_part(names: &Names, identity: Identity) -> Part {
     let (kind, name) = (names.text(identity.kind), names.text(identity.name));
     let text = match identity.namespace {
         Name::EMPTY => format!("{kind} {name}"),
@@ -44,7 +44,7 @@ pub(super) fn object(names: &Names, identity: Identity) -> Part {
 
 /// The owner that `reference` names, for a dependent in `namespace`. It is shown as `Kind name`, because an owner
 /// reference has no namespace.
-pub(super) fn owner(names: &Names, reference: &OwnerReference, namespace: Name) -> Part {
+pub(super) fn owner_part(names: &Names, reference: &OwnerReference, namespace: Name) -> Part {
     let text = format!("{} {}", names.text(reference.kind), names.text(reference.name));
     Part::Object {
         text,
@@ -72,7 +72,8 @@ pub(super) fn join_parts(parts: impl IntoIterator<Item = Vec<Part>>, separator: 
     output
 }
 
-/// Like `tr_parts!`, where each slot is a list of [`Part`]s. Returns one flat list.
+/// Translates a message, like `tr_parts!`, and returns one flat list of [`Part`]s. Each variable in brackets is a slot:
+/// a placeholder that is filled with a list of parts instead of a string.
 macro_rules! parts {
     ($lang:expr, $id:ident, [$($slot:ident = $content:expr),*] $(, $name:ident = $value:expr)*) => {
         $crate::text::part::flatten(
@@ -102,7 +103,7 @@ pub(super) fn flatten(pieces: Vec<Piece<&str>>, slots: &[(&str, &[Part])]) -> Ve
 }
 
 /// A time or duration in nanoseconds, rounded to milliseconds unless that would make it zero: `50ms`, `30.05s`.
-pub(super) fn time(nanoseconds: i64) -> [Part; 1] {
+pub(super) fn time_part(nanoseconds: i64) -> [Part; 1] {
     [text(match nanoseconds.saturating_add(500_000) / 1_000_000 {
         ..=0 => Duration(nanoseconds).to_string(),
         millis @ 1..1000 => format!("{millis}ms"),
@@ -116,8 +117,8 @@ mod tests {
 
     #[test]
     fn times_are_rounded_to_milliseconds() {
-        let times =
-            [0, 1_000, 49_999_999, 999_999_999, 30_050_000_001].map(|nanoseconds| join(&time(nanoseconds)));
+        let times = [0, 1_000, 49_999_999, 999_999_999, 30_050_000_001]
+            .map(|nanoseconds| join(&time_part(nanoseconds)));
         assert_eq!(times, ["0s", "0.000001s", "50ms", "1s", "30.05s"]);
     }
 }

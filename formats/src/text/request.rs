@@ -1,7 +1,7 @@
 //! Describes API requests and responses.
 
 use super::Lang;
-use super::part::{Part, identifier, join, object, parts, text};
+use super::part::{Part, identifier, join, object_part, parts, text};
 use crate::wire;
 use kubeloupe_core::apiserver::{Body, DeleteOptions, Request, Response, Verb};
 use kubeloupe_core::gc::Identity;
@@ -33,7 +33,7 @@ pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> 
             name,
             uid: Name::EMPTY,
         };
-        parts.push(object(names, identity));
+        parts.push(object_part(names, identity));
     }
     let details = match &request.verb {
         Verb::Delete(options) | Verb::DeleteCollection(options) => delete_details(names, options),
@@ -102,7 +102,7 @@ fn delete_details(names: &Names, options: &DeleteOptions) -> Vec<String> {
 
 /// The status code and reason of a response.
 pub(super) fn response_parts(response: &Response, lang: Lang) -> Vec<Part> {
-    let code = match response.reason() {
+    let status_text = match response.reason() {
         Some(reason) => format!("{} {}", response.code, wire::reason(reason)),
         None => response.code.to_string(),
     };
@@ -110,9 +110,9 @@ pub(super) fn response_parts(response: &Response, lang: Lang) -> Vec<Part> {
         Body::List(objects) => parts!(
             lang,
             step_list_response,
-            [status = [identifier(code)]],
+            [status = [identifier(status_text)]],
             count = objects.len()
         ),
-        Body::Object(_) | Body::Status(_) => vec![identifier(code)],
+        Body::Object(_) | Body::Status(_) => vec![identifier(status_text)],
     }
 }

@@ -6,9 +6,10 @@ type Table<T> = &'static [(&'static str, T)];
 
 /// Every rule id with its explanation in English and Simplified Chinese.
 pub const RULES: &[(&str, [&str; 2])] = include!(concat!(env!("OUT_DIR"), "/rule_explanations.rs"));
+/// Each rule's title in both languages, and its location in the Kubernetes source.
 static DETAILS: Table<([&str; 2], Option<UpstreamSource>)> =
     include!(concat!(env!("OUT_DIR"), "/rule_details.rs"));
-static REASONS: Table<[&str; 2]> = include!(concat!(env!("OUT_DIR"), "/rule_reasons.rs"));
+static FORECAST_REASONS: Table<[&str; 2]> = include!(concat!(env!("OUT_DIR"), "/rule_reasons.rs"));
 
 /// A rule's entry in one language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,14 +37,14 @@ pub struct UpstreamSource {
 
 /// Returns a rule's explanation, or `None` if the id is unknown.
 pub fn rule(id: &str, lang: Lang) -> Option<&'static str> {
-    Some(translate(find(RULES, id)?, lang))
+    Some(select_language(find(RULES, id)?, lang))
 }
 
 /// Returns a rule's entry, or `None` if the id is unknown.
 pub fn rule_entry(id: &str, lang: Lang) -> Option<RuleEntry> {
     let (title, upstream) = find(DETAILS, id)?;
     Some(RuleEntry {
-        title: translate(title, lang),
+        title: select_language(title, lang),
         explanation: rule(id, lang)?,
         upstream,
     })
@@ -52,7 +53,7 @@ pub fn rule_entry(id: &str, lang: Lang) -> Option<RuleEntry> {
 /// Returns the reason that a forecast prints for a change made under this rule, or `None` if the rule has no specific
 /// text for it.
 pub(super) fn forecast_reason(id: &str, lang: Lang) -> Option<&'static str> {
-    Some(translate(find(REASONS, id)?, lang))
+    Some(select_language(find(FORECAST_REASONS, id)?, lang))
 }
 
 fn find<T: Copy>(table: Table<T>, id: &str) -> Option<T> {
@@ -62,7 +63,7 @@ fn find<T: Copy>(table: Table<T>, id: &str) -> Option<T> {
         .map(|&(_, value)| value)
 }
 
-fn translate([en, zh]: [&'static str; 2], lang: Lang) -> &'static str {
+fn select_language([en, zh]: [&'static str; 2], lang: Lang) -> &'static str {
     match lang {
         Lang::En => en,
         Lang::Zh => zh,

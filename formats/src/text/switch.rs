@@ -1,7 +1,8 @@
 use super::Lang;
 use kubeloupe_core::versions::Switch;
 
-/// Describes the behaviour with this version [`Switch`] on or off, in one sentence.
+/// Describes in one sentence how Kubernetes behaves with `switch` on or off. A [`Switch`] is a behaviour that differs
+/// between Kubernetes versions.
 pub fn switch(switch: Switch, on: bool, lang: Lang) -> &'static str {
     match switch {
         Switch::GcDeleteUsesResourceVersion if on => tr!(lang, switch_gc_delete_uses_resource_version_on),

@@ -7,7 +7,7 @@ const NAME_PART_PATTERN: &str = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
 
 /// The message for an overlong value. `unit` is `characters` for names and `bytes` for labels,
 /// although the API server counts bytes in both cases.
-pub(super) fn too_long(max: usize, unit: &str) -> String {
+pub(super) fn too_long_error(max: usize, unit: &str) -> String {
     format!("must be no more than {max} {unit}")
 }
 
@@ -31,7 +31,7 @@ pub(super) fn subdomain_error() -> String {
 
 /// All errors in a label key, in the order in which the API server checks for them.
 pub(super) fn label_key_errors(key: &str) -> Vec<String> {
-    let syntax = regex_error(
+    let syntax_error = regex_error(
         "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
         &["MyName", "my.name", "123-abc"],
         NAME_PART_PATTERN,
@@ -41,7 +41,7 @@ pub(super) fn label_key_errors(key: &str) -> Vec<String> {
         None => key,
         Some((_, rest)) if rest.contains('/') => {
             return vec![format!(
-                "a valid label key {syntax} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"
+                "a valid label key {syntax_error} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"
             )];
         }
         Some((prefix, name)) => {
@@ -49,7 +49,7 @@ pub(super) fn label_key_errors(key: &str) -> Vec<String> {
                 errors.push("prefix part must be non-empty".to_owned());
             } else {
                 if prefix.len() > 253 {
-                    errors.push(format!("prefix part {}", too_long(253, "bytes")));
+                    errors.push(format!("prefix part {}", too_long_error(253, "bytes")));
                 }
                 if !NameForm::Subdomain.has_valid_syntax(prefix) {
                     errors.push(format!("prefix part {}", subdomain_error()));
@@ -61,10 +61,10 @@ pub(super) fn label_key_errors(key: &str) -> Vec<String> {
     if name.is_empty() {
         errors.push("name part must be non-empty".to_owned());
     } else if name.len() > 63 {
-        errors.push(format!("name part {}", too_long(63, "bytes")));
+        errors.push(format!("name part {}", too_long_error(63, "bytes")));
     }
     if !is_name_part(name) {
-        errors.push(format!("name part {syntax}"));
+        errors.push(format!("name part {syntax_error}"));
     }
     errors
 }
@@ -72,7 +72,7 @@ pub(super) fn label_key_errors(key: &str) -> Vec<String> {
 pub(super) fn label_value_errors(value: &str) -> Vec<String> {
     let mut errors = Vec::new();
     if value.len() > 63 {
-        errors.push(too_long(63, "bytes"));
+        errors.push(too_long_error(63, "bytes"));
     }
     if !value.is_empty() && !is_name_part(value) {
         errors.push(regex_error(

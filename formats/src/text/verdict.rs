@@ -1,7 +1,7 @@
 //! Describes a forecast's verdicts: the [`ObjectOutcome`] of each object, its reasons and its assumptions.
 
 use super::Lang;
-use super::part::{Part, join, join_parts, object, parts, text};
+use super::part::{Part, join, join_parts, object_part, parts, text};
 use kubeloupe_core::analyse::{Assumption, ExplanationStep, ObjectOutcome, Reason, WaitsFor};
 use kubeloupe_core::object::{Kinds, Name, Names};
 
@@ -59,7 +59,10 @@ pub fn reason_sentence(step: &ExplanationStep, names: &Names, lang: Lang) -> Vec
     if step.refs.is_empty() {
         return vec![description];
     }
-    let objects = step.refs.iter().map(|&identity| vec![object(names, identity)]);
+    let objects = step
+        .refs
+        .iter()
+        .map(|&identity| vec![object_part(names, identity)]);
     parts!(
         lang,
         common_labelled,
@@ -73,12 +76,14 @@ pub fn waits_for(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
         WaitsFor::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
         }
-        WaitsFor::Dependent(identity) | WaitsFor::Instance(identity) => join(&[object(names, *identity)]),
+        WaitsFor::Dependent(identity) | WaitsFor::Instance(identity) => {
+            join(&[object_part(names, *identity)])
+        }
         WaitsFor::Refusal(dependent) => {
             tr!(
                 lang,
                 verdict_waits_refusal,
-                object = object(names, *dependent).text()
+                object = object_part(names, *dependent).text()
             )
         }
         WaitsFor::Kubelet => tr!(lang, verdict_waits_kubelet).to_owned(),

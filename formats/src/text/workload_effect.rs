@@ -2,7 +2,7 @@
 
 use super::effect::Formatter;
 use super::event_message::workload_event;
-use super::part::{Part, identifier, join_parts, object, parts, text};
+use super::part::{Part, identifier, join_parts, object_part, parts, text};
 use crate::epoch::Epoch;
 use crate::wire::workload_message::{MessageContext, sync_error};
 use kubeloupe_core::gc::Identity;
@@ -29,8 +29,8 @@ pub fn workload_key(names: &Names, queue: QueueName, key: Name) -> String {
 impl Formatter<'_> {
     pub(super) fn workload_effect_parts(&self, effect: &WorkloadEffect) -> Vec<Part> {
         let key = self.key_part(effect.queue, effect.key);
-        let number = |number: &dyn ToString| [text(number.to_string())];
-        let error = |error| [text(sync_error(self.context(), Epoch::DEFAULT, error))];
+        let number_part = |number: &dyn ToString| [text(number.to_string())];
+        let error_part = |error| [text(sync_error(self.context(), Epoch::DEFAULT, error))];
         match &effect.what {
             WorkloadEffectKind::Gate { verdict, expected } => {
                 let pending = self.counters_text(expected.as_ref());
@@ -150,7 +150,7 @@ impl Formatter<'_> {
                 collision_count,
             } => {
                 let count = match collision_count {
-                    Some(count) => number(count),
+                    Some(count) => number_part(count),
                     None => [text(tr!(self.lang, workload_no_count))],
                 };
                 parts!(
@@ -181,7 +181,7 @@ impl Formatter<'_> {
                 [
                     object = key,
                     name = [identifier(self.names.text(*name))],
-                    revision = number(revision)
+                    revision = number_part(revision)
                 ]
             ),
             WorkloadEffectKind::Event(event) => {
@@ -197,11 +197,15 @@ impl Formatter<'_> {
                 parts!(
                     self.lang,
                     workload_reported,
-                    [actor = self.actor_part(effect.by), error = error(cause)]
+                    [actor = self.actor_part(effect.by), error = error_part(cause)]
                 )
             }
             WorkloadEffectKind::Failed(cause) => {
-                parts!(self.lang, workload_failed, [object = key, error = error(cause)])
+                parts!(
+                    self.lang,
+                    workload_failed,
+                    [object = key, error = error_part(cause)]
+                )
             }
         }
     }
@@ -213,20 +217,20 @@ impl Formatter<'_> {
         }
     }
 
-    fn counters_text(&self, expected: Option<&ControlleeExpectations>) -> String {
-        match expected {
-            Some(expected) => tr!(
+    fn counters_text(&self, expectations: Option<&ControlleeExpectations>) -> String {
+        match expectations {
+            Some(expectations) => tr!(
                 self.lang,
                 workload_counters,
-                creations = expected.add,
-                deletions = expected.del
+                creations = expectations.add,
+                deletions = expectations.del
             ),
             None => tr!(self.lang, workload_no_counters).to_owned(),
         }
     }
 
     fn pod_part(&self, pod_key: PodKey) -> [Part; 1] {
-        [object(
+        [object_part(
             self.names,
             Identity {
                 api_version: Name::V1,

@@ -49,14 +49,14 @@ impl Module {
 /// Marks fields and arrays `readonly`, for which ts-rs has no option, and puts `separator` before each field.
 fn mark_readonly(body: &str, separator: &str) -> String {
     let mut output = String::new();
-    let mut optional = false;
+    let mut is_optional_field = false;
     for part in body.split_inclusive("*/") {
         let (code, docs) = part.split_at(part.find("/**").unwrap_or(part.len()));
         for token in code.split_whitespace() {
             if token.ends_with(':') {
-                optional = token.ends_with("?:");
+                is_optional_field = token.ends_with("?:");
                 output += &format!("{separator}readonly {}", token.replace('"', ""));
-            } else if optional && token == "null," {
+            } else if is_optional_field && token == "null," {
                 // Drop `| null` from an optional field, because serde omits it instead of writing `null`.
                 output = format!("{},", output.trim_end_matches(" |"));
             } else {

@@ -48,7 +48,7 @@ pub struct VersionChange {
 pub fn version_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
     let mut changes = Vec::new();
     for priority in [1, 2] {
-        for (range, row) in rows(lang) {
+        for (range, row) in switch_rows(lang) {
             let on = is_on(range, to);
             if row.priority == priority && on != is_on(range, from) {
                 changes.push(VersionChange {
@@ -124,11 +124,11 @@ pub struct SwitchReport {
 
 /// Describes every switch.
 pub fn switch_table(lang: Lang) -> Vec<SwitchReport> {
-    rows(lang).into_iter().map(|(_, row)| row).collect()
+    switch_rows(lang).into_iter().map(|(_, row)| row).collect()
 }
 
 /// Every [`Switch`] and [`FixedSwitch`] (which users cannot override), with the versions in which it is on.
-fn rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
+fn switch_rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
     let version_text = |minor: u32| Some(format!("1.{minor}"));
     let mut rows = Vec::new();
     for &switch in Switch::ALL {
@@ -154,7 +154,7 @@ fn rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
         rows.push((switch.on_in(), row));
     }
     for fixed in FIXED_SWITCHES {
-        let (off, on) = describe_fixed(fixed.switch, lang);
+        let (off, on) = describe_fixed_switch(fixed.switch, lang);
         let row = SwitchReport {
             switch: fixed.name,
             since: version_text(fixed.since),
@@ -175,7 +175,7 @@ fn rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
 }
 
 /// The behaviour before and after the change.
-fn describe_fixed(switch: FixedSwitch, lang: Lang) -> (&'static str, &'static str) {
+fn describe_fixed_switch(switch: FixedSwitch, lang: Lang) -> (&'static str, &'static str) {
     match switch {
         FixedSwitch::NodeHealthForgotten => (
             tr!(lang, switch_node_health_forgotten_off),

@@ -1,8 +1,8 @@
 //! The plain-text reports of switches, which are the behaviours that differ between Kubernetes versions.
 
-use super::{SwitchReport, is_on, release_candidate_note, rows};
+use super::{SwitchReport, is_on, release_candidate_note, switch_rows};
 use crate::text::{Lang, describe_note};
-use crate::version_choice::minor_note;
+use crate::version_choice::older_minor_note;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::versions::{COMPARED_MINORS, OnIn, SUPPORTED_MINORS};
@@ -18,7 +18,7 @@ pub fn table_text(lang: Lang) -> String {
         last = COMPARED_MINORS.end()
     )];
     lines.extend(release_candidate_note(*COMPARED_MINORS.end(), lang));
-    let rows = rows(lang);
+    let rows = switch_rows(lang);
     let mut ranges: Vec<OnIn> = Vec::new();
     for (range, _) in &rows {
         if !ranges.contains(range) {
@@ -46,14 +46,14 @@ pub fn table_text(lang: Lang) -> String {
 
 /// Lists the changes from 1.`from` to 1.`to` as plain text.
 pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
-    let (old, new) = (from.to_string(), to.to_string());
-    let mut changes = rows(lang);
+    let (from_text, to_text) = (from.to_string(), to.to_string());
+    let mut changes = switch_rows(lang);
     changes.retain(|(range, _)| is_on(*range, from) != is_on(*range, to));
     let mut lines = Vec::new();
     if changes.is_empty() {
-        lines.push(tr!(lang, versions_same, from = old, to = new));
+        lines.push(tr!(lang, versions_same, from = from_text, to = to_text));
     } else {
-        lines.push(tr!(lang, versions_from_to, from = old, to = new));
+        lines.push(tr!(lang, versions_from_to, from = from_text, to = to_text));
     }
     for (priority, title) in [
         (1, tr!(lang, versions_outcomes)),
@@ -72,7 +72,7 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
             lines.push(format!("{}\n  - {before}\n  + {after}", heading(row, lang)));
         }
     }
-    for note in [from, to].into_iter().filter_map(minor_note) {
+    for note in [from, to].into_iter().filter_map(older_minor_note) {
         lines.push(format!("\n{}", describe_note(&note, &Cluster::default(), lang)));
     }
     lines.extend(release_candidate_note(from.max(to), lang).map(|note| format!("\n{note}")));

@@ -17,11 +17,11 @@ pub fn body(names: &Names, verb: &Verb) -> Option<Value> {
             Some(json!({ "metadata": metadata(names, &create.object.meta, |_| Value::Bool(true)) }))
         }
         Verb::Patch(patch) => Some(patch_body(names, patch)),
-        Verb::Delete(options) | Verb::DeleteCollection(options) => Some(options_body(names, options)),
+        Verb::Delete(options) | Verb::DeleteCollection(options) => Some(delete_options_body(names, options)),
     }
 }
 
-fn options_body(names: &Names, options: &DeleteOptions) -> Value {
+fn delete_options_body(names: &Names, options: &DeleteOptions) -> Value {
     if options.malformed {
         return Value::String(String::new());
     }

@@ -4,9 +4,9 @@ use kubeloupe_core::object::{List, Name, Names, ObjectMeta, OwnerReference, Time
 use kubeloupe_core::sorted::sort_by;
 use serde_json::{Map, Value};
 
-/// Serializes metadata as the API server does, without empty fields, `creationTimestamp` and `managedFields`. `time`
-/// formats `deletionTimestamp`.
-pub fn metadata(names: &Names, meta: &ObjectMeta, time: impl Fn(Time) -> Value) -> Value {
+/// Serializes metadata as the API server does, without empty fields, `creationTimestamp` and `managedFields`.
+/// `format_time` formats `deletionTimestamp`.
+pub fn metadata(names: &Names, meta: &ObjectMeta, format_time: impl Fn(Time) -> Value) -> Value {
     let mut output = Map::new();
     let mut set = |key: &str, value: Value| drop(output.insert(key.to_owned(), value));
     for (key, name) in [
@@ -24,8 +24,8 @@ pub fn metadata(names: &Names, meta: &ObjectMeta, time: impl Fn(Time) -> Value) 
     if meta.generation != 0 {
         set("generation", meta.generation.into());
     }
-    if let Some(deletion) = meta.deletion_timestamp {
-        set("deletionTimestamp", time(deletion));
+    if let Some(deletion_time) = meta.deletion_timestamp {
+        set("deletionTimestamp", format_time(deletion_time));
     }
     if let Some(seconds) = meta.deletion_grace_period_s {
         set("deletionGracePeriodSeconds", seconds.into());
@@ -96,6 +96,7 @@ pub(super) fn read_owner_reference(
     })
 }
 
+/// Reads a list of strings and interns them.
 pub(super) fn read_names(names: &mut Names, list: &JsonField<'_>) -> Result<List<Name>, WireError> {
     list.elements()?.map(|element| element.name(names)).collect()
 }

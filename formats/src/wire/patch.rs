@@ -25,6 +25,7 @@ pub fn read_patch(
             "status" if is_status => patch.pod_phase = read_phase(&field.get("phase"))?,
             "spec" if !is_status => {
                 read_node_spec(names, &field, &mut patch)?;
+                // `touches` records that the patch changes a field that is not simulated.
                 patch.touches = true;
             }
             "apiVersion" | "kind" | "status" => {}

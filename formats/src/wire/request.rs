@@ -57,14 +57,14 @@ fn read_target(cluster: &mut Cluster, request: &JsonField<'_>) -> Result<Target,
     let (kind, api_version) = match (request.get("kind"), request.get("resource")) {
         (kind, resource) if kind.is_null() => {
             let name = resource.text()?.ok_or_else(|| kind.error(WireProblem::Missing))?;
-            let found = resolve(cluster, requested_version, |names, candidate| {
+            let found = resolve_kind(cluster, requested_version, |names, candidate| {
                 names.text(candidate.resource) == name
             });
             found.ok_or_else(|| resource.error(WireProblem::UnknownKind))?
         }
         (kind, _) => {
             let name = kind.text()?.unwrap_or_default();
-            let found = resolve(cluster, requested_version, |names, candidate| {
+            let found = resolve_kind(cluster, requested_version, |names, candidate| {
                 names.text(candidate.kind) == name
             });
             found.ok_or_else(|| kind.error(WireProblem::UnknownKind))?
@@ -87,7 +87,7 @@ fn read_target(cluster: &mut Cluster, request: &JsonField<'_>) -> Result<Target,
 
 /// Finds the kind that satisfies `matches` and has `api_version`, if one is given. Returns it with the version to
 /// request. Returns `None` if no kind matches, or if several do.
-pub fn resolve(
+pub fn resolve_kind(
     cluster: &Cluster,
     api_version: Option<&str>,
     matches: impl Fn(&Names, &kubeloupe_core::object::Kind) -> bool,

@@ -5,7 +5,9 @@ use super::metadata::read_labels;
 use super::template::to_hashable_value;
 use super::workload::{read_i32, read_selector};
 use super::{WireError, WireProblem};
-use kubeloupe_core::hash::{Form, Integers, Prepared, Template, form_of, go_json, prepare, revision_data};
+use kubeloupe_core::hash::{
+    Form, Integers, PreparedTemplate, Template, form_of, go_json, prepare, revision_data,
+};
 use kubeloupe_core::object::{
     Names, RevisionFacts, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus,
 };
@@ -13,7 +15,7 @@ use serde_json::Value;
 use std::sync::Arc;
 
 /// The default of `revisionHistoryLimit`.
-const HISTORY_LIMIT: i32 = 10;
+const DEFAULT_HISTORY_LIMIT: i32 = 10;
 
 /// Reads the simulated fields of a StatefulSet, or of a DaemonSet if `is_daemon_set` is true.
 pub(super) fn read_revision_owner(
@@ -39,7 +41,7 @@ pub(super) fn read_revision_owner(
             template_labels: read_labels(names, &template.get("metadata").get("labels"))?,
             data: revision_data(&prepared, integer_encoding).into(),
             hash_state: prepared.dump_state().0,
-            history_limit: read_i32(&spec.get("revisionHistoryLimit"))?.unwrap_or(HISTORY_LIMIT),
+            history_limit: read_i32(&spec.get("revisionHistoryLimit"))?.unwrap_or(DEFAULT_HISTORY_LIMIT),
             on_delete: spec.get("updateStrategy").get("type").text()? == Some("OnDelete"),
         },
         status: RevisionOwnerStatus {
@@ -74,7 +76,7 @@ fn reencoded_template(data: &Value, minor: u32) -> Option<Arc<str>> {
     Some(revision_data(&prepared, Integers::Float64).into())
 }
 
-fn prepare_template(template: &Value, minor: u32, form: Option<Form>) -> Option<Prepared> {
+fn prepare_template(template: &Value, minor: u32, form: Option<Form>) -> Option<PreparedTemplate> {
     let template = Template::new(to_hashable_value(template)).ok()?;
     prepare(&template, form.unwrap_or_else(|| form_of(&template)), minor).ok()
 }

@@ -78,7 +78,7 @@ pub fn read_template(
 ) -> Result<PodTemplate, WireError> {
     let field = JsonField::new(template, path);
     let (meta, spec) = (field.get("metadata"), field.get("spec"));
-    let hashed = hasher
+    let hashes = hasher
         .hash(&without_hash_label(template))
         .ok_or_else(|| field.error(WireProblem::Expected("a pod template")))?;
     let annotation = meta.get("annotations").get(POD_DELETION_COST);
@@ -102,8 +102,8 @@ pub fn read_template(
                 })
             }),
         },
-        content: hashed.content,
-        hash_state: hashed.state,
+        content: hashes.content,
+        hash_state: hashes.state,
     })
 }
 

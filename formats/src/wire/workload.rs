@@ -89,7 +89,7 @@ pub fn read_deployment<T: TemplateHasher>(
         Some("Recreate") => StrategyKind::Recreate,
         Some(other) => StrategyKind::Other(reader.names.intern(other)),
     };
-    let rolling = strategy.get("rollingUpdate");
+    let rolling_update = strategy.get("rollingUpdate");
     Ok(DeploymentFacts {
         spec: DeploymentSpec {
             replicas: read_i32(&spec.get("replicas"))?.unwrap_or(1),
@@ -98,8 +98,8 @@ pub fn read_deployment<T: TemplateHasher>(
             template: Arc::new(template),
             strategy: Strategy {
                 kind,
-                max_surge: read_int_or_percent(reader.names, &rolling.get("maxSurge"))?,
-                max_unavailable: read_int_or_percent(reader.names, &rolling.get("maxUnavailable"))?,
+                max_surge: read_int_or_percent(reader.names, &rolling_update.get("maxSurge"))?,
+                max_unavailable: read_int_or_percent(reader.names, &rolling_update.get("maxUnavailable"))?,
             },
             revision_history_limit: read_i32(&spec.get("revisionHistoryLimit"))?,
             paused: spec.get("paused").boolean()?.unwrap_or(false),
@@ -124,7 +124,7 @@ pub fn read_deployment<T: TemplateHasher>(
 pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result<PodFacts, WireError> {
     let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
-    let cost = object.get("metadata").get("annotations").get(POD_DELETION_COST);
+    let cost_annotation = object.get("metadata").get("annotations").get(POD_DELETION_COST);
     let mut sidecars = Vec::new();
     for container in spec.get("initContainers").elements()? {
         if container.get("restartPolicy").text()? == Some("Always") {
@@ -161,7 +161,7 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
         termination_grace_period_s: spec.get("terminationGracePeriodSeconds").integer()?.unwrap_or(30),
         detail: Some(Arc::new(PodDetail {
             conditions: conditions.into(),
-            deletion_cost: cost.text()?.map_or(0, deletion_cost),
+            deletion_cost: cost_annotation.text()?.map_or(0, deletion_cost),
             restarts: max_restarts(&status.get("containerStatuses"), &|_| true)?,
             sidecar_restarts: max_restarts(&status.get("initContainerStatuses"), &|name| {
                 sidecars.contains(&name)
@@ -268,7 +268,7 @@ pub fn selector(names: &Names, selector: &LabelSelector) -> Value {
 
 /// Serializes workload conditions as the API server does.
 pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadCondition]) -> Value {
-    let output = conditions.iter().map(|condition| {
+    let elements = conditions.iter().map(|condition| {
         let mut output = Map::new();
         let mut set = |key: &str, value: String| {
             if !value.is_empty() {
@@ -279,15 +279,15 @@ pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadConditi
         set("status", condition.status.text().to_owned());
         set("reason", cluster.names.text(condition.reason).to_owned());
         set("message", condition_message(cluster, epoch, &condition.message));
-        if let Some(at) = condition.last_update {
-            set("lastUpdateTime", epoch.timestamp(at));
+        if let Some(time) = condition.last_update {
+            set("lastUpdateTime", epoch.timestamp(time));
         }
-        if let Some(at) = condition.last_transition {
-            set("lastTransitionTime", epoch.timestamp(at));
+        if let Some(time) = condition.last_transition {
+            set("lastTransitionTime", epoch.timestamp(time));
         }
         Value::Object(output)
     });
-    output.collect()
+    elements.collect()
 }
 
 /// The key of an extra top-level field, not part of the API, that selects the minor version for hashing.
@@ -366,8 +366,8 @@ fn read_facts(
         }
         ("apps", "StatefulSet" | "DaemonSet") => {
             let names = &mut *reader.names;
-            let set = read_revision_owner(names, minor, kind_name == "DaemonSet", object)?;
-            Some(Facts::RevisedSet(Arc::new(set)))
+            let facts = read_revision_owner(names, minor, kind_name == "DaemonSet", object)?;
+            Some(Facts::RevisedSet(Arc::new(facts)))
         }
         ("apps", "ControllerRevision") => Some(Facts::Revision(Arc::new(read_revision(minor, object)?))),
         _ => None,
@@ -389,11 +389,14 @@ pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) 
 
 /// Whether a JSON label selector matches. A missing selector matches everything, and an invalid one nothing.
 pub(crate) fn selector_matches(names: &Names, selector: &Value, labels: &[(Name, Name)]) -> bool {
-    let scratch = &mut Names::default();
-    let labels = labels
-        .iter()
-        .map(|&(key, value)| (scratch.intern(names.text(key)), scratch.intern(names.text(value))));
+    let scratch_names = &mut Names::default();
+    let labels = labels.iter().map(|&(key, value)| {
+        (
+            scratch_names.intern(names.text(key)),
+            scratch_names.intern(names.text(value)),
+        )
+    });
     let labels: Vec<_> = labels.collect();
-    read_selector(scratch, &JsonField::new(selector, "selector"))
+    read_selector(scratch_names, &JsonField::new(selector, "selector"))
         .is_ok_and(|selector| selector.matches(&labels))
 }

@@ -74,7 +74,7 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
         SyncError::Claim(errors) => {
             let messages: Vec<String> = errors.iter().map(|error| sync_error(cx, epoch, error)).collect();
             match messages.as_slice() {
-                [only] => only.clone(),
+                [message] => message.clone(),
                 _ => format!("[{}]", messages.join(", ")),
             }
         }
@@ -217,8 +217,8 @@ fn cannot_adopt_message(cx: MessageContext<'_>, epoch: Epoch, cause: &CannotAdop
 }
 
 /// Formats a time as Go's `Time.String` does, for example `2000-01-01 00:00:00 +0000 UTC`.
-fn go_time(epoch: Epoch, at: Time) -> String {
-    let timestamp = epoch.timestamp(at);
+fn go_time(epoch: Epoch, time: Time) -> String {
+    let timestamp = epoch.timestamp(time);
     timestamp.replace('T', " ").replace('Z', " +0000 UTC")
 }
 

@@ -41,7 +41,7 @@ impl Card {
     /// The placeholder for an object that is gone.
     pub(super) fn for_deleted(cluster: &Cluster, key: ObjectKey, lang: Lang) -> Self {
         Card {
-            kind: cluster.kind(key),
+            kind: cluster.kind_name(key),
             name: cluster.text(key.name),
             tone: Tone::Gone,
             rows: vec![styled(tr!(lang, note_gone), Ink::Deleted)],
@@ -57,20 +57,21 @@ impl Card {
         lang: Lang,
     ) -> Self {
         let (cluster, object) = (&game.level.cluster, &resource.object);
-        let finalizer = |&name| StyledText {
+        let finalizer_row = |&name| StyledText {
             is_finalizer: true,
             ..styled(cluster.text(name), Ink::Text)
         };
-        let mut rows: Vec<StyledText> = object.meta.finalizers.iter().map(finalizer).collect();
-        let owner = &game.level.vocabulary.name;
+        let mut rows: Vec<StyledText> = object.meta.finalizers.iter().map(finalizer_row).collect();
+        let reconciled_name = &game.level.vocabulary.name;
         if object.key() != cluster.object {
             rows = vec![match object.meta.owner_references.is_empty() {
                 true if !cluster.is_child(object) => styled(tr!(lang, note_foreign), Ink::Orphaned),
                 true => styled(tr!(lang, note_no_owner), Ink::Heading),
-                false if state.has_unresolvable_owner(cluster, object) => {
-                    styled(tr!(lang, note_invalid_owner, name = owner), Ink::Deleted)
-                }
-                false => styled(tr!(lang, note_owner, name = owner), Ink::Heading),
+                false if state.has_unresolvable_owner(cluster, object) => styled(
+                    tr!(lang, note_invalid_owner, name = reconciled_name),
+                    Ink::Deleted,
+                ),
+                false => styled(tr!(lang, note_owner, name = reconciled_name), Ink::Heading),
             }];
         } else if rows.is_empty() {
             let ink = if state.buckets.is_empty() {
@@ -83,7 +84,7 @@ impl Card {
         rows.extend(
             resource
                 .status
-                .map(|bucket| styled(format!("status: {}", bucket.name(owner)), Ink::Heading)),
+                .map(|bucket| styled(format!("status: {}", bucket.name(reconciled_name)), Ink::Heading)),
         );
         let is_stale = is_cached && state.is_stale(resource);
         let tags = [
@@ -94,7 +95,7 @@ impl Card {
             is_stale.then(|| styled(tr!(lang, note_stale), Ink::Stuck)),
         ];
         Card {
-            kind: cluster.kind(object.key()),
+            kind: cluster.kind_name(object.key()),
             name: cluster.text(object.meta.name),
             tone: if object.meta.is_deleting() {
                 Tone::Stopping
@@ -127,36 +128,36 @@ impl Card {
         let inset = if layout.is_narrow { 6.0 } else { 12.0 };
         let (x, max_width, size) = (slot.x + inset, slot.width - 2.0 * inset, layout.font_size);
         // `fit` assumes a wider font than the usual ones, so pass it a smaller size.
-        let shortened = |text: &str, size: f64, max_width| fit(text, size * 0.92, max_width);
-        let name = |text, x, y, size| Line {
+        let shorten = |text: &str, size: f64, max_width| fit(text, size * 0.92, max_width);
+        let name_line = |text, x, y, size| Line {
             struck: is_gone,
             ..Line::new(text, x, y, Ink::Text).size(size).bold()
         };
         if layout.is_narrow {
-            let kind = shortened(&self.kind, size, max_width * 0.55);
-            let text = shortened(
+            let kind = shorten(&self.kind, size, max_width * 0.55);
+            let text = shorten(
                 &self.name,
                 size * 1.1,
                 max_width - text_width(&kind, size * 0.92) - 4.0,
             );
             group.text(Line::new(&kind, x, slot.y + 19.0, Ink::Heading).size(size));
-            group.text(name(&text, x + max_width, slot.y + 19.0, size).right());
+            group.text(name_line(&text, x + max_width, slot.y + 19.0, size).right());
         } else {
-            let text = shortened(&self.name, 17.0 * 1.14, max_width);
+            let text = shorten(&self.name, 17.0 * 1.14, max_width);
             group.text(
                 Line::new(
-                    &shortened(&self.kind, size, max_width),
+                    &shorten(&self.kind, size, max_width),
                     x,
                     slot.y + 23.0,
                     Ink::Heading,
                 )
                 .size(size),
             );
-            group.text(name(&text, x, slot.y + 44.0, 17.0));
+            group.text(name_line(&text, x, slot.y + 44.0, 17.0));
         }
         for (index, row) in self.rows.iter().enumerate() {
             let y = slot.y + slot.height + index as f64 * layout.row_height;
-            let text = shortened(&row.text, 13.0, max_width);
+            let text = shorten(&row.text, 13.0, max_width);
             if row.is_finalizer {
                 let width = (text_width(&text, 13.0) + 10.0).min(max_width + 6.0);
                 group.rect(
@@ -185,7 +186,8 @@ impl Card {
 /// The rows for the work queue and for the variables that the program uses. Their number depends only on the program.
 pub(super) fn memory_rows(game: Game<'_>, state: &State, lang: Lang) -> Vec<(String, StyledText)> {
     let (vocabulary, reconcile) = (&game.level.vocabulary, state.reconcile.as_ref());
-    let uses = |is_match: fn(Statement) -> bool| game.program.0.iter().any(|line| is_match(line.statement));
+    let has_statement =
+        |is_match: fn(Statement) -> bool| game.program.0.iter().any(|line| is_match(line.statement));
     let empty = || styled("–", Ink::Heading);
     let version_text = |resource: Option<&Resource>| match resource {
         Some(resource) if state.is_stale(resource) => styled(tr!(lang, note_older_version), Ink::Stuck),
@@ -203,20 +205,20 @@ pub(super) fn memory_rows(game: Game<'_>, state: &State, lang: Lang) -> Vec<(Str
             version_text(reconcile.and_then(|variables| variables.object.as_ref())),
         ),
     ];
-    if uses(|statement| matches!(statement, Statement::Find(_))) {
+    if has_statement(|statement| matches!(statement, Statement::Find(_))) {
         rows.push((
             "child".into(),
             version_text(reconcile.and_then(|variables| variables.child.as_ref())),
         ));
     }
-    if uses(|statement| statement == Statement::UpdateStatus) {
+    if has_statement(|statement| statement == Statement::UpdateStatus) {
         let bucket = reconcile.and_then(|variables| variables.bucket);
         rows.push((
             "bucket".into(),
             bucket.map_or_else(empty, |bucket| styled(bucket.name(&vocabulary.name), Ink::Text)),
         ));
     }
-    if uses(|statement| {
+    if has_statement(|statement| {
         statement == Statement::Expect || statement.condition() == Some(Condition::ExpectationsPending)
     }) {
         let pending = state

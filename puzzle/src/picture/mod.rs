@@ -22,6 +22,7 @@ use layout::{ContentSize, Layout};
 /// The key of the group from which the operator's requests start.
 const OPERATOR_MEMORY_KEY: &str = "memory";
 
+/// Draws the states of a game, and animates the moves between them.
 pub(crate) struct Painter<'a> {
     game: Game<'a>,
     lang: Lang,
@@ -51,7 +52,7 @@ impl<'a> Painter<'a> {
             .get(&cluster.object)
             .into_iter()
             .flat_map(|object| object.meta.finalizers.iter());
-        let finalizers = 1
+        let max_finalizers = 1
             + initial_finalizers
                 .filter(|&&name| name != cluster.finalizer)
                 .count()
@@ -62,7 +63,7 @@ impl<'a> Painter<'a> {
                 .filter(|action| matches!(action, Action::DeleteForeground | Action::AddFinalizer))
                 .count();
         let object_rows =
-            finalizers + usize::from(has_statement(|statement| statement == Statement::UpdateStatus));
+            max_finalizers + usize::from(has_statement(|statement| statement == Statement::UpdateStatus));
         let generates_names = has_statement(|statement| {
             matches!(
                 statement,
@@ -79,14 +80,14 @@ impl<'a> Painter<'a> {
                 .filter(|object| object.key() != cluster.object)
                 .count()
         });
-        let children = child_counts
+        let max_children = child_counts
             .chain([usize::from(cluster.child.is_some()) + usize::from(generates_names)])
             .max();
         let generates_ids =
             has_statement(|statement| statement == Statement::CreateBucket { idempotent: false });
         let content = ContentSize {
             object_rows,
-            children: children.unwrap_or(0),
+            children: max_children.unwrap_or(0),
             buckets: usize::from(level.spec.bucket.is_some()) + usize::from(generates_ids),
             memory_rows: boxes::memory_rows(game, &level.start, lang).len(),
         };
@@ -98,21 +99,21 @@ impl<'a> Painter<'a> {
         Clip::still(self.draw(state, None))
     }
 
-    /// Animates a move: the request travels to its target, and then the state changes. `number` counts the moves.
+    /// Animates a move: the request travels to its target, and then the state changes.
     pub(crate) fn move_clip(
         &self,
         before: &State,
         after: &State,
         report: &MoveReport,
-        number: usize,
+        move_number: usize,
     ) -> Clip {
         let (mut clip, badge) = (Clip::default(), self.request_badge(before, after, report));
         let mut push = |state, previous, show_result, transition| {
             let mut drawing = self.draw(state, previous);
             if let Some(badge) = &badge {
-                self.draw_badge(&mut drawing, badge, show_result, number);
+                self.draw_badge(&mut drawing, badge, show_result, move_number);
             }
-            clip.push(drawing, transition, number, Time::START);
+            clip.push(drawing, transition, move_number, Time::START);
         };
         if badge.is_some() {
             push(before, None, false, Transition::Change(450));
@@ -141,9 +142,9 @@ impl<'a> Painter<'a> {
             ("cache", Some(layout.cache), tr!(lang, place_cache)),
             ("cloud", layout.cloud, tr!(lang, place_cloud)),
         ];
-        for (key, panel, title) in panels {
+        for (panel_key, panel, title) in panels {
             let Some(panel) = panel else { continue };
-            let group = drawing.group(key, 0.0, 0.0);
+            let group = drawing.group(panel_key, 0.0, 0.0);
             group.rect(panel, 12.0, Some(Ink::Panel), Some(Stroke::new(Ink::Line, 1.5)));
             let size = if layout.is_narrow { 13.0 } else { 16.0 };
             let title_position = Point::new(panel.x + layout.padding + 3.0, panel.y + layout.padding + size);
@@ -153,23 +154,23 @@ impl<'a> Painter<'a> {
                     .bold(),
             );
         }
-        for (key, panel, resources, previous_resources) in [
+        for (panel_key, panel, resources, previous_resources) in [
             (
                 "api",
                 layout.api,
-                &state.stored(cluster),
-                &previous.stored(cluster),
+                &state.stored_resources(cluster),
+                &previous.stored_resources(cluster),
             ),
             ("cache", layout.cache, &state.cache, &previous.cache),
         ] {
-            let title = if key == "api" {
+            let title = if panel_key == "api" {
                 tr!(lang, place_api)
             } else {
                 tr!(lang, place_cache)
             };
             let is_child = |resource: &&Resource| resource.object.key() != cluster.object;
             if resources.iter().all(|resource| is_child(&resource)) {
-                let group = drawing.group(format!("{key}-object"), 0.0, 0.0);
+                let group = drawing.group(format!("{panel_key}-object"), 0.0, 0.0);
                 Card::for_deleted(cluster, cluster.object, lang).draw(
                     layout,
                     title,
@@ -182,7 +183,7 @@ impl<'a> Painter<'a> {
                 previous_resources.iter().find(is_child),
                 resources.iter().find(is_child),
             ) {
-                let group = drawing.group(self.group_key(key, &child.object), 0.0, 0.0);
+                let group = drawing.group(self.group_key(panel_key, &child.object), 0.0, 0.0);
                 Card::for_deleted(cluster, child.object.key(), lang).draw(
                     layout,
                     title,
@@ -191,14 +192,14 @@ impl<'a> Painter<'a> {
                 );
             }
             for resource in resources {
-                let mut card = Card::for_resource(self.game, state, resource, key == "cache", lang);
+                let mut card = Card::for_resource(self.game, state, resource, panel_key == "cache", lang);
                 card.is_changed = !previous_resources.iter().any(|old| old.object == resource.object);
                 let slot = layout.slot(panel, self.slot_index(resources, &resource.object));
                 card.draw(
                     layout,
                     title,
                     slot,
-                    drawing.group(self.group_key(key, &resource.object), 0.0, 0.0),
+                    drawing.group(self.group_key(panel_key, &resource.object), 0.0, 0.0),
                 );
             }
         }
@@ -232,10 +233,10 @@ impl<'a> Painter<'a> {
         drawing
     }
 
-    fn group_key(&self, panel: &str, object: &Object) -> String {
+    fn group_key(&self, panel_key: &str, object: &Object) -> String {
         match object.key() == self.game.level.cluster.object {
-            true => format!("{panel}-object"),
-            false => format!("{panel}-{}", object.meta.uid.index()),
+            true => format!("{panel_key}-object"),
+            false => format!("{panel_key}-{}", object.meta.uid.index()),
         }
     }
 
@@ -284,11 +285,14 @@ impl<'a> Painter<'a> {
 
     fn draw_watch(&self, drawing: &mut Drawing, state: &State) {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
-        let (first, watch_label) = (layout.event, tr!(self.lang, place_watch));
+        let (first_event, watch_label) = (layout.event, tr!(self.lang, place_watch));
         let group = drawing.group("watch", 0.0, 0.0);
         let (line, arrowhead) = if layout.is_narrow {
             let (left, right) = (layout.api.x + 24.0, layout.cache.x + layout.cache.width - 24.0);
-            let (top, y) = (layout.api.y + layout.api.height, first.y + first.height / 2.0);
+            let (top, y) = (
+                layout.api.y + layout.api.height,
+                first_event.y + first_event.height / 2.0,
+            );
             let line = vec![(left, top), (left, y), (right, y), (right, top + 8.0)];
             group.text(
                 Line::new(watch_label, right - 10.0, y - 5.0, Ink::Heading)
@@ -304,14 +308,19 @@ impl<'a> Painter<'a> {
                 ],
             )
         } else {
-            let (y, end) = (first.y - 16.0, layout.cache.x - 2.0);
+            let (y, end) = (first_event.y - 16.0, layout.cache.x - 2.0);
             group.text(
-                Line::new(watch_label, first.x + first.width / 2.0, y - 9.0, Ink::Heading)
-                    .size(13.0)
-                    .centred(),
+                Line::new(
+                    watch_label,
+                    first_event.x + first_event.width / 2.0,
+                    y - 9.0,
+                    Ink::Heading,
+                )
+                .size(13.0)
+                .centred(),
             );
             (
-                vec![(first.x, y), (end - 8.0, y)],
+                vec![(first_event.x, y), (end - 8.0, y)],
                 [(end, y), (end - 10.0, y - 5.0), (end - 10.0, y + 5.0)],
             )
         };
@@ -324,12 +333,12 @@ impl<'a> Painter<'a> {
 
         for (index, (change, Resource { object, .. })) in state.events.iter().enumerate().rev() {
             let change = captions::event_type(*change);
-            let (kind, step) = (cluster.kind(object.key()), index as f64);
+            let (kind, step) = (cluster.kind_name(object.key()), index as f64);
             let key = format!("event-{}", object.meta.resource_version);
             let group = drawing.group(
                 key,
-                first.x + step * layout.event_step.x,
-                first.y + step * layout.event_step.y,
+                first_event.x + step * layout.event_step.x,
+                first_event.y + step * layout.event_step.y,
             );
             group
                 .enter_from(self.group_key("api", object))
@@ -340,7 +349,7 @@ impl<'a> Painter<'a> {
                 Rect {
                     x: 0.0,
                     y: 0.0,
-                    ..first
+                    ..first_event
                 },
                 8.0,
                 Some(Ink::WaitingBg),
@@ -352,9 +361,9 @@ impl<'a> Painter<'a> {
                 vec![kind, change.to_owned()]
             };
             for (row, text) in lines.iter().enumerate() {
-                let (text, y) = (fit(text, 12.0, first.width - 4.0), 17.0 + 17.0 * row as f64);
+                let (text, y) = (fit(text, 12.0, first_event.width - 4.0), 17.0 + 17.0 * row as f64);
                 group.text(
-                    Line::new(&text, first.width / 2.0, y, Ink::Text)
+                    Line::new(&text, first_event.width / 2.0, y, Ink::Text)
                         .size(13.0)
                         .centred(),
                 );
@@ -397,9 +406,9 @@ impl<'a> Painter<'a> {
         };
         let index = match call.response.as_object() {
             Some(object) if matches!(call.request.verb, Verb::Create(_)) => {
-                self.slot_index(&after.stored(cluster), object)
+                self.slot_index(&after.stored_resources(cluster), object)
             }
-            Some(object) => self.slot_index(&before.stored(cluster), object),
+            Some(object) => self.slot_index(&before.stored_resources(cluster), object),
             None => usize::from(call.request.target.kind != cluster.object.kind),
         };
         Some(RequestBadge {
@@ -421,7 +430,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn draw_badge(&self, drawing: &mut Drawing, badge: &RequestBadge, show_result: bool, number: usize) {
+    fn draw_badge(&self, drawing: &mut Drawing, badge: &RequestBadge, show_result: bool, move_number: usize) {
         let text = match badge.result.as_ref().filter(|_| show_result) {
             Some(result) => format!("{} {result}", badge.text),
             None => badge.text.clone(),
@@ -431,7 +440,7 @@ impl<'a> Painter<'a> {
             if self.layout.is_narrow { 17.0 } else { 21.0 },
         );
         let x = (badge.target.x + badge.target.width - width - 4.0).max(2.0);
-        let group = drawing.group(format!("request-{number}"), x, badge.target.y - height + 5.0);
+        let group = drawing.group(format!("request-{move_number}"), x, badge.target.y - height + 5.0);
         if let Some(sender_key) = badge.sender_key {
             group.enter_from(sender_key);
         }

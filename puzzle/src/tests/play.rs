@@ -15,7 +15,7 @@ const NARROW: Stage = Stage {
     height: None,
 };
 
-fn open(text: &str, language: &str) -> (Puzzle, Vec<String>) {
+fn open_puzzle(text: &str, language: &str) -> (Puzzle, Vec<String>) {
     let level = level(text);
     (
         Puzzle::read(source(text), language).unwrap(),
@@ -41,7 +41,7 @@ fn assert_well_formed(drawing: &Drawing) {
 fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
     for text in built_in_puzzles() {
         for (language, stage) in [("en", WIDE), ("zh-Hans", NARROW)] {
-            let (puzzle, program) = open(&text, language);
+            let (puzzle, program) = open_puzzle(&text, language);
             let (mut moves, mut heights) = (Vec::new(), BTreeSet::new());
             loop {
                 let turn = puzzle.play(&program, &moves, stage).unwrap();
@@ -64,7 +64,7 @@ fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
 #[test]
 fn a_leak_that_the_operator_will_repair_is_not_the_goal() {
     use Move::*;
-    let (puzzle, program) = open(&puzzle_text(2), "en");
+    let (puzzle, program) = open_puzzle(&puzzle_text(2), "en");
     let mut moves = vec![Act, Deliver, Run, Run, Run, Run];
     let turn = puzzle.play(&program, &moves, WIDE).unwrap();
     assert_eq!(turn.outcome, Outcome::Open);
@@ -82,7 +82,7 @@ fn a_leak_that_the_operator_will_repair_is_not_the_goal() {
 
 #[test]
 fn another_failure_ends_the_run_without_reaching_the_goal() {
-    let (puzzle, program) = open(&puzzle_text(6), "en");
+    let (puzzle, program) = open_puzzle(&puzzle_text(6), "en");
     // The deletion makes the status update fail, so the cleanup does not know the bucket.
     let deletion = [Move::Act, Move::Deliver, Move::Deliver];
     let moves = [&[Move::Run; 6][..], &deletion, &[Move::Run; 6]].concat();
@@ -94,7 +94,7 @@ fn another_failure_ends_the_run_without_reaching_the_goal() {
 
 #[test]
 fn an_event_for_the_object_can_overtake_one_for_its_child() {
-    let (puzzle, program) = open(&puzzle_text(5), "en");
+    let (puzzle, program) = open_puzzle(&puzzle_text(5), "en");
     let moves = [&[Move::Run; 5][..], &[Move::Act, Move::Overtake], &[Move::Run; 5]].concat();
     assert_eq!(
         puzzle.play(&program, &moves, WIDE).unwrap().outcome,
@@ -109,7 +109,7 @@ fn the_last_caption_gives_the_cause() {
         (7, "is invalid"),
         (8, "example.com/backup is lost"),
     ] {
-        let (puzzle, program) = open(&puzzle_text(number), "en");
+        let (puzzle, program) = open_puzzle(&puzzle_text(number), "en");
         let moves = puzzle.search(&program, &[], true).unwrap().finish().moves;
         let caption = puzzle.play(&program, &moves, WIDE).unwrap().caption;
         assert!(caption.contains(cause), "{caption}");
@@ -118,7 +118,7 @@ fn the_last_caption_gives_the_cause() {
 
 #[test]
 fn invalid_programs_and_moves_are_rejected() {
-    let (puzzle, program) = open(&puzzle_text(1), "en");
+    let (puzzle, program) = open_puzzle(&puzzle_text(1), "en");
     let error = |program: &[String], moves: &[Move]| puzzle.play(program, moves, WIDE).err().unwrap();
     assert!(error(&program, &[Move::Run, Move::Collect]).starts_with("Move 2 is not possible"));
     assert!(error(&program, &[Move::Run; 201]).contains("at most 200 moves"));

@@ -13,6 +13,7 @@ use kubeloupe_core::sim::Random;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
+// Fragments from which the tests build programs for the first level.
 const READ: &str = "db = cache.Get(orders)\nif db is missing: return\n";
 const CLEAN_UP: &str =
     "if db is Terminating:\n  cloud.Delete(bucket)\n  api.Update(db, remove finalizer)\n  return\n";
@@ -29,11 +30,11 @@ fn search(level: &Rc<Level>, program: &Program) -> Search {
 }
 
 /// The verdict for a program in the first level.
-fn verdict(parts: &[&str]) -> Verdict {
+fn verdict(fragments: &[&str]) -> Verdict {
     let level = level(&puzzle_text(1));
     search(
         &level,
-        &level.vocabulary.parse(&lines(&parts.concat()), "").unwrap(),
+        &level.vocabulary.parse(&lines(&fragments.concat()), "").unwrap(),
     )
     .finish()
 }
@@ -96,7 +97,7 @@ fn a_reconciler_that_never_settles_fails() {
 fn correct_fixes_that_are_not_listed_pass() {
     let live_read = READ.replace("cache", "api");
     let patch = SET_UP.replace("Update", "PatchWithLock");
-    for parts in [
+    for fragments in [
         [READ, CLEAN_UP, SET_UP, "requeue"],
         [&live_read, CLEAN_UP, &patch, ""],
         [
@@ -106,7 +107,7 @@ fn correct_fixes_that_are_not_listed_pass() {
             "",
         ],
     ] {
-        assert_eq!(verdict(&parts).result, SearchResult::Holds, "{parts:?}");
+        assert_eq!(verdict(&fragments).result, SearchResult::Holds, "{fragments:?}");
     }
 }
 
@@ -161,10 +162,10 @@ impl Explorer {
 fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: usize) {
     let shortest = Explorer::default().explore(Game { level, program }, &level.start, depth);
     let verdict = search(level, program).finish();
-    let merged = (verdict.result == SearchResult::Fails).then_some(verdict.moves.len());
+    let shortest_with_merging = (verdict.result == SearchResult::Fails).then_some(verdict.moves.len());
     assert_eq!(
         shortest,
-        merged.filter(|&length| length <= depth),
+        shortest_with_merging.filter(|&length| length <= depth),
         "{:#?}",
         level.vocabulary.lines(program)
     );

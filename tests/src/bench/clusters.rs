@@ -16,16 +16,16 @@ pub fn empty_cluster() -> Cluster {
 }
 
 /// Looks up a built-in kind.
-pub fn kind(cluster: &mut Cluster, api_version: &str, kind: &str) -> KindId {
+pub fn builtin_kind(cluster: &mut Cluster, api_version: &str, kind: &str) -> KindId {
     let names = Arc::make_mut(&mut cluster.names);
     let (api_version, kind) = (names.intern(api_version), names.intern(kind));
     cluster.kinds.known(api_version, kind).expect("a built-in kind")
 }
 
 /// Generates a ReplicationController that owns `dependents` ConfigMaps, each with `blockOwnerDeletion`.
-pub fn one_owner(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<Object>> {
-    let owner_kind = kind(cluster, "v1", "ReplicationController");
-    let config_map = kind(cluster, "v1", "ConfigMap");
+pub fn owner_with_dependents(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<Object>> {
+    let owner_kind = builtin_kind(cluster, "v1", "ReplicationController");
+    let config_map = builtin_kind(cluster, "v1", "ConfigMap");
     let names = Arc::make_mut(&mut cluster.names);
     let owner = OwnerReference {
         api_version: Name::V1,
@@ -63,14 +63,14 @@ pub fn one_owner(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<Object>> {
 }
 
 /// Generates `deployments` Deployments, each with a ReplicaSet and `pods` running pods.
-pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Arc<Object>> {
+pub fn deployments_with_pods(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Arc<Object>> {
     let kinds = [
-        kind(cluster, "apps/v1", "Deployment"),
-        kind(cluster, "apps/v1", "ReplicaSet"),
-        kind(cluster, "v1", "Pod"),
+        builtin_kind(cluster, "apps/v1", "Deployment"),
+        builtin_kind(cluster, "apps/v1", "ReplicaSet"),
+        builtin_kind(cluster, "v1", "Pod"),
     ];
     let names = Arc::make_mut(&mut cluster.names);
-    let (apps, deployment, replica_set) = (
+    let (apps_v1, deployment_kind_name, replica_set_kind_name) = (
         names.intern("apps/v1"),
         names.intern("Deployment"),
         names.intern("ReplicaSet"),
@@ -93,7 +93,7 @@ pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Ar
             objects.push(Arc::new(Object { kind, meta, facts }));
         };
     let reference = |kind: Name, name: Name, uid: Name| OwnerReference {
-        api_version: apps,
+        api_version: apps_v1,
         kind,
         name,
         uid,
@@ -104,11 +104,11 @@ pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Ar
         let name = names.intern(&format!("d{number}"));
         let uid = names.intern(&format!("uid-d{number}"));
         add_object(kinds[0], name, uid, None, Facts::None);
-        let owner = reference(deployment, name, uid);
+        let owner = reference(deployment_kind_name, name, uid);
         let name = names.intern(&format!("d{number}-rs"));
         let uid = names.intern(&format!("uid-d{number}-rs"));
         add_object(kinds[1], name, uid, Some(owner), Facts::None);
-        let owner = reference(replica_set, name, uid);
+        let owner = reference(replica_set_kind_name, name, uid);
         for pod in 0..pods {
             let name = names.intern(&format!("d{number}-rs-{pod}"));
             let uid = names.intern(&format!("uid-d{number}-rs-{pod}"));
@@ -128,7 +128,7 @@ pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Ar
 pub fn dump_text(deployments: u32, pods: u32) -> String {
     let mut text = String::from("{\n    \"apiVersion\": \"v1\",\n    \"items\": [\n");
     let mut version = 0_u32;
-    let mut first = true;
+    let mut is_first = true;
     let mut add_object = |api_version: &str,
                           kind: &str,
                           name: &str,
@@ -136,7 +136,7 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
                           owner: Option<(&str, &str, &str)>,
                           body: &str| {
         version += 1;
-        if !std::mem::take(&mut first) {
+        if !std::mem::take(&mut is_first) {
             text.push_str(",\n");
         }
         write!(
@@ -166,27 +166,27 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
         );
         add_object("apps/v1", "Deployment", &name, &uid, None, replicas_spec);
         let owner = ("Deployment", name.as_str(), uid.as_str());
-        let (set, set_uid) = (
+        let (replica_set_name, replica_set_uid) = (
             format!("d{number}-58c44d967"),
             format!("{number:08x}-0000-4000-8000-0000000000e0"),
         );
         add_object(
             "apps/v1",
             "ReplicaSet",
-            &set,
-            &set_uid,
+            &replica_set_name,
+            &replica_set_uid,
             Some(owner),
             replicas_spec,
         );
         for pod in 0..pods {
-            let name = format!("{set}-{pod:05}");
+            let name = format!("{replica_set_name}-{pod:05}");
             let uid = format!("{number:08x}-0000-4000-8000-{pod:012x}");
             add_object(
                 "v1",
                 "Pod",
                 &name,
                 &uid,
-                Some(("ReplicaSet", &set, &set_uid)),
+                Some(("ReplicaSet", &replica_set_name, &replica_set_uid)),
                 &pod_spec_and_status,
             );
         }

@@ -1,4 +1,4 @@
-use super::clusters::{empty_cluster, one_owner};
+use super::clusters::{empty_cluster, owner_with_dependents};
 use super::memory::resident_memory;
 use kubeloupe_core::analyse::warm_up;
 use kubeloupe_core::apiserver::{DeleteOptions, Policy, Request, Target, Verb};
@@ -24,7 +24,7 @@ pub struct CollectionCost {
 /// limits.
 pub fn measure_collection(objects: u32) -> CollectionCost {
     let mut cluster = empty_cluster();
-    let stored = one_owner(&mut cluster, objects);
+    let stored = owner_with_dependents(&mut cluster, objects);
     let config = Config {
         watch_latency: Duration::ZERO,
         api_latency: Duration::ZERO,
@@ -33,13 +33,13 @@ pub fn measure_collection(objects: u32) -> CollectionCost {
         ..Config::default()
     };
     let owner = stored[0].key();
-    let before = resident_memory();
+    let memory_before = resident_memory();
     let start = Instant::now();
     let mut world = World::new(config, cluster, 1);
     world.load(stored);
     warm_up(&mut world);
     let warm_up_seconds = start.elapsed().as_secs_f64();
-    let bytes_per_object = match (before, resident_memory()) {
+    let bytes_per_object = match (memory_before, resident_memory()) {
         (Some((before, _)), Some((after, _))) => {
             Some(after.saturating_sub(before) as f64 / f64::from(objects))
         }

@@ -28,12 +28,12 @@ pub fn measure_dump(deployments: u32, pods: u32) -> DumpCost {
         name: "generated.json",
         bytes: text.as_bytes(),
     }];
-    let before = resident_memory();
+    let memory_before = resident_memory();
     let start = Instant::now();
     let forecaster = Forecaster::read(&sources, Config::default(), &Options::default())
         .expect("the generated dump is valid");
     let prepare_seconds = start.elapsed().as_secs_f64();
-    let resident_bytes = before
+    let resident_bytes = memory_before
         .zip(resident_memory())
         .map(|((before, _), (after, _))| after.saturating_sub(before));
     let objects = forecaster.objects().count();

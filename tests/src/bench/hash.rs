@@ -29,11 +29,11 @@ pub fn measure_hashing(id: &str) -> HashCost {
     let row = rows
         .iter()
         .find(|row| row["id"].as_str().is_some_and(|name| name.starts_with(id)));
-    let manifest = crate::replay::template_of(&row.expect("the template exists")["rawTemplate"])
+    let manifest = crate::replay::template_from_json(&row.expect("the template exists")["rawTemplate"])
         .expect("the template is valid");
     let prepared = prepare(&manifest, Form::Manifest, NEWEST_MINOR).expect("the template is valid");
     let stored = Template::new(prepared.encoded()).expect("the template is valid");
-    let per_second = |work: &dyn Fn() -> u32| {
+    let hashes_per_second = |work: &dyn Fn() -> u32| {
         // Keep the fastest run, which other processes disturbed the least.
         let run = || {
             let start = Instant::now();
@@ -46,7 +46,7 @@ pub fn measure_hashing(id: &str) -> HashCost {
         };
         (0..5).map(|_| run()).fold(0.0, f64::max)
     };
-    let seconds = |work: &mut dyn FnMut()| {
+    let fastest_seconds = |work: &mut dyn FnMut()| {
         let run = |work: &mut dyn FnMut()| {
             let start = Instant::now();
             work();
@@ -56,26 +56,26 @@ pub fn measure_hashing(id: &str) -> HashCost {
     };
     HashCost {
         dump_bytes: prepared.dump().len(),
-        stored_per_second: per_second(&|| {
+        stored_per_second: hashes_per_second(&|| {
             let hash = pod_template_hash(&stored, NEWEST_MINOR, None);
             hash.expect("the template is valid").sum
         }),
-        manifest_per_second: per_second(&|| {
+        manifest_per_second: hashes_per_second(&|| {
             let prepared = prepare(&manifest, Form::Manifest, NEWEST_MINOR);
             prepared.expect("the template is valid").hash(None).sum
         }),
-        all_versions_seconds: seconds(&mut || {
+        all_versions_seconds: fastest_seconds(&mut || {
             for minor in OLDEST_MINOR..=NEWEST_MINOR {
                 pod_template_hash(&stored, minor, None).expect("the template is valid");
             }
         }),
-        label_search_seconds: seconds(&mut || {
+        label_search_seconds: fastest_seconds(&mut || {
             assert_eq!(
                 find_hash_sources(&stored, Form::Stored, "5555555555", 20),
                 Ok(Vec::new())
             );
         }),
-        collision_seconds: seconds(&mut || {
+        collision_seconds: fastest_seconds(&mut || {
             let mut search = CollisionSearch::new(&manifest, &stored, Form::Stored, NEWEST_MINOR)
                 .expect("the templates are valid");
             while let SearchState::Searching { .. } = search.run(10_000).expect("the templates are valid") {}

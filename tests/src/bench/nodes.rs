@@ -1,4 +1,4 @@
-use super::clusters::{empty_cluster, kind};
+use super::clusters::{builtin_kind, empty_cluster};
 use super::memory::resident_memory;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::nodes::{NodeFault, ZoneKey};
@@ -32,18 +32,18 @@ pub struct OutageCost {
     /// The number of node monitor passes.
     pub passes: u64,
     /// The number of nodes that got a NoExecute taint.
-    pub tainted: u64,
+    pub tainted_nodes: u64,
     /// The number of pods that taint eviction deleted.
-    pub deleted: u64,
+    pub deleted_pods: u64,
     /// The growth in resident memory, and the peak resident memory of the process.
     pub resident_bytes: Option<(u64, u64)>,
 }
 
 /// Simulates the outage with the garbage collector, the node controllers and the kubelets.
-pub fn measure_outage(size: Outage) -> OutageCost {
-    let before = resident_memory();
+pub fn measure_outage(outage: Outage) -> OutageCost {
+    let memory_before = resident_memory();
     let mut cluster = empty_cluster();
-    let objects = nodes_and_pods(&mut cluster, size);
+    let objects = nodes_and_pods(&mut cluster, outage);
     let mut config = Config::default();
     config.nodes.lifecycle = true;
     config.nodes.taint_eviction = true;
@@ -59,32 +59,35 @@ pub fn measure_outage(size: Outage) -> OutageCost {
     let outage_start = Time::START + Duration::from_secs(30);
     world.run_silently(Schedule::Fair, Some(outage_start), u64::MAX);
     let load_seconds = start.elapsed().as_secs_f64();
-    let (steps, start) = (world.steps(), Instant::now());
+    let (steps_before, start) = (world.steps(), Instant::now());
     let fault = Action::Fault(Fault::Nodes(NodeFault::Zone { zone, down: true }));
     world.apply_silently(&fault).expect("a fault is always possible");
-    world.run_silently(Schedule::Fair, Some(Time::START + size.duration), u64::MAX);
+    world.run_silently(Schedule::Fair, Some(Time::START + outage.duration), u64::MAX);
     let seconds = start.elapsed().as_secs_f64();
     let nodes = world.nodes().expect("the node controllers are enabled");
     let zones = nodes.lifecycle().expect("the controller is enabled").zones();
     OutageCost {
         load_seconds,
         seconds,
-        steps: world.steps() - steps,
+        steps: world.steps() - steps_before,
         passes: nodes.passes().1,
-        tainted: zones.iter().map(|zone| zone.metrics.evictions).sum(),
-        deleted: nodes.eviction().expect("the controller is enabled").deletions(),
+        tainted_nodes: zones.iter().map(|zone| zone.metrics.evictions).sum(),
+        deleted_pods: nodes.eviction().expect("the controller is enabled").deletions(),
         resident_bytes: resident_memory()
-            .zip(before)
+            .zip(memory_before)
             .map(|((now, peak), (before, _))| (now.saturating_sub(before), peak)),
     }
 }
 
-fn nodes_and_pods(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
-    let (node_kind, pod_kind) = (kind(cluster, "v1", "Node"), kind(cluster, "v1", "Pod"));
+fn nodes_and_pods(cluster: &mut Cluster, outage: Outage) -> Vec<Arc<Object>> {
+    let (node_kind, pod_kind) = (
+        builtin_kind(cluster, "v1", "Node"),
+        builtin_kind(cluster, "v1", "Pod"),
+    );
     let names = Arc::make_mut(&mut cluster.names);
     let namespace = names.intern("bench");
     let zones = ["zone-0", "zone-1", "zone-2"].map(|zone| names.intern(zone));
-    let ready = |kind| NodeCondition {
+    let true_condition = |kind| NodeCondition {
         kind,
         status: ConditionStatus::True,
         reason: Name::KUBELET_READY,
@@ -92,7 +95,7 @@ fn nodes_and_pods(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
         last_transition: Some(Time::START),
     };
     let node_facts = Arc::new(NodeFacts {
-        conditions: [ready(Name::READY)].into_iter().collect(),
+        conditions: [true_condition(Name::READY)].into_iter().collect(),
         ..NodeFacts::default()
     });
     let toleration = |key| Toleration {
@@ -134,7 +137,7 @@ fn nodes_and_pods(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
     };
     let mut nodes = Vec::new();
     let mut objects = Vec::new();
-    for number in 0..size.nodes {
+    for number in 0..outage.nodes {
         let name = names.intern(&format!("node-{number}"));
         let uid = names.intern(&format!("uid-node-{number}"));
         let labels = List::from(vec![(Name::ZONE_LABEL, zones[number as usize % 3])]);
@@ -145,7 +148,7 @@ fn nodes_and_pods(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
             facts: Facts::Node(node_facts.clone()),
         }));
     }
-    for number in 0..size.pods {
+    for number in 0..outage.pods {
         let name = names.intern(&format!("pod-{number}"));
         let uid = names.intern(&format!("uid-pod-{number}"));
         objects.push(Arc::new(Object {

@@ -1,4 +1,4 @@
-use super::clusters::{deployments, empty_cluster};
+use super::clusters::{deployments_with_pods, empty_cluster};
 use kubeloupe_core::apiserver::{DeleteOptions, Policy, Request, Target, Verb};
 use kubeloupe_core::sim::{Action, Config, History, Schedule, World};
 use std::time::Instant;
@@ -17,7 +17,7 @@ pub fn measure_rewind(target_steps: usize) -> RewindCost {
     let mut cluster = empty_cluster();
     // Create enough Deployments to reach `target_steps`. Deleting one with 50 pods takes about 350 steps.
     let count = u32::try_from(target_steps / 300 + 1).expect("a small number");
-    let stored = deployments(&mut cluster, count, 50);
+    let stored = deployments_with_pods(&mut cluster, count, 50);
     let owners: Vec<_> = stored
         .iter()
         .filter(|object| object.meta.owner_references.is_empty())

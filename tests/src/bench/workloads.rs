@@ -45,7 +45,7 @@ pub fn measure_rollout(deployments: u32, pods: u32) -> RolloutCost {
     world.assume_namespaces();
     let creation = measure_phase(&mut world, |world| world.load(objects));
     assert_eq!(
-        running_pods(&world),
+        count_running_pods(&world),
         (deployments * pods) as usize,
         "all pods are ready"
     );
@@ -57,7 +57,7 @@ pub fn measure_rollout(deployments: u32, pods: u32) -> RolloutCost {
         }
     });
     assert_eq!(
-        running_pods(&world),
+        count_running_pods(&world),
         (deployments * pods) as usize,
         "all new pods are ready"
     );
@@ -80,7 +80,7 @@ pub fn measure_rollout(deployments: u32, pods: u32) -> RolloutCost {
 }
 
 fn measure_phase(world: &mut World, trigger: impl FnOnce(&mut World)) -> PhaseCost {
-    let (steps, time) = (world.steps(), world.now());
+    let (steps_before, virtual_start) = (world.steps(), world.now());
     let started = Instant::now();
     trigger(world);
     assert!(
@@ -89,14 +89,14 @@ fn measure_phase(world: &mut World, trigger: impl FnOnce(&mut World)) -> PhaseCo
     );
     PhaseCost {
         seconds: started.elapsed().as_secs_f64(),
-        steps: world.steps() - steps,
-        virtual_seconds: (world.now() - time).0 as f64 / 1e9,
+        steps: world.steps() - steps_before,
+        virtual_seconds: (world.now() - virtual_start).0 as f64 / 1e9,
     }
 }
 
-fn running_pods(world: &World) -> usize {
-    let running = |object: &&std::sync::Arc<Object>| matches!(&object.facts, Facts::Pod(pod) if pod.phase == kubeloupe_core::object::PodPhase::Running);
-    world.api().objects().filter(running).count()
+fn count_running_pods(world: &World) -> usize {
+    let is_running = |object: &&std::sync::Arc<Object>| matches!(&object.facts, Facts::Pod(pod) if pod.phase == kubeloupe_core::object::PodPhase::Running);
+    world.api().objects().filter(is_running).count()
 }
 
 fn desired_replicas(object: &Object) -> Option<i32> {

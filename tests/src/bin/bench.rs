@@ -67,8 +67,8 @@ fn main() {
         return println!("| {} |", section(name).rows[row]());
     }
     for section in args.iter().map(|name| section(name)) {
-        let rule = "|---".repeat(section.header.split('|').count());
-        println!("\n## {}\n\n| {} |\n{rule}|", section.title, section.header);
+        let separator = "|---".repeat(section.header.split('|').count());
+        println!("\n## {}\n\n| {} |\n{separator}|", section.title, section.header);
         for row in 0..section.rows.len() {
             let status = Command::new(std::env::current_exe().expect("the program has a path"))
                 .args(["--row", section.name, &row.to_string()])
@@ -149,7 +149,7 @@ fn outage_row(nodes: u32, pods: u32) -> String {
         "{nodes} | {pods} | {} | {} | {} | {}",
         format_time(cost.load_seconds),
         format_time(cost.seconds),
-        cost.deleted,
+        cost.deleted_pods,
         format_memory(cost.resident_bytes.map(|(_, peak)| peak)),
     )
 }

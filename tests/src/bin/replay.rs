@@ -51,7 +51,7 @@ fn print_report(file: &Path, report: &Report) {
         report.passed,
         report.recordings(),
         report.failures.len(),
-        report.compared
+        report.comparisons
     );
     for failure in &report.failures {
         println!("  {}: {}", failure.id, failure.difference.replace('\n', "\n  "));

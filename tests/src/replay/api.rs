@@ -19,7 +19,7 @@ pub fn replay_api(recording: &Value) -> Result<usize, String> {
         cluster: recording_cluster(minor_of(recording)?),
         api: ApiServer::default(),
         symbols: SymbolTable::default(),
-        watched: BTreeMap::new(),
+        watched_objects: BTreeMap::new(),
     };
     let mut earlier_events = replay.create_namespaces()?;
     if recording["kind"] != "Namespace" {
@@ -47,7 +47,7 @@ struct Replay {
     api: ApiServer,
     symbols: SymbolTable,
     /// The objects as reconstructed from all watch events.
-    watched: BTreeMap<ObjectKey, Arc<Object>>,
+    watched_objects: BTreeMap<ObjectKey, Arc<Object>>,
 }
 
 impl Replay {
@@ -80,7 +80,7 @@ impl Replay {
         let request = self.symbols.resolve_request(recorded);
         let mut response = self.send(&request)?;
         let mut events = earlier_events;
-        let first_new = events.len();
+        let first_new_index = events.len();
         events.extend(self.api.take_log());
         if recorded["kind"] == "Namespace" && recorded["verb"] == "delete" {
             apply_recorded_finalizer_order(
@@ -91,7 +91,7 @@ impl Replay {
                 &mut events,
             );
         }
-        self.apply_events(&events[first_new..]);
+        self.apply_events(&events[first_new_index..]);
         compare_exchange(&mut self.symbols, &self.cluster, recorded, &response, &events)
     }
 
@@ -99,8 +99,8 @@ impl Replay {
         for event in events {
             let key = event.object.key();
             match event.change {
-                Change::Added | Change::Modified => self.watched.insert(key, event.object.clone()),
-                Change::Deleted => self.watched.remove(&key),
+                Change::Added | Change::Modified => self.watched_objects.insert(key, event.object.clone()),
+                Change::Deleted => self.watched_objects.remove(&key),
             };
         }
     }
@@ -112,7 +112,7 @@ impl Replay {
             .objects()
             .map(|object| (object.key(), object.clone()))
             .collect();
-        if stored.len() == self.api.len() && stored == self.watched {
+        if stored.len() == self.api.len() && stored == self.watched_objects {
             Ok(())
         } else {
             Err("the watch events do not reproduce the stored objects".to_owned())
@@ -121,7 +121,7 @@ impl Replay {
 
     fn compare_final(&mut self, kind: &Value, recorded: &Value) -> Result<(), String> {
         let kind_name = kind.as_str().ok_or("no kind")?;
-        let (kind, _) = wire::resolve(&self.cluster, None, |names, kind| {
+        let (kind, _) = wire::resolve_kind(&self.cluster, None, |names, kind| {
             names.text(kind.kind) == kind_name
         })
         .ok_or_else(|| format!("{kind_name}: unknown kind"))?;

@@ -3,12 +3,11 @@ use std::path::Path;
 
 /// Replays a file under `tests/recordings` and asserts that every recording matches.
 ///
-/// `recordings` and `compared` are the expected numbers of recordings and of comparisons, so that neither can shrink
-/// unnoticed.
+/// `recordings` and `comparisons` are the expected counts, so that neither can shrink unnoticed.
 ///
 /// # Panics
 /// Panics if a count is wrong, or with the first difference of each recording that does not match.
-pub fn check_recordings(file: impl AsRef<Path>, recordings: usize, compared: usize) -> Report {
+pub fn check_recordings(file: impl AsRef<Path>, recordings: usize, comparisons: usize) -> Report {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("recordings")
         .join(file);
@@ -19,8 +18,8 @@ pub fn check_recordings(file: impl AsRef<Path>, recordings: usize, compared: usi
         .map(|failure| format!("{}: {}\n", failure.id, failure.difference));
     assert!(report.failures.is_empty(), "{}", failures.collect::<String>());
     assert_eq!(
-        (report.passed, report.compared),
-        (recordings, compared),
+        (report.passed, report.comparisons),
+        (recordings, comparisons),
         "{}",
         path.display()
     );

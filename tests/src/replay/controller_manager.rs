@@ -48,18 +48,18 @@ pub fn replay_controller_manager_in_order(recording: &Value, order: Order) -> Re
     let mut replay = Replay::new(recording, order)?;
     for (number, step) in steps.iter().enumerate() {
         replay
-            .step(step, &steps[number..])
+            .replay_step(step, &steps[number..])
             .map_err(|difference| format!("step {number}: {difference}"))?;
     }
-    Ok(replay.compared)
+    Ok(replay.comparisons)
 }
 
 struct Replay {
     world: World,
     symbols: SymbolTable,
     random: Option<Random>,
-    compare_writes: bool,
-    compared: usize,
+    should_compare_writes: bool,
+    comparisons: usize,
 }
 
 impl Replay {
@@ -81,24 +81,24 @@ impl Replay {
             world: World::new(config, recording_cluster(minor), 1),
             symbols: SymbolTable::default(),
             random,
-            compare_writes: recording["writesAgreeInTwoRuns"] == true,
-            compared: 0,
+            should_compare_writes: recording["writesAgreeInTwoRuns"] == true,
+            comparisons: 0,
         };
         for name in NAMESPACES {
             let body = json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name } });
-            replay.request(&json!({ "verb": "create", "kind": "Namespace", "body": body }))?;
+            replay.send_request(&json!({ "verb": "create", "kind": "Namespace", "body": body }))?;
         }
         replay.run_until_quiet()?;
         Ok(replay)
     }
 
     /// Replays one step. `remaining_steps` starts with this step and includes all later ones.
-    fn step(&mut self, step: &Value, remaining_steps: &[Value]) -> Result<(), String> {
+    fn replay_step(&mut self, step: &Value, remaining_steps: &[Value]) -> Result<(), String> {
         let requests = step["requests"].as_array().map_or(&[][..], Vec::as_slice);
         for (number, request) in requests.iter().enumerate() {
-            let result = self.request(request)?;
+            let result = self.send_request(request)?;
             if let Some(uid) = result.created_uid
-                && let Some(symbol) = symbol_of_created(request, number, remaining_steps)
+                && let Some(symbol) = created_uid_symbol(request, number, remaining_steps)
             {
                 self.symbols.bind_uid(&symbol, &uid)?;
             }
@@ -111,13 +111,13 @@ impl Replay {
         }
         let writes = self.run_until_quiet()?;
         self.compare_objects(&step["objects"])?;
-        if self.compare_writes {
+        if self.should_compare_writes {
             self.compare_writes(&step["writes"], &writes)?;
         }
         Ok(())
     }
 
-    fn request(&mut self, recorded: &Value) -> Result<RequestResult, String> {
+    fn send_request(&mut self, recorded: &Value) -> Result<RequestResult, String> {
         let resolved = self.symbols.resolve_request(recorded);
         let request =
             wire::read_request(self.world.cluster_mut(), &resolved).map_err(|error| error.to_string())?;
@@ -156,7 +156,7 @@ impl Replay {
             let quiet_deadline = self.world.last_write().max(since) + QUIET_PERIOD;
             let next = self
                 .next_action()
-                .filter(|action| *action != Action::Advance || self.due_by(quiet_deadline));
+                .filter(|action| *action != Action::Advance || self.has_work_due_by(quiet_deadline));
             let Some(action) = next else {
                 self.apply(&Action::Fault(Fault::Sleep(quiet_deadline)))?;
                 return Ok(writes);
@@ -167,7 +167,7 @@ impl Replay {
         Err(format!("not quiet after {MAX_STEPS} steps"))
     }
 
-    fn due_by(&self, time: Time) -> bool {
+    fn has_work_due_by(&self, time: Time) -> bool {
         self.world.next_due().is_some_and(|due| due <= time)
     }
 
@@ -218,7 +218,7 @@ impl Replay {
             .map(|object| recorded_object(cluster, object));
         let stored: Vec<Value> = stored.filter(|object| object["kind"] != "Namespace").collect();
         let recorded = recorded.as_array().cloned().unwrap_or_default();
-        self.compared += recorded.len();
+        self.comparisons += recorded.len();
         self.symbols.compare(
             "objects",
             &normalized_objects(recorded),
@@ -228,7 +228,7 @@ impl Replay {
 
     fn compare_writes(&mut self, recorded: &Value, simulated: &[Value]) -> Result<(), String> {
         let recorded = recorded.as_array().map_or(&[][..], Vec::as_slice);
-        self.compared += recorded.len();
+        self.comparisons += recorded.len();
         let sorted_lines = |writes: Vec<Value>| {
             let mut lines: Vec<String> = writes.iter().map(Value::to_string).collect();
             lines.sort();
@@ -249,7 +249,7 @@ impl Replay {
         match write {
             Value::Array(items) => items.iter().map(|item| self.normalize(item)).collect(),
             Value::Object(fields) => {
-                let field = |(key, value): (&String, &Value)| {
+                let normalize_field = |(key, value): (&String, &Value)| {
                     let value = match (key.as_str(), value) {
                         ("resourceVersion", _) => Value::Bool(true),
                         ("uid", Value::String(uid)) => self
@@ -260,7 +260,7 @@ impl Replay {
                     };
                     (key.clone(), value)
                 };
-                Value::Object(fields.iter().map(field).collect())
+                Value::Object(fields.iter().map(normalize_field).collect())
             }
             _ => write.clone(),
         }
@@ -294,46 +294,46 @@ fn normalized_objects(mut objects: Vec<Value>) -> Value {
     objects.into()
 }
 
-/// Finds the recording's placeholder (such as `u1`) for the UID of the object that `request` creates. The request is at
+/// Finds the recording's symbol (such as `u1`) for the UID of the object that `request` creates. The request is at
 /// index `number` in the first of `steps`.
 ///
 /// Responses are not recorded, so this searches the objects that exist after the step, then the writes to the object,
 /// then the owner references to it.
-fn symbol_of_created(request: &Value, number: usize, steps: &[Value]) -> Option<String> {
+fn created_uid_symbol(request: &Value, number: usize, steps: &[Value]) -> Option<String> {
     let metadata = &request["body"]["metadata"];
     let (name, namespace) = (&metadata["name"], &metadata["namespace"]);
-    let list = |step: &Value, field: &str| step[field].as_array().cloned().unwrap_or_default();
+    let array_field = |step: &Value, field: &str| step[field].as_array().cloned().unwrap_or_default();
     let step = steps.first()?;
-    let later_requests = list(step, "requests").split_off(number + 1);
-    let recreated = later_requests.iter().any(|other| {
+    let later_requests = array_field(step, "requests").split_off(number + 1);
+    let is_recreated = later_requests.iter().any(|other| {
         other["verb"] == "create"
             && other["kind"] == request["kind"]
             && other["body"]["metadata"]["name"] == *name
             && other["body"]["metadata"]["namespace"] == *namespace
     });
-    let remaining_uid = list(step, "objects").into_iter().find_map(|object| {
+    let uid_after_step = array_field(step, "objects").into_iter().find_map(|object| {
         let metadata = &object["metadata"];
         let is_same_object = object["kind"] == request["kind"]
             && metadata["name"] == *name
             && metadata["namespace"] == *namespace;
         is_same_object.then(|| metadata["uid"].clone())
     });
-    if !recreated && remaining_uid.is_some() {
-        return remaining_uid?.as_str().map(str::to_owned);
+    if !is_recreated && uid_after_step.is_some() {
+        return uid_after_step?.as_str().map(str::to_owned);
     }
     let resource = format!("{}s", request["kind"].as_str()?.to_lowercase());
-    let from_writes = list(step, "writes").into_iter().find_map(|write| {
+    let uid_from_writes = array_field(step, "writes").into_iter().find_map(|write| {
         let is_same_object =
             write["resource"] == resource && write["name"] == *name && write["namespace"] == *namespace;
         let body = &write["body"];
         let uid = [&body["preconditions"]["uid"], &body["metadata"]["uid"]]
             .into_iter()
             .find(|uid| uid.is_string());
-        uid.filter(|uid| is_same_object && Some(*uid) != remaining_uid.as_ref())
+        uid.filter(|uid| is_same_object && Some(*uid) != uid_after_step.as_ref())
             .cloned()
     });
-    let from_references = || {
-        let later_step_requests = steps[1..].iter().flat_map(|step| list(step, "requests"));
+    let uid_from_references = || {
+        let later_step_requests = steps[1..].iter().flat_map(|step| array_field(step, "requests"));
         later_requests
             .iter()
             .cloned()
@@ -344,7 +344,7 @@ fn symbol_of_created(request: &Value, number: usize, steps: &[Value]) -> Option<
                     reference["kind"] == request["kind"]
                         && reference["name"] == *name
                         && reference["apiVersion"] == request["body"]["apiVersion"]
-                        && Some(&reference["uid"]) != remaining_uid.as_ref()
+                        && Some(&reference["uid"]) != uid_after_step.as_ref()
                 };
                 references
                     .iter()
@@ -352,5 +352,8 @@ fn symbol_of_created(request: &Value, number: usize, steps: &[Value]) -> Option<
                     .map(|reference| reference["uid"].clone())
             })
     };
-    from_writes.or_else(from_references)?.as_str().map(str::to_owned)
+    uid_from_writes
+        .or_else(uid_from_references)?
+        .as_str()
+        .map(str::to_owned)
 }

@@ -17,7 +17,7 @@ pub struct Report {
     pub passed: usize,
     pub failures: Vec<Failure>,
     /// The number of calls, steps or passes compared in the recordings that matched.
-    pub compared: usize,
+    pub comparisons: usize,
 }
 
 /// A recording that did not match.
@@ -64,8 +64,8 @@ fn is_recording(path: &Path) -> bool {
 /// Reads a JSON Lines file, decompressing it if its name ends in `.gz`. Each line is one recording.
 pub fn read_recordings(path: &Path) -> io::Result<Vec<Value>> {
     let file = File::open(path)?;
-    let zipped = path.extension().is_some_and(|extension| extension == "gz");
-    let reader: Box<dyn Read> = if zipped {
+    let is_gzipped = path.extension().is_some_and(|extension| extension == "gz");
+    let reader: Box<dyn Read> = if is_gzipped {
         Box::new(MultiGzDecoder::new(file))
     } else {
         Box::new(file)
@@ -102,9 +102,9 @@ pub fn replay_file(path: &Path) -> io::Result<Report> {
             }
         };
         match outcome {
-            Ok(compared) => {
+            Ok(comparisons) => {
                 report.passed += 1;
-                report.compared += compared;
+                report.comparisons += comparisons;
             }
             Err(difference) => {
                 let id = recording["id"]

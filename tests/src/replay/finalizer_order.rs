@@ -16,7 +16,8 @@ pub fn apply_recorded_finalizer_order(
 ) {
     let recorded_events = recorded["watch"].as_array().map_or(&[][..], Vec::as_slice);
     for (recorded, event) in recorded_events.iter().zip(events.iter_mut()) {
-        if let Some(reordered) = reordered(cluster, &recorded["metadata"], &event.object) {
+        if let Some(reordered) = with_recorded_finalizer_order(cluster, &recorded["metadata"], &event.object)
+        {
             if api
                 .get(&reordered.key())
                 .is_some_and(|stored| *stored == event.object)
@@ -31,7 +32,7 @@ pub fn apply_recorded_finalizer_order(
         .get("result")
         .or(recorded_events.last().map(|event| &event["metadata"]));
     if let (Some(result), Body::Object(object)) = (result, &mut response.body)
-        && let Some(reordered) = reordered(cluster, result, object)
+        && let Some(reordered) = with_recorded_finalizer_order(cluster, result, object)
     {
         *object = reordered;
     }
@@ -39,7 +40,11 @@ pub fn apply_recorded_finalizer_order(
 
 /// Returns a copy of `object` with its finalizers in the order recorded in `metadata`. Returns `None` if they are
 /// already in that order, or if `metadata` lists different finalizers.
-fn reordered(cluster: &Cluster, metadata: &Value, object: &Object) -> Option<Arc<Object>> {
+fn with_recorded_finalizer_order(
+    cluster: &Cluster,
+    metadata: &Value,
+    object: &Object,
+) -> Option<Arc<Object>> {
     let recorded = metadata["finalizers"].as_array()?.iter();
     let recorded: Vec<Name> = recorded
         .map(|finalizer| cluster.names.find(finalizer.as_str()?))

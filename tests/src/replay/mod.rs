@@ -26,7 +26,7 @@ pub use finalizer_order::apply_recorded_finalizer_order;
 pub use garbage_collector::replay_garbage_collector;
 pub use hash::{
     replay_collision, replay_encoding, replay_equality, replay_history, replay_names, replay_quantity,
-    replay_revision, replay_stored, replay_template, template_of, value_of,
+    replay_revision, replay_stored, replay_template, template_from_json, value_from_json,
 };
 pub use namespace::replay_namespace;
 pub use nodes::{
@@ -56,32 +56,32 @@ pub struct Format {
 pub const FORMATS: &[Format] = &[
     Format {
         name: "expectations",
-        matches: workloads::detect::expectations,
+        matches: workloads::detect::is_expectations,
         replay: replay_expectations,
     },
     Format {
         name: "slowstart",
-        matches: workloads::detect::slow_start,
+        matches: workloads::detect::is_slow_start,
         replay: replay_slow_start,
     },
     Format {
         name: "pod-ranking",
-        matches: workloads::detect::ranking,
+        matches: workloads::detect::is_ranking,
         replay: replay_ranking,
     },
     Format {
         name: "claim",
-        matches: workloads::detect::claim,
+        matches: workloads::detect::is_claim,
         replay: replay_claim,
     },
     Format {
         name: "deployment-sync",
-        matches: workloads::detect::deployments,
+        matches: workloads::detect::is_deployment,
         replay: replay_deployments,
     },
     Format {
         name: "replicaset-sync",
-        matches: workloads::detect::replica_sets,
+        matches: workloads::detect::is_replica_set,
         replay: replay_replica_sets,
     },
     Format {

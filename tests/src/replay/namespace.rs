@@ -30,17 +30,17 @@ const BROKEN_DISCOVERY: &str = "unable to retrieve the complete list of server A
 pub fn replay_namespace(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut replay = Replay::new(recording)?;
-    let mut compared = 0;
+    let mut call_count = 0;
     for (number, step) in steps.iter().enumerate() {
         let result = match step["do"].as_str() {
             Some("namespace") => replay.compare_initial_state(step),
-            Some("client") => replay.client_request(&step["request"]).map(|()| compared += 1),
-            Some("pass") => replay.replay_pass(step).map(|calls| compared += calls),
+            Some("client") => replay.client_request(&step["request"]).map(|()| call_count += 1),
+            Some("pass") => replay.replay_pass(step).map(|calls| call_count += calls),
             _ => Err("unknown step".to_owned()),
         };
         result.map_err(|difference| format!("step {number}, {}: {difference}", step["do"]))?;
     }
-    Ok(compared)
+    Ok(call_count)
 }
 
 struct Replay {
@@ -74,7 +74,7 @@ impl Replay {
                 let matches = |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
                     names.text(kind.resource) == resource_name
                 };
-                wire::resolve(&cluster, None, matches).map(|(kind, _)| kind)
+                wire::resolve_kind(&cluster, None, matches).map(|(kind, _)| kind)
             })
             .collect();
         let config = Config {
@@ -203,13 +203,13 @@ impl Replay {
         self.start_worker(&mut fx)?;
         let (calls, events) = self.serve_requests(&mut fx);
         self.compare_outcome(step, fx.as_slice())?;
-        let compared = self.compare_calls(&step["calls"], &calls)?;
+        let call_count = self.compare_calls(&step["calls"], &calls)?;
         self.compare_events(&step["watch"], &events)?;
         let rendered = self
             .stored_namespace()
             .map_or(Value::Null, |stored| self.render_namespace(stored));
         self.symbols.compare("namespace", &step["namespace"], &rendered)?;
-        Ok(compared)
+        Ok(call_count)
     }
 
     /// Makes the worker start on the namespace now. The controller waits five seconds before it processes a deleted
@@ -221,20 +221,20 @@ impl Replay {
             .find_by_group(Name::EMPTY, Name::NAMESPACE)
             .ok_or("no kind")?;
         let name = self.cluster.names.find("a").ok_or("no name")?;
-        let mut observed = Object {
+        let mut terminating_namespace = Object {
             kind,
             meta: Default::default(),
             facts: Facts::Namespace(Arc::new(NamespaceFacts::default())),
         };
-        observed.meta.name = name;
-        observed.meta.deletion_timestamp = Some(self.now);
+        terminating_namespace.meta.name = name;
+        terminating_namespace.meta.deletion_timestamp = Some(self.now);
         let mut cx = NamespaceContext {
             cluster: &self.cluster,
             now: Time(self.now.0 - Duration::from_secs(5).0),
             fx: &mut Effects::off(),
         };
         self.controller
-            .observe(Change::Modified, &Arc::new(observed), &mut cx);
+            .observe(Change::Modified, &Arc::new(terminating_namespace), &mut cx);
         let mut cx = NamespaceContext {
             cluster: &self.cluster,
             now: self.now,
@@ -388,15 +388,18 @@ impl Calls {
     fn normalized(mut self, pods_first: bool) -> Self {
         let resource = |call: &Value| call["resource"].as_str().unwrap_or_default().to_owned();
         let is_content = |call: &Value| call["resource"] != "namespaces";
-        let first = self.0.iter().position(is_content).unwrap_or(self.0.len());
-        let length = self.0[first..].iter().take_while(|call| is_content(call)).count();
-        let content = &mut self.0[first..first + length];
+        let content_start = self.0.iter().position(is_content).unwrap_or(self.0.len());
+        let content_length = self.0[content_start..]
+            .iter()
+            .take_while(|call| is_content(call))
+            .count();
+        let content = &mut self.0[content_start..content_start + content_length];
         // With ordered deletion, the leading pod calls stay in place, so a later pod call fails the comparison.
-        let pod_calls = content
+        let pod_call_count = content
             .iter()
             .take_while(|call| pods_first && resource(call) == "pods")
             .count();
-        content[pod_calls..].sort_by_key(resource);
+        content[pod_call_count..].sort_by_key(resource);
         self
     }
 }

@@ -109,8 +109,8 @@ impl SymbolTable {
     fn compare_at(&mut self, path: &str, recorded: &Value, actual: &Value) -> Result<(), String> {
         match (recorded, actual) {
             (Value::Object(recorded), Value::Object(actual)) => {
-                if let Some(extra) = actual.keys().find(|key| !recorded.contains_key(*key)) {
-                    return Err(format!("{path}.{extra}: not recorded"));
+                if let Some(extra_key) = actual.keys().find(|key| !recorded.contains_key(*key)) {
+                    return Err(format!("{path}.{extra_key}: not recorded"));
                 }
                 for (key, recorded) in recorded {
                     let path = format!("{path}.{key}");
@@ -127,8 +127,8 @@ impl SymbolTable {
                         actual.len()
                     ));
                 }
-                for (number, (recorded, actual)) in recorded.iter().zip(actual).enumerate() {
-                    self.compare_at(&format!("{path}[{number}]"), recorded, actual)?;
+                for (index, (recorded, actual)) in recorded.iter().zip(actual).enumerate() {
+                    self.compare_at(&format!("{path}[{index}]"), recorded, actual)?;
                 }
                 Ok(())
             }

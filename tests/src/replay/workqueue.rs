@@ -27,18 +27,18 @@ pub fn replay_workqueue(recording: &Value) -> Result<usize, String> {
         queue: WorkQueue::new(QueueConfig::CONTROLLER),
         now: Time::START,
     };
-    for (number, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         replay
             .step(step)
-            .map_err(|difference| format!("step {number}, {}: {difference}", step["do"]))?;
+            .map_err(|difference| format!("step {index}, {}: {difference}", step["do"]))?;
     }
     Ok(steps.len())
 }
 
 impl Replay {
     fn step(&mut self, step: &Value) -> Result<(), String> {
-        let (input, out) = (&step["do"], &step["out"]);
-        let item = || self.index(&input["item"]);
+        let (input, recorded_output) = (&step["do"], &step["out"]);
+        let item = || self.index_of(&input["item"]);
         let duration = Duration(input["ns"].as_i64().unwrap_or(0));
         let len_before = self.queue.len();
         match input["op"].as_str().unwrap_or_default() {
@@ -50,7 +50,11 @@ impl Replay {
             }
             "addRateLimited" => {
                 let requeue = self.queue.add_rate_limited(item()?, self.now);
-                check_eq("delayNs", requeue.delay.0, out["delayNs"].as_i64().unwrap_or(-1))?;
+                check_eq(
+                    "delayNs",
+                    requeue.delay.0,
+                    recorded_output["delayNs"].as_i64().unwrap_or(-1),
+                )?;
                 if let Added::At(due) = requeue.added
                     && due > self.now + requeue.delay
                 {
@@ -59,7 +63,7 @@ impl Replay {
             }
             "get" => {
                 let item_name = self.queue.take().map(|item| self.items[item].as_str());
-                check_eq("got", item_name, out["got"].as_str())?;
+                check_eq("got", item_name, recorded_output["got"].as_str())?;
             }
             "done" => {
                 let item = item()?;
@@ -72,47 +76,63 @@ impl Replay {
             "advance" => {
                 self.now = self.now + duration;
                 while self.queue.add_due(self.now).is_some() {}
-                self.apply_recorded_tie_order(len_before, out)?;
+                self.apply_recorded_tie_order(len_before, recorded_output)?;
             }
             "shutDown" => self.queue.shut_down(),
             other => return Err(format!("unknown operation {other}")),
         }
-        if let Some(failures) = out["requeues"].as_u64() {
+        if let Some(failures) = recorded_output["requeues"].as_u64() {
             check_eq(
                 "requeues",
-                u64::from(self.queue.failures(self.index(&input["item"])?)),
+                u64::from(self.queue.failures(self.index_of(&input["item"])?)),
                 failures,
             )?;
         }
-        check_eq("nowNs", self.now.0, out["nowNs"].as_i64().unwrap_or(-1))?;
+        check_eq(
+            "nowNs",
+            self.now.0,
+            recorded_output["nowNs"].as_i64().unwrap_or(-1),
+        )?;
         check_eq(
             "len",
             self.queue.len() as u64,
-            out["len"].as_u64().unwrap_or(u64::MAX),
+            recorded_output["len"].as_u64().unwrap_or(u64::MAX),
         )?;
-        check_eq("list", self.names(self.queue.queued()), strings(&out["list"]))?;
+        check_eq(
+            "list",
+            self.item_names(self.queue.queued()),
+            strings(&recorded_output["list"]),
+        )?;
         let dirty = (0..self.items.len()).filter(|&item| self.queue.is_dirty(item));
-        check_eq("dirty", self.names(dirty), strings(&out["dirty"]))?;
+        check_eq(
+            "dirty",
+            self.item_names(dirty),
+            strings(&recorded_output["dirty"]),
+        )?;
         let mut processing = self.queue.processing().to_vec();
         processing.sort_unstable();
-        check_eq("processing", self.names(processing), strings(&out["processing"]))
+        check_eq(
+            "processing",
+            self.item_names(processing),
+            strings(&recorded_output["processing"]),
+        )
     }
 
     /// Reorders items that became due at the same instant to match the recording, because their order is undefined.
     /// Fails if the queue differs from the recording in any other way.
-    fn apply_recorded_tie_order(&mut self, len_before: usize, out: &Value) -> Result<(), String> {
-        let Some(ties) = out["ties"].as_array() else {
+    fn apply_recorded_tie_order(&mut self, len_before: usize, recorded_output: &Value) -> Result<(), String> {
+        let Some(ties) = recorded_output["ties"].as_array() else {
             return Ok(());
         };
         let mut groups = Vec::new();
         for tie in ties {
             groups.push(strings(tie));
         }
-        let recorded = strings(&out["list"]);
-        let simulated = self.names(self.queue.queued());
+        let recorded = strings(&recorded_output["list"]);
+        let simulated = self.item_names(self.queue.queued());
         let label_ties = |list: &[String]| -> Vec<String> {
-            let group = |item: &String| groups.iter().position(|group| group.contains(item));
-            let label = |(index, item): (usize, &String)| match group(item) {
+            let tie_group_of = |item: &String| groups.iter().position(|group| group.contains(item));
+            let label = |(index, item): (usize, &String)| match tie_group_of(item) {
                 Some(group) if index >= len_before => format!("tie {group}"),
                 _ => item.clone(),
             };
@@ -121,7 +141,7 @@ impl Replay {
         check_eq("list with ties", label_ties(&simulated), label_ties(&recorded))?;
         let order: Result<Vec<usize>, String> = recorded
             .iter()
-            .map(|item| self.index(&Value::from(item.as_str())))
+            .map(|item| self.index_of(&Value::from(item.as_str())))
             .collect();
         if self.queue.reorder(&order?) {
             Ok(())
@@ -130,7 +150,7 @@ impl Replay {
         }
     }
 
-    fn index(&self, item: &Value) -> Result<usize, String> {
+    fn index_of(&self, item: &Value) -> Result<usize, String> {
         let name = item.as_str().ok_or("no item")?;
         self.items
             .iter()
@@ -138,7 +158,7 @@ impl Replay {
             .ok_or_else(|| format!("unknown item {name}"))
     }
 
-    fn names(&self, items: impl IntoIterator<Item = usize>) -> Vec<String> {
+    fn item_names(&self, items: impl IntoIterator<Item = usize>) -> Vec<String> {
         items.into_iter().map(|item| self.items[item].clone()).collect()
     }
 }

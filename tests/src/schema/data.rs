@@ -43,40 +43,40 @@ pub struct FieldDefinition {
 
 /// Reads the tables of all supported versions.
 pub fn read_tables() -> io::Result<Tables> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema");
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("schema");
     (OLDEST_MINOR..=NEWEST_MINOR)
         .map(|minor| {
-            let file = File::open(folder.join(format!("1.{minor}.json.gz")))?;
+            let file = File::open(directory.join(format!("1.{minor}.json.gz")))?;
             let table: Value = serde_json::from_reader(GzDecoder::new(file))?;
-            Ok((minor, definitions(&table)))
+            Ok((minor, parse_definitions(&table)))
         })
         .collect()
 }
 
-fn definitions(table: &Value) -> BTreeMap<String, Definition> {
+fn parse_definitions(table: &Value) -> BTreeMap<String, Definition> {
     let types = table["types"].as_object().into_iter().flatten();
     types
         .map(|(name, definition)| {
             let fields = definition["fields"].as_array().into_iter().flatten();
             let definition = Definition {
-                kind: text(definition, "kind"),
-                printed_name: text(definition, "dumpName"),
-                key: text(definition, "key"),
-                element: text(definition, "elem"),
-                fields: fields.map(field_definition).collect(),
+                kind: string_field(definition, "kind"),
+                printed_name: string_field(definition, "dumpName"),
+                key: string_field(definition, "key"),
+                element: string_field(definition, "elem"),
+                fields: fields.map(parse_field).collect(),
             };
             (name.clone(), definition)
         })
         .collect()
 }
 
-fn field_definition(field: &Value) -> FieldDefinition {
+fn parse_field(field: &Value) -> FieldDefinition {
     let flag = |name: &str| field[name].as_bool().unwrap_or(false);
     FieldDefinition {
-        go_name: text(field, "goName"),
-        json_name: text(field, "jsonName"),
-        go_type: text(field, "goType"),
-        printed_type: text(field, "dumpType"),
+        go_name: string_field(field, "goName"),
+        json_name: string_field(field, "jsonName"),
+        go_type: string_field(field, "goType"),
+        printed_type: string_field(field, "dumpType"),
         flags: [
             flag("embedded"),
             flag("inline"),
@@ -86,6 +86,6 @@ fn field_definition(field: &Value) -> FieldDefinition {
     }
 }
 
-fn text(value: &Value, key: &str) -> String {
+fn string_field(value: &Value, key: &str) -> String {
     value[key].as_str().unwrap_or_default().to_owned()
 }

@@ -1,7 +1,7 @@
 //! Generates the core crate's schema table from the Go type definitions of each minor version.
 
-mod compact;
 mod data;
+mod render;
 
-pub use compact::render;
 pub use data::{Definition, FieldDefinition, Tables, read_tables};
+pub use render::render;

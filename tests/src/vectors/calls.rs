@@ -63,11 +63,11 @@ fn format_options(cluster: &Cluster, options: &DeleteOptions) -> Vec<String> {
 
 fn format_patch(table: &ObjectTable, cluster: &Cluster, patch: &Patch) -> Vec<String> {
     let names = &cluster.names;
-    let form = match patch.form {
+    let patch_type = match patch.form {
         PatchForm::Merge => "merge",
         PatchForm::Strategic => "strategic",
     };
-    let mut details = vec![form.to_owned()];
+    let mut details = vec![patch_type.to_owned()];
     if patch.uid.is_some() {
         details.push("uid".to_owned());
     }

@@ -73,13 +73,13 @@ fn parse_config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
         ..Config::default()
     };
     for (field, value) in args.as_object().into_iter().flatten() {
-        let flag = || value.as_bool().ok_or(format!("{field} must be true or false"));
+        let as_bool = || value.as_bool().ok_or(format!("{field} must be true or false"));
         match field.as_str() {
-            "kubelet" => config.kubelet = flag()?,
-            "namespaceController" => config.namespace_controller = flag()?,
-            "garbageCollector" => config.garbage_collector = flag()?,
-            "overallRateLimit" => config.overall_rate_limit = flag()?,
-            "namespaceTotalsMissing" => config.namespace_totals_missing = flag()?,
+            "kubelet" => config.kubelet = as_bool()?,
+            "namespaceController" => config.namespace_controller = as_bool()?,
+            "garbageCollector" => config.garbage_collector = as_bool()?,
+            "overallRateLimit" => config.overall_rate_limit = as_bool()?,
+            "namespaceTotalsMissing" => config.namespace_totals_missing = as_bool()?,
             "absentOwnerCacheSize" => {
                 let size = value.as_u64().and_then(|size| u32::try_from(size).ok());
                 config.absent_owner_cache_size = size.ok_or("absentOwnerCacheSize must be a number")?;
@@ -100,10 +100,10 @@ fn parse_kind(cluster: &Cluster, text: &str) -> Result<KindId, String> {
     let (api_version, kind) = text
         .split_once(' ')
         .ok_or(format!("{text} is not a valid kind"))?;
-    let name = |text: &str| cluster.names.find(text).ok_or(format!("{text} is unknown"));
+    let find_name = |text: &str| cluster.names.find(text).ok_or(format!("{text} is unknown"));
     cluster
         .kinds
-        .known(name(api_version)?, name(kind)?)
+        .known(find_name(api_version)?, find_name(kind)?)
         .ok_or(format!("{text} is unknown"))
 }
 
@@ -124,7 +124,7 @@ impl Harness {
         let table = ObjectTable::read(vector, &mut cluster)?;
         let mut stored = Vec::new();
         for args in vector["api"].as_array().into_iter().flatten() {
-            let (_, mut object) = table.object(&mut cluster, args)?;
+            let (_, mut object) = table.build_object(&mut cluster, args)?;
             if object.meta.resource_version == 0 {
                 object.meta.resource_version = 1 + stored.len() as u64;
             }
@@ -172,10 +172,10 @@ impl Harness {
                     Some(other) => return Err(format!("unknown answer {other}")),
                 };
                 for _ in 0..args["times"].as_u64().unwrap_or(1) {
-                    self.call(&args["of"], injected_error)?;
+                    self.make_worker_call(&args["of"], injected_error)?;
                 }
             }
-            "finish" => while self.call(args, None).is_ok() {},
+            "finish" => while self.make_worker_call(args, None).is_ok() {},
             "request" => {
                 let request = requests::read(&self.table, self.world.cluster_mut(), args)?;
                 self.apply(Action::Client(Box::new(request)))?;
@@ -243,15 +243,17 @@ impl Harness {
                     self.watch_events
                         .push(format!("{change} {}", self.table.format_object(cluster, after)));
                 }
-                Effect::EventRecorded(event) => self.events.push(view::event(&self.table, cluster, event)),
+                Effect::EventRecorded(event) => {
+                    self.events.push(view::format_event(&self.table, cluster, event))
+                }
                 _ => {}
             }
         }
         Ok(())
     }
 
-    fn observe(&mut self, change: Change, args: &Value, process: bool) -> Result<(), String> {
-        let (_, object) = self.table.object(self.world.cluster_mut(), args)?;
+    fn observe(&mut self, change: Change, args: &Value, should_process: bool) -> Result<(), String> {
+        let (_, object) = self.table.build_object(self.world.cluster_mut(), args)?;
         let object = Arc::new(object);
         let key = object.key();
         let old = match change {
@@ -259,13 +261,17 @@ impl Harness {
             Change::Added | Change::Modified => self.observed_objects.insert(key, object.clone()),
         };
         self.world.gc_mut().observe(change, old, object);
-        if process {
+        if should_process {
             self.apply(Action::Graph)?;
         }
         Ok(())
     }
 
-    fn call(&mut self, queue_name: &Value, injected_error: Option<InjectedError>) -> Result<(), String> {
+    fn make_worker_call(
+        &mut self,
+        queue_name: &Value,
+        injected_error: Option<InjectedError>,
+    ) -> Result<(), String> {
         let worker = WorkerId {
             queue: parse_queue_name(queue_name)?,
             number: 0,

@@ -5,13 +5,14 @@
 //! | `discovery` | Sets the discovery response: `lists`, and an `error` that is a string or `{"failed": [groups]}`. |
 //! | `unmapped` | Sets the resources that the REST mapper does not know. |
 //! | `unsyncable` | Sets the resources whose monitors do not sync. |
-//! | `monitors` | Syncs a separate set of monitors to the listed resources. `monitorsByHand` asserts that set. |
+//! | `monitors` | Syncs a second, manually driven set of monitors to the listed resources. See `monitorsByHand`. |
 //! | `run` | Runs for a duration. |
-//! | `assert` | Checks the state. |
+//! | `assert` | Checks the state. `monitorsByHand` lists the resources of the manually driven monitors. |
 
 use super::{check_eq, for_each_step, parse_duration_ns, strings};
 use kubeloupe_core::gc::{
-    Deletable, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync, deletable_resources,
+    DeletableResources, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync,
+    deletable_resources,
 };
 use kubeloupe_core::object::{Duration, Names, Time};
 use kubeloupe_core::sorted::SortedSet;
@@ -24,7 +25,7 @@ struct Harness {
     unmapped: SortedSet<Resource>,
     unsyncable: SortedSet<Resource>,
     manual_monitors: Monitors,
-    sync: ResourceSync,
+    resource_sync: ResourceSync,
     now: Time,
 }
 
@@ -42,7 +43,7 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
         unmapped: SortedSet::new(),
         unsyncable: SortedSet::new(),
         manual_monitors: Monitors::default(),
-        sync: ResourceSync::new(Time::START, Duration(period), Switches::of_minor(minor)),
+        resource_sync: ResourceSync::new(Time::START, Duration(period), Switches::of_minor(minor)),
         now: Time::START,
     };
     for_each_step(vector, |verb, args| harness.step(verb, args))
@@ -71,19 +72,20 @@ impl Harness {
     fn run_for(&mut self, nanos: i64) {
         let end = self.now + Duration(nanos);
         loop {
-            let syncable: Vec<Resource> = self.sync.monitors().resources().collect();
+            let syncable: Vec<Resource> = self.resource_sync.monitors().resources().collect();
             for resource in syncable {
                 if !self.unsyncable.contains(&resource) {
-                    self.sync.set_synced(resource);
+                    self.resource_sync.set_synced(resource);
                 }
             }
             let unmapped = &self.unmapped;
-            self.sync.poll_monitors(self.now);
-            let due = self.sync.next_due();
+            self.resource_sync.poll_monitors(self.now);
+            let due = self.resource_sync.next_due();
             if due <= self.now {
                 let is_mapped = |resource| !unmapped.contains(&resource);
-                let deletable = Deletable::of(&self.names, &self.discovery);
-                self.sync.round(&self.names, &deletable, is_mapped, self.now);
+                let deletable = DeletableResources::from_discovery(&self.names, &self.discovery);
+                self.resource_sync
+                    .round(&self.names, &deletable, is_mapped, self.now);
             } else if due < end {
                 self.now = due;
             } else {
@@ -112,9 +114,14 @@ impl Harness {
         let error = match &args["error"] {
             Value::Null => DiscoveryError::None,
             Value::String(_) => DiscoveryError::Other,
-            failed => {
-                let failed = strings(&failed["failed"])?;
-                DiscoveryError::GroupsFailed(failed.iter().map(|group| self.names.intern(group)).collect())
+            partial_failure => {
+                let failed_groups = strings(&partial_failure["failed"])?;
+                DiscoveryError::GroupsFailed(
+                    failed_groups
+                        .iter()
+                        .map(|group| self.names.intern(group))
+                        .collect(),
+                )
             }
         };
         Ok(Discovery { lists, error })
@@ -138,14 +145,14 @@ impl Harness {
     }
 
     fn format_resources(&self, resources: impl IntoIterator<Item = Resource>) -> Vec<String> {
-        let text = |resource: Resource| {
+        let format_resource = |resource: Resource| {
             format!(
                 "{} {}",
                 self.names.text(resource.api_version),
                 self.names.text(resource.resource)
             )
         };
-        let mut rendered: Vec<String> = resources.into_iter().map(text).collect();
+        let mut rendered: Vec<String> = resources.into_iter().map(format_resource).collect();
         rendered.sort();
         rendered
     }
@@ -164,21 +171,25 @@ impl Harness {
                 )?,
                 "monitors" => check_eq(
                     field,
-                    &self.format_resources(self.sync.monitors().resources()),
+                    &self.format_resources(self.resource_sync.monitors().resources()),
                     &strings(expected)?,
                 )?,
                 "accepted" => check_eq(
                     field,
-                    &self.format_resources(self.sync.accepted().iter().copied()),
+                    &self.format_resources(self.resource_sync.accepted().iter().copied()),
                     &strings(expected)?,
                 )?,
                 "isSynced" => check_eq(
                     field,
-                    &Some(self.sync.monitors().is_synced()),
+                    &Some(self.resource_sync.monitors().is_synced()),
                     &expected.as_bool(),
                 )?,
-                "workersMayRun" => check_eq(field, &Some(self.sync.workers_may_run()), &expected.as_bool())?,
-                "errors" => check_eq(field, &Some(self.sync.errors()), &expected.as_u64())?,
+                "workersMayRun" => check_eq(
+                    field,
+                    &Some(self.resource_sync.workers_may_run()),
+                    &expected.as_bool(),
+                )?,
+                "errors" => check_eq(field, &Some(self.resource_sync.errors()), &expected.as_u64())?,
                 other => return Err(format!("unknown assertion {other}")),
             }
         }

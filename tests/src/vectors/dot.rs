@@ -8,7 +8,7 @@
 //! `uids`. An `assert` step checks `lines`, `edges`, `nodes` or `contains`.
 
 use super::{check_eq, for_each_step, strings};
-use kubeloupe_core::gc::{DotForm, DotNode, Identity, reached_from, write_dot};
+use kubeloupe_core::gc::{DotForm, DotNode, Identity, connected_nodes, write_dot};
 use kubeloupe_core::object::{Names, OwnerReference};
 use serde_json::Value;
 
@@ -34,7 +34,7 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
                 nodes.iter().collect()
             } else {
                 let uids: Vec<_> = uids.iter().map(|uid| names.intern(uid)).collect();
-                reached_from(&nodes, &uids)
+                connected_nodes(&nodes, &uids)
             };
             text = write_dot(&names, &selected, form);
             Ok(())
@@ -81,9 +81,9 @@ fn read_identity(names: &mut Names, value: &Value) -> Identity {
 }
 
 fn link_dependents(nodes: &mut [DotNode]) {
-    for number in 0..nodes.len() {
-        let dependent = nodes[number].identity.uid;
-        for owner in nodes[number].owners.clone().iter() {
+    for index in 0..nodes.len() {
+        let dependent = nodes[index].identity.uid;
+        for owner in nodes[index].owners.clone().iter() {
             if let Some(node) = nodes.iter_mut().find(|node| node.identity.uid == owner.uid) {
                 node.dependents.push(dependent);
             }

@@ -128,7 +128,7 @@ fn check_each_node(
     harness: &mut Harness,
     field: &str,
     expected: &Value,
-    actual: impl Fn(&mut Harness, &str) -> Result<Vec<String>, String>,
+    get_actual: impl Fn(&mut Harness, &str) -> Result<Vec<String>, String>,
     any_order: bool,
 ) -> Result<(), String> {
     for (name, expected) in expected.as_object().ok_or(format!("{field} must be an object"))? {
@@ -137,7 +137,11 @@ fn check_each_node(
             list => strings(list)?,
         };
         let expected = if any_order { sorted(expected) } else { expected };
-        check_eq(&format!("{field} of {name}"), &actual(harness, name)?, &expected)?;
+        check_eq(
+            &format!("{field} of {name}"),
+            &get_actual(harness, name)?,
+            &expected,
+        )?;
     }
     Ok(())
 }
@@ -158,7 +162,9 @@ fn check_delayed(harness: &Harness, field: &str, expected: &Value) -> Result<(),
 }
 
 fn check_object(harness: &mut Harness, name: &str, expected: &Value) -> Result<(), String> {
-    let identity = harness.table.identity(harness.world.cluster_mut(), name)?;
+    let identity = harness
+        .table
+        .resolve_identity(harness.world.cluster_mut(), name)?;
     let stored: Option<Arc<Object>> = harness
         .world
         .api()
@@ -211,7 +217,7 @@ fn check_object(harness: &mut Harness, name: &str, expected: &Value) -> Result<(
             }
             "conditions" => {
                 let conditions = facts.into_iter().flat_map(|facts| facts.conditions.iter());
-                let text = |condition: &kubeloupe_core::object::ConditionFact| {
+                let format_condition = |condition: &kubeloupe_core::object::ConditionFact| {
                     format!(
                         "{}={} {}",
                         names.text(condition.kind),
@@ -219,7 +225,7 @@ fn check_object(harness: &mut Harness, name: &str, expected: &Value) -> Result<(
                         names.text(condition.reason)
                     )
                 };
-                json!(conditions.map(text).collect::<Vec<_>>())
+                json!(conditions.map(format_condition).collect::<Vec<_>>())
             }
             other => return Err(format!("unknown field {other}")),
         };

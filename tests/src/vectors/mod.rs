@@ -3,8 +3,9 @@
 //! A file contains one vector or a list of them. A vector is a test case written as JSON: a small cluster and a list of
 //! steps. Each step is an object with one field, whose name is the verb and whose value holds the arguments.
 //!
-//! The `bench` field selects the module that defines the verbs: `discovery`, `dot` or `queue`. The default is
-//! `collector`, which covers the graph, the queues, the API server and namespaces.
+//! The `bench` field selects the test harness, which is the module that defines the verbs: `discovery`, `dot` or
+//! `queue`. The default is `collector`, which covers the garbage collector's graph and queues, the API server and
+//! namespaces.
 
 mod calls;
 mod collector;
@@ -75,15 +76,15 @@ fn for_each_step(
     mut step: impl FnMut(&str, &Value) -> Result<(), String>,
 ) -> Result<(), String> {
     let steps = vector["steps"].as_array().ok_or("no steps")?;
-    for (number, entry) in steps.iter().enumerate() {
+    for (index, entry) in steps.iter().enumerate() {
         let fields = entry
             .as_object()
-            .ok_or_else(|| format!("step {number} is not an object"))?;
+            .ok_or_else(|| format!("step {index} is not an object"))?;
         let mut fields = fields.iter();
         let (Some((verb, args)), None) = (fields.next(), fields.next()) else {
-            return Err(format!("step {number} must have exactly one field: {entry}"));
+            return Err(format!("step {index} must have exactly one field: {entry}"));
         };
-        step(verb, args).map_err(|difference| format!("step {number} {entry}:\n    {difference}"))?;
+        step(verb, args).map_err(|difference| format!("step {index} {entry}:\n    {difference}"))?;
     }
     Ok(())
 }
@@ -93,12 +94,12 @@ fn strings(list: &Value) -> Result<Vec<String>, String> {
     match list {
         Value::Null => Ok(Vec::new()),
         Value::Array(list) => {
-            let text = |item: &Value| {
+            let to_owned_string = |item: &Value| {
                 item.as_str()
                     .map(str::to_owned)
                     .ok_or(format!("{item} is not a string"))
             };
-            list.iter().map(text).collect()
+            list.iter().map(to_owned_string).collect()
         }
         other => Err(format!("{other} is not an array")),
     }
@@ -107,7 +108,7 @@ fn strings(list: &Value) -> Result<Vec<String>, String> {
 /// Parses a duration such as `200ms` or `30s` into nanoseconds.
 fn parse_duration_ns(text: &Value) -> Result<i64, String> {
     let text = text.as_str().ok_or_else(|| format!("{text} is not a duration"))?;
-    let (digits, unit) = match text.strip_suffix("ms") {
+    let (digits, nanos_per_unit) = match text.strip_suffix("ms") {
         Some(digits) => (digits, 1_000_000),
         None => (
             text.strip_suffix('s').ok_or("a duration must end in ms or s")?,
@@ -116,8 +117,8 @@ fn parse_duration_ns(text: &Value) -> Result<i64, String> {
     };
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let whole: i64 = whole.parse().map_err(|_| format!("{text} is not a duration"))?;
-    let mut nanos = whole * unit;
-    let mut place_value = unit;
+    let mut nanos = whole * nanos_per_unit;
+    let mut place_value = nanos_per_unit;
     for digit in fraction.chars() {
         place_value /= 10;
         nanos += i64::from(digit.to_digit(10).ok_or("invalid digit in a duration")?) * place_value;

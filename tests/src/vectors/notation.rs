@@ -93,7 +93,7 @@ impl ObjectTable {
     }
 
     /// Resolves a short name, or parses a full identity.
-    pub(super) fn identity(&self, cluster: &mut Cluster, text: &str) -> Result<Identity, String> {
+    pub(super) fn resolve_identity(&self, cluster: &mut Cluster, text: &str) -> Result<Identity, String> {
         match self.identities.iter().find(|(name, _)| name == text) {
             Some((_, identity)) => Ok(*identity),
             None => parse_identity(cluster, text),
@@ -144,7 +144,11 @@ impl ObjectTable {
         self.format_identity(cluster, &Identity::of(object, kind.preferred(), kind.kind))
     }
 
-    pub(super) fn reference(&self, cluster: &mut Cluster, text: &str) -> Result<OwnerReference, String> {
+    pub(super) fn parse_reference(
+        &self,
+        cluster: &mut Cluster,
+        text: &str,
+    ) -> Result<OwnerReference, String> {
         let mut text = text;
         let (mut controller, mut blocking) = (None, None);
         while let Some((rest, option)) = text.rsplit_once(' ') {
@@ -157,7 +161,7 @@ impl ObjectTable {
             }
             text = rest;
         }
-        let owner = self.identity(cluster, text)?;
+        let owner = self.resolve_identity(cluster, text)?;
         Ok(OwnerReference {
             api_version: owner.api_version,
             kind: owner.kind,
@@ -168,14 +172,14 @@ impl ObjectTable {
         })
     }
 
-    pub(super) fn references(
+    pub(super) fn parse_references(
         &self,
         cluster: &mut Cluster,
         list: &Value,
     ) -> Result<List<OwnerReference>, String> {
         strings(list)?
             .iter()
-            .map(|text| self.reference(cluster, text))
+            .map(|text| self.parse_reference(cluster, text))
             .collect()
     }
 
@@ -202,7 +206,11 @@ impl ObjectTable {
 
     /// Builds the object that a step refers to. `args` is a short name, or a JSON object with the name in `object` and
     /// other fields that override the definition.
-    pub(super) fn object(&self, cluster: &mut Cluster, args: &Value) -> Result<(String, Object), String> {
+    pub(super) fn build_object(
+        &self,
+        cluster: &mut Cluster,
+        args: &Value,
+    ) -> Result<(String, Object), String> {
         let name = args["object"]
             .as_str()
             .or(args.as_str())
@@ -211,13 +219,13 @@ impl ObjectTable {
         for source in [self.definitions.get(name).unwrap_or(&Value::Null), args] {
             fields.extend(source.as_object().cloned().into_iter().flatten());
         }
-        let identity = self.identity(cluster, name)?;
+        let identity = self.resolve_identity(cluster, name)?;
         let kind = cluster
             .kinds
             .known(identity.api_version, identity.kind)
             .ok_or(format!("{name}: unknown kind"))?;
         let field = |name: &str| fields.get(name).unwrap_or(&Value::Null);
-        let owner_references = self.references(cluster, field("owners"))?;
+        let owner_references = self.parse_references(cluster, field("owners"))?;
         let names = Arc::make_mut(&mut cluster.names);
         let finalizers = strings(field("finalizers"))?
             .iter()
@@ -233,7 +241,7 @@ impl ObjectTable {
             .map(|(key, value)| (names.intern(key), names.intern(value)))
             .collect();
         let deleting = field("deleting") == &Value::Bool(true);
-        let grace = field("grace").as_i64();
+        let grace_period_s = field("grace").as_i64();
         let deletion_timestamp = deleting.then(|| Time::from_secs(field("deletedAt").as_i64().unwrap_or(0)));
         let meta = ObjectMeta {
             name: identity.name,
@@ -242,7 +250,7 @@ impl ObjectTable {
             resource_version: field("resourceVersion").as_u64().unwrap_or(0),
             generation: field("generation").as_i64().unwrap_or(0),
             deletion_timestamp,
-            deletion_grace_period_s: deletion_timestamp.and(grace.or(Some(0))),
+            deletion_grace_period_s: deletion_timestamp.and(grace_period_s.or(Some(0))),
             finalizers,
             owner_references,
             labels,
@@ -251,7 +259,7 @@ impl ObjectTable {
         let facts = match (names.text(identity.api_version), names.text(identity.kind)) {
             ("v1", "Pod") => Facts::Pod(PodFacts {
                 node: names.intern(field("node").as_str().unwrap_or_default()),
-                phase: pod_phase(field("phase"))?,
+                phase: parse_pod_phase(field("phase"))?,
                 termination_grace_period_s: field("terminationGracePeriodSeconds").as_i64().unwrap_or(30),
                 detail: None,
             }),
@@ -280,7 +288,7 @@ impl ObjectTable {
     }
 }
 
-fn pod_phase(text: &Value) -> Result<PodPhase, String> {
+fn parse_pod_phase(text: &Value) -> Result<PodPhase, String> {
     Ok(match text.as_str() {
         None | Some("Running") => PodPhase::Running,
         Some("Pending") => PodPhase::Pending,

@@ -25,7 +25,7 @@ pub(super) fn read(table: &ObjectTable, cluster: &mut Cluster, args: &Value) -> 
         .find(|verb| args.get(verb).is_some());
     let verb = verb.ok_or(format!("{args} is not a valid request"))?;
     if verb == "create" {
-        let (_, object) = table.object(cluster, &args[verb])?;
+        let (_, object) = table.build_object(cluster, &args[verb])?;
         let api_version = cluster.kinds.get(object.kind).preferred();
         let target = Target {
             kind: object.kind,
@@ -38,7 +38,7 @@ pub(super) fn read(table: &ObjectTable, cluster: &mut Cluster, args: &Value) -> 
             verb: Verb::Create(Box::new(Create::new(object))),
         });
     }
-    let identity = table.identity(
+    let identity = table.resolve_identity(
         cluster,
         args[verb].as_str().ok_or("a request must name an object")?,
     )?;
@@ -110,11 +110,11 @@ fn read_patch(
             Arc::make_mut(&mut cluster.names).intern(&uid),
         ));
     }
-    for reference in table.references(cluster, &args["set"])?.iter() {
+    for reference in table.parse_references(cluster, &args["set"])?.iter() {
         directives.push(OwnerDirective::Set(*reference));
     }
     let owner_references = match args.get("owners") {
-        Some(list) => Some(OwnerPatch::Replace(table.references(cluster, list)?)),
+        Some(list) => Some(OwnerPatch::Replace(table.parse_references(cluster, list)?)),
         None => (!directives.is_empty()).then_some(OwnerPatch::Merge(directives)),
     };
     let names = Arc::make_mut(&mut cluster.names);
@@ -122,7 +122,7 @@ fn read_patch(
         Some(list) => Some(strings(list)?.iter().map(|text| names.intern(text)).collect()),
         None => None,
     };
-    let labels = args["label"]
+    let label = args["label"]
         .as_str()
         .map(|value| (names.intern("label"), Some(names.intern(value))));
     Ok(Patch {
@@ -135,7 +135,7 @@ fn read_patch(
         resource_version: args["resourceVersion"].as_u64(),
         finalizers,
         owner_references,
-        labels: labels.into_iter().collect(),
+        labels: label.into_iter().collect(),
         ..Patch::default()
     })
 }

@@ -20,7 +20,7 @@ fn format_node(harness: &Harness, node: &Node) -> String {
 }
 
 /// Like [`format_node`], with the prefix `old` for a node that has been removed from the graph.
-fn format_item(harness: &Harness, id: NodeId) -> String {
+fn format_queue_item(harness: &Harness, id: NodeId) -> String {
     let graph = harness.world.gc().graph();
     let text = format_node(harness, &graph[id]);
     if graph.contains(id) {
@@ -41,7 +41,9 @@ pub(super) fn graph(harness: &Harness) -> Vec<String> {
 }
 
 fn find_node(harness: &mut Harness, name: &str) -> Result<NodeId, String> {
-    let identity = harness.table.identity(harness.world.cluster_mut(), name)?;
+    let identity = harness
+        .table
+        .resolve_identity(harness.world.cluster_mut(), name)?;
     harness
         .world
         .gc()
@@ -55,7 +57,7 @@ pub(super) fn dependents(harness: &mut Harness, name: &str) -> Result<Vec<String
     let graph = harness.world.gc().graph();
     Ok(graph
         .dependents(id)
-        .map(|dependent| format_item(harness, dependent))
+        .map(|dependent| format_queue_item(harness, dependent))
         .collect())
 }
 
@@ -88,7 +90,7 @@ pub(super) fn queue(harness: &Harness, queue: QueueName) -> Vec<String> {
         .queue(queue)
         .into_iter()
         .flat_map(|queue| queue.queued());
-    node_ids.map(|id| format_item(harness, id)).collect()
+    node_ids.map(|id| format_queue_item(harness, id)).collect()
 }
 
 pub(super) fn delayed(harness: &Harness) -> Vec<(String, Time)> {
@@ -98,7 +100,7 @@ pub(super) fn delayed(harness: &Harness) -> Vec<(String, Time)> {
         .filter_map(|queue| harness.world.gc().queue(queue));
     let delayed = queues.flat_map(|queue| queue.delayed());
     delayed
-        .map(|delayed| (format_item(harness, delayed.item), delayed.due))
+        .map(|delayed| (format_queue_item(harness, delayed.item), delayed.due))
         .collect()
 }
 
@@ -127,7 +129,7 @@ pub(super) fn absent_owners(harness: &Harness) -> Vec<String> {
         .collect()
 }
 
-pub(super) fn event(table: &ObjectTable, cluster: &Cluster, event: &EventRecord) -> String {
+pub(super) fn format_event(table: &ObjectTable, cluster: &Cluster, event: &EventRecord) -> String {
     let regarding = table.format_identity(cluster, &event.regarding);
     match &event.reason {
         EventReason::OwnerRefInvalidNamespace { owner } => {

@@ -22,7 +22,7 @@ fn a_mounted_claim_keeps_its_protection_finalizer() {
 
 #[test]
 fn a_finished_pod_blocks_claim_deletion_and_data_loss_follows_the_reclaim_policy() {
-    for (policy, lost_volumes) in [("Delete", &["PersistentVolume c"][..]), ("Retain", &[])] {
+    for (reclaim_policy, lost_volumes) in [("Delete", &["PersistentVolume c"][..]), ("Retain", &[])] {
         let pod = object(
             "v1 Pod a/p",
             [
@@ -31,7 +31,7 @@ fn a_finished_pod_blocks_claim_deletion_and_data_loss_follows_the_reclaim_policy
             ],
         );
         let report = diagnose(
-            claim_and_volume("c", policy, deleted_ago(600, &[]))
+            claim_and_volume("c", reclaim_policy, deleted_ago(600, &[]))
                 .into_iter()
                 .chain([pod]),
         );
@@ -76,9 +76,9 @@ fn restoring_argo_cd_deletes_what_the_application_manages() {
         ],
     );
     let report = diagnose([application, object("v1 ConfigMap a/managed", [])]);
-    let deletes = |step: usize| report.causes[0].steps[step].effects.clone().unwrap().deletes;
+    let deletions_of_step = |step: usize| report.causes[0].steps[step].effects.clone().unwrap().deletes;
     assert_eq!(
-        (deletes(1), deletes(2)),
+        (deletions_of_step(1), deletions_of_step(2)),
         (vec!["ConfigMap a/managed".to_owned()], vec![])
     );
 }
@@ -119,7 +119,7 @@ fn advice_fixes_the_webhook_before_removing_the_finalizer() {
 
 #[test]
 fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
-    for (change, cause) in [
+    for (webhook_fields, expected_cause) in [
         (json!({}), "webhook"),
         (json!({"failurePolicy": "Ignore"}), "finalizer"),
         (
@@ -141,10 +141,12 @@ fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
         ];
         assert_eq!(
             cause_ids(&diagnose(
-                unreachable_webhook(&change).into_iter().chain(blocked_objects)
+                unreachable_webhook(&webhook_fields)
+                    .into_iter()
+                    .chain(blocked_objects)
             )),
-            [cause],
-            "{change}"
+            [expected_cause],
+            "{webhook_fields}"
         );
     }
 }
@@ -182,10 +184,14 @@ fn a_recorded_cluster_is_grouped_by_cause() {
     let report = diagnose_dump(&dump, None);
     assert_eq!((report.report.counts[&"stuck"], report.causes.len()), (20, 11));
     assert_eq!(cause_ids(&report)[..3], ["node-down"; 3]);
-    let node = &report.causes[0];
-    assert_eq!(node.evidence[0], "The node's Lease was last renewed 17m ago.");
+    let node_down_cause = &report.causes[0];
+    assert_eq!(
+        node_down_cause.evidence[0],
+        "The node's Lease was last renewed 17m ago."
+    );
     assert!(
-        node.findings
+        node_down_cause
+            .findings
             .iter()
             .any(|index| report.report.findings[*index].reference == "PersistentVolumeClaim data/data-pg-0")
     );
@@ -199,7 +205,7 @@ fn a_recorded_cluster_is_grouped_by_cause() {
 }
 
 #[test]
-fn recorded_stuck_states_have_their_causes() {
+fn recorded_stuck_states_are_traced_to_known_causes() {
     let report = diagnose_dump(&read_dump("dumps/stuck-states/stuck.json.gz"), None);
     for id in [
         "claim-in-use",
@@ -232,10 +238,14 @@ fn saturated_namespace_queue_settles_despite_a_long_timer() {
             ),
         ]
     });
-    let grace = json!({"metadata": {"deletionGracePeriodSeconds": 86_400}});
+    let grace_period_fields = json!({"metadata": {"deletionGracePeriodSeconds": 86_400}});
     let dump = build_dump(stuck_objects.chain([object(
         "v1 Pod a/p",
-        [running_pod_fields("n", "c"), deleted_ago(-86_400, &[]), grace],
+        [
+            running_pod_fields("n", "c"),
+            deleted_ago(-86_400, &[]),
+            grace_period_fields,
+        ],
     )]));
     let report = kubeloupe_formats::diagnosis::Findings::new(&dump).full_report(Lang::En);
     assert!(report.report.quiescent && dump.run_baseline().steps() < 50_000);
@@ -259,18 +269,18 @@ fn causes_beyond_the_simulation_limit_get_no_mutating_command() {
 
 #[test]
 fn advice_is_to_delete_a_job_that_blocks_its_namespace_because_it_cannot_retry_an_index() {
-    for age in [60, 600] {
+    for age_s in [60, 600] {
         let spec = json!({"backoffLimitPerIndex": 1, "completions": 1, "template": {"spec": {}}});
         let job = object("batch/v1 Job a/render", [json!({"spec": spec})]);
         let metadata = json!({"deletionGracePeriodSeconds": 0, "labels": {"batch.kubernetes.io/job-completion-index": "0"}});
         let failed_fields =
             json!({"metadata": metadata, "spec": {"nodeName": "n"}, "status": {"phase": "Failed"}});
-        let deletion_fields = deleted_ago(age, &["batch.kubernetes.io/job-tracking"]);
+        let deletion_fields = deleted_ago(age_s, &["batch.kubernetes.io/job-tracking"]);
         let pod = object(
             "v1 Pod a/render-0",
             [failed_fields, deletion_fields, owned_by(&job)],
         );
-        let report = diagnose([object("v1 Namespace a", [deleted_ago(age, &[])]), job, pod]);
+        let report = diagnose([object("v1 Namespace a", [deleted_ago(age_s, &[])]), job, pod]);
         assert_eq!(cause_ids(&report), ["job-retry"]);
         assert_eq!(
             mutating_commands(&report),

@@ -38,7 +38,7 @@ fn overwritten_uids_give_one_note_and_no_finding() {
         1
     );
 
-    let object_with_shared_uid = |id, part| object(id, [part, json!({"metadata": {"uid": "hidden"}})]);
+    let object_with_shared_uid = |id, fields| object(id, [fields, json!({"metadata": {"uid": "hidden"}})]);
     let owner = object_with_shared_uid("v1 ConfigMap a/owner", deleted_ago(600, &["example.com/a"]));
     let orphan = object_with_shared_uid(
         "v1 ConfigMap a/orphan",
@@ -97,14 +97,14 @@ fn recorded_deletions_in_progress_are_not_stuck() {
 
 #[test]
 fn finalizer_counts_as_stuck_after_30_seconds() {
-    for (seconds, outcome, commands) in [(8, "slow", 0), (29, "slow", 0), (30, "stuck", 1)] {
+    for (seconds, outcome, command_count) in [(8, "slow", 0), (29, "slow", 0), (30, "stuck", 1)] {
         let report = diagnose([
             object("v1 Namespace a", [deleted_ago(60, &[])]),
             object("v1 ConfigMap a/c", [deleted_ago(seconds, &["example.com/a"])]),
         ]);
         assert_eq!(
             (outcomes(&report), mutating_commands(&report).len()),
-            (vec![outcome; 2], commands)
+            (vec![outcome; 2], command_count)
         );
     }
 }
@@ -159,7 +159,7 @@ fn an_owner_missing_from_the_dump_leads_to_no_command_that_deletes_pods() {
             [running_pod_fields("n1", "none"), missing_owner.clone()],
         ),
     ];
-    let others = [
+    let other_objects = [
         object("v1 ConfigMap a/other", []),
         node("n0", "True", "z"),
         node("n1", "Unknown", "z"),
@@ -168,7 +168,7 @@ fn an_owner_missing_from_the_dump_leads_to_no_command_that_deletes_pods() {
         claim_and_volume("c", "Delete", missing_owner)
             .into_iter()
             .chain(pods)
-            .chain(others),
+            .chain(other_objects),
     );
     assert!(cause_ids(&report).contains(&"claim-in-use") && cause_ids(&report).contains(&"node-down"));
     assert_eq!(mutating_commands(&report), [""; 0]);

@@ -1,4 +1,4 @@
-//! Root causes and advice for snapshots. Every diagnosis made here is also checked against the invariants in `rules`.
+//! Root causes and advice for dumps. Every diagnosis made here is also checked against the invariants in `rules`.
 
 mod causes;
 mod false_alarms;
@@ -20,14 +20,14 @@ use kubeloupe_formats::forecast::Forecaster;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
-fn load(bytes: &[u8]) -> Forecaster {
+fn load_dump(bytes: &[u8]) -> Forecaster {
     let config = Config::for_snapshot(ControllerSet::all());
     Forecaster::read(&[Source { name: "dump", bytes }], config, &Options::default())
         .expect("the dump is valid")
 }
 
 fn read_dump(path: &str) -> Forecaster {
-    load(&read_data(path))
+    load_dump(&read_data(path))
 }
 
 fn diagnose_dump(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
@@ -50,7 +50,7 @@ fn build_dump(objects: impl IntoIterator<Item = Value>) -> Forecaster {
         [json!({"spec": {"renewTime": timestamp_ago(0)}})],
     );
     let items: Vec<Value> = objects.into_iter().chain([lease]).collect();
-    load(
+    load_dump(
         json!({"apiVersion": "v1", "kind": "List", "items": items})
             .to_string()
             .as_bytes(),
@@ -65,16 +65,16 @@ fn timestamp_ago(seconds: i64) -> String {
     Epoch::DEFAULT.timestamp(Time::from_secs(-seconds))
 }
 
-/// Builds the object that `id` names as `APIVERSION KIND [NAMESPACE/]NAME`, and merges the fields of `parts` into it.
-fn object(id: &str, parts: impl IntoIterator<Item = Value>) -> Value {
+/// Builds the object that `id` names as `APIVERSION KIND [NAMESPACE/]NAME`, and merges each of `extra_fields` into it.
+fn object(id: &str, extra_fields: impl IntoIterator<Item = Value>) -> Value {
     let tokens: Vec<&str> = id.split(' ').collect();
     let (namespace, name) = tokens[2].split_once('/').unwrap_or(("", tokens[2]));
     let metadata =
         json!({"name": name, "namespace": namespace, "uid": format!("{}-{namespace}-{name}", tokens[1])});
     let mut object = json!({"apiVersion": tokens[0], "kind": tokens[1], "metadata": metadata});
-    parts
+    extra_fields
         .into_iter()
-        .for_each(|part| merge_fields(&mut object, &part));
+        .for_each(|fields| merge_fields(&mut object, &fields));
     object
 }
 
@@ -95,16 +95,16 @@ fn running_pod_fields(node: &str, claim: &str) -> Value {
     json!({"spec": {"nodeName": node, "volumes": [volume]}, "status": {"phase": "Running"}})
 }
 
-/// A PersistentVolumeClaim in namespace `a` with the extra fields in `claim`, and its PersistentVolume of the same name
-/// with the reclaim policy `policy`.
-fn claim_and_volume(name: &str, policy: &str, claim: Value) -> [Value; 2] {
+/// A PersistentVolumeClaim in namespace `a` with the extra fields `claim_fields`, and its PersistentVolume of the same
+/// name.
+fn claim_and_volume(name: &str, reclaim_policy: &str, claim_fields: Value) -> [Value; 2] {
     let binding_fields =
         json!({"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}, "spec": {"volumeName": name}});
     let claim = object(
         &format!("v1 PersistentVolumeClaim a/{name}"),
-        [claim, binding_fields],
+        [claim_fields, binding_fields],
     );
-    let spec = json!({"claimRef": claim["metadata"], "persistentVolumeReclaimPolicy": policy});
+    let spec = json!({"claimRef": claim["metadata"], "persistentVolumeReclaimPolicy": reclaim_policy});
     let fields = json!({"metadata": {"finalizers": ["kubernetes.io/pv-protection"]}, "spec": spec, "status": {"phase": "Bound"}});
     [claim, object(&format!("v1 PersistentVolume {name}"), [fields])]
 }
@@ -157,6 +157,6 @@ fn mutating_commands(report: &FullReport) -> Vec<&String> {
 }
 
 #[track_caller]
-fn assert_contains(text: &str, part: &str) {
-    assert!(text.contains(part), "`{part}` is not in: {text}");
+fn assert_contains(text: &str, substring: &str) {
+    assert!(text.contains(substring), "`{substring}` is not in: {text}");
 }

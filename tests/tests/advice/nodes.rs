@@ -32,7 +32,7 @@ fn the_toleration_timer_counts_from_the_taint() {
 
 #[test]
 fn the_zone_state_explains_a_missing_taint() {
-    for (failed_count, size, other_zone_ready, expected) in [
+    for (failed_count, zone_size, other_zone_ready, expected) in [
         (1, 3, "True", "every 10 seconds"),
         (3, 3, "True", "every 10 seconds"),
         (
@@ -44,14 +44,14 @@ fn the_zone_state_explains_a_missing_taint() {
         (40, 51, "True", "every 100 seconds"),
         (3, 3, "Unknown", "all zones are down"),
     ] {
-        let zone = (0..size).map(|index| {
+        let zone_nodes = (0..zone_size).map(|index| {
             node(
                 &format!("n{index}"),
                 if index < failed_count { "Unknown" } else { "True" },
                 "a",
             )
         });
-        let report = diagnose(zone.chain([
+        let report = diagnose(zone_nodes.chain([
             node("other", other_zone_ready, "b"),
             object("v1 Pod a/p", [running_pod_fields("n0", "c")]),
         ]));
@@ -62,10 +62,15 @@ fn the_zone_state_explains_a_missing_taint() {
 
 #[test]
 fn daemon_set_pods_on_a_failed_node_are_not_reported() {
-    let set = object("apps/v1 DaemonSet a/agent", []);
-    let pod = object("v1 Pod a/p", [running_pod_fields("n0", "c"), owned_by(&set)]);
+    let daemon_set = object("apps/v1 DaemonSet a/agent", []);
+    let pod = object(
+        "v1 Pod a/p",
+        [running_pod_fields("n0", "c"), owned_by(&daemon_set)],
+    );
     assert_eq!(
-        diagnose([node("n0", "Unknown", "a"), set, pod]).report.findings,
+        diagnose([node("n0", "Unknown", "a"), daemon_set, pod])
+            .report
+            .findings,
         []
     );
 }

@@ -48,7 +48,10 @@ fn snapshot_that_is_not_ready_blocks_deletion_of_its_source_claim() {
         ("ClaimName: orders", "ClaimName: other"),
     ] {
         assert_eq!(
-            cause_ids(&diagnose_dump(&load(text.replace(old, new).as_bytes()), None)),
+            cause_ids(&diagnose_dump(
+                &load_dump(text.replace(old, new).as_bytes()),
+                None
+            )),
             ["finalizer"]
         );
     }
@@ -65,7 +68,7 @@ fn application_blocked_by_approval_or_missing_project_is_diagnosed() {
             "uid: app",
             "uid: app\n  deletionTimestamp: '2026-01-01T00:00:00Z'",
         );
-        let report = diagnose_dump(&load(text.as_bytes()), None);
+        let report = diagnose_dump(&load_dump(text.as_bytes()), None);
         assert_eq!(cause_ids(&report), ["argo-cd-waits"]);
         let step = &report.causes[0].steps[1];
         assert_contains(&step.what, fix);

@@ -4,7 +4,7 @@ use super::*;
 
 /// Diagnoses one object without a Lease, so that the current time is unknown.
 fn diagnose_at_unknown_time(object: &Value) -> FullReport {
-    diagnose_dump(&load(object.to_string().as_bytes()), None)
+    diagnose_dump(&load_dump(object.to_string().as_bytes()), None)
 }
 
 /// A terminating pod whose 30-second grace period ended `seconds_since_end` seconds ago. A negative value means that

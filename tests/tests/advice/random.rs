@@ -25,21 +25,22 @@ fn random_cluster(random: &mut Random) -> Vec<Value> {
     }
     for index in 0..3 + random.below(6) {
         let kind = ["v1 ConfigMap", "v1 Pod", "example.com/v1 Chaos"][random.below(3)];
-        let mut parts = vec![random_deletion_state(random)];
+        let mut extra_fields = vec![random_deletion_state(random)];
         if kind == "v1 Pod" {
-            parts.push(running_pod_fields(
+            extra_fields.push(running_pod_fields(
                 ["n0", "n1"][random.below(2)],
                 ["c0", "c1", "none"][random.below(3)],
             ));
-            if parts[0]["metadata"]["deletionTimestamp"].is_string() {
-                parts.push(json!({"metadata": {"deletionGracePeriodSeconds": 30}}));
+            if extra_fields[0]["metadata"]["deletionTimestamp"].is_string() {
+                extra_fields.push(json!({"metadata": {"deletionGracePeriodSeconds": 30}}));
             }
         }
         objects.push(object(
             &format!("{kind} {}/o{index}", ["a", "a", "a", "b"][random.below(4)]),
-            parts,
+            extra_fields,
         ));
     }
+    // Give a random owner to the first claim (index 2), and to the objects after the nodes, claims and volumes.
     for index in (6..objects.len()).chain([2]) {
         let mut owner = objects[6 + random.below(objects.len() - 6)].clone();
         match random.below(10) {

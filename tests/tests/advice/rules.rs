@@ -37,11 +37,11 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
 
     let baseline = dump.run_baseline();
     for (cause_index, cause) in report.causes.iter().enumerate() {
-        let order = ["confirm", "fix", "force"];
+        let step_order = ["confirm", "fix", "force"];
         assert!(
             cause
                 .steps
-                .is_sorted_by_key(|step| order.iter().position(|name| *name == step.step)),
+                .is_sorted_by_key(|step| step_order.iter().position(|name| *name == step.step)),
             "{text}"
         );
         let is_read_only = |command: &String| {
@@ -60,9 +60,9 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                     cause.outcome != "cannot verify" && step.risk.is_some() && step.effects.is_some(),
                     "{text}"
                 );
-                let protections = ["kubernetes.io/pvc-protection", "kubernetes.io/pv-protection"];
+                let protection_finalizers = ["kubernetes.io/pvc-protection", "kubernetes.io/pv-protection"];
                 assert!(
-                    !protections.iter().any(|name| command.contains(name)),
+                    !protection_finalizers.iter().any(|name| command.contains(name)),
                     "{command}"
                 );
                 assert!(
@@ -88,9 +88,12 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                 let has_finding = all_findings
                     .iter()
                     .any(|finding| finding.object.key() == object.key() && finding.is_confirmed());
-                let is_cause =
+                let may_change_healthy_object =
                     ["claim-in-use", "job-retry", "webhook", "api-unavailable"].contains(&cause.id);
-                assert!(has_finding || is_cause, "a healthy object is changed: {text}");
+                assert!(
+                    has_finding || may_change_healthy_object,
+                    "a healthy object is changed: {text}"
+                );
                 let plural = format!(" {}.", names.text(kind.resource));
                 assert!(
                     kind.known_from != KindSource::Objects || !step.commands.concat().contains(&plural),
@@ -118,7 +121,7 @@ fn check_effects(dump: &Forecaster, baseline: &World, fixed_world: &World, step:
         dump.cluster(),
     );
     // The progress of an object's deletion: 0 is not deleted, 1 is terminating, and 2 is gone.
-    let progress = |world: &World, object: &Object| {
+    let deletion_progress = |world: &World, object: &Object| {
         let stored = world
             .api()
             .get(&object.key())
@@ -135,12 +138,12 @@ fn check_effects(dump: &Forecaster, baseline: &World, fixed_world: &World, step:
         let name = format!("{kind} {namespace}/{name}").replace(" /", " ");
         if effects.frees.contains(&name) {
             assert_eq!(
-                progress(fixed_world, object),
+                deletion_progress(fixed_world, object),
                 2,
                 "{name} is not freed by `{}`: {text}",
                 step.what
             );
-        } else if progress(fixed_world, object) > progress(baseline, object) {
+        } else if deletion_progress(fixed_world, object) > deletion_progress(baseline, object) {
             assert!(
                 effects.deletes.contains(&name),
                 "{name} is missing from the reported deletions of `{}`: {text}",

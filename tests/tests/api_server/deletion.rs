@@ -16,7 +16,7 @@ fn pod(grace_s: i64) -> Value {
 
 #[test]
 fn shortened_grace_period_does_not_end_in_the_past_since_1_33() {
-    for (minor, deletion_s, grace_s) in [(32, 5, 5), (33, 20, 1), (37, 20, 1)] {
+    for (minor, deletion_timestamp_s, grace_s) in [(32, 5, 5), (33, 20, 1), (37, 20, 1)] {
         let mut server = Server::new(minor);
         server.create("Pod", pod(30));
         server.delete("Pod", "a", "p", json!({}));
@@ -25,12 +25,12 @@ fn shortened_grace_period_does_not_end_in_the_past_since_1_33() {
         let meta = &response.as_object().expect("the pod").meta;
         assert_eq!(
             meta.deletion_timestamp,
-            Some(Time::from_secs(deletion_s)),
+            Some(Time::from_secs(deletion_timestamp_s)),
             "1.{minor}"
         );
         assert_eq!(meta.deletion_grace_period_s, Some(grace_s), "1.{minor}");
         assert_eq!(
-            server.events(),
+            server.take_watch_events(),
             ["ADDED p", "MODIFIED p", "MODIFIED p"],
             "1.{minor}"
         );
@@ -40,7 +40,11 @@ fn shortened_grace_period_does_not_end_in_the_past_since_1_33() {
                 .code,
             200
         );
-        assert_eq!(server.events(), ["MODIFIED p", "DELETED p"], "1.{minor}");
+        assert_eq!(
+            server.take_watch_events(),
+            ["MODIFIED p", "DELETED p"],
+            "1.{minor}"
+        );
     }
 }
 
@@ -68,11 +72,11 @@ fn pods_have_a_generation_since_1_33() {
 #[test]
 fn crd_deletion_waits_for_its_cleanup_finalizer() {
     let mut server = Server::new(37);
-    let widgets = server.kind("Widget").0;
+    let widget_kind = server.resolve_kind("Widget").0;
     let facts = Facts::Crd(CrdFacts {
-        defines: Some(widgets),
+        defines: Some(widget_kind),
     });
-    let definition = server.load("CustomResourceDefinition", "", "widgets.example.com", facts);
+    let definition = server.insert_object("CustomResourceDefinition", "", "widgets.example.com", facts);
     let delete = |server: &mut Server, body| {
         server.delete("CustomResourceDefinition", "", "widgets.example.com", body)
     };
@@ -91,12 +95,12 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
             .meta
             .is_deleting()
     );
-    assert_eq!(server.events(), [""; 0]);
+    assert_eq!(server.take_watch_events(), [""; 0]);
     assert_eq!(
         delete(&mut server, json!({ "propagationPolicy": "Orphan" })).code,
         200
     );
-    assert_eq!(server.events(), ["MODIFIED widgets.example.com"]);
+    assert_eq!(server.take_watch_events(), ["MODIFIED widgets.example.com"]);
     let stored = server.stored_metadata("CustomResourceDefinition", "", "widgets.example.com");
     assert_eq!(
         stored["finalizers"],
@@ -119,7 +123,7 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
         "merge",
         clear_finalizers,
     );
-    assert_eq!(server.events(), ["DELETED widgets.example.com"]);
+    assert_eq!(server.take_watch_events(), ["DELETED widgets.example.com"]);
 
     let target = server.target("Widget", "a", "w");
     let response = server.send(&Request {
@@ -133,7 +137,7 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
     );
     let key = definition.key();
     let create = Verb::Create(Box::new(Create::new(definition)));
-    let (_, api_version) = server.kind("CustomResourceDefinition");
+    let (_, api_version) = server.resolve_kind("CustomResourceDefinition");
     let target = Target {
         name: Name::EMPTY,
         ..Target::object(key, api_version)
@@ -150,23 +154,23 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
 fn ip_addresses_are_deleted_with_their_service() {
     let mut server = Server::new(37);
     let (namespace, web, other) = (server.intern("a"), server.intern("web"), server.intern("other"));
-    server.load("Service", "a", "web", Facts::None);
+    server.insert_object("Service", "a", "web", Facts::None);
     for (address, parent_name) in [("10.0.0.1", web), ("10.0.0.2", other), ("10.0.0.3", web)] {
         let facts = IpAddressFacts {
             parent_namespace: namespace,
             parent_name,
         };
-        server.load("IPAddress", "", address, Facts::IpAddress(facts));
+        server.insert_object("IPAddress", "", address, Facts::IpAddress(facts));
     }
     // Deleting a same-named object of another kind releases no address.
-    server.load("ConfigMap", "a", "web", Facts::None);
+    server.insert_object("ConfigMap", "a", "web", Facts::None);
     server.delete("ConfigMap", "a", "web", json!({}));
     server.delete("Service", "a", "web", json!({ "dryRun": ["All"] }));
-    assert_eq!(server.events(), ["DELETED web"]);
+    assert_eq!(server.take_watch_events(), ["DELETED web"]);
     server.effects.take();
     server.delete("Service", "a", "web", json!({}));
     assert_eq!(
-        server.events(),
+        server.take_watch_events(),
         ["DELETED web", "DELETED 10.0.0.1", "DELETED 10.0.0.3"]
     );
     let effects = server.effects.take();
@@ -189,7 +193,7 @@ fn negative_grace_period_becomes_one_second_since_1_22() {
         let mut server = Server::new(minor);
         server.create("Pod", pod(-5));
         server.delete("Pod", "a", "p", json!({}));
-        assert_eq!(server.events(), events, "1.{minor}");
+        assert_eq!(server.take_watch_events(), events, "1.{minor}");
     }
     // A negative `gracePeriodSeconds` in the delete options also becomes one second, which shortens the grace period.
     let mut server = Server::new(22);
@@ -204,7 +208,8 @@ fn negative_grace_period_becomes_one_second_since_1_22() {
 
 #[test]
 fn deletecollection_shares_options_between_objects_up_to_1_21() {
-    let collection = json!({ "verb": "deletecollection", "kind": "Pod", "namespace": "a", "body": {} });
+    let delete_collection =
+        json!({ "verb": "deletecollection", "kind": "Pod", "namespace": "a", "body": {} });
     for (minor, grace_s) in [(21, 10), (22, 30)] {
         let mut server = Server::new(minor);
         for (name, grace_s) in [("p", 10), ("q", 30)] {
@@ -212,7 +217,8 @@ fn deletecollection_shares_options_between_objects_up_to_1_21() {
             body["metadata"]["name"] = name.into();
             server.create("Pod", body);
         }
-        let request = wire::read_request(&mut server.cluster, &collection).expect("a readable request");
+        let request =
+            wire::read_request(&mut server.cluster, &delete_collection).expect("a readable request");
         assert_eq!(server.send(&request).code, 200);
         let grace_periods = ["p", "q"]
             .map(|name| server.stored_metadata("Pod", "a", name)["deletionGracePeriodSeconds"].clone());
@@ -236,7 +242,7 @@ fn graceful_delete_conflicts_with_its_own_precondition_up_to_1_17() {
             .to_string();
         let options = json!({ "gracePeriodSeconds": 0, "preconditions": { "resourceVersion": version } });
         assert_eq!(server.delete("Pod", "a", "p", options).code, code, "1.{minor}");
-        assert_eq!(server.events(), events, "1.{minor}");
+        assert_eq!(server.take_watch_events(), events, "1.{minor}");
     }
 }
 
@@ -244,7 +250,7 @@ fn graceful_delete_conflicts_with_its_own_precondition_up_to_1_17() {
 fn malformed_delete_options_are_rejected_before_the_lookup() {
     for (minor, code, reason) in [(34, 500, Reason::InternalError), (35, 400, Reason::BadRequest)] {
         let mut server = Server::new(minor);
-        server.load("ConfigMap", "a", "x", Facts::None);
+        server.insert_object("ConfigMap", "a", "x", Facts::None);
         for name in ["x", "missing"] {
             let response = server.delete("ConfigMap", "a", name, json!("no options"));
             assert_eq!(
@@ -253,6 +259,6 @@ fn malformed_delete_options_are_rejected_before_the_lookup() {
                 "1.{minor} {name}"
             );
         }
-        assert_eq!(server.events(), [""; 0], "1.{minor}");
+        assert_eq!(server.take_watch_events(), [""; 0], "1.{minor}");
     }
 }

@@ -73,20 +73,22 @@ impl Server {
         Arc::make_mut(&mut self.cluster.names).intern(text)
     }
 
-    fn kind(&self, kind: &str) -> (KindId, Name) {
-        wire::resolve(&self.cluster, None, |names, info| names.text(info.kind) == kind).expect("a known kind")
+    /// Returns the ID and the API version of the kind with this name.
+    fn resolve_kind(&self, kind: &str) -> (KindId, Name) {
+        wire::resolve_kind(&self.cluster, None, |names, info| names.text(info.kind) == kind)
+            .expect("a known kind")
     }
 
     fn key(&mut self, kind: &str, namespace: &str, name: &str) -> ObjectKey {
         ObjectKey {
-            kind: self.kind(kind).0,
+            kind: self.resolve_kind(kind).0,
             namespace: self.intern(namespace),
             name: self.intern(name),
         }
     }
 
     fn target(&mut self, kind: &str, namespace: &str, name: &str) -> Target {
-        Target::object(self.key(kind, namespace, name), self.kind(kind).1)
+        Target::object(self.key(kind, namespace, name), self.resolve_kind(kind).1)
     }
 
     /// The stored metadata, or `null`.
@@ -98,7 +100,7 @@ impl Server {
     }
 
     /// Inserts an object into storage without validation, as loading a dump does.
-    fn load(&mut self, kind: &str, namespace: &str, name: &str, facts: Facts) -> Object {
+    fn insert_object(&mut self, kind: &str, namespace: &str, name: &str, facts: Facts) -> Object {
         let key = self.key(kind, namespace, name);
         let meta = ObjectMeta {
             name: key.name,
@@ -118,7 +120,7 @@ impl Server {
     }
 
     /// The watch events since the last call, as `TYPE name`.
-    fn events(&mut self) -> Vec<String> {
+    fn take_watch_events(&mut self) -> Vec<String> {
         let log = self.api.take_log();
         let format_event = |event: &WatchEvent| {
             let change = match event.change {
@@ -132,7 +134,7 @@ impl Server {
     }
 }
 
-fn causes(response: &Response) -> Vec<String> {
+fn status_causes(response: &Response) -> Vec<String> {
     let causes = &response.as_status().expect("an error status").causes;
     causes
         .iter()

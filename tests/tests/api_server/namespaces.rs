@@ -1,6 +1,6 @@
 //! Deleting namespaces, and requests in missing or terminating ones.
 
-use super::{Server, causes};
+use super::{Server, status_causes};
 use kubeloupe_core::apiserver::{Finalize, NamespaceStatus, Reason, Request, Verb};
 use kubeloupe_core::object::{Facts, List, Name, NamespacePhase};
 use serde_json::{Value, json};
@@ -32,7 +32,7 @@ fn updates_require_an_existing_namespace_up_to_1_36() {
     for (minor, namespaces_assumed, code) in [(36, false, 404), (36, true, 200), (37, false, 200)] {
         let mut server = Server::new(minor);
         server.api.namespaces_assumed = namespaces_assumed;
-        server.load("ConfigMap", "elsewhere", "x", Facts::None);
+        server.insert_object("ConfigMap", "elsewhere", "x", Facts::None);
         let response = server.patch("ConfigMap", "elsewhere", "x", "merge", label_patch.clone());
         assert_eq!(response.code, code, "1.{minor}, assumed {namespaces_assumed}");
     }
@@ -51,7 +51,10 @@ fn create_requires_an_active_namespace() {
     server.delete("Namespace", "", "a", json!({}));
     let rejection = server.create("ConfigMap", body("a"));
     assert_eq!(rejection.code, 403);
-    assert_eq!(causes(&rejection), ["NamespaceTerminating metadata.namespace"]);
+    assert_eq!(
+        status_causes(&rejection),
+        ["NamespaceTerminating metadata.namespace"]
+    );
     assert_eq!(server.stored_metadata("ConfigMap", "a", "x"), Value::Null);
 }
 
@@ -73,9 +76,9 @@ fn namespace_is_removed_with_its_last_spec_finalizer() {
         server.send(&finalize(version - 1)).reason(),
         Some(Reason::Conflict)
     );
-    assert_eq!(server.events(), [""; 0]);
+    assert_eq!(server.take_watch_events(), [""; 0]);
     assert_eq!(server.send(&finalize(version)).code, 200);
-    assert_eq!(server.events(), ["DELETED a"]);
+    assert_eq!(server.take_watch_events(), ["DELETED a"]);
 }
 
 #[test]
@@ -85,7 +88,7 @@ fn system_namespaces_cannot_be_deleted() {
         server.create("Namespace", json!({ "metadata": { "name": name } }));
         server.api.take_log();
         assert_eq!(server.delete("Namespace", "", name, json!({})).code, 403);
-        assert_eq!(server.events(), [""; 0]);
+        assert_eq!(server.take_watch_events(), [""; 0]);
     }
     let delete_all = json!({ "verb": "deletecollection", "kind": "Namespace" });
     assert_eq!(server.send_json(delete_all).code, 405);
@@ -94,9 +97,9 @@ fn system_namespaces_cannot_be_deleted() {
 #[test]
 fn body_namespace_must_match_the_path_and_is_dropped_for_cluster_scope() {
     let mut server = Server::new(37);
-    let mut create = |kind: &str, path: &str, body_namespace: &str| {
+    let mut create = |kind: &str, path_namespace: &str, body_namespace: &str| {
         let body = json!({ "metadata": { "namespace": body_namespace, "name": "x" } });
-        server.send_json(json!({ "verb": "create", "kind": kind, "namespace": path, "body": body }))
+        server.send_json(json!({ "verb": "create", "kind": kind, "namespace": path_namespace, "body": body }))
     };
     assert_eq!(create("ConfigMap", "a", "b").reason(), Some(Reason::BadRequest));
     assert_eq!(create("ConfigMap", "a", "a").code, 201);

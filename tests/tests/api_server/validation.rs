@@ -1,6 +1,6 @@
 //! Rejection of invalid paths, requests and metadata.
 
-use super::{Server, causes};
+use super::{Server, status_causes};
 use kubeloupe_core::apiserver::{Finalize, Reason, Request, Target, Verb};
 use kubeloupe_core::object::{List, Name};
 use kubeloupe_formats::text::status_message;
@@ -19,7 +19,7 @@ fn validation_causes_include_the_owner_reference_index_since_1_37() {
     let body = json!({ "metadata": { "namespace": "a", "name": "x", "ownerReferences": references } });
     let rejection = Server::new(36).create("ConfigMap", body.clone());
     assert_eq!(
-        causes(&rejection),
+        status_causes(&rejection),
         [
             "FieldValueInvalid metadata.ownerReferences.apiVersion",
             "FieldValueInvalid metadata.ownerReferences.kind",
@@ -31,7 +31,7 @@ fn validation_causes_include_the_owner_reference_index_since_1_37() {
     );
     let rejection = Server::new(37).create("ConfigMap", body);
     assert_eq!(
-        causes(&rejection),
+        status_causes(&rejection),
         [
             "FieldValueRequired metadata.ownerReferences[1].apiVersion",
             "FieldValueRequired metadata.ownerReferences[1].kind",
@@ -82,7 +82,7 @@ fn invalid_paths_return_404_or_405() {
             .code,
         200
     );
-    let (kind, _) = server.kind("ConfigMap");
+    let (kind, _) = server.resolve_kind("ConfigMap");
     let target = Target {
         api_version: server.intern("v2"),
         ..server.target("ConfigMap", "a", "x")
@@ -160,15 +160,15 @@ fn name_and_label_validation_matches_upstream() {
     let mut rejected_count = 0;
     for line in lines {
         let vector: Value = serde_json::from_str(line).expect("a vector");
-        let string = |key: &str| vector[key].as_str().expect("a string");
-        let (kind, name) = (string("kind"), string("name"));
+        let string_field = |key: &str| vector[key].as_str().expect("a string");
+        let (kind, name) = (string_field("kind"), string_field("name"));
         let mut server = Server::new(37);
         let mut body = json!({ "metadata": { "name": name } });
         if kind != "Namespace" {
             body["metadata"]["namespace"] = "a".into();
         }
         if vector["labelled"] == true {
-            body["metadata"]["labels"] = json!({ string("key"): string("value") });
+            body["metadata"]["labels"] = json!({ string_field("key"): string_field("value") });
         }
         let request = json!({ "verb": "create", "kind": kind, "namespace": body["metadata"]["namespace"], "body": body });
         let request = wire::read_request(&mut server.cluster, &request).expect("a readable request");
@@ -176,7 +176,7 @@ fn name_and_label_validation_matches_upstream() {
         let message = response
             .as_status()
             .map(|status| status_message(&server.cluster, &request, status));
-        if string("message").is_empty() {
+        if string_field("message").is_empty() {
             // The vectors include the name of a namespace that the test server already has.
             let already_exists = response.reason() == Some(Reason::AlreadyExists);
             assert!(response.is_success() || already_exists, "{line}: {message:?}");
@@ -187,9 +187,9 @@ fn name_and_label_validation_matches_upstream() {
         let detail = message
             .split_once(" is invalid: ")
             .map_or("", |(_, detail)| detail);
-        assert_eq!(detail, string("message"), "{line}");
-        let causes = response.as_status().map_or(0, |status| status.causes.len());
-        assert_eq!(causes, vector["causes"], "{line}");
+        assert_eq!(detail, string_field("message"), "{line}");
+        let cause_count = response.as_status().map_or(0, |status| status.causes.len());
+        assert_eq!(cause_count, vector["causes"], "{line}");
     }
     assert_eq!(rejected_count, 52);
 }

@@ -20,7 +20,7 @@ fn merge_owner_references(live: Value, patch: Value) -> Value {
         }
         entry
     };
-    let list = |value: &Value| {
+    let complete_references = |value: &Value| {
         value
             .as_array()
             .expect("a list")
@@ -28,15 +28,15 @@ fn merge_owner_references(live: Value, patch: Value) -> Value {
             .map(add_required_fields)
             .collect::<Value>()
     };
-    let body = json!({ "metadata": { "namespace": "a", "name": "x", "ownerReferences": list(&live) } });
+    let body = json!({ "metadata": { "namespace": "a", "name": "x", "ownerReferences": complete_references(&live) } });
     assert_eq!(server.create("ConfigMap", body).code, 201);
-    let body = json!({ "metadata": { "ownerReferences": list(&patch) } });
+    let body = json!({ "metadata": { "ownerReferences": complete_references(&patch) } });
     assert_eq!(server.patch("ConfigMap", "a", "x", "strategic", body).code, 200);
     let stored = server.stored_metadata("ConfigMap", "a", "x");
     let references = stored["ownerReferences"].as_array().cloned().unwrap_or_default();
     let summarize = |entry: &Value| match &entry["blockOwnerDeletion"] {
         Value::Null => entry["uid"].clone(),
-        blocks => json!([entry["uid"], blocks]),
+        block_owner_deletion => json!([entry["uid"], block_owner_deletion]),
     };
     references.iter().map(summarize).collect()
 }
@@ -44,7 +44,7 @@ fn merge_owner_references(live: Value, patch: Value) -> Value {
 #[test]
 fn strategic_merge_matches_owner_references_by_uid() {
     let entry = |uid: &str| json!({ "uid": uid });
-    let entry_with_flag = |uid: &str, blocks: bool| json!({ "uid": uid, "blockOwnerDeletion": blocks });
+    let entry_with_flag = |uid: &str, block_owner_deletion: bool| json!({ "uid": uid, "blockOwnerDeletion": block_owner_deletion });
     let delete_directive = |uid: &str| json!({ "uid": uid, "$patch": "delete" });
     let live = json!([
         entry_with_flag("1", true),
@@ -129,7 +129,7 @@ fn patches_of_unmodeled_fields_count_as_writes() {
             server.patch("ConfigMap", "a", "x", "merge", patch.clone()).code,
             200
         );
-        assert_eq!(server.events(), events, "{patch}");
+        assert_eq!(server.take_watch_events(), events, "{patch}");
     }
 }
 
@@ -153,30 +153,30 @@ fn dry_run_create_stores_nothing() {
         ),
         (201, 0)
     );
-    assert_eq!(server.events(), [""; 0]);
+    assert_eq!(server.take_watch_events(), [""; 0]);
     assert_eq!(server.create("ConfigMap", body).code, 201);
     assert_eq!(server.send(&request).reason(), Some(Reason::AlreadyExists));
 }
 
 #[test]
 fn new_uids_do_not_collide_with_imported_ones() {
-    let mut first = Server::new(37);
-    first.create(
+    let mut original_server = Server::new(37);
+    original_server.create(
         "ConfigMap",
         json!({ "metadata": { "namespace": "a", "name": "x" } }),
     );
-    let mut second = Server::new(37);
-    second.api = ApiServer::default();
-    for object in first.api.objects() {
-        second.api.insert(object.clone());
+    let mut importing_server = Server::new(37);
+    importing_server.api = ApiServer::default();
+    for object in original_server.api.objects() {
+        importing_server.api.insert(object.clone());
     }
-    second.create(
+    importing_server.create(
         "ConfigMap",
         json!({ "metadata": { "namespace": "a", "name": "y" } }),
     );
     assert_ne!(
-        second.stored_metadata("ConfigMap", "a", "y")["uid"],
-        first.stored_metadata("ConfigMap", "a", "x")["uid"]
+        importing_server.stored_metadata("ConfigMap", "a", "y")["uid"],
+        original_server.stored_metadata("ConfigMap", "a", "x")["uid"]
     );
 }
 
@@ -283,7 +283,7 @@ fn put_creates_the_object_if_the_kind_allows_it() {
             code != 201
         );
         if code == 201 {
-            assert_eq!(server.events(), ["ADDED x"]);
+            assert_eq!(server.take_watch_events(), ["ADDED x"]);
         }
     }
 }

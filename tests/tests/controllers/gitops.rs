@@ -211,7 +211,7 @@ fn project_waits_for_its_applications() {
 
 #[test]
 fn argo_cd_deletes_what_it_tracks() {
-    let tracked_by_app = ("storage:/", "shop:/");
+    let tracked_by_application = ("storage:/", "shop:/");
     let not_in_status = ("resources: [", "other: [");
     let with_owner = (
         "labels: {}",
@@ -220,10 +220,10 @@ fn argo_cd_deletes_what_it_tracks() {
     let other_controller_namespace = ("status:\n", "status:\n  controllerNamespace: other\n");
     for (edits, is_destroyed) in [
         (&[][..], false),
-        (&[tracked_by_app], true),
-        (&[tracked_by_app, not_in_status], true),
-        (&[tracked_by_app, with_owner], false),
-        (&[tracked_by_app, other_controller_namespace], false),
+        (&[tracked_by_application], true),
+        (&[tracked_by_application, not_in_status], true),
+        (&[tracked_by_application, with_owner], false),
+        (&[tracked_by_application, other_controller_namespace], false),
         (
             &[("storage:/", "argocd_shop:/"), other_controller_namespace],
             true,
@@ -238,11 +238,14 @@ fn argo_cd_deletes_what_it_tracks() {
 
 #[test]
 fn flux_does_not_prune_without_its_service_account() {
-    let release = (
+    let to_helm_release = (
         "kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization",
         "helm.toolkit.fluxcd.io/v2\nkind: HelmRelease",
     );
-    for (edits, target) in [(&[][..], "kustomization/shop"), (&[release], "helmrelease/shop")] {
+    for (edits, target) in [
+        (&[][..], "kustomization/shop"),
+        (&[to_helm_release], "helmrelease/shop"),
+    ] {
         let result = forecast(&gitops_dump("flux-account-missing", edits), target);
         assert_eq!(data_loss(&result), json!([[], []]));
         assert_eq!(refs_with_outcome(&result["ifFinalized"], "deleted").len(), 1);

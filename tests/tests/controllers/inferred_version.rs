@@ -31,7 +31,7 @@ fn forecast_for_a_dump_without_nodes_uses_the_version_inferred_from_its_hashes()
     let (version, dump) = load_with_inferred_version(&read_data(CASE));
     assert_eq!(version, Some((31, "pod-template-hash")));
     let forecast = forecast(&dump, "ns/ci");
-    let seconds = |kind: &str| {
+    let outcome_seconds = |kind: &str| {
         let object = json_list(&forecast["objects"])
             .iter()
             .find(|object| text(&object["ref"]).starts_with(kind));
@@ -42,7 +42,11 @@ fn forecast_for_a_dump_without_nodes_uses_the_version_inferred_from_its_hashes()
             .round()
     };
     assert_eq!(
-        [seconds("Service "), seconds("Deployment "), seconds("Pod ")],
+        [
+            outcome_seconds("Service "),
+            outcome_seconds("Deployment "),
+            outcome_seconds("Pod ")
+        ],
         [5.0, 5.0, 3605.0]
     );
 }

@@ -8,7 +8,8 @@ const TTL_CASE: &str = "146-failed-job-is-removed-by-its-ttl";
 const CRON_JOB_HISTORY_CASE: &str = "147-failed-job-pushes-out-cronjob-history";
 const INDEXED_JOB_CASE: &str = "150-backoff-limit-per-index";
 
-const ON_DISRUPTION: &str = "onPodConditions:\n        - status: 'True'\n          type: DisruptionTarget";
+const DISRUPTION_TARGET_RULE: &str =
+    "onPodConditions:\n        - status: 'True'\n          type: DisruptionTarget";
 
 #[test]
 fn a_job_that_ignores_disruptions_replaces_the_pod_of_a_deleted_node() {
@@ -28,38 +29,41 @@ fn deleting_a_pod_is_not_a_disruption() {
 
 #[test]
 fn on_exit_codes_rule_matches_a_deleted_pod_but_not_the_pod_of_a_deleted_node() {
-    for (codes, replaced) in [
+    for (exit_code_rule, is_replaced) in [
         ("In, values: [137]", true),
         ("In, values: [1]", false),
         ("NotIn, values: [1]", true),
     ] {
         let dump = load_case_with(
             FAILURE_POLICY_CASE,
-            &[(ON_DISRUPTION, &format!("onExitCodes: {{ operator: {codes} }}"))],
+            &[(
+                DISRUPTION_TARGET_RULE,
+                &format!("onExitCodes: {{ operator: {exit_code_rule} }}"),
+            )],
         );
         assert_eq!(
             deletion_outcomes(&dump, "pod/shop/train-8v2lz")[0] == "created Pod",
-            replaced,
-            "{codes}"
+            is_replaced,
+            "{exit_code_rule}"
         );
         assert_eq!(
             deletion_outcomes(&dump, "node/w3"),
             ["deleted train-8v2lz", "deleted w3"],
-            "{codes}"
+            "{exit_code_rule}"
         );
     }
 }
 
 #[test]
 fn fail_job_action_overrides_the_backoff_limit() {
-    for (action, replaced) in [("action: FailJob", false), ("action: Count", true)] {
+    for (action, is_replaced) in [("action: FailJob", false), ("action: Count", true)] {
         let dump = load_case_with(
             FAILURE_POLICY_CASE,
             &[("action: Ignore", action), ("backoffLimit: 0", "backoffLimit: 6")],
         );
         assert_eq!(
             deletion_outcomes(&dump, "node/w3")[0] == "created Pod",
-            replaced,
+            is_replaced,
             "{action}"
         );
     }
@@ -129,11 +133,14 @@ fn the_oldest_failed_job_is_deleted_when_the_history_limit_is_exceeded() {
         deletion_outcomes(&load_case(CRON_JOB_HISTORY_CASE), target),
         ["deleted sync-1", "deleted sync-1-t2qcp", "deleted sync-2-hgq8q"]
     );
-    let higher_limit = load_case_with(
+    let higher_limit_dump = load_case_with(
         CRON_JOB_HISTORY_CASE,
         &[("failedJobsHistoryLimit: 1", "failedJobsHistoryLimit: 2")],
     );
-    assert_eq!(deletion_outcomes(&higher_limit, target), ["deleted sync-2-hgq8q"]);
+    assert_eq!(
+        deletion_outcomes(&higher_limit_dump, target),
+        ["deleted sync-2-hgq8q"]
+    );
     let earlier_start_dump = load_case_with(
         CRON_JOB_HISTORY_CASE,
         &[(
@@ -157,12 +164,12 @@ fn a_failed_index_is_not_replaced() {
 
 #[test]
 fn an_index_is_retried_until_its_limit() {
-    let limit = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 2");
+    let allow_two_retries = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 2");
     let dump_with_failures = |count| {
         load_case_with(
             INDEXED_JOB_CASE,
             &[
-                limit,
+                allow_two_retries,
                 ("failure-count: '0'", &format!("failure-count: '{count}'")),
             ],
         )

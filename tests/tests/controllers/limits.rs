@@ -9,13 +9,13 @@ use kubeloupe_formats::text::Lang;
 const POD: &str = "pod/db-0";
 /// Metadata of an object that was created after the StatefulSet's pod.
 const NEWER_THAN_POD: &str = "creationTimestamp: '2026-12-25T22:01:30Z'";
-const ADMISSION: &str = "apiVersion: admissionregistration.k8s.io/v1";
+const ADMISSION_API_VERSION: &str = "apiVersion: admissionregistration.k8s.io/v1";
 const SERVICE: &str =
     "{apiVersion: v1, kind: Service, metadata: {name: hook, namespace: shop}, spec: {selector: {app: db}}}";
 
 /// A StatefulSet `shop/db` with one pod on the Node `w2`, plus `objects`, which has one YAML object per line.
 /// `template_field` is added to the spec of the pod template.
-fn cluster(objects: &str, template_field: &str) -> Forecaster {
+fn stateful_set_dump(objects: &str, template_field: &str) -> Forecaster {
     let items: String = objects.lines().map(|object| format!("- {object}\n")).collect();
     let template =
         "        restartPolicy: Always\n        terminationGracePeriodSeconds: 30\n    updateStrategy";
@@ -28,27 +28,34 @@ fn cluster(objects: &str, template_field: &str) -> Forecaster {
     )
 }
 
-fn object(kind: &str, metadata: &str, rest: &str) -> String {
-    let (api_version, kind) = kind.split_once(' ').expect("an apiVersion and a kind");
-    format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{{metadata}}}, {rest}}}")
+/// Returns an object as one line of YAML. `api_version_and_kind` is, for example, `v1 Secret`.
+fn object(api_version_and_kind: &str, metadata: &str, fields: &str) -> String {
+    let (api_version, kind) = api_version_and_kind
+        .split_once(' ')
+        .expect("an apiVersion and a kind");
+    format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{{metadata}}}, {fields}}}")
 }
 
-fn rules(operation: &str) -> String {
+fn pod_admission_rules(operation: &str) -> String {
     format!("[{{operations: [{operation}], apiGroups: [''], apiVersions: [v1], resources: [pods]}}]")
 }
 
 fn webhook(metadata: &str, operation: &str, fields: &str) -> String {
-    let webhook = format!("{{name: a, rules: {}, {fields}}}", rules(operation));
+    let webhook = format!("{{name: a, rules: {}, {fields}}}", pod_admission_rules(operation));
     format!(
-        "{{{ADMISSION}, kind: ValidatingWebhookConfiguration, metadata: {{name: a, {metadata}}}, webhooks: [{webhook}]}}"
+        "{{{ADMISSION_API_VERSION}, kind: ValidatingWebhookConfiguration, metadata: {{name: a, {metadata}}}, webhooks: [{webhook}]}}"
     )
 }
 
-fn policy(action: &str) -> String {
-    let constraints = format!("matchConstraints: {{resourceRules: {}}}", rules("DELETE"));
+/// Returns a ValidatingAdmissionPolicy on pod deletions, and its binding with this validation action.
+fn admission_policy(action: &str) -> String {
+    let constraints = format!(
+        "matchConstraints: {{resourceRules: {}}}",
+        pod_admission_rules("DELETE")
+    );
     format!(
-        "{{{ADMISSION}, kind: ValidatingAdmissionPolicy, metadata: {{name: a}}, spec: {{{constraints}}}}}\n\
-         {{{ADMISSION}, kind: ValidatingAdmissionPolicyBinding, metadata: {{name: a}}, spec: {{policyName: a, validationActions: [{action}]}}}}"
+        "{{{ADMISSION_API_VERSION}, kind: ValidatingAdmissionPolicy, metadata: {{name: a}}, spec: {{{constraints}}}}}\n\
+         {{{ADMISSION_API_VERSION}, kind: ValidatingAdmissionPolicyBinding, metadata: {{name: a}}, spec: {{policyName: a, validationActions: [{action}]}}}}"
     )
 }
 
@@ -62,28 +69,32 @@ fn reported_limits(dump: &Forecaster, targets: &str) -> Vec<String> {
 }
 
 #[test]
-fn each_limit_is_reported_only_with_evidence() {
+fn each_limit_is_reported_only_if_it_affects_the_deletion() {
     let mut reported_ids = Set::default();
     let mut check = |dump: &Forecaster, targets: &str, expected: &'static str| {
         assert_eq!(reported_limits(dump, targets).join(" "), expected, "{targets}");
         reported_ids.insert(expected);
     };
-    let namespaced = |kind: &str, metadata: &str, rest: &str| {
-        object(kind, &format!("name: a, namespace: shop, {metadata}"), rest)
+    let namespaced_object = |api_version_and_kind: &str, metadata: &str, fields: &str| {
+        object(
+            api_version_and_kind,
+            &format!("name: a, namespace: shop, {metadata}"),
+            fields,
+        )
     };
-    let quota = |used: &str| {
-        namespaced(
+    let quota = |used_cpu: &str| {
+        namespaced_object(
             "v1 ResourceQuota",
             "",
             &format!(
-                "status: {{hard: {{requests.cpu: '1', secrets: '1'}}, used: {{requests.cpu: {used}, secrets: '1'}}}}"
+                "status: {{hard: {{requests.cpu: '1', secrets: '1'}}, used: {{requests.cpu: {used_cpu}, secrets: '1'}}}}"
             ),
         )
     };
-    let namespace = |level: &str| {
+    let namespace = |pod_security_level: &str| {
         object(
             "v1 Namespace",
-            &format!("name: shop, labels: {{pod-security.kubernetes.io/enforce: {level}}}"),
+            &format!("name: shop, labels: {{pod-security.kubernetes.io/enforce: {pod_security_level}}}"),
             "",
         )
     };
@@ -94,38 +105,39 @@ fn each_limit_is_reported_only_with_evidence() {
             webhook("", "CONNECT", &format!("{backend}, {fields}"))
         )
     };
-    let owner_and_dependent = |owner: &str, kind: &str| {
+    let owner_and_dependent = |owner: &str, dependent_kind: &str| {
         let (api_version, owner_kind) = owner.split_once(' ').expect("an apiVersion and a kind");
         let reference = format!(
             "ownerReferences: [{{apiVersion: {api_version}, kind: {owner_kind}, name: a, uid: o, controller: true}}]"
         );
         format!(
             "{}\n{}",
-            namespaced(owner, "uid: o", "spec: {concurrencyPolicy: Forbid}"),
-            namespaced(kind, &reference, "status: {conditions: []}")
+            namespaced_object(owner, "uid: o", "spec: {concurrencyPolicy: Forbid}"),
+            namespaced_object(dependent_kind, &reference, "status: {conditions: []}")
         )
     };
     let flux_labels =
         "labels: {kustomize.toolkit.fluxcd.io/name: a, kustomize.toolkit.fluxcd.io/namespace: shop}";
-    let flux = |suspend: bool| {
-        let owner = namespaced(
+    let flux_objects = |suspend: bool| {
+        let owner = namespaced_object(
             "kustomize.toolkit.fluxcd.io/v1 Kustomization",
             "",
             &format!("spec: {{suspend: {suspend}}}"),
         );
-        format!("{owner}\n{}", namespaced("v1 Secret", flux_labels, ""))
+        format!("{owner}\n{}", namespaced_object("v1 Secret", flux_labels, ""))
     };
-    let argo = |self_heal: bool| {
+    let argo_application = |self_heal: bool| {
         let fields = format!(
             "spec: {{syncPolicy: {{automated: {{selfHeal: {self_heal}}}}}}}, status: {{resources: [{{group: apps, kind: StatefulSet, namespace: shop, name: db}}]}}"
         );
-        namespaced("argoproj.io/v1alpha1 Application", "", &fields)
+        namespaced_object("argoproj.io/v1alpha1 Application", "", &fields)
     };
-    let role = namespaced("rbac.authorization.k8s.io/v1 RoleBinding", "", "");
-    let spread = |action: &str| format!("topologySpreadConstraints: [{{whenUnsatisfiable: {action}}}]");
+    let role_binding = namespaced_object("rbac.authorization.k8s.io/v1 RoleBinding", "", "");
+    let spread_constraint =
+        |action: &str| format!("topologySpreadConstraints: [{{whenUnsatisfiable: {action}}}]");
     let anti_affinity = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{}]}}";
     let no_objects = String::new;
-    for (objects, field, targets, expected) in [
+    for (objects, template_field, targets, expected) in [
         (webhook("", "DELETE", ""), "", POD, "admission-webhook"),
         (webhook("", "DELETE", ""), "", "sts/db", "admission-webhook"),
         (
@@ -145,19 +157,19 @@ fn each_limit_is_reported_only_with_evidence() {
         (webhook_with_service(""), "", "sts/db", "webhook-backend"),
         (webhook_with_service(""), "", POD, ""),
         (webhook_with_service("failurePolicy: Ignore"), "", "svc/hook", ""),
-        (policy("Deny"), "", POD, "admission-policy"),
-        (policy("Warn"), "", POD, ""),
+        (admission_policy("Deny"), "", POD, "admission-policy"),
+        (admission_policy("Warn"), "", POD, ""),
         (quota("1500m"), "", POD, "resource-quota"),
         (quota("1500m"), "", "sts/db", ""),
         (quota("500m"), "", POD, ""),
         (
-            namespaced("v1 LimitRange", NEWER_THAN_POD, ""),
+            namespaced_object("v1 LimitRange", NEWER_THAN_POD, ""),
             "",
             POD,
             "limit-range",
         ),
         (
-            namespaced("v1 LimitRange", "creationTimestamp: '2026-12-25T22:00:00Z'", ""),
+            namespaced_object("v1 LimitRange", "creationTimestamp: '2026-12-25T22:00:00Z'", ""),
             "",
             POD,
             "",
@@ -183,8 +195,13 @@ fn each_limit_is_reported_only_with_evidence() {
         ),
         (no_objects(), anti_affinity, "node/w2", "pod-placement"),
         (no_objects(), anti_affinity, POD, ""),
-        (no_objects(), &spread("DoNotSchedule"), "node/w2", "pod-placement"),
-        (no_objects(), &spread("ScheduleAnyway"), "node/w2", ""),
+        (
+            no_objects(),
+            &spread_constraint("DoNotSchedule"),
+            "node/w2",
+            "pod-placement",
+        ),
+        (no_objects(), &spread_constraint("ScheduleAnyway"), "node/w2", ""),
         (no_objects(), "schedulerName: batch", POD, "custom-scheduling"),
         (no_objects(), "schedulerName: default-scheduler", POD, ""),
         (
@@ -211,12 +228,12 @@ fn each_limit_is_reported_only_with_evidence() {
             "database/a",
             "",
         ),
-        (flux(false), "", "secret/a", "gitops-sync"),
-        (flux(true), "", "secret/a", ""),
-        (argo(true), "", "sts/db", "gitops-sync"),
-        (argo(false), "", "sts/db", ""),
+        (flux_objects(false), "", "secret/a", "gitops-sync"),
+        (flux_objects(true), "", "secret/a", ""),
+        (argo_application(true), "", "sts/db", "gitops-sync"),
+        (argo_application(false), "", "sts/db", ""),
         (
-            namespaced(
+            namespaced_object(
                 "v1 Service",
                 "finalizers: [service.kubernetes.io/load-balancer-cleanup]",
                 "",
@@ -226,15 +243,15 @@ fn each_limit_is_reported_only_with_evidence() {
             "load-balancer",
         ),
         (
-            namespaced("snapshot.storage.k8s.io/v1 VolumeSnapshot", "", ""),
+            namespaced_object("snapshot.storage.k8s.io/v1 VolumeSnapshot", "", ""),
             "",
             "volumesnapshot/a",
             "volume-snapshot",
         ),
-        (role.clone(), "", "rolebinding/a", "permissions"),
-        (role, "", "rolebinding/a sts/db", ""),
+        (role_binding.clone(), "", "rolebinding/a", "permissions"),
+        (role_binding, "", "rolebinding/a sts/db", ""),
     ] {
-        check(&cluster(&objects, field), targets, expected);
+        check(&stateful_set_dump(&objects, template_field), targets, expected);
     }
 
     let full_dump = edited_full_cluster(|object| {
@@ -250,7 +267,7 @@ fn each_limit_is_reported_only_with_evidence() {
             .cluster()
             .is_kind(object.kind, ("storage.k8s.io", "CSIDriver"))
     });
-    let driver = format!(
+    let driver_target = format!(
         "csidriver/{}",
         full_dump
             .cluster()
@@ -264,7 +281,7 @@ fn each_limit_is_reported_only_with_evidence() {
         ("svc/default/kubernetes", "api-server-object"),
         ("flowschema/catch-all", "api-server-object"),
         ("servicecidr/kubernetes", "api-server-object protection-finalizer"),
-        (&driver, "storage-driver"),
+        (&driver_target, "storage-driver"),
         ("node/worker-2", "node-capacity job-deadline"),
     ] {
         check(&full_dump, targets, expected);
@@ -294,7 +311,11 @@ fn each_limit_is_reported_only_with_evidence() {
 
 #[test]
 fn the_headline_names_the_limit_and_a_warning_names_the_object() {
-    let analysis = analyse_deletion(&cluster(&policy("Deny"), ""), POD, &Cascade::ALL);
+    let analysis = analyse_deletion(
+        &stateful_set_dump(&admission_policy("Deny"), ""),
+        POD,
+        &Cascade::ALL,
+    );
     for report in [analysis.text(Lang::En), analysis.markdown(Lang::En)] {
         let (headline, rest) = report.split_once("Warnings").expect("a warning");
         assert!(

@@ -1,11 +1,11 @@
 //! Forecasts and scenarios with all controllers.
 
+mod changes_in_1_38;
 mod gitops;
 mod inferred_version;
 mod jobs;
 mod limits;
 mod manifests;
-mod newest;
 mod operators;
 mod outages;
 mod partial_dumps;
@@ -134,9 +134,9 @@ fn refs_with_outcome<'a>(objects: &'a Value, outcome: &str) -> Vec<&'a str> {
 }
 
 #[track_caller]
-fn assert_mentions(messages: &Value, part: &str) {
+fn assert_mentions(messages: &Value, substring: &str) {
     assert!(
-        messages.to_string().contains(part),
-        "{part:?} is not in {messages}"
+        messages.to_string().contains(substring),
+        "{substring:?} is not in {messages}"
     );
 }

@@ -6,10 +6,10 @@ use super::*;
 #[test]
 fn deleting_an_application_set_deletes_its_workloads() {
     let dump = load_case("71-applicationset-takes-the-workloads");
-    let background = forecast(&dump, "applicationset/stores");
-    assert_eq!(background["counts"], json!({ "deleted": 1, "stuck": 1 }));
+    let background_forecast = forecast(&dump, "applicationset/stores");
+    assert_eq!(background_forecast["counts"], json!({ "deleted": 1, "stuck": 1 }));
     assert_eq!(
-        refs_with_outcome(&background["ifFinalized"], "deleted"),
+        refs_with_outcome(&background_forecast["ifFinalized"], "deleted"),
         [
             "Application argocd/store-north",
             "ConfigMap north/prices",
@@ -18,7 +18,7 @@ fn deleting_an_application_set_deletes_its_workloads() {
             "ReplicaSet north/till-6c7d9"
         ]
     );
-    assert_eq!(background["warnings"], json!([]));
+    assert_eq!(background_forecast["warnings"], json!([]));
     assert_eq!(
         forecast_with(&dump, "applicationset/stores", Cascade::Orphan)["ifFinalized"],
         json!([])
@@ -63,12 +63,15 @@ fn deleting_a_node_pool_deletes_its_nodes_and_their_pods() {
 #[test]
 fn discovery_fails_while_an_api_service_has_no_backend() {
     let dump = load_case("77-namespace-holds-its-own-api-server");
-    let namespace = forecast(&dump, "ns/certs");
+    let namespace_forecast = forecast(&dump, "ns/certs");
     assert_eq!(
-        refs_with_outcome(&namespace["objects"], "stuck"),
+        refs_with_outcome(&namespace_forecast["objects"], "stuck"),
         ["Namespace certs"]
     );
-    assert_eq!(refs_with_outcome(&namespace["objects"], "deleted").len(), 4);
+    assert_eq!(
+        refs_with_outcome(&namespace_forecast["objects"], "deleted").len(),
+        4
+    );
     for target in ["ns/certs", "svc/certs-hook", "deploy/certs-hook"] {
         assert_mentions(
             &forecast(&dump, target)["warnings"],
@@ -127,7 +130,7 @@ fn argo_cd_and_flux_honour_prune_and_orphan_settings() {
         (helm, "", "", true),
         (helm, "", "helm.sh/resource-policy: keep", false),
     ] {
-        let dump = format!(
+        let yaml = format!(
             "apiVersion: {api_version}
 kind: {kind}
 metadata: {{name: app, namespace: ops, finalizers: [{finalizer}]}}
@@ -140,11 +143,11 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {{name: prices, namespace: shop, annotations: {{{annotations}}}}}"
         );
-        let forecast = forecast(&load_dump(dump.as_bytes()), &format!("{kind}/app"));
+        let forecast = forecast(&load_dump(yaml.as_bytes()), &format!("{kind}/app"));
         assert_eq!(
             refs_with_outcome(&forecast["ifFinalized"], "deleted").len(),
             1 + usize::from(is_deleted),
-            "{dump}"
+            "{yaml}"
         );
     }
 }

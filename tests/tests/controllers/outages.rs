@@ -14,12 +14,14 @@ const REFERRING_POD: &str = "pod/shop/api-cd775f489-cvj4q";
 /// The reason, object and missing object of each outage.
 fn outages(forecast: &Value) -> Vec<String> {
     let outages = forecast["summary"]["outages"].as_array().into_iter().flatten();
-    let line = |outage: &Value| {
+    let describe = |outage: &Value| {
         ["reason", "ref", "missing"]
             .map(|key| text(&outage[key]))
             .join(" ")
     };
-    outages.map(|outage| line(outage).trim_end().to_owned()).collect()
+    outages
+        .map(|outage| describe(outage).trim_end().to_owned())
+        .collect()
 }
 
 #[test]
@@ -117,32 +119,32 @@ fn a_local_volume_on_a_deleted_node_is_at_risk() {
 
 #[test]
 fn only_storage_on_the_node_itself_is_at_risk() {
-    let source = "    local:\n      path: /mnt/ssd-w2\n";
-    let csi = (source, "    csi: {driver: disk.example.com}\n");
-    let zonal = [
-        csi,
+    let volume_source = "    local:\n      path: /mnt/ssd-w2\n";
+    let csi_edit = (volume_source, "    csi: {driver: disk.example.com}\n");
+    let zonal_edits = [
+        csi_edit,
         (
             "- key: kubernetes.io/hostname",
             "- key: topology.kubernetes.io/zone",
         ),
         ("            - w2", "            - a"),
     ];
-    let host_path = [
-        (source, "    hostPath: {path: /data}\n"),
+    let host_path_edits = [
+        (volume_source, "    hostPath: {path: /data}\n"),
         ("    nodeAffinity:", "    ignored:"),
     ];
     for (replacements, targets, loses_data, causes_outage) in [
-        (&[csi][..], "node/w2", true, true),
+        (&[csi_edit][..], "node/w2", true, true),
         (
             &[("kind: PersistentVolume\n", "kind: Other\n")],
             "node/w2",
             true,
             false,
         ),
-        (&zonal, "node/w2", false, false),
-        (&zonal, "node/w1 node/w2", false, true),
-        (&host_path, "node/w2", true, false),
-        (&host_path, "node/w1", false, false),
+        (&zonal_edits, "node/w2", false, false),
+        (&zonal_edits, "node/w1 node/w2", false, true),
+        (&host_path_edits, "node/w2", true, false),
+        (&host_path_edits, "node/w1", false, false),
     ] {
         let analysis = analyse_deletion(
             &load_case_with(LOCAL_VOLUME_CASE, replacements),
@@ -156,17 +158,17 @@ fn only_storage_on_the_node_itself_is_at_risk() {
 
 #[test]
 fn an_operator_finalizer_with_pvc_in_its_name_puts_claims_at_risk() {
-    let set_metadata = "    name: db\n    namespace: shop\n";
+    let stateful_set_metadata = "    name: db\n    namespace: shop\n";
     let metadata_with_owner = format!(
-        "{set_metadata}    ownerReferences: [{{apiVersion: db.example.com/v1, kind: Cluster, name: db, uid: c}}]\n"
+        "{stateful_set_metadata}    ownerReferences: [{{apiVersion: db.example.com/v1, kind: Cluster, name: db, uid: c}}]\n"
     );
     for (finalizer, loses_data) in [("example.com/delete-pvc", true), ("example.com/backup", false)] {
-        let cluster = format!(
+        let cluster_item = format!(
             "items:\n- {{apiVersion: db.example.com/v1, kind: Cluster, metadata: {{name: db, namespace: shop, uid: c, finalizers: [{finalizer}]}}}}\n"
         );
         let replacements = [
-            (set_metadata, &*metadata_with_owner),
-            ("items:\n", &cluster),
+            (stateful_set_metadata, &*metadata_with_owner),
+            ("items:\n", &cluster_item),
             ("Policy: Retain", "Policy: Delete"),
         ];
         let analysis = analyse_deletion(
@@ -299,12 +301,12 @@ fn references_of_an_old_replica_set_count_while_it_has_pods() {
         (1, &["pods-cannot-start Deployment store/web ConfigMap store/old"]),
     ] {
         let mut objects = json_list(&read_full_cluster_file("everything")["items"]).to_vec();
-        for set in objects
+        for replica_set in objects
             .iter_mut()
             .filter(|object| object["metadata"]["name"] == "web-54d89748")
         {
-            set["spec"]["replicas"] = replicas.into();
-            set["spec"]["template"]["spec"]["volumes"] = json!([{ "configMap": { "name": "old" } }]);
+            replica_set["spec"]["replicas"] = replicas.into();
+            replica_set["spec"]["template"]["spec"]["volumes"] = json!([{ "configMap": { "name": "old" } }]);
         }
         objects.push(json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "old", "namespace": "store" } }));
         let dump = load_dump(json!({ "kind": "List", "items": objects }).to_string().as_bytes());
@@ -400,18 +402,18 @@ fn a_controller_that_is_not_simulated_causes_no_outage() {
 
 #[test]
 fn a_config_map_counts_as_missing_only_if_the_dump_lists_all_config_maps() {
-    let load = |should_keep: &dyn Fn(&str) -> bool| {
+    let load_with_config_maps = |should_keep: &dyn Fn(&str) -> bool| {
         edited_full_cluster(|object| {
             object["kind"] != "ConfigMap" || should_keep(text(&object["metadata"]["name"]))
         })
     };
-    let full_dump = load(&|_| true);
+    let full_dump = load_with_config_maps(&|_| true);
     let pod = json_list(&forecast(&full_dump, "deploy/store/web")["objects"])
         .iter()
         .find_map(|object| Some(text(&object["ref"]).strip_prefix("Pod ")?.to_owned()));
     let target = format!("pod/{}", pod.expect("a pod"));
 
-    let config_map_missing = forecast(&load(&|name| name != "web-config"), &target);
+    let config_map_missing = forecast(&load_with_config_maps(&|name| name != "web-config"), &target);
     assert_eq!(
         outages(&config_map_missing),
         ["pods-cannot-start Deployment store/web ConfigMap store/web-config"]
@@ -426,7 +428,7 @@ fn a_config_map_counts_as_missing_only_if_the_dump_lists_all_config_maps() {
     });
     for (dump, is_assumed) in [
         (full_dump, false),
-        (load(&|_| false), false),
+        (load_with_config_maps(&|_| false), false),
         (partial_dump, true),
     ] {
         let forecast = forecast(&dump, &target);

@@ -39,7 +39,7 @@ fn controllers_do_not_react_when_a_whole_kind_is_missing_from_the_dump() {
 }
 
 #[test]
-fn a_claim_is_not_freed_when_the_pods_that_use_it_are_unknown() {
+fn a_deleted_claim_is_stuck_when_the_pods_that_use_it_are_unknown() {
     let without_pods = edited_full_cluster(|object| object["kind"] != "Pod");
     let without_claim_pods = edited_full_cluster(|object| {
         object["kind"] != "Pod" || !text(&object["metadata"]["name"]).starts_with("files-")
@@ -103,7 +103,7 @@ fn a_kind_that_was_not_dumped_is_assumed_to_be_served() {
 }
 
 #[test]
-fn objects_imply_their_namespace() {
+fn a_missing_namespace_is_inferred_from_the_objects_in_it() {
     let forecast = forecast(&load_case("85-namespace-object-not-in-the-dump"), "ns/shop");
     assert_eq!(
         refs_with_outcome(&forecast["objects"], "deleted"),
@@ -144,7 +144,7 @@ fn fields_of_the_wrong_type_are_ignored() {
 }
 
 #[test]
-fn volume_reveals_a_claim_at_risk_from_namespace_deletion() {
+fn a_claim_known_only_from_its_volume_is_at_risk_from_namespace_deletion() {
     let dump = edited_full_cluster(|object| object["metadata"]["namespace"] != "db");
     assert_mentions(
         &forecast(&dump, "ns/db")["summary"]["claimsAtRisk"],

@@ -33,10 +33,10 @@ fn assert_forecasts_match_recording(dump: &Forecaster) {
     let mismatches = json_list(&recording["deletions"]).iter().filter_map(|deletion| {
         let cascade = parse_cascade(deletion["cascade"].as_str()).expect("a policy")[0];
         let target = text(&deletion["delete"]);
-        let forecast = outcome_lines(&forecast_with(dump, target, cascade)["objects"], &Value::Null);
+        let forecast_lines = outcome_lines(&forecast_with(dump, target, cascade)["objects"], &Value::Null);
         let agrees = json_list(&deletion["outcomes"])
             .iter()
-            .any(|recorded| outcome_lines(&recorded["objects"], &recorded["created"]) == forecast);
+            .any(|recorded| outcome_lines(&recorded["objects"], &recorded["created"]) == forecast_lines);
         (!agrees).then(|| format!("{target} {cascade:?}"))
     });
     assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
@@ -154,7 +154,7 @@ fn a_stateful_set_restores_its_revision_only_when_a_pod_changes() {
 }
 
 #[test]
-fn a_stateful_set_does_not_notice_the_loss_of_a_pending_pods_claim() {
+fn a_stateful_set_does_not_re_create_the_deleted_claim_of_a_pending_pod() {
     let dump = edited_full_cluster(|object| {
         if object["metadata"]["name"] == "redis-0" {
             object["spec"]["nodeName"].take();

@@ -37,9 +37,9 @@ fn list(items: impl Iterator<Item = Value>) -> Vec<u8> {
 }
 
 /// An owner whose foreground deletion waits for dependents that never finish terminating.
-fn waiting_owner_dump(dependents: usize) -> Forecaster {
+fn waiting_owner_dump(dependent_count: usize) -> Forecaster {
     let root = terminating(object("ConfigMap", "shop", "root"), &["foregroundDeletion"]);
-    let secrets = (0..dependents).map(|index| {
+    let secrets = (0..dependent_count).map(|index| {
         let secret = with_owner(object("Secret", "shop", &format!("s{index}")), "root");
         terminating(secret, &["example.com/hold"])
     });
@@ -48,9 +48,16 @@ fn waiting_owner_dump(dependents: usize) -> Forecaster {
 
 #[test]
 fn orphaning_under_a_foreground_deletion_takes_linear_steps() {
-    let [small_steps, large_steps] = [1_100, 2_200].map(|dependents| {
-        let forecast = forecast_with(&waiting_owner_dump(dependents), "cm/shop/root", Cascade::Orphan);
-        assert_eq!(forecast["counts"], json!({ "deleted": 1, "stuck": dependents }));
+    let [small_steps, large_steps] = [1_100, 2_200].map(|dependent_count| {
+        let forecast = forecast_with(
+            &waiting_owner_dump(dependent_count),
+            "cm/shop/root",
+            Cascade::Orphan,
+        );
+        assert_eq!(
+            forecast["counts"],
+            json!({ "deleted": 1, "stuck": dependent_count })
+        );
         assert_eq!(
             refs_with_outcome(&forecast["objects"], "deleted"),
             ["ConfigMap shop/root"]
@@ -95,10 +102,11 @@ fn stuck_namespaces_take_linear_steps() {
 fn a_cycle_is_found_behind_a_long_chain_of_owners() {
     let owned_config_map =
         |name: String, owner: String| with_owner(object("ConfigMap", "shop", &name), &owner);
-    let rooted = (1..20).map(|index| owned_config_map(format!("a{index}"), format!("a{}", index - 1)));
-    let cyclic =
+    let chain_with_root =
+        (1..20).map(|index| owned_config_map(format!("a{index}"), format!("a{}", index - 1)));
+    let chain_with_cycle =
         (0..20).map(|index| owned_config_map(format!("b{index}"), format!("b{}", (index + 1).min(19))));
-    let dump = load_dump(&list(rooted.chain(cyclic).chain([object(
+    let dump = load_dump(&list(chain_with_root.chain(chain_with_cycle).chain([object(
         "ConfigMap",
         "shop",
         "a0",
@@ -168,21 +176,21 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
 
     let initial_digest = forecaster.world().digest();
     let targets = ["cm/shop/root".to_owned()];
-    let mut query = DeletionAnalysisRun::new(&forecaster, &targets, None, &[Cascade::Background])
+    let mut run = DeletionAnalysisRun::new(&forecaster, &targets, None, &[Cascade::Background])
         .expect("the object exists");
     let mut last_clone = None;
     loop {
-        let clone = query.clone();
-        if query.advance(&forecaster, u64::MAX) {
+        let clone = run.clone();
+        if run.advance(&forecaster, u64::MAX) {
             break;
         }
         // A slice can have one extra step, because sending the DELETE also takes a step that waits for the rate limit.
-        assert!(query.steps() - clone.steps() <= SLICE_STEPS + 1);
+        assert!(run.steps() - clone.steps() <= SLICE_STEPS + 1);
         last_clone = Some(clone);
     }
     let mut clone = last_clone.expect("more than one slice");
     while !clone.advance(&forecaster, u64::MAX) {}
-    let json = query.finish(&forecaster).json();
+    let json = run.finish(&forecaster).json();
     assert!(json.contains(r#""counts":{"deleted":601}"#));
     assert_eq!(clone.finish(&forecaster).json(), json);
     assert_eq!(

@@ -50,7 +50,7 @@ fn pod_calls(result: &Value, controller: &str) -> String {
 
 #[test]
 fn a_stateful_set_rolls_one_pod_at_a_time_down_to_its_partition() {
-    let set = |image| {
+    let stateful_set = |image| {
         workload(
             "StatefulSet",
             image,
@@ -58,8 +58,8 @@ fn a_stateful_set_rolls_one_pod_at_a_time_down_to_its_partition() {
         )
     };
     let result = run(
-        json!([set("db:1")]),
-        json!([{ "at": "1m", "update": set("db:2") }]),
+        json!([stateful_set("db:1")]),
+        json!([{ "at": "1m", "update": stateful_set("db:2") }]),
     );
     assert_eq!(
         pod_calls(&result, "statefulset"),
@@ -73,7 +73,7 @@ fn a_stateful_set_rolls_one_pod_at_a_time_down_to_its_partition() {
 
 #[test]
 fn scaling_down_deletes_claims_by_the_retention_policy() {
-    let set = |replicas| {
+    let stateful_set = |replicas| {
         let claims = json!([{ "metadata": { "name": "data" } }]);
         let policy = json!({ "whenScaled": "Delete" });
         workload(
@@ -84,7 +84,7 @@ fn scaling_down_deletes_claims_by_the_retention_policy() {
     };
     let result = run(
         json!([]),
-        json!([{ "at": "0s", "create": set(2) }, { "at": "1m", "update": set(1) }]),
+        json!([{ "at": "0s", "create": stateful_set(2) }, { "at": "1m", "update": stateful_set(1) }]),
     );
     assert_eq!(
         refs_with_outcome(&result["objects"], "deleted"),
@@ -94,25 +94,30 @@ fn scaling_down_deletes_claims_by_the_retention_policy() {
 
 #[test]
 fn a_daemon_set_rolls_on_the_nodes_it_selects() {
-    for (surge, calls) in [
+    for (surge, expected_calls) in [
         (0, "create create delete create delete create"),
         (1, "create create create delete create delete"),
     ] {
         let template = json!({ "spec": { "nodeSelector": { "disk": "ssd" } } });
-        let set = |image| {
+        let daemon_set = |image| {
             workload(
                 "DaemonSet",
                 image,
                 json!({ "template": template, "updateStrategy": { "rollingUpdate": { "maxSurge": surge } } }),
             )
         };
-        let objects = json!([node("a", "ssd"), node("b", "ssd"), node("c", "hdd"), set("db:1")]);
+        let objects = json!([
+            node("a", "ssd"),
+            node("b", "ssd"),
+            node("c", "hdd"),
+            daemon_set("db:1")
+        ]);
         assert_eq!(
             pod_calls(
-                &run(objects, json!([{ "at": "1m", "update": set("db:2") }])),
+                &run(objects, json!([{ "at": "1m", "update": daemon_set("db:2") }])),
                 "daemonset"
             ),
-            calls
+            expected_calls
         );
     }
 }
@@ -120,14 +125,14 @@ fn a_daemon_set_rolls_on_the_nodes_it_selects() {
 #[test]
 fn pods_are_adopted_and_released() {
     for kind in ["StatefulSet", "DaemonSet"] {
-        let set = workload(kind, "db:1", json!({ "updateStrategy": { "type": "OnDelete" } }));
+        let controller = workload(kind, "db:1", json!({ "updateStrategy": { "type": "OnDelete" } }));
         let metadata = json!({ "name": "db-0", "namespace": "shop", "labels": { "app": "db" } });
         let pod =
             json!({ "apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": { "nodeName": "a" } });
-        let body = json!({ "labels": { "app": "debug" } });
-        let relabel = json!({ "kind": "Pod", "namespace": "shop", "name": "db-0", "metadata": body });
+        let new_metadata = json!({ "labels": { "app": "debug" } });
+        let relabel = json!({ "kind": "Pod", "namespace": "shop", "name": "db-0", "metadata": new_metadata });
         let result = run(
-            json!([node("a", "ssd"), set, pod]),
+            json!([node("a", "ssd"), controller, pod]),
             json!([{ "at": "1m", "patch": relabel }]),
         );
         assert!(
@@ -143,7 +148,7 @@ fn pods_are_adopted_and_released() {
 
 #[test]
 fn a_dump_in_a_scenario_gives_the_recorded_outcome_under_any_schedule() {
-    for (snapshot, schedule, seed) in [
+    for (is_snapshot, schedule, seed) in [
         (false, Schedule::Fair, 1),
         (true, Schedule::Fair, 1),
         (true, Schedule::Random, 1),
@@ -152,7 +157,7 @@ fn a_dump_in_a_scenario_gives_the_recorded_outcome_under_any_schedule() {
         let scenario = json!({
             "kubernetes": "1.34",
             "controllers": ["*"],
-            "snapshot": snapshot,
+            "snapshot": is_snapshot,
             "files": ["dumps/full-cluster/everything.json.gz"],
             "actions": [{ "at": "5s", "delete": { "kind": "StatefulSet", "namespace": "db", "name": "redis" } }],
         });
@@ -167,12 +172,12 @@ fn a_dump_in_a_scenario_gives_the_recorded_outcome_under_any_schedule() {
         assert_eq!(
             refs_with_outcome(&result["objects"], "created"),
             [""; 0],
-            "{snapshot}"
+            "{is_snapshot}"
         );
         assert_eq!(
             refs_with_outcome(&result["objects"], "deleted").len(),
             8,
-            "{snapshot}"
+            "{is_snapshot}"
         );
     }
 }

@@ -159,14 +159,14 @@ fn a_pod_stays_pending_if_no_volume_matches_its_claim() {
 
 /// Loads the dump [`ATTACHMENT_CASE`], with its pod changed into `db-0` of a StatefulSet whose pods mount `volume`.
 fn stateful_set_dump(volume: &str, more_edits: &[(&str, &str)]) -> Forecaster {
-    let set = format!(
+    let stateful_set_item = format!(
         "\nitems:\n- {{ apiVersion: apps/v1, kind: StatefulSet, metadata: {{ name: db, namespace: shop, uid: set }}, \
          spec: {{ replicas: 1, selector: {{ matchLabels: {{ app: db }} }}, \
          template: {{ metadata: {{ labels: {{ app: db }} }}, spec: {{ volumes: [{volume}] }} }} }} }}\n"
     );
     let volumes = format!("- {volume}");
     let edits = [
-        ("\nitems:\n", &*set),
+        ("\nitems:\n", &*stateful_set_item),
         (
             "    name: db\n",
             "    name: db-0\n    ownerReferences: [{ apiVersion: apps/v1, kind: StatefulSet, name: db, uid: set, controller: true }]\n",
@@ -195,10 +195,10 @@ fn the_replacement_of_a_pod_gets_a_new_attachment() {
 
 #[test]
 fn a_replacement_pod_cannot_use_an_orphaned_ephemeral_claim() {
-    let owner = "  name: db-0-files\n    ownerReferences: [{ apiVersion: v1, kind: Pod, name: db-0, controller: true, \
+    let owned_claim_metadata = "  name: db-0-files\n    ownerReferences: [{ apiVersion: v1, kind: Pod, name: db-0, controller: true, \
                  uid: 77f790ce-22c8-4f6b-8d37-3e7df7893c10 }]\n    namespace";
     let edits = [
-        ("  name: data\n    namespace", owner),
+        ("  name: data\n    namespace", owned_claim_metadata),
         ("name: data", "name: db-0-files"),
     ];
     let dump = stateful_set_dump(

@@ -12,7 +12,7 @@ use kubeloupe_formats::forecast::Forecaster;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The file with the expected findings of each case. Its header describes its format and its state ids.
-const FINDINGS_FILE: &str = "diagnosis/answers.txt";
+const FINDINGS_FILE: &str = "diagnosis/expected-findings.txt";
 
 /// The line in [`FINDINGS_FILE`] that makes the tests skip a case, including its scenarios.
 const NOT_DIAGNOSED: &str = "not diagnosed";
@@ -274,11 +274,14 @@ fn stuck_cluster_diagnosis_lists_exactly_the_stuck_objects() {
     // The smaller dump has no Leases and no CRDs. Without heartbeats, pods within their grace period count as slow,
     // and so do objects that only wait for those pods.
     let partial = DiagnosedWorld::from_file("dumps/stuck-cluster/short.yaml");
-    let blocked: BTreeSet<String> = objects
+    let expected_in_partial_dump: BTreeSet<String> = objects
         .into_iter()
         .filter(|object| !object.starts_with("CustomResourceDefinition") && !object.starts_with("Backup"))
         .collect();
-    assert_eq!(objects_with_outcome(&partial, &["stuck", "slow"]), blocked);
+    assert_eq!(
+        objects_with_outcome(&partial, &["stuck", "slow"]),
+        expected_in_partial_dump
+    );
     assert_eq!(
         objects_with_outcome(&partial, &["will be deleted", "uncollectable", "stays"]),
         BTreeSet::new()

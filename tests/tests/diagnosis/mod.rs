@@ -28,8 +28,8 @@ struct DiagnosedWorld {
 }
 
 impl DiagnosedWorld {
-    fn from_bytes(name: &str, text: &[u8], config: Config) -> Self {
-        let source = Source { name, bytes: text };
+    fn from_bytes(name: &str, bytes: &[u8], config: Config) -> Self {
+        let source = Source { name, bytes };
         let forecaster = Forecaster::read(&[source], config, &Options::default())
             .unwrap_or_else(|error| panic!("{name}: {error}"));
         DiagnosedWorld {
@@ -101,7 +101,7 @@ impl DiagnosedWorld {
                 count += 1;
                 let world = self.after_fix(finding, index);
                 let stored = stored_object(&world, &finding.object);
-                let context = || format!("{}: {}: {fix:?}", self.name, self.line_of(finding));
+                let context = || format!("{}: {}: {fix:?}", self.name, self.summary_line_of(finding));
                 match fix.aim {
                     FixGoal::Frees => assert!(stored.is_none(), "not deleted: {}", context()),
                     FixGoal::Keeps => {
@@ -125,7 +125,7 @@ impl DiagnosedWorld {
         count
     }
 
-    fn line_of(&self, finding: &Finding) -> String {
+    fn summary_line_of(&self, finding: &Finding) -> String {
         let report = self.report();
         let index = self
             .findings

@@ -52,13 +52,13 @@ fn hostile_names_are_escaped_for_terminal_shell_and_markdown() {
 fn json_report_has_stable_keys() {
     let diagnosed = DiagnosedWorld::from_file("dumps/stuck-cluster/everything.json");
     let report: serde_json::Value = serde_json::from_str(&diagnosed.report().to_json()).expect("valid JSON");
-    let keys = |value: &serde_json::Value| -> Vec<String> {
+    let sorted_keys = |value: &serde_json::Value| -> Vec<String> {
         let mut keys: Vec<String> = value.as_object().expect("an object").keys().cloned().collect();
         keys.sort();
         keys
     };
     assert_eq!(
-        keys(&report),
+        sorted_keys(&report),
         [
             "counts",
             "deleting",
@@ -72,12 +72,12 @@ fn json_report_has_stable_keys() {
             "time"
         ]
     );
-    let finding = |id: &str| {
+    let finding_with_id = |id: &str| {
         let findings = report["findings"].as_array().expect("a list");
         findings.iter().find(|finding| finding["id"] == id).expect(id)
     };
     assert_eq!(
-        keys(finding("owner-kind-unknown")),
+        sorted_keys(finding_with_id("owner-kind-unknown")),
         [
             "assumes",
             "at",
@@ -97,15 +97,18 @@ fn json_report_has_stable_keys() {
             "why"
         ]
     );
-    let stuck = finding("terminating");
+    let stuck = finding_with_id("terminating");
     assert_eq!(
-        keys(&stuck["waitsFor"][0]),
+        sorted_keys(&stuck["waitsFor"][0]),
         ["at", "blocker", "cause", "depth", "finalizer", "of", "what"]
     );
-    assert_eq!(keys(&stuck["fixes"][0]["edits"][0]), ["command", "edit", "ref"]);
+    assert_eq!(
+        sorted_keys(&stuck["fixes"][0]["edits"][0]),
+        ["command", "edit", "ref"]
+    );
     let finalizer_info = &report["finalizers"]["kubernetes.io/pvc-protection"];
     assert_eq!(
-        keys(finalizer_info),
+        sorted_keys(finalizer_info),
         ["by", "obstacle", "owner", "source", "when"]
     );
     assert_eq!(

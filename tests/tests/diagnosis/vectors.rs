@@ -5,7 +5,7 @@ use crate::support::notation::build_dump;
 use kubeloupe_core::sim::Config;
 use std::collections::BTreeSet;
 
-/// A name, the objects in [`crate::support::notation`], and all expected findings.
+/// Each test vector has a name, its objects in [`crate::support::notation`], and all its expected findings.
 const VECTORS: &[(&str, &str, &[&str])] = &[
     (
         "no problems",
@@ -123,7 +123,7 @@ const VECTORS: &[(&str, &str, &[&str])] = &[
         &["cannot verify owner-kind-unknown ConfigMap a/child"],
     ),
     (
-        "an unknown kind beside a living owner",
+        "an unknown kind together with an existing owner",
         "
         v1 ConfigMap a/owner#o
         v1 ConfigMap a/child#c own=v1|ConfigMap|owner|o own=v1|Konfig|x|x
@@ -139,7 +139,7 @@ const VECTORS: &[(&str, &str, &[&str])] = &[
         &["uncollectable namespaced-owner ClusterRole child"],
     ),
     (
-        "an owner of a kind that the dump does not hold",
+        "an owner of a kind that the dump does not contain",
         "
         v1 Pod a/p#p node=n1 own=apps/v1|ReplicaSet|r|r|bc
     ",
@@ -260,7 +260,7 @@ const VECTORS: &[(&str, &str, &[&str])] = &[
         &["stuck terminating ConfigMap a/one: ConfigMap a/one deadlock"],
     ),
     (
-        "a blocking dependent of an unknown kind's owner",
+        "a blocking dependent that also has an owner of an unknown kind",
         "
         v1 ConfigMap a/owner#o del=60/0 fin=foregroundDeletion
         v1 ConfigMap a/child#c own=v1|Konfig|x|x own=v1|ConfigMap|owner|o|b
@@ -394,9 +394,9 @@ fn namespace_conditions_reveal_content_missing_from_the_dump() {
         ]});
         DiagnosedWorld::from_bytes("namespace", list.to_string().as_bytes(), Config::default())
     };
-    let remaining = serde_json::json!([{"type": "NamespaceContentRemaining", "status": "True", "reason": "SomeResourcesRemain",
+    let content_remaining = serde_json::json!([{"type": "NamespaceContentRemaining", "status": "True", "reason": "SomeResourcesRemain",
         "message": "Some resources are remaining: widgets.example.com has 2 resource instances"}]);
-    let diagnosed = diagnose_namespace(remaining);
+    let diagnosed = diagnose_namespace(content_remaining);
     let finding = &diagnosed.report().findings[0];
     assert_eq!((finding.outcome, finding.at.as_deref()), ("cannot verify", None));
     assert!(
@@ -407,9 +407,9 @@ fn namespace_conditions_reveal_content_missing_from_the_dump() {
         "{finding:?}"
     );
 
-    let discovery = serde_json::json!([{"type": "NamespaceDeletionDiscoveryFailure", "status": "True",
+    let discovery_failure = serde_json::json!([{"type": "NamespaceDeletionDiscoveryFailure", "status": "True",
         "reason": "DiscoveryFailed", "message": "Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: broken.example.com/v1: stale GroupVersion discovery: broken.example.com/v1"}]);
-    let diagnosed = diagnose_namespace(discovery);
+    let diagnosed = diagnose_namespace(discovery_failure);
     assert_eq!(
         diagnosed.lines(),
         BTreeSet::from(["stuck terminating Namespace a: Namespace a discovery".to_owned()])

@@ -52,11 +52,14 @@ fn cluster_info_dump_with_logs_is_read() {
 fn kubectl_warnings_are_skipped_and_reported() {
     let loaded = read_file("cases/64-warnings-mixed-in.yaml.txt");
     assert_eq!(loaded.references(), ["ConfigMap team-a/x"]);
-    let groups = loaded.dump.notes.iter().find_map(|note| match note {
+    let groups_and_line = loaded.dump.notes.iter().find_map(|note| match note {
         Note::IncompleteDiscovery { groups, place } => Some((groups.clone(), place.line)),
         _ => None,
     });
-    assert_eq!(groups, Some((vec!["metrics.k8s.io/v1beta1".to_owned()], 4)));
+    assert_eq!(
+        groups_and_line,
+        Some((vec!["metrics.k8s.io/v1beta1".to_owned()], 4))
+    );
     assert!(loaded.cluster.discovery_failure.is_some());
     let loaded = read_file("cases/64-warnings-mixed-in.json.txt");
     assert_eq!(loaded.references(), ["ConfigMap team-a/y"]);
@@ -155,7 +158,9 @@ fn missing_fields_are_filled_in_and_noted() {
     let skipped: Vec<(u32, Skipped)> = notes
         .iter()
         .filter_map(|note| match note {
-            Note::Skipped { place, why, .. } => Some((place.document, *why)),
+            Note::Skipped {
+                place, why: reason, ..
+            } => Some((place.document, *reason)),
             _ => None,
         })
         .collect();
@@ -188,7 +193,7 @@ fn missing_fields_are_filled_in_and_noted() {
         ("ApiVersionAssumed", 1),
         ("NamespaceAssumed", 1),
     ] {
-        let found = notes.iter().find_map(|note| match note {
+        let actual_count = notes.iter().find_map(|note| match note {
             Note::UidMadeUp(keys) if variant == "UidMadeUp" => Some(keys.len()),
             Note::OwnerGuessed(keys) if variant == "OwnerGuessed" => Some(keys.len()),
             Note::OwnerWithoutUid(keys) if variant == "OwnerWithoutUid" => Some(keys.len()),
@@ -196,7 +201,7 @@ fn missing_fields_are_filled_in_and_noted() {
             Note::NamespaceAssumed(keys) if variant == "NamespaceAssumed" => Some(keys.len()),
             _ => None,
         });
-        assert_eq!(found, Some(count), "{variant}: {notes:?}");
+        assert_eq!(actual_count, Some(count), "{variant}: {notes:?}");
     }
 }
 
@@ -230,9 +235,15 @@ fn newest_timestamp_becomes_the_start_of_virtual_time() {
     let loaded = read(text);
     let epoch = Epoch::parse("2024-05-01T10:00:41Z").unwrap();
     assert_eq!(loaded.dump.epoch, epoch);
-    let pod = &loaded.object("Pod n/a").meta;
-    assert_eq!(pod.creation_timestamp.map(|time| time.0), Some(-41_000_000_000));
-    assert_eq!(pod.deletion_timestamp.map(|time| time.0), Some(19_000_000_000));
+    let pod_meta = &loaded.object("Pod n/a").meta;
+    assert_eq!(
+        pod_meta.creation_timestamp.map(|time| time.0),
+        Some(-41_000_000_000)
+    );
+    assert_eq!(
+        pod_meta.deletion_timestamp.map(|time| time.0),
+        Some(19_000_000_000)
+    );
     let options = Options {
         epoch: Some(Epoch::DEFAULT),
         ..Options::default()

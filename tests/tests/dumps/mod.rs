@@ -63,13 +63,13 @@ impl LoadedDump {
             .collect()
     }
 
-    fn object(&self, name: &str) -> &Object {
+    fn object(&self, reference: &str) -> &Object {
         let found = self
             .dump
             .objects
             .iter()
-            .find(|object| self.reference(object) == name);
-        found.unwrap_or_else(|| panic!("no {name} among {:?}", self.references()))
+            .find(|object| self.reference(object) == reference);
+        found.unwrap_or_else(|| panic!("no {reference} among {:?}", self.references()))
     }
 
     /// Describes every object as a string, so that two loaded dumps can be compared.

@@ -1,15 +1,15 @@
 //! Analysis of hashes: the contribution of each field, comparisons, the origin of a label and collision search.
 
 use kubeloupe_core::hash::analyse::{
-    CollisionSearch, HashSource, Origin, SearchState, Sides, compare, explain, find_hash_sources,
+    CollisionSearch, DumpedTexts, HashSource, Origin, SearchState, compare, explain, find_hash_sources,
 };
 use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, Template, prepare};
-use kubeloupe_tests::replay::template_of;
+use kubeloupe_tests::replay::template_from_json;
 use serde_json::json;
 
 fn template(image: &str) -> Template {
-    template_of(&json!({
+    template_from_json(&json!({
         "metadata": { "labels": { "app": "web" } },
         "spec": { "containers": [{ "name": "c", "image": image, "resources": { "limits": { "memory": "1024Mi" } } }] },
     }))
@@ -22,26 +22,29 @@ fn explanation_maps_the_hash_input_to_fields() {
     let prepared = prepare(&input_template, Form::Manifest, 37).unwrap();
     let explanation = explain(&prepared, &input_template).unwrap();
     assert_eq!(explanation.text, prepared.dump());
-    let origin = |field: &str| {
+    let origin_and_text = |field: &str| {
         let part = explanation.parts.iter().find(|part| part.field == field).unwrap();
         (part.origin, &explanation.text[part.start..part.end])
     };
     assert_eq!(
-        origin("spec.containers[0].image"),
+        origin_and_text("spec.containers[0].image"),
         (Origin::Given, "Image:(string)nginx")
     );
     assert_eq!(
-        origin("spec.containers[0].imagePullPolicy"),
+        origin_and_text("spec.containers[0].imagePullPolicy"),
         (Origin::Default, "ImagePullPolicy:(v1.PullPolicy)Always")
     );
     assert_eq!(
-        origin("spec.containers[0].command"),
+        origin_and_text("spec.containers[0].command"),
         (Origin::Zero, "Command:([]string)<nil>")
     );
-    let (memory_origin, text) = origin("spec.containers[0].resources.limits[memory]");
+    let (memory_origin, text) = origin_and_text("spec.containers[0].resources.limits[memory]");
     assert_eq!(memory_origin, Origin::Rewritten);
     assert!(text.contains("s:(string)1Gi"), "{text}");
-    assert_eq!(origin("metadata.labels[app]"), (Origin::Given, "app:web"));
+    assert_eq!(
+        origin_and_text("metadata.labels[app]"),
+        (Origin::Given, "app:web")
+    );
 
     // Any two parts are either nested or disjoint. Only brackets, spaces and names separate them.
     let mut enclosing_ends: Vec<usize> = Vec::new();
@@ -71,7 +74,7 @@ fn comparisons_name_the_fields_that_differ() {
     assert_eq!(differences[0].field, "spec.containers[0].image");
     assert_eq!(
         differences[0].dumped,
-        Sides::Both("Image:(string)nginx:1".into(), "Image:(string)nginx:2".into())
+        DumpedTexts::Both("Image:(string)nginx:1".into(), "Image:(string)nginx:2".into())
     );
     assert_eq!(
         compare(&explain_for_version(&old, 37), &explain_for_version(&old, 37)),
@@ -85,7 +88,7 @@ fn comparisons_name_the_fields_that_differ() {
         .map(|difference| {
             (
                 difference.field.as_str(),
-                matches!(difference.dumped, Sides::Second(_)),
+                matches!(difference.dumped, DumpedTexts::Second(_)),
             )
         })
         .collect();
@@ -93,7 +96,7 @@ fn comparisons_name_the_fields_that_differ() {
     // A field that only the older version has.
     let differences = compare(&explain_for_version(&old, 35), &explain_for_version(&old, 36));
     let field_only_in_first = |difference: &kubeloupe_core::hash::analyse::Difference| {
-        matches!(difference.dumped, Sides::First(_)).then(|| difference.field.clone())
+        matches!(difference.dumped, DumpedTexts::First(_)).then(|| difference.field.clone())
     };
     assert_eq!(
         differences.iter().find_map(field_only_in_first).as_deref(),
@@ -104,7 +107,7 @@ fn comparisons_name_the_fields_that_differ() {
 #[test]
 fn equal_quantities_can_have_different_hashes() {
     let prepare_with_memory = |memory: &str| {
-        let template = template_of(&json!({ "spec": { "containers": [
+        let template = template_from_json(&json!({ "spec": { "containers": [
             { "name": "c", "image": "a", "resources": { "limits": { "memory": memory } } }] } }));
         prepare(&template.unwrap(), Form::Manifest, 37).unwrap()
     };
@@ -116,7 +119,7 @@ fn equal_quantities_can_have_different_hashes() {
 
 #[test]
 fn hash_label_identifies_versions_and_collision_count() {
-    let input_template = template_of(&json!({
+    let input_template = template_from_json(&json!({
         "metadata": { "labels": { "app": "nginx" } },
         "spec": { "containers": [{ "name": "nginx", "image": "nginx" }] },
     }))
@@ -150,19 +153,19 @@ fn collision_search_runs_in_slices_and_finds_a_collision() {
     let (target, changed) = (template("nginx:1"), template("nginx:2"));
     for minor in [12, 30, NEWEST_MINOR] {
         let mut search = CollisionSearch::new(&target, &changed, Form::Manifest, minor).unwrap();
-        let mut slices = 0;
+        let mut slice_count = 0;
         let collision = loop {
             match search.run(20_000).unwrap() {
                 SearchState::Searching { tried, expected } => {
-                    slices += 1;
-                    assert_eq!(tried, slices * 20_000);
+                    slice_count += 1;
+                    assert_eq!(tried, slice_count * 20_000);
                     assert!(expected > 200_000);
                 }
                 SearchState::Found(collision) => break collision,
                 SearchState::Exhausted => panic!("nothing found"),
             }
         };
-        assert!(slices > 5);
+        assert!(slice_count > 5);
         let prepare = |template: &Template| prepare(template, Form::Manifest, minor).unwrap();
         let (left, right) = (prepare(&collision.template), prepare(&target));
         assert_eq!(left.hash(None), collision.hash);
@@ -178,10 +181,10 @@ fn collision_search_runs_in_slices_and_finds_a_collision() {
 fn content_digest_agrees_with_template_equality() {
     let prepare_with_spec = |spec: serde_json::Value| {
         let template =
-            template_of(&json!({ "metadata": { "labels": { "app": "a" } }, "spec": spec })).unwrap();
+            template_from_json(&json!({ "metadata": { "labels": { "app": "a" } }, "spec": spec })).unwrap();
         prepare(&template, Form::Manifest, NEWEST_MINOR).unwrap()
     };
-    let container = |extra_fields: serde_json::Value| {
+    let prepare_with_container = |extra_fields: serde_json::Value| {
         let mut container = json!({ "name": "c", "image": "i:1" });
         container
             .as_object_mut()
@@ -190,20 +193,20 @@ fn content_digest_agrees_with_template_equality() {
         prepare_with_spec(json!({ "containers": [container] }))
     };
     let templates = [
-        container(json!({})),
-        container(json!({ "args": [], "env": null, "resources": {} })),
-        container(json!({ "args": [""] })),
-        container(json!({ "resources": { "limits": { "memory": "1e9" } } })),
-        container(json!({ "resources": { "limits": { "memory": "1G" } } })),
-        container(json!({ "resources": { "limits": { "memory": "1000M" } } })),
-        container(json!({ "resources": { "limits": { "memory": "1Gi" } } })),
-        container(json!({ "resources": { "limits": { "memory": "1Ei" } } })),
-        container(json!({ "resources": { "limits": { "memory": "1152921504606846976" } } })),
-        container(json!({ "resources": { "limits": { "cpu": "0" } } })),
-        container(json!({ "securityContext": {} })),
-        container(json!({ "ports": [{ "containerPort": 80 }] })),
-        container(json!({ "livenessProbe": { "httpGet": { "port": 80 } } })),
-        container(json!({ "livenessProbe": { "httpGet": { "port": "80" } } })),
+        prepare_with_container(json!({})),
+        prepare_with_container(json!({ "args": [], "env": null, "resources": {} })),
+        prepare_with_container(json!({ "args": [""] })),
+        prepare_with_container(json!({ "resources": { "limits": { "memory": "1e9" } } })),
+        prepare_with_container(json!({ "resources": { "limits": { "memory": "1G" } } })),
+        prepare_with_container(json!({ "resources": { "limits": { "memory": "1000M" } } })),
+        prepare_with_container(json!({ "resources": { "limits": { "memory": "1Gi" } } })),
+        prepare_with_container(json!({ "resources": { "limits": { "memory": "1Ei" } } })),
+        prepare_with_container(json!({ "resources": { "limits": { "memory": "1152921504606846976" } } })),
+        prepare_with_container(json!({ "resources": { "limits": { "cpu": "0" } } })),
+        prepare_with_container(json!({ "securityContext": {} })),
+        prepare_with_container(json!({ "ports": [{ "containerPort": 80 }] })),
+        prepare_with_container(json!({ "livenessProbe": { "httpGet": { "port": 80 } } })),
+        prepare_with_container(json!({ "livenessProbe": { "httpGet": { "port": "80" } } })),
         prepare_with_spec(json!({ "containers": [{ "name": "c", "image": "i:2" }] })),
         prepare_with_spec(
             json!({ "containers": [{ "name": "c", "image": "i:1" }], "nodeSelector": { "a": "b" } }),

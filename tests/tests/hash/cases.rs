@@ -5,8 +5,8 @@ use crate::support::data_path;
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};
 use kubeloupe_core::hash::{
     CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, ExistingReplicaSet, Form, HASH_LABEL, Integers,
-    Prepared, REVISION_HASH_LABEL, Template, deployment_collision, prepare, replica_set_name, revision_data,
-    revision_hash,
+    PreparedTemplate, REVISION_HASH_LABEL, Template, deployment_collision, prepare, replica_set_name,
+    revision_data, revision_hash,
 };
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{
@@ -17,7 +17,7 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::template::{TemplateObject, read_templates};
 
-fn case(name: &str) -> Vec<TemplateObject> {
+fn read_case(name: &str) -> Vec<TemplateObject> {
     let path = data_path("cases").join(name);
     let bytes = std::fs::read(path).expect("the case exists");
     let source = Source { name, bytes: &bytes };
@@ -25,7 +25,7 @@ fn case(name: &str) -> Vec<TemplateObject> {
 }
 
 /// The object's template as the API server of this version would store it, without the hash label.
-fn stored_template(object: &TemplateObject, minor: u32) -> Prepared {
+fn stored_template(object: &TemplateObject, minor: u32) -> PreparedTemplate {
     let template = object.template.clone().unwrap().without_hash_label();
     prepare(&template, Form::Manifest, minor).unwrap()
 }
@@ -34,32 +34,38 @@ fn stored_template(object: &TemplateObject, minor: u32) -> Prepared {
 /// annotation that gives the Deployment's template the hash of the existing ReplicaSet.
 #[test]
 fn case_52_collision_increments_the_count_and_changes_the_name() {
-    let objects = case("52-template-hash-collision.yaml");
+    let objects = read_case("52-template-hash-collision.yaml");
     let [deployment, _, replica_set] = &objects[..] else {
         panic!("three objects, found {}", objects.len());
     };
-    let (target, base) = (
+    let (replica_set_template, deployment_template) = (
         replica_set.template.clone().unwrap().without_hash_label(),
         deployment.template.clone().unwrap(),
     );
-    let mut search = CollisionSearch::new(&target, &base, Form::Manifest, 37).unwrap();
+    let mut search =
+        CollisionSearch::new(&replica_set_template, &deployment_template, Form::Manifest, 37).unwrap();
     let SearchState::Found(collision) = search.run(u32::MAX).unwrap() else {
         panic!("none found");
     };
     let colliding = prepare(&collision.template, Form::Manifest, 37).unwrap();
     let existing = stored_template(replica_set, 37);
-    let name = |count| replica_set_name("cats", &colliding.hash(count).encoded(), true);
+    let name_for_count = |count| replica_set_name("cats", &colliding.hash(count).encoded(), true);
     let existing_name = replica_set_name("cats", &existing.hash(None).encoded(), true);
-    assert_eq!(name(None), existing_name);
+    assert_eq!(name_for_count(None), existing_name);
     // The Deployment owns the ReplicaSet, but the templates differ, so this is a collision.
     assert!(!colliding.equals_ignoring_hash(&existing));
     let outcome = deployment_collision(None, ExistingReplicaSet::Other);
     assert_eq!(outcome, DeploymentCollision::Count(1));
-    assert_ne!(name(Some(1)), existing_name);
+    assert_ne!(name_for_count(Some(1)), existing_name);
 }
 
-/// The StatefulSet that owns the revisions, with `count` as its `collisionCount` and `current` as `currentRevision`.
-fn parent(object: &TemplateObject, count: Option<i32>, current: &str, minor: u32) -> Parent {
+/// The StatefulSet that owns the revisions.
+fn parent(
+    object: &TemplateObject,
+    collision_count: Option<i32>,
+    current_revision: &str,
+    minor: u32,
+) -> Parent {
     let template = stored_template(object, minor);
     let labels: std::collections::BTreeMap<String, String> = object
         .template
@@ -78,23 +84,23 @@ fn parent(object: &TemplateObject, count: Option<i32>, current: &str, minor: u32
         annotations: Default::default(),
         template_labels: labels,
         data: revision_data(&template, Integers::Float64).into(),
-        template_hash: template.hash(count).encoded(),
-        collision_count: count,
-        current_revision: current.to_owned(),
+        template_hash: template.hash(collision_count).encoded(),
+        collision_count,
+        current_revision: current_revision.to_owned(),
         history_limit: 10,
         is_deleting: false,
         switches: Switches::of_minor(minor),
     }
 }
 
-fn revision(set: &Parent, name: &str, created_s: i64, data: &str, rebuilt: Option<&str>) -> Revision {
+fn revision(set: &Parent, name: &str, created_s: i64, data: &str, defaulted_data: Option<&str>) -> Revision {
     Revision {
         name: name.to_owned(),
         labels: set.selector.clone(),
         controller: Some(set.reference.clone()),
         created_s: Some(created_s),
         data: data.into(),
-        rebuilt: rebuilt.map(Into::into),
+        rebuilt: defaulted_data.map(Into::into),
         number: 1,
         ..Revision::default()
     }
@@ -104,18 +110,18 @@ fn revision(set: &Parent, name: &str, created_s: i64, data: &str, rebuilt: Optio
 fn run_select_revisions(
     set: &Parent,
     revisions: &[Revision],
-    semantic: bool,
+    compare_semantically: bool,
 ) -> (SelectedRevisions, Vec<HistoryCall>) {
-    let (mut responses, mut requests) = (Vec::new(), Vec::new());
+    let (mut responses, mut calls) = (Vec::new(), Vec::new());
     loop {
         let mut context = HistoryContext::new(&responses);
-        let outcome = select_revisions(set, &list(set, revisions), semantic, &mut context);
+        let outcome = select_revisions(set, &list(set, revisions), compare_semantically, &mut context);
         match (context.pending_call(), outcome) {
             (Some(call), Err(HistoryError::Pending)) => {
                 responses.push(HistoryResponse::Done);
-                requests.push(call);
+                calls.push(call);
             }
-            (None, Ok(selected)) => return (selected, requests),
+            (None, Ok(selected)) => return (selected, calls),
             other => panic!("{other:?}"),
         }
     }
@@ -123,7 +129,7 @@ fn run_select_revisions(
 
 #[test]
 fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
-    let objects = case("54-twin-revisions-same-number.yaml");
+    let objects = read_case("54-twin-revisions-same-number.yaml");
     let mut set = parent(&objects[0], Some(0), "db-7c9d", 37);
     let duplicates = [
         revision(&set, "db-7c9f", 500, &set.data, None),
@@ -147,23 +153,34 @@ fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
 
 #[test]
 fn case_56_null_timestamp_creates_a_revision_unless_compared_semantically() {
-    let objects = case("56-null-timestamp-in-revision-data.yaml");
+    let objects = read_case("56-null-timestamp-in-revision-data.yaml");
     let set = parent(&objects[0], None, "cache-84d9", 37);
-    let old = revision_data(&stored_template(&objects[0], 33), Integers::Float64);
-    assert!(old.contains("\"creationTimestamp\":null"));
-    assert_ne!(*old, *set.data);
-    let revisions = [revision(&set, "cache-84d9", 100, &old, Some(&set.data))];
-    let (bytewise, calls) = run_select_revisions(&set, &revisions, false);
-    assert_eq!(bytewise.update.number, 2);
-    assert!(matches!(&calls[..], [HistoryCall::Create(created)] if created.name == bytewise.update.name));
-    let (semantic, calls) = run_select_revisions(&set, &revisions, true);
-    assert_eq!((semantic.update.name.as_str(), calls.len()), ("cache-84d9", 0));
+    let data_from_1_33 = revision_data(&stored_template(&objects[0], 33), Integers::Float64);
+    assert!(data_from_1_33.contains("\"creationTimestamp\":null"));
+    assert_ne!(*data_from_1_33, *set.data);
+    let revisions = [revision(
+        &set,
+        "cache-84d9",
+        100,
+        &data_from_1_33,
+        Some(&set.data),
+    )];
+    let (bytewise_result, calls) = run_select_revisions(&set, &revisions, false);
+    assert_eq!(bytewise_result.update.number, 2);
+    assert!(
+        matches!(&calls[..], [HistoryCall::Create(created)] if created.name == bytewise_result.update.name)
+    );
+    let (semantic_result, calls) = run_select_revisions(&set, &revisions, true);
+    assert_eq!(
+        (semantic_result.update.name.as_str(), calls.len()),
+        ("cache-84d9", 0)
+    );
 }
 
 /// HS-23: up to 1.33, revisions with the same data differ if their hash labels parse as different numbers.
 #[test]
 fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
-    let objects = case("54-twin-revisions-same-number.yaml");
+    let objects = read_case("54-twin-revisions-same-number.yaml");
     for (minor, label, expect_create) in [
         // Only the digits 0 to 5 are encoded as digits, so a label rarely parses as a number.
         (33, "444", true),
@@ -195,7 +212,7 @@ fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
 /// HS-26: up to 1.35 only the uid identifies a revision's controller.
 #[test]
 fn revision_owner_must_match_by_name_since_1_36() {
-    let objects = case("54-twin-revisions-same-number.yaml");
+    let objects = read_case("54-twin-revisions-same-number.yaml");
     for (minor, expected_count) in [(35, 1), (36, 0)] {
         let set = parent(&objects[0], None, "", minor);
         let mut existing = revision(&set, "db-1", 100, &set.data, None);
@@ -209,17 +226,17 @@ fn revision_owner_must_match_by_name_since_1_36() {
 /// HS-14: up to 1.30 pods are relabelled once for each surplus revision.
 #[test]
 fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
-    let objects = case("54-twin-revisions-same-number.yaml");
+    let objects = read_case("54-twin-revisions-same-number.yaml");
     for (minor, expected) in [(30, "pod delete pod delete"), (31, "pod delete delete")] {
         let mut set = parent(&objects[0], None, "", minor);
         set.reference.kind = "DaemonSet".to_owned();
         let labelled_revision = |name: &str, number| {
-            let mut result = revision(&set, name, 100, &set.data, None);
-            result
+            let mut labelled = revision(&set, name, 100, &set.data, None);
+            labelled
                 .labels
                 .insert(CONTROLLER_REVISION_HASH_LABEL.to_owned(), name.to_owned());
-            result.number = number;
-            result
+            labelled.number = number;
+            labelled
         };
         let revisions = [
             labelled_revision("a", 1),
@@ -231,20 +248,20 @@ fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
             hash: Some("a".to_owned()),
             has_target: true,
         }];
-        let (mut responses, mut requests) = (Vec::new(), Vec::new());
+        let (mut responses, mut calls) = (Vec::new(), Vec::new());
         let current_name = loop {
             let mut context = HistoryContext::new(&responses);
             let outcome = construct(&set, &revisions, &pods, &mut context);
             match (context.pending_call(), outcome) {
-                (Some(HistoryCall::LabelPod { .. }), _) => requests.push("pod"),
-                (Some(HistoryCall::Delete(_)), _) => requests.push("delete"),
+                (Some(HistoryCall::LabelPod { .. }), _) => calls.push("pod"),
+                (Some(HistoryCall::Delete(_)), _) => calls.push("delete"),
                 (None, Ok(history)) => break history.current.name,
                 other => panic!("{other:?}"),
             }
             responses.push(HistoryResponse::Done);
         };
         assert_eq!(
-            (requests.join(" ").as_str(), current_name.as_str()),
+            (calls.join(" ").as_str(), current_name.as_str()),
             (expected, "c"),
             "1.{minor}"
         );
@@ -253,7 +270,7 @@ fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
 
 #[test]
 fn case_58_label_from_another_hash_function_does_not_affect_equality() {
-    let objects = case("58-controller-upgrade-changes-hash-function.yaml");
+    let objects = read_case("58-controller-upgrade-changes-hash-function.yaml");
     let find = |kind: &str, name: &str| {
         let found = objects
             .iter()

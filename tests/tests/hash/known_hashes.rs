@@ -6,7 +6,7 @@ use kubeloupe_core::hash::{
     Form, HashError, QuantityError, Template, form_of, pod_template_hash, prepare, revision_hash,
     safe_encode, truncates_replica_set_names, unknown_fields,
 };
-use kubeloupe_tests::replay::{recordings_in, replay_file, template_of};
+use kubeloupe_tests::replay::{recordings_in, replay_file, template_from_json};
 use serde_json::{Value, json};
 
 #[test]
@@ -20,7 +20,7 @@ fn hashes_match_recordings() {
             .map(|failure| format!("{}: {}: {}\n", file.display(), failure.id, failure.difference));
         assert!(report.failures.is_empty(), "{}", failures.collect::<String>());
         passed += report.passed;
-        compared += report.compared;
+        compared += report.comparisons;
     }
     assert_eq!((passed, compared), (6344, 35899));
 }
@@ -45,7 +45,7 @@ fn hashes_match_those_from_real_clusters() {
     let rows = vectors("pod-template-hash-real.json");
     assert_eq!(rows.len(), 45);
     for row in rows {
-        let template = template_of(&row["rawTemplate"]).unwrap();
+        let template = template_from_json(&row["rawTemplate"]).unwrap();
         for minor in row["k8sMinor"].as_array().unwrap() {
             let actual = hash(&template, minor_of(minor), None);
             assert_eq!(actual, row["hash"].as_str().unwrap(), "{} in {minor}", row["id"]);
@@ -58,7 +58,7 @@ fn hashes_of_edge_cases_match_vectors() {
     let rows = vectors("pod-template-hash-derived.json");
     assert_eq!(rows.len(), 37);
     for row in rows {
-        let template = template_of(&row["rawTemplate"]).unwrap();
+        let template = template_from_json(&row["rawTemplate"]).unwrap();
         let count = row["collisionCount"].as_i64().map(|count| count as i32);
         let actual = hash(&template, minor_of(&row["k8sMinor"]), count);
         assert_eq!(actual, row["hash"].as_str().unwrap(), "{}", row["id"]);
@@ -70,19 +70,22 @@ fn hashes_of_edge_cases_match_vectors() {
 fn hashes_and_names_match_specification_vectors() {
     assert_eq!(safe_encode("2355974484"), "6799fc88d8");
     assert_eq!(safe_encode("3706112918"), "7c4b556f5d");
-    let template = template_of(&json!({
+    let template = template_from_json(&json!({
         "metadata": { "annotations": { "test": "value" }, "labels": { "app": "foo" } },
         "spec": { "containers": [{ "name": "test", "image": "test" }] },
     }))
     .unwrap();
-    let data = |minor| {
+    let data_in_version = |minor| {
         let prepared = prepare(&template, Form::Manifest, minor).unwrap();
         kubeloupe_core::hash::revision_data(&prepared, kubeloupe_core::hash::Integers::Float64)
     };
-    assert!(data(33).contains(r#""creationTimestamp":null,"#) && !data(34).contains("creationTimestamp"));
-    assert_eq!(revision_hash(&data(33), Some(0)), "c77f6d978");
-    assert_eq!(revision_hash(&data(34), Some(0)), "776999688b");
-    assert_eq!(revision_hash(&data(34), None), "6855cb9558");
+    assert!(
+        data_in_version(33).contains(r#""creationTimestamp":null,"#)
+            && !data_in_version(34).contains("creationTimestamp")
+    );
+    assert_eq!(revision_hash(&data_in_version(33), Some(0)), "c77f6d978");
+    assert_eq!(revision_hash(&data_in_version(34), Some(0)), "776999688b");
+    assert_eq!(revision_hash(&data_in_version(34), None), "6855cb9558");
 
     let name = |parent: &str, hash: &str| {
         kubeloupe_core::hash::replica_set_name(parent, hash, truncates_replica_set_names(37))
@@ -106,7 +109,7 @@ fn hashes_and_names_match_specification_vectors() {
     );
     assert_eq!(untruncated.len(), 261);
 
-    let empty_template = template_of(&json!({})).unwrap();
+    let empty_template = template_from_json(&json!({})).unwrap();
     let hash = |minor, count| {
         pod_template_hash(&empty_template, minor, count)
             .unwrap()
@@ -125,7 +128,7 @@ fn hashes_and_names_match_specification_vectors() {
 /// HS-12: up to 1.11 the label is the hash in decimal, and only the ReplicaSet's name has the encoded hash.
 #[test]
 fn labels_of_old_versions_are_decimal() {
-    let empty_template = template_of(&json!({})).unwrap();
+    let empty_template = template_from_json(&json!({})).unwrap();
     let hash = pod_template_hash(&empty_template, 11, None).unwrap();
     assert_eq!(hash.label(11), hash.sum.to_string());
     assert_eq!(hash.label(12), hash.encoded());
@@ -136,31 +139,31 @@ fn labels_of_old_versions_are_decimal() {
 fn fields_of_disabled_gates_are_dropped() {
     let file = std::fs::File::open(data_path("recordings/hash/dropped-fields.json.gz")).unwrap();
     let summary: Value = serde_json::from_reader(GzDecoder::new(file)).unwrap();
-    let mut checked = 0;
+    let mut checked_count = 0;
     for (version, gates) in summary["versions"].as_object().unwrap() {
         let minor = version.split('.').nth(1).unwrap().parse().unwrap();
         for (gate, treatment) in gates.as_object().unwrap() {
             for field in summary["fields"][gate].as_array().unwrap() {
                 let field = field.as_str().unwrap();
-                let template = template_of(&template_with_field(field)).unwrap();
+                let template = template_from_json(&template_with_field(field)).unwrap();
                 let prepared = prepare(&template, Form::Manifest, minor).unwrap();
                 if !prepared.unknown.is_empty() {
                     continue;
                 }
-                let gated = prepared.gated.iter().map(|path| path.replace("[0]", "[]"));
-                let gated: Vec<String> = gated.collect();
+                let dropped_fields = prepared.gated.iter().map(|path| path.replace("[0]", "[]"));
+                let dropped_fields: Vec<String> = dropped_fields.collect();
                 let expected = match treatment.as_str().unwrap() {
                     "kept" => vec![],
                     "volume and its mounts removed" => vec!["spec.volumes[]".to_owned()],
                     "dropped" | "set to Default" => vec![field.to_owned()],
                     other => panic!("unknown treatment {other}"),
                 };
-                assert_eq!(gated, expected, "{field} in {version}");
-                checked += 1;
+                assert_eq!(dropped_fields, expected, "{field} in {version}");
+                checked_count += 1;
             }
         }
     }
-    assert_eq!(checked, 413);
+    assert_eq!(checked_count, 413);
 }
 
 /// Returns a template in which only `field` is set. Its value has the type that the field requires.
@@ -181,8 +184,8 @@ fn template_with_field(field: &str) -> Value {
             }
         };
     }
-    let last = field.rsplit('.').next().unwrap();
-    *cursor = match last {
+    let last_segment = field.rsplit('.').next().unwrap();
+    *cursor = match last_segment {
         "hostUsers" => json!(true),
         "matchLabelKeys" | "mismatchLabelKeys" | "bindMountOptions" => json!(["a"]),
         "resourceClaims" | "claims" | "resizePolicy" | "restartPolicyRules" | "evictionResponders" => {
@@ -200,7 +203,7 @@ fn template_with_field(field: &str) -> Value {
 
 #[test]
 fn unknown_fields_are_reported() {
-    let template = template_of(&json!({
+    let template = template_from_json(&json!({
         "metadata": { "clusterName": "old", "annotation": {} },
         "spec": { "hostnameOverride": "new", "nodename": "x", "containers": [{ "nam": "c", "image": "a" }],
                   "resourceClaims": [{ "name": "r", "source": { "resourceClaimName": "c" } }] },
@@ -219,12 +222,12 @@ fn unknown_fields_are_reported() {
 #[test]
 fn unhashable_templates_and_unknown_versions_are_rejected() {
     let hash_error = |template: Value, minor| {
-        prepare(&template_of(&template).unwrap(), Form::Manifest, minor).unwrap_err()
+        prepare(&template_from_json(&template).unwrap(), Form::Manifest, minor).unwrap_err()
     };
-    let limit =
+    let template_with_cpu_limit =
         |text: &str| json!({ "spec": { "containers": [{ "resources": { "limits": { "cpu": text } } }] } });
     for extreme in ["1e2147483648", "1e-2147483648", "1e-2147483647"] {
-        match hash_error(limit(extreme), 37) {
+        match hash_error(template_with_cpu_limit(extreme), 37) {
             HashError::Quantity { field, text, error } => {
                 assert_eq!(field, "spec.containers[0].resources.limits[cpu]");
                 assert_eq!((&*text, error), (extreme, QuantityError::Absurd));
@@ -232,9 +235,10 @@ fn unhashable_templates_and_unknown_versions_are_rejected() {
             other => panic!("{extreme}: {other:?}"),
         }
     }
-    let managed = json!({ "metadata": { "managedFields": [{ "fieldsV1": { "f:metadata": {} } }] } });
+    let with_managed_fields =
+        json!({ "metadata": { "managedFields": [{ "fieldsV1": { "f:metadata": {} } }] } });
     assert_eq!(
-        hash_error(managed, 37),
+        hash_error(with_managed_fields, 37),
         HashError::Unsupported("metadata.managedFields[0].fieldsV1".to_owned())
     );
     assert_eq!(hash_error(json!({}), 7), HashError::Version(7));
@@ -243,8 +247,9 @@ fn unhashable_templates_and_unknown_versions_are_rejected() {
 
 #[test]
 fn manifests_are_distinguished_from_stored_templates() {
-    let raw = template_of(&json!({ "spec": { "containers": [{ "name": "c", "image": "a" }] } })).unwrap();
-    assert_eq!(form_of(&raw), Form::Manifest);
-    let stored = Template::new(prepare(&raw, Form::Manifest, 37).unwrap().encoded()).unwrap();
+    let manifest =
+        template_from_json(&json!({ "spec": { "containers": [{ "name": "c", "image": "a" }] } })).unwrap();
+    assert_eq!(form_of(&manifest), Form::Manifest);
+    let stored = Template::new(prepare(&manifest, Form::Manifest, 37).unwrap().encoded()).unwrap();
     assert_eq!(form_of(&stored), Form::Stored);
 }

@@ -129,7 +129,7 @@ proptest! {
         let prepare_random = |choices: &[u8]| {
             let template = random_template(minor, choices);
             // The digest leaves out labels and finalizers, which are compared separately.
-            let template = template.changed(|value| {
+            let template = template.with_change(|value| {
                 if let Some(Value::Map(metadata)) = value.get_mut("metadata") {
                     metadata.remove("labels");
                     metadata.remove("finalizers");

@@ -8,7 +8,7 @@ use kubeloupe_formats::template::{
 };
 use kubeloupe_formats::text::Lang;
 
-fn report(files: &[(&str, &str)], kubernetes: Option<&str>, explain: bool, lang: Lang) -> HashReport {
+fn report(files: &[(&str, &str)], versions: Option<&str>, explain: bool, lang: Lang) -> HashReport {
     let sources: Vec<Source<'_>> = files
         .iter()
         .map(|(name, text)| Source {
@@ -17,7 +17,7 @@ fn report(files: &[(&str, &str)], kubernetes: Option<&str>, explain: bool, lang:
         })
         .collect();
     let options = HashOptions {
-        minors: parse_minors(kubernetes).unwrap(),
+        minors: parse_minors(versions).unwrap(),
         collision_count: None,
         explain,
         most: 20,
@@ -36,10 +36,10 @@ fn every_version_notation_selects_its_minor() {
     }
 }
 
-fn check(report: &HashReport, lang: Lang, expected: Expect) {
+fn assert_report_text(report: &HashReport, lang: Lang, expected: Expect) {
     let mut text = report.text(lang);
-    for note in report.warnings(lang) {
-        text.push_str(&format!("\n! {note}"));
+    for warning in report.warnings(lang) {
+        text.push_str(&format!("\n! {warning}"));
     }
     expected.assert_eq(&text);
 }
@@ -58,14 +58,14 @@ spec:
 
 #[test]
 fn report_groups_versions_and_lists_replica_set_names() {
-    check(
+    assert_report_text(
         &report(&[("d.yaml", DEPLOYMENT)], None, false, Lang::En),
         Lang::En,
         expect![[r#"
             Deployment shop/nginx (manifest)
               1.37         69b9cdbbdd  nginx-69b9cdbbdd"#]],
     );
-    check(
+    assert_report_text(
         &report(&[("d.yaml", DEPLOYMENT)], Some("all"), false, Lang::Zh),
         Lang::Zh,
         expect![[r#"
@@ -110,7 +110,7 @@ fn reports_explain_labels_fields_and_differences() {
          "restartPolicy":"Always","terminationGracePeriodSeconds":30,"dnsPolicy":"ClusterFirst","securityContext":{},"schedulerName":"default-scheduler"}}}}]}"#;
     let actual = report(&[("rs.json", stored)], None, false, Lang::En);
     assert!(actual.is_explained() && !actual.has_errors());
-    check(
+    assert_report_text(
         &actual,
         Lang::En,
         expect![[r#"
@@ -121,7 +121,7 @@ fn reports_explain_labels_fields_and_differences() {
     let changed = stored.replace("\"image\":\"nginx\"", "\"image\":\"nginx:2\"");
     let actual = report(&[("rs.json", &changed)], None, false, Lang::En);
     assert!(!actual.is_explained());
-    check(
+    assert_report_text(
         &actual,
         Lang::En,
         expect![[r#"
@@ -132,7 +132,7 @@ fn reports_explain_labels_fields_and_differences() {
 
     let other = DEPLOYMENT.replace("image: nginx", "image: nginx:2");
     let two_files = [("a.yaml", DEPLOYMENT), ("b.yaml", other.as_str())];
-    check(
+    assert_report_text(
         &report(&two_files, None, true, Lang::En),
         Lang::En,
         expect![[r#"
@@ -168,7 +168,7 @@ fn reports_explain_labels_fields_and_differences() {
                 ~ spec.containers[0].image  Image:(string)nginx  →  Image:(string)nginx:2
                 ~ spec.containers[0].imagePullPolicy  ImagePullPolicy:(v1.PullPolicy)Always  →  ImagePullPolicy:(v1.PullPolicy)IfNotPresent"#]],
     );
-    check(
+    assert_report_text(
         &report(&[("d.yaml", DEPLOYMENT)], Some("1.30"), true, Lang::Zh),
         Lang::Zh,
         expect![[r#"
@@ -190,7 +190,7 @@ fn reports_explain_labels_fields_and_differences() {
     let misspelt = DEPLOYMENT.replace("image: nginx", "imgae: nginx, ports: [{ containerPort: '80' }]");
     let actual = report(&[("d.yaml", &misspelt)], None, false, Lang::En);
     assert!(actual.has_errors());
-    check(
+    assert_report_text(
         &actual,
         Lang::En,
         expect![[r#"
@@ -216,8 +216,8 @@ fn input_without_templates_or_over_a_limit_is_rejected() {
         read(&DEPLOYMENT.replace("app: nginx", "app: 1234e567"), limits),
         Ok(1)
     );
-    let number = DEPLOYMENT.replace("app: nginx", "app: .inf");
-    let message = error_message(&number, limits);
+    let with_numeric_label = DEPLOYMENT.replace("app: nginx", "app: .inf");
+    let message = error_message(&with_numeric_label, limits);
     assert!(message.contains("app") && message.contains("quotes"), "{message}");
     let small_limits = limits.with(Limit::TemplateValues, 8);
     assert!(error_message(DEPLOYMENT, small_limits).contains("values per object"));

@@ -10,7 +10,7 @@ pub(super) struct Input {
     pub(super) is_from_folder: bool,
 }
 
-pub(super) fn input(spec: &Value) -> Input {
+pub(super) fn build_input(spec: &Value) -> Input {
     let bytes = if let Some(entries) = spec["tar"].as_array() {
         tar(entries)
     } else if let Some(file) = spec["file"].as_str() {
@@ -20,8 +20,8 @@ pub(super) fn input(spec: &Value) -> Input {
             .as_str()
             .expect("an input has text, file or tar")
             .as_bytes();
-        let times = spec["times"].as_u64().unwrap_or(1);
-        text.repeat(usize::try_from(times).expect("a small number"))
+        let repeat_count = spec["times"].as_u64().unwrap_or(1);
+        text.repeat(usize::try_from(repeat_count).expect("a small number"))
     };
     let bytes = json_list(&spec["as"]).iter().fold(bytes, |bytes, operation| {
         transform(bytes, operation.as_str().expect("a transformation is a string"))
@@ -70,33 +70,33 @@ fn tar(entries: &[Value]) -> Vec<u8> {
     let mut archive = Vec::new();
     for entry in entries {
         let name = entry["name"].as_str().expect("an entry has a name");
-        let (kind, content) = if entry["link"].is_string() {
+        let (type_flag, content) = if entry["link"].is_string() {
             (b'2', Vec::new())
         } else if entry["folder"] == true {
             (b'5', Vec::new())
         } else if entry["device"] == true {
             (b'3', Vec::new())
         } else {
-            (b'0', input(entry).bytes)
+            (b'0', build_input(entry).bytes)
         };
         if entry["pax"] == true {
             let length = " path=\n".len() + name.len();
             let digits = (length + 2).to_string().len();
             let record = format!("{} path={name}\n", length + digits);
             archive.extend(tar_entry("records", b'x', record.as_bytes()));
-            archive.extend(tar_entry("shortened", kind, &content));
+            archive.extend(tar_entry("shortened", type_flag, &content));
         } else if entry["gnu"] == true {
             archive.extend(tar_entry("././@LongLink", b'L', format!("{name}\0").as_bytes()));
-            archive.extend(tar_entry(&name[..20], kind, &content));
+            archive.extend(tar_entry(&name[..20], type_flag, &content));
         } else {
-            archive.extend(tar_entry(name, kind, &content));
+            archive.extend(tar_entry(name, type_flag, &content));
         }
     }
     archive.extend([0; 1024]);
     archive
 }
 
-fn tar_entry(name: &str, kind: u8, content: &[u8]) -> Vec<u8> {
+fn tar_entry(name: &str, type_flag: u8, content: &[u8]) -> Vec<u8> {
     let mut header = [0; 512];
     let mut put = |offset: usize, text: &[u8]| header[offset..offset + text.len()].copy_from_slice(text);
     match name.len() {
@@ -110,7 +110,7 @@ fn tar_entry(name: &str, kind: u8, content: &[u8]) -> Vec<u8> {
     put(100, b"0000644\0");
     put(124, format!("{:011o}\0", content.len()).as_bytes());
     put(148, b"        ");
-    put(156, &[kind]);
+    put(156, &[type_flag]);
     put(257, b"ustar\x0000");
     let sum: u32 = header.iter().map(|&byte| u32::from(byte)).sum();
     header[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());

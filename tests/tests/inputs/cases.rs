@@ -18,8 +18,8 @@
 //! - `error`, `at`: a substring of the error message, and its document and line.
 //! - `incomplete`: some input is reported as missing.
 
-use super::SLICES;
-use super::bytes::{Input, input};
+use super::SLICE_SIZES;
+use super::bytes::{Input, build_input};
 use crate::support::{data_path, json_list};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Name, Object};
@@ -40,25 +40,25 @@ struct ReadResult {
 #[test]
 fn input_cases_give_the_expected_result_for_any_slice_size() {
     let folder = data_path("inputs");
-    let mut topics: Vec<_> = std::fs::read_dir(&folder)
+    let mut case_files: Vec<_> = std::fs::read_dir(&folder)
         .expect("the folder is readable")
         .map(|entry| entry.expect("the entry is readable").path())
         .filter(|path| path.extension().is_some_and(|extension| extension == "json"))
         .collect();
-    topics.sort();
-    assert!(topics.len() >= 6, "{topics:?}");
+    case_files.sort();
+    assert!(case_files.len() >= 6, "{case_files:?}");
     let (mut failures, mut count) = (Vec::new(), 0);
-    for topic in topics {
-        let text = std::fs::read_to_string(&topic).expect("the topic is readable");
+    for case_file in case_files {
+        let text = std::fs::read_to_string(&case_file).expect("the file is readable");
         let cases: Value =
-            serde_json::from_str(&text).unwrap_or_else(|error| panic!("{}: {error}", topic.display()));
-        let cases = cases.as_object().expect("a topic maps names to cases");
-        assert!(!cases.is_empty(), "{}", topic.display());
+            serde_json::from_str(&text).unwrap_or_else(|error| panic!("{}: {error}", case_file.display()));
+        let cases = cases.as_object().expect("the file maps names to cases");
+        assert!(!cases.is_empty(), "{}", case_file.display());
         for (name, case) in cases {
             count += 1;
-            if let Err(difference) = check(case) {
-                let topic = topic.file_stem().unwrap_or_default().to_string_lossy();
-                failures.push(format!("{topic}: {name}:\n  {difference}"));
+            if let Err(difference) = check_case(case) {
+                let file_stem = case_file.file_stem().unwrap_or_default().to_string_lossy();
+                failures.push(format!("{file_stem}: {name}:\n  {difference}"));
             }
         }
     }
@@ -70,7 +70,7 @@ fn input_cases_give_the_expected_result_for_any_slice_size() {
     );
 }
 
-fn check(case: &Value) -> Result<(), String> {
+fn check_case(case: &Value) -> Result<(), String> {
     let known_fields = [
         "why",
         "inputs",
@@ -94,22 +94,22 @@ fn check(case: &Value) -> Result<(), String> {
             return Err(format!("unknown field {field}"));
         }
     }
-    let inputs: Vec<Input> = json_list(&case["inputs"]).iter().map(input).collect();
+    let inputs: Vec<Input> = json_list(&case["inputs"]).iter().map(build_input).collect();
     let mut first_description: Option<String> = None;
-    for (slice, streamed) in SLICES
+    for (slice_size, streamed) in SLICE_SIZES
         .into_iter()
-        .flat_map(|slice| [(slice, false), (slice, true)])
+        .flat_map(|slice_size| [(slice_size, false), (slice_size, true)])
     {
-        let read = read(&inputs, limits(&case["limits"]), slice, streamed)?;
-        let description = read.describe();
+        let result = read(&inputs, limits(&case["limits"]), slice_size, streamed)?;
+        let description = result.describe();
         match &first_description {
             None => {
-                compare(case, &read)?;
+                compare(case, &result)?;
                 first_description = Some(description);
             }
             Some(first_description) if *first_description != description => {
                 return Err(format!(
-                    "slices of {slice} (streamed: {streamed}) give\n{description}\n  instead of\n{first_description}"
+                    "slices of {slice_size} (streamed: {streamed}) give\n{description}\n  instead of\n{first_description}"
                 ));
             }
             Some(_) => {}
@@ -118,7 +118,7 @@ fn check(case: &Value) -> Result<(), String> {
     Ok(())
 }
 
-fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Result<ReadResult, String> {
+fn read(inputs: &[Input], limits: Limits, slice_size: usize, streamed: bool) -> Result<ReadResult, String> {
     let options = Options {
         limits,
         ..Options::default()
@@ -128,25 +128,28 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
     for Input {
         name,
         bytes,
-        is_from_folder: found,
+        is_from_folder,
     } in inputs
     {
         added_bytes += bytes.len() as u64;
         if streamed {
-            reader.add_streamed(name, bytes.len() as u64, *found);
-        } else if *found {
+            reader.add_streamed(name, bytes.len() as u64, *is_from_folder);
+        } else if *is_from_folder {
             reader.add_from_folder(name, bytes);
         } else {
             reader.add(name, bytes);
         }
     }
     let mut bytes_read = 0;
-    let mut chunks: Vec<_> = inputs.iter().map(|input| input.bytes.chunks(slice)).collect();
+    let mut chunks: Vec<_> = inputs
+        .iter()
+        .map(|input| input.bytes.chunks(slice_size))
+        .collect();
     loop {
         while let Some(source) = reader.awaited_source() {
             reader.supply(chunks[source].next().unwrap_or_default());
         }
-        match reader.advance(slice) {
+        match reader.advance(slice_size) {
             Err(_) => break,
             Ok(progress) => {
                 if progress.added != added_bytes || progress.read < bytes_read || progress.read > added_bytes
@@ -167,8 +170,8 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
     Ok(ReadResult { cluster, dump })
 }
 
-fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
-    let dump = match (&read.dump, case["error"].as_str()) {
+fn compare(case: &Value, result: &ReadResult) -> Result<(), String> {
+    let dump = match (&result.dump, case["error"].as_str()) {
         (Err(error), Some(expected)) => {
             let message = error.to_string();
             let position = json!([error.place.document, error.place.line]);
@@ -181,7 +184,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
             };
         }
         (Err(error), None) => return Err(format!("rejected: {error}")),
-        (Ok(_), Some(_)) => return Err(format!("read: {:?}", read.references())),
+        (Ok(_), Some(_)) => return Err(format!("read: {:?}", result.references())),
         (Ok(dump), None) => dump,
     };
     let mut mismatches = Vec::new();
@@ -191,44 +194,48 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
         }
     };
     let is_incomplete = dump.notes.iter().any(Note::is_missing_input);
-    let has_failed = case["failing"].is_array()
+    let expects_failure = case["failing"].is_array()
         || json_list(&case["leftOut"])
             .iter()
             .any(|omission| omission["reason"] == "file");
-    if !has_failed || case["incomplete"] == true {
+    if !expects_failure || case["incomplete"] == true {
         check_equal(
             "incomplete",
             json!(is_incomplete),
             &json!(case["incomplete"] == true),
         );
     }
-    if let Some(part) = case["first"].as_str() {
-        let lines = describe_notes(&dump.notes, &read.cluster, Lang::En);
-        check_equal(&lines[0], json!(lines[0].contains(part)), &json!(true));
+    if let Some(substring) = case["first"].as_str() {
+        let lines = describe_notes(&dump.notes, &result.cluster, Lang::En);
+        check_equal(&lines[0], json!(lines[0].contains(substring)), &json!(true));
     }
-    check_equal("objects", json!(read.references()), &case["objects"]);
+    check_equal("objects", json!(result.references()), &case["objects"]);
     for (object, owners) in case["owners"].as_object().into_iter().flatten() {
-        check_equal(&format!("owners of {object}"), json!(read.owners(object)), owners);
+        check_equal(
+            &format!("owners of {object}"),
+            json!(result.owners(object)),
+            owners,
+        );
     }
-    let field = |object: &str, get_value: fn(&ReadResult, &Object) -> Value| {
+    let field_of_object = |object: &str, get_value: fn(&ReadResult, &Object) -> Value| {
         let found = dump
             .objects
             .iter()
-            .find(|candidate| read.reference(candidate) == object);
-        found.map_or(Value::Null, |found| get_value(read, found))
+            .find(|candidate| result.reference(candidate) == object);
+        found.map_or(Value::Null, |found| get_value(result, found))
     };
     for (object, uid) in case["uids"].as_object().into_iter().flatten() {
         check_equal(
             &format!("uid of {object}"),
-            field(object, |read, object| read.text(object.meta.uid).into()),
+            field_of_object(object, |result, object| result.text(object.meta.uid).into()),
             uid,
         );
     }
     for (object, version) in case["versions"].as_object().into_iter().flatten() {
-        let actual = field(object, |_, object| object.meta.resource_version.into());
+        let actual = field_of_object(object, |_, object| object.meta.resource_version.into());
         check_equal(&format!("version of {object}"), actual, version);
     }
-    let failing_groups: BTreeSet<&str> = read
+    let failing_groups: BTreeSet<&str> = result
         .cluster
         .discovery_failure
         .iter()
@@ -236,7 +243,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
             DiscoveryFailure::Groups(groups) => groups.to_vec(),
             DiscoveryFailure::Whole(_) => Vec::new(),
         })
-        .map(|group| read.text(group.group_version))
+        .map(|group| result.text(group.group_version))
         .collect();
     let expected = case.get("failing").cloned().unwrap_or(json!([]));
     check_equal("failing", json!(failing_groups), &expected);
@@ -249,7 +256,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
     let messages: Vec<String> = dump
         .notes
         .iter()
-        .map(|note| describe_note(note, &read.cluster, Lang::En))
+        .map(|note| describe_note(note, &result.cluster, Lang::En))
         .collect();
     for note in json_list(&case["notes"]) {
         if !messages
@@ -259,7 +266,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
             mismatches.push(format!("no note contains {note}: {messages:?}"));
         }
     }
-    let skipped_inputs = SkippedInput::of_notes(&dump.notes, &read.cluster);
+    let skipped_inputs = SkippedInput::of_notes(&dump.notes, &result.cluster);
     let expected = json_list(&case["leftOut"]);
     if skipped_inputs.len() != expected.len()
         || !skipped_inputs
@@ -278,7 +285,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
         mismatches.push(format!("unexpected notes: {messages:?}"));
     }
     for lang in Lang::ALL {
-        let lines = describe_notes(&dump.notes, &read.cluster, lang);
+        let lines = describe_notes(&dump.notes, &result.cluster, lang);
         if lines.len() > messages.len() || lines.is_empty() != messages.is_empty() {
             mismatches.push(format!("the notes are summarized as {lines:?}"));
         }

@@ -67,10 +67,10 @@ fn templates_are_hashed_as_kubectl_reads_them() {
 fn the_template_reader_accepts_and_rejects_the_same_input_as_the_dump_reader() {
     let text = String::from_utf8(sample("commit-label.yaml")).unwrap();
     let nested: String = text.lines().flat_map(|line| ["  ", line, "\n"]).collect();
-    let untyped = nested.replace("  kind: Deployment\n", "");
+    let without_kind = nested.replace("  kind: Deployment\n", "");
     let event = |kind, object: &str| format!("object:\n{object}type: {kind}\n---\n");
     let changed = nested.replace("nginx:1", "nginx:2");
-    for (text, note) in [
+    for (text, expected_note) in [
         (
             format!("```\n$ kubectl get deploy\n{text}```\n"),
             "3 lines of unrecognized text",
@@ -82,16 +82,16 @@ fn the_template_reader_accepts_and_rejects_the_same_input_as_the_dump_reader() {
         ),
         (
             format!(
-                "apiVersion: apps/v1\nitems:\n-\n{untyped}kind: DeploymentList\nmetadata: {{continue: a}}\n"
+                "apiVersion: apps/v1\nitems:\n-\n{without_kind}kind: DeploymentList\nmetadata: {{continue: a}}\n"
             ),
             "later pages",
         ),
     ] {
         let (actual_hashes, notes) = hashes("", text.as_bytes()).expect(&text);
         assert_eq!(actual_hashes, ["6fd564bdd6"], "{text}");
-        assert!(notes.len() == 1 && notes[0].contains(note), "{notes:?}");
+        assert!(notes.len() == 1 && notes[0].contains(expected_note), "{notes:?}");
     }
-    for (name, error) in [
+    for (name, expected_error) in [
         ("describe.txt", "kubectl describe"),
         ("cut-off.yaml", "truncated"),
         ("bad-checksum.tgz", "corrupt"),
@@ -99,6 +99,6 @@ fn the_template_reader_accepts_and_rejects_the_same_input_as_the_dump_reader() {
         ("support-bundle.zip", "storage.yaml"),
     ] {
         let message = hashes(name, &sample(name)).expect_err(name);
-        assert!(message.contains(error), "{message}");
+        assert!(message.contains(expected_error), "{message}");
     }
 }

@@ -1,6 +1,6 @@
 //! A YAML list is read element by element, with the same result as a whole document.
 
-use super::SLICES;
+use super::SLICE_SIZES;
 use crate::support::data_path;
 use kubeloupe_formats::dump::{DumpReader, Options};
 use kubeloupe_formats::forecast::built_in_cluster;
@@ -12,16 +12,16 @@ use kubeloupe_tests::replay::recorded_metadata;
 fn read_by_element_and_whole(text: &str) -> [String; 2] {
     let describe = |text: &str| {
         let mut results: Vec<String> = Vec::new();
-        for slice in SLICES {
+        for slice_size in SLICE_SIZES {
             let mut reader = DumpReader::new(built_in_cluster(37), Options::default());
             reader.add("list.yaml", text.as_bytes());
-            let mut slices = 0;
-            while reader.advance(slice).is_ok_and(|progress| !progress.done) {
-                slices += 1;
+            let mut slice_count = 0;
+            while reader.advance(slice_size).is_ok_and(|progress| !progress.done) {
+                slice_count += 1;
             }
             assert!(
-                slice > 1 || slices > 10 || text.contains("&anchor"),
-                "{slices} slices"
+                slice_size > 1 || slice_count > 10 || text.contains("&anchor"),
+                "{slice_count} slices"
             );
             let (cluster, dump) = reader.finish();
             results.push(match dump {
@@ -68,26 +68,38 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
         let [by_element, whole] = read_by_element_and_whole(&with_non_objects);
         // Ignore the line numbers of skipped elements. When the whole document is read at once, the reader reports the
         // document's first line for all of them.
-        let lines = |description: &str| -> Vec<String> {
+        let lines_without_line_numbers = |description: &str| -> Vec<String> {
             let without_line_number = |line: &str| match (line.find(", line "), line.find(", items[")) {
                 (Some(from), Some(to)) if from < to => format!("{}{}", &line[..from], &line[to..]),
                 _ => line.to_owned(),
             };
             description.lines().map(without_line_number).collect()
         };
-        let first_difference =
-            std::iter::zip(lines(&by_element), lines(&whole)).find(|(left, right)| left != right);
+        let first_difference = std::iter::zip(
+            lines_without_line_numbers(&by_element),
+            lines_without_line_numbers(&whole),
+        )
+        .find(|(left, right)| left != right);
         assert_eq!(first_difference, None, "{name}");
-        assert_eq!(lines(&by_element).len(), lines(&whole).len(), "{name}");
+        assert_eq!(
+            lines_without_line_numbers(&by_element).len(),
+            lines_without_line_numbers(&whole).len(),
+            "{name}"
+        );
         assert!(
             by_element.lines().count() > baseline.lines().count(),
             "skipped elements are reported"
         );
         // An alias in the last item can refer to an anchor in an earlier item. Items may also be indented, as yq prints
         // them.
-        let (last, middle) = (text.rfind("\n  kind: ").unwrap(), text.len() / 4 * 3);
-        let middle = middle + text[middle..].find("\n  kind: ").unwrap();
-        let (head, body, tail) = (&text[..middle], &text[middle..last], &text[last..]);
+        let (last_item_offset, earlier_item_offset) = (text.rfind("\n  kind: ").unwrap(), text.len() / 4 * 3);
+        let earlier_item_offset =
+            earlier_item_offset + text[earlier_item_offset..].find("\n  kind: ").unwrap();
+        let (head, body, tail) = (
+            &text[..earlier_item_offset],
+            &text[earlier_item_offset..last_item_offset],
+            &text[last_item_offset..],
+        );
         let aliased = format!("{head}\n  a: &a 1{body}\n  a: *a{tail}");
         let indent = |line: &str| if line.starts_with([' ', '-']) { "  " } else { "" };
         let indented: String = text.lines().flat_map(|line| [indent(line), line, "\n"]).collect();

@@ -1,6 +1,6 @@
 //! Taint-based eviction, tolerations and the replacement of evicted pods.
 
-use super::{CONTROLLERS, change_times, read, run, scenario, seconds, try_read};
+use super::{CONTROLLERS, change_times, parse_seconds, read, run, scenario_yaml, try_read};
 use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::limits::Limits;
@@ -56,10 +56,10 @@ fn evicted_pods_are_replaced_on_healthy_nodes() {
     let pods = pods_of(run.world());
     // The pod on the failed node stays Terminating, because no kubelet confirms its deletion. Its replacement is on
     // the other node.
-    let count_pods_on = |node: &str, deleting: bool| {
+    let count_pods_on = |node: &str, expect_terminating: bool| {
         let matching = pods
             .iter()
-            .filter(|(_, pod_node, terminating)| pod_node == node && *terminating == deleting);
+            .filter(|(_, pod_node, terminating)| pod_node == node && *terminating == expect_terminating);
         matching.count()
     };
     assert_eq!(
@@ -79,7 +79,7 @@ fn evicted_pods_are_replaced_on_healthy_nodes() {
         .calls
         .iter()
         .filter(|call| call.by == "tainteviction" && call.verb == "delete")
-        .map(|call| seconds(&call.at))
+        .map(|call| parse_seconds(&call.at))
         .collect();
     assert_eq!(
         (taint_times.len(), eviction_times.len()),
@@ -93,7 +93,7 @@ fn evicted_pods_are_replaced_on_healthy_nodes() {
     assert_eq!(
         graph.nodes().count(),
         2 + 1 + 3 + 2,
-        "nodes, the set, pods, leases"
+        "nodes, the ReplicaSet, pods, Leases"
     );
 }
 
@@ -171,9 +171,9 @@ objects:
 
 #[test]
 fn an_evicted_pod_that_is_still_terminating_can_be_evicted_again_since_1_33() {
-    // TE-4, TE-8: the pod is terminating on its dead node when the node gets a second taint.
+    // TE-4, TE-8: the pod is terminating on its failed node when the node gets a second taint.
     let count_evictions = |version: &str| {
-        let text = scenario(
+        let text = scenario_yaml(
             &format!(
                 "kubernetes: \"{version}\"\n{CONTROLLERS}\nactions:\n- {{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}\n- {{at: 5m, patch: {{kind: Node, name: a, spec: {{taints: [{{key: node.kubernetes.io/unreachable, effect: NoExecute, value: again}}]}}}}}}\nuntil: 8m"
             ),
@@ -198,7 +198,7 @@ fn an_evicted_pod_that_is_still_terminating_can_be_evicted_again_since_1_33() {
         ),
         (1, 2)
     );
-    let metrics = run(&scenario(
+    let metrics = run(&scenario_yaml(
         &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"),
         &["a zone-1", "b zone-1", "c zone-1", "e zone-2"],
     ))
@@ -254,7 +254,7 @@ fn numeric_toleration_operators_need_their_feature_gate() {
         ("equal-900", "Equal", "900", true),
         ("ge-800", "Ge", "800", false),
     ];
-    let text = |settings: &str, value: &str| {
+    let scenario_text = |settings: &str, value: &str| {
         let mut text = format!(
             "kubeloupe: v1\n{settings}\n{CONTROLLERS}\nuntil: 1m\nobjects:\n- {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, spec: {{taints: [{{key: sla, value: \"{value}\", effect: NoExecute}}]}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}\n"
         );
@@ -265,16 +265,16 @@ fn numeric_toleration_operators_need_their_feature_gate() {
         }
         text
     };
-    let expected_evictions = |enabled: bool| -> Vec<&str> {
+    let expected_evictions = |is_gate_enabled: bool| -> Vec<&str> {
         let mut pods: Vec<&str> = tolerations
             .iter()
-            .filter(|(_, operator, _, tolerated)| !(*tolerated && (enabled || *operator == "Equal")))
+            .filter(|(_, operator, _, tolerated)| !(*tolerated && (is_gate_enabled || *operator == "Equal")))
             .map(|(name, ..)| *name)
             .collect();
         pods.sort_unstable();
         pods
     };
-    let gate_off = run(&text("", "900"));
+    let gate_off = run(&scenario_text("", "900"));
     assert_eq!(evicted_pods(&gate_off), expected_evictions(false));
     for settings in [
         "featureGates: {TaintTolerationComparisonOperators: true}",
@@ -282,18 +282,21 @@ fn numeric_toleration_operators_need_their_feature_gate() {
         "kubernetes: \"1.30\"\nswitches: {toleration_comparison_operators: true}",
     ] {
         assert_eq!(
-            evicted_pods(&run(&text(settings, "900"))),
+            evicted_pods(&run(&scenario_text(settings, "900"))),
             expected_evictions(true),
             "{settings}"
         );
     }
-    let non_numeric = run(&text("switches: {toleration_comparison_operators: true}", "many"));
+    let non_numeric = run(&scenario_text(
+        "switches: {toleration_comparison_operators: true}",
+        "many",
+    ));
     assert_eq!(evicted_pods(&non_numeric).len(), tolerations.len());
-    let older = text(
+    let older_version_text = scenario_text(
         "kubernetes: \"1.34\"\nfeatureGates: {TaintTolerationComparisonOperators: true}",
         "900",
     );
-    assert!(try_read(&older, Limits::default()).is_err());
+    assert!(try_read(&older_version_text, Limits::default()).is_err());
 }
 
 #[test]
@@ -328,7 +331,7 @@ objects:
 #[test]
 fn disruption_condition_has_observed_generation_since_1_34() {
     // TE-7: the kubelet is down, so the evicted pods stay in the API server and the test can read their conditions.
-    let text = |settings: &str| {
+    let scenario_text = |settings: &str| {
         format!(
             "kubeloupe: v1
 {settings}
@@ -346,7 +349,7 @@ objects:
         )
     };
     let generations = |settings: &str| {
-        let scenario = read(&text(settings));
+        let scenario = read(&scenario_text(settings));
         let mut run = ScenarioRun::new(&scenario, RunOptions::default());
         while !run.advance(1_000) {}
         let world = run.world();
@@ -374,11 +377,11 @@ objects:
         assert_eq!(patches, 2, "{settings}");
         observed
     };
-    let expected = |generation_of_new: i64| {
-        [("new", generation_of_new), ("old", 0), ("unchanged", 0)]
+    let expected = |new_pod_generation: i64| {
+        [("new", new_pod_generation), ("old", 0), ("unchanged", 0)]
             .map(|(name, generation)| (name.to_owned(), generation))
     };
-    for (settings, generation_of_new) in [
+    for (settings, new_pod_generation) in [
         ("kubernetes: \"1.33\"", 0),
         ("kubernetes: \"1.34\"", 3),
         ("kubernetes: \"1.37\"", 3),
@@ -392,14 +395,14 @@ objects:
         ),
         ("switches: {condition_observed_generation: false}", 0),
     ] {
-        assert_eq!(generations(settings), expected(generation_of_new), "{settings}");
+        assert_eq!(generations(settings), expected(new_pod_generation), "{settings}");
     }
 }
 
 #[test]
 fn eviction_can_be_cancelled_after_its_timer_has_fired_since_1_35() {
     // TE-8: the pod tolerates the taint for a minute, and the taint is removed after exactly one minute.
-    let run = |settings: &str, removal_time: &str| {
+    let run_with_taint_removal = |settings: &str, removal_time: &str| {
         run(&format!(
             "kubeloupe: v1
 {settings}
@@ -434,28 +437,28 @@ objects:
             false,
         ),
     ] {
-        let simultaneous = run(settings, "70s");
+        let removed_simultaneously = run_with_taint_removal(settings, "70s");
         let expected: &[&str] = if evicts {
             &["cancelled", "marked"]
         } else {
             &["cancelled"]
         };
-        assert_eq!(events_of(&simultaneous), expected, "{settings}");
+        assert_eq!(events_of(&removed_simultaneously), expected, "{settings}");
         assert_eq!(
-            evicted_pods(&simultaneous),
+            evicted_pods(&removed_simultaneously),
             if evicts { &["p"][..] } else { &[] },
             "{settings}"
         );
         // If the taint is removed a millisecond earlier or later, there is no race with the timer.
-        let before = run(settings, "69999ms");
+        let removed_earlier = run_with_taint_removal(settings, "69999ms");
         assert_eq!(
-            (events_of(&before), evicted_pods(&before)),
+            (events_of(&removed_earlier), evicted_pods(&removed_earlier)),
             (vec!["cancelled"], vec![]),
             "{settings}"
         );
-        let after = run(settings, "70001ms");
+        let removed_later = run_with_taint_removal(settings, "70001ms");
         assert_eq!(
-            (events_of(&after), evicted_pods(&after)),
+            (events_of(&removed_later), evicted_pods(&removed_later)),
             (vec!["marked"], vec!["p"]),
             "{settings}"
         );

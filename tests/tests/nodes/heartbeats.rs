@@ -1,28 +1,35 @@
 //! Lease renewals and status reports of kubelets.
 
-use super::{CONTROLLERS, change_times, changes, read, read_generated, run, scenario};
+use super::{CONTROLLERS, change_times, changes, read, read_generated, run, scenario_yaml};
 use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
 
 #[test]
 fn lease_renewals_alone_keep_a_node_ready_but_status_updates_alone_do_not() {
-    // Vector V14: status updates stop, and Lease renewals continue.
-    let text = scenario(
+    // Test vector V14: status updates stop, and Lease renewals continue.
+    let text = scenario_yaml(
         &format!("{CONTROLLERS}\nactions: [{{at: 10s, fault: {{statusStops: {{node: a}}}}}}]\nuntil: 20m"),
         &["a", "b"],
     );
     assert_eq!(changes(&run(&text)), Vec::<String>::new());
     // Lease renewals stop. Status updates come only every five minutes, which exceeds the grace period.
-    let text = scenario(
+    let text = scenario_yaml(
         &format!("{CONTROLLERS}\nactions: [{{at: 10s, fault: {{leaseStops: {{node: a}}}}}}]\nuntil: 20m"),
         &["a", "b"],
     );
     let result = run(&text);
-    let unknown = change_times(&result, "a", "ready", "Unknown");
-    let ready = change_times(&result, "a", "ready", "True");
-    assert!(unknown.len() >= 2 && ready.len() >= 2, "{:?}", changes(&result));
+    let unknown_times = change_times(&result, "a", "ready", "Unknown");
+    let ready_times = change_times(&result, "a", "ready", "True");
+    assert!(
+        unknown_times.len() >= 2 && ready_times.len() >= 2,
+        "{:?}",
+        changes(&result)
+    );
     // The kubelet sees that its node is Unknown and posts its status at once.
-    assert!(ready[0] - unknown[0] <= 10.1, "{ready:?} {unknown:?}");
+    assert!(
+        ready_times[0] - unknown_times[0] <= 10.1,
+        "{ready_times:?} {unknown_times:?}"
+    );
     assert!(result.nodes.iter().all(|change| change.node == "a"));
 }
 
@@ -38,7 +45,7 @@ fn report_intervals(settings: &str) -> Vec<(f64, f64)> {
         let outages: String = outages.collect();
         // A final action keeps the run from ending early.
         let final_action = format!("- {{at: {until}, delete: {{kind: Pod, namespace: d, name: absent}}}}");
-        let text = scenario(
+        let text = scenario_yaml(
             &format!("{settings}\n{CONTROLLERS}\nuntil: {until}\nactions:\n{outages}{final_action}"),
             &nodes,
         );
@@ -86,16 +93,21 @@ fn kubelet_jitters_only_the_first_report_interval_after_a_status_change_since_1_
     }
     for settings in ["kubernetes: \"1.34\"", "kubernetes: \"1.37\""] {
         let report_intervals = report_intervals(settings);
-        let first: Vec<f64> = report_intervals.iter().map(|interval| interval.0).collect();
+        let first_intervals: Vec<f64> = report_intervals.iter().map(|interval| interval.0).collect();
         assert!(
-            first.iter().all(|interval| (150.0..=450.0).contains(interval)),
-            "{settings} {first:?}"
+            first_intervals
+                .iter()
+                .all(|interval| (150.0..=450.0).contains(interval)),
+            "{settings} {first_intervals:?}"
         );
         let (early, late) = (
-            first.iter().filter(|interval| **interval < 250.0),
-            first.iter().filter(|interval| **interval > 350.0),
+            first_intervals.iter().filter(|interval| **interval < 250.0),
+            first_intervals.iter().filter(|interval| **interval > 350.0),
         );
-        assert!(early.count() > 0 && late.count() > 0, "{settings} {first:?}");
+        assert!(
+            early.count() > 0 && late.count() > 0,
+            "{settings} {first_intervals:?}"
+        );
         assert!(
             report_intervals.iter().all(|interval| interval.1 == 300.0),
             "{settings} {report_intervals:?}"
@@ -121,7 +133,7 @@ fn jittered_report_interval_can_exceed_a_tight_grace_period() {
             }
         }
         let flags = "flags: {node-monitor-grace-period: 310s}";
-        let text = scenario(
+        let text = scenario_yaml(
             &format!("{settings}\n{flags}\n{CONTROLLERS}\nuntil: 15m\nactions:\n{actions}"),
             &nodes,
         );
@@ -148,7 +160,7 @@ fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
     let renew_times_at = |until: i64| -> Vec<i64> {
         let final_action = format!("[{{at: {until}s, delete: {{kind: Pod, namespace: d, name: absent}}}}]");
-        let text = scenario(
+        let text = scenario_yaml(
             &format!("{CONTROLLERS}\nuntil: {until}s\nactions: {final_action}"),
             &nodes,
         );
@@ -170,14 +182,20 @@ fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
         leases.sort();
         leases.into_iter().map(|(_, time)| time).collect()
     };
-    let (now, later) = (renew_times_at(95), renew_times_at(105));
-    assert_eq!(now.len(), nodes.len());
-    assert!(now.iter().all(|time| (85..=95).contains(time)), "{now:?}");
+    let (renew_times, later_renew_times) = (renew_times_at(95), renew_times_at(105));
+    assert_eq!(renew_times.len(), nodes.len());
     assert!(
-        now.iter().zip(&later).all(|(now, later)| later - now == 10),
-        "{now:?} {later:?}"
+        renew_times.iter().all(|time| (85..=95).contains(time)),
+        "{renew_times:?}"
     );
-    let mut offsets: Vec<i64> = now.iter().map(|time| time % 10).collect();
+    assert!(
+        renew_times
+            .iter()
+            .zip(&later_renew_times)
+            .all(|(time, later_time)| later_time - time == 10),
+        "{renew_times:?} {later_renew_times:?}"
+    );
+    let mut offsets: Vec<i64> = renew_times.iter().map(|time| time % 10).collect();
     offsets.sort_unstable();
     offsets.dedup();
     assert!(offsets.len() >= 5, "{offsets:?}");
@@ -190,7 +208,7 @@ fn a_lease_interval_above_the_grace_period_makes_a_healthy_node_unknown() {
             format!("generate: {{nodesPerZone: 5}}\nnodes: {{leaseRenewInterval: {interval}}}\nuntil: 5m");
         let result = run_scenario(&read_generated(&text).unwrap(), RunOptions::default());
         assert_eq!(
-            result.nodes.iter().any(|node| node.change == "ready"),
+            result.nodes.iter().any(|change| change.change == "ready"),
             changes_readiness
         );
     }
@@ -202,7 +220,10 @@ fn recreated_node_has_one_heartbeat_per_interval() {
 - {at: 1s, delete: {kind: Node, name: a}}
 - {at: 1s, create: {apiVersion: v1, kind: Node, metadata: {name: a}}}
 - {at: 1m, delete: {kind: Pod, namespace: d, name: absent}}";
-    let scenario = read(&scenario(&format!("{CONTROLLERS}\n{actions}\nuntil: 1m"), &["a"]));
+    let scenario = read(&scenario_yaml(
+        &format!("{CONTROLLERS}\n{actions}\nuntil: 1m"),
+        &["a"],
+    ));
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
     while !run.advance(10_000) {}
     let nodes = run.world().nodes().expect("the node controllers run");

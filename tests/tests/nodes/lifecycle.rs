@@ -2,7 +2,7 @@
 //!
 //! A pass is one check of all nodes. A node's health entry is the controller's copy of its last status and Lease.
 
-use super::{CONTROLLERS, change_times, changes, read, run, scenario, seconds};
+use super::{CONTROLLERS, change_times, changes, parse_seconds, read, run, scenario_yaml};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
@@ -12,27 +12,32 @@ fn node_whose_clock_is_set_back_is_marked_unknown_at_most_once() {
     let run_with_clock_set_back = |version: &str| {
         let settings = format!("kubernetes: \"{version}\"\n{CONTROLLERS}");
         let fault = "{at: 100s, fault: {clockBack: {node: a, by: 10m}}}";
-        run(&scenario(
+        run(&scenario_yaml(
             &format!("{settings}\nactions: [{fault}]\nuntil: 30m"),
             &["a", "b"],
         ))
     };
     let result = run_with_clock_set_back("1.36");
-    let unknown = change_times(&result, "a", "ready", "Unknown");
-    let ready = change_times(&result, "a", "ready", "True");
-    assert_eq!((unknown.len(), ready.len()), (1, 1), "{:?}", changes(&result));
-    assert!((140.0..156.0).contains(&unknown[0]), "{unknown:?}");
+    let unknown_times = change_times(&result, "a", "ready", "Unknown");
+    let ready_times = change_times(&result, "a", "ready", "True");
+    assert_eq!(
+        (unknown_times.len(), ready_times.len()),
+        (1, 1),
+        "{:?}",
+        changes(&result)
+    );
+    assert!((140.0..156.0).contains(&unknown_times[0]), "{unknown_times:?}");
     // The kubelet posts its status when it sees that its node is Unknown. That update drops the old Lease from the
     // health entry (NL-10), and the next pass accepts the new Lease despite its earlier `renewTime` (NL-11a), long
     // before the node's clock has caught up.
-    assert!(ready[0] - unknown[0] <= 10.1, "{ready:?}");
+    assert!(ready_times[0] - unknown_times[0] <= 10.1, "{ready_times:?}");
     assert!(result.nodes.iter().all(|change| change.node == "a"));
     // CB-7: since 1.37 the node is never marked Unknown, because the live Lease differs from that in the health entry.
     let result = run_with_clock_set_back("1.37");
     assert_eq!(changes(&result), Vec::<String>::new());
-    let is_read =
+    let is_lease_read =
         |call: &&kubeloupe_formats::result::CallResult| call.by == "nodelifecycle" && call.verb == "get";
-    let read_count = result.calls.iter().filter(is_read).count();
+    let read_count = result.calls.iter().filter(is_lease_read).count();
     // Each pass reads the Lease from the API server, until the kubelet's next status update.
     assert!(read_count >= 5, "{read_count}");
 }
@@ -45,7 +50,7 @@ fn stalled_lease_cache_marks_all_nodes_unknown_unless_the_breaker_is_on() {
         )
     };
     let nodes = ["a", "b", "c"];
-    let breaker_on = run(&scenario(&settings("1.37"), &nodes));
+    let breaker_on = run(&scenario_yaml(&settings("1.37"), &nodes));
     assert_eq!(changes(&breaker_on), Vec::<String>::new());
     let count_lease_reads = |result: &ScenarioResult| {
         let gets = result.calls.iter().filter(|call| {
@@ -58,7 +63,7 @@ fn stalled_lease_cache_marks_all_nodes_unknown_unless_the_breaker_is_on() {
         "{}",
         count_lease_reads(&breaker_on)
     );
-    let breaker_off = run(&scenario(&settings("1.36"), &nodes));
+    let breaker_off = run(&scenario_yaml(&settings("1.36"), &nodes));
     assert_eq!(count_lease_reads(&breaker_off), 0);
     for node in nodes {
         assert!(
@@ -66,7 +71,7 @@ fn stalled_lease_cache_marks_all_nodes_unknown_unless_the_breaker_is_on() {
             "{node}"
         );
     }
-    let gate_off = run(&scenario(
+    let gate_off = run(&scenario_yaml(
         &format!(
             "featureGates: {{NodeControllerLeaseCircuitBreaker: false}}\n{}",
             settings("1.37")
@@ -82,7 +87,7 @@ fn failed_lease_read_delays_marking_the_node_unknown() {
     let errors =
         "{at: 20s, fault: {apiErrors: {verb: get, kind: Lease, name: a, times: 4, reason: Timeout}}}";
     let unknown_times = |actions: &str| {
-        let text = scenario(
+        let text = scenario_yaml(
             &format!("{CONTROLLERS}\nactions: [{actions}]\nuntil: 3m"),
             &["a", "b", "c", "e"],
         );
@@ -90,7 +95,7 @@ fn failed_lease_read_delays_marking_the_node_unknown() {
     };
     let (baseline, delayed) = (unknown_times(fault), unknown_times(&format!("{fault}, {errors}")));
     assert_eq!((baseline.len(), delayed.len()), (1, 1));
-    // Vector V59: the four failed reads make four passes skip node `a`. Passes start just over five seconds apart.
+    // Test vector V59: the four failed reads make four passes skip node `a`. Passes start just over five seconds apart.
     let delay = delayed[0] - baseline[0];
     assert!((20.0..20.1).contains(&delay), "{delay}");
 }
@@ -99,53 +104,56 @@ fn failed_lease_read_delays_marking_the_node_unknown() {
 fn failure_detection_delay_depends_on_the_version() {
     // The grace period is 40 s up to 1.31. Up to 1.33, a node gets the NoExecute taint one pass after it becomes
     // Unknown.
-    let times = |version: &str| {
-        let text = scenario(
+    let unknown_time_and_taint_delay = |version: &str| {
+        let text = scenario_yaml(
             &format!(
                 "kubernetes: \"{version}\"\n{CONTROLLERS}\nactions: [{{at: 60s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"
             ),
             &["a", "b", "c", "e"],
         );
         let result = run(&text);
-        let unknown = change_times(&result, "a", "ready", "Unknown");
+        let unknown_times = change_times(&result, "a", "ready", "Unknown");
         let taint_times = change_times(&result, "a", "taint", "unreachable:NoExecute");
-        assert_eq!((unknown.len(), taint_times.len()), (1, 1), "{version}");
-        (unknown[0], taint_times[0] - unknown[0])
+        assert_eq!((unknown_times.len(), taint_times.len()), (1, 1), "{version}");
+        (unknown_times[0], taint_times[0] - unknown_times[0])
     };
-    let (unknown_at_31, taint_delay_31) = times("1.31");
-    let (unknown_at_32, taint_delay_32) = times("1.32");
-    let (unknown_at_34, taint_delay_34) = times("1.34");
-    let (unknown_at_37, taint_delay_37) = times("1.37");
+    let (unknown_time_v1_31, taint_delay_v1_31) = unknown_time_and_taint_delay("1.31");
+    let (unknown_time_v1_32, taint_delay_v1_32) = unknown_time_and_taint_delay("1.32");
+    let (unknown_time_v1_34, taint_delay_v1_34) = unknown_time_and_taint_delay("1.34");
+    let (unknown_time_v1_37, taint_delay_v1_37) = unknown_time_and_taint_delay("1.37");
     assert!(
-        (unknown_at_32 - unknown_at_31 - 10.0).abs() < 0.1,
-        "{unknown_at_31} {unknown_at_32}"
+        (unknown_time_v1_32 - unknown_time_v1_31 - 10.0).abs() < 0.1,
+        "{unknown_time_v1_31} {unknown_time_v1_32}"
     );
-    assert_eq!((unknown_at_32, unknown_at_34), (unknown_at_34, unknown_at_37));
-    for delay in [taint_delay_31, taint_delay_32] {
+    assert_eq!(
+        (unknown_time_v1_32, unknown_time_v1_34),
+        (unknown_time_v1_34, unknown_time_v1_37)
+    );
+    for delay in [taint_delay_v1_31, taint_delay_v1_32] {
         assert!((4.9..5.3).contains(&delay), "{delay}");
     }
-    for delay in [taint_delay_34, taint_delay_37] {
+    for delay in [taint_delay_v1_34, taint_delay_v1_37] {
         assert!(delay < 0.3, "{delay}");
     }
-    // Turning off a version switch restores the timing of the versions that predate the switch.
+    // A switch turns one version-specific behavior on or off. Turning one off restores the timing of older versions.
     let times_with_switches = |switches: &str| {
-        let text = scenario(
+        let text = scenario_yaml(
             &format!(
                 "switches: {{{switches}}}\n{CONTROLLERS}\nactions: [{{at: 60s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"
             ),
             &["a", "b", "c", "e"],
         );
         let result = run(&text);
-        let unknown = change_times(&result, "a", "ready", "Unknown")[0];
+        let unknown_at = change_times(&result, "a", "ready", "Unknown")[0];
         (
-            unknown,
-            change_times(&result, "a", "taint", "unreachable:NoExecute")[0] - unknown,
+            unknown_at,
+            change_times(&result, "a", "taint", "unreachable:NoExecute")[0] - unknown_at,
         )
     };
-    assert_eq!(times_with_switches("node_grace_50s: false").0, unknown_at_31);
+    assert_eq!(times_with_switches("node_grace_50s: false").0, unknown_time_v1_31);
     let (unknown_at, taint_delay) = times_with_switches("node_noexecute_by_current_condition: false");
     assert!(
-        unknown_at == unknown_at_37 && (4.9..5.3).contains(&taint_delay),
+        unknown_at == unknown_time_v1_37 && (4.9..5.3).contains(&taint_delay),
         "{unknown_at} {taint_delay}"
     );
 }
@@ -179,12 +187,12 @@ objects:
             .expect("the node lifecycle controller runs");
         let crashed = lifecycle.crash().is_some();
         let result = run.finish();
-        let unknown = change_times(&result, "a", "ready", "Unknown");
+        let unknown_times = change_times(&result, "a", "ready", "Unknown");
         let taint_times = change_times(&result, "a", "taint", "unreachable:NoExecute");
-        assert_eq!((unknown.len(), taint_times.len()), (1, 1), "{settings}");
+        assert_eq!((unknown_times.len(), taint_times.len()), (1, 1), "{settings}");
         assert!(
-            unknown[0] < 90.0 && taint_times[0] > 90.0,
-            "{settings} {unknown:?} {taint_times:?}"
+            unknown_times[0] < 90.0 && taint_times[0] > 90.0,
+            "{settings} {unknown_times:?} {taint_times:?}"
         );
         crashed
     };
@@ -199,7 +207,7 @@ objects:
 
 #[test]
 fn events_have_the_upstream_messages() {
-    let text = scenario(
+    let text = scenario_yaml(
         &format!(
             "{CONTROLLERS}\nactions:\n- {{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}\n- {{at: 2m, fault: {{nodeRecovers: {{node: a}}}}}}\n- {{at: 4m, delete: {{kind: Node, name: b}}}}\nuntil: 5m"
         ),
@@ -242,15 +250,15 @@ fn events_have_the_upstream_messages() {
 fn monitor_period_starts_at_the_end_of_a_pass() {
     // NL-2, NL-3: a pass of a few nodes takes a millisecond.
     for (flags, period_ms) in [("", 5_000), ("flags: {node-monitor-period: 2s}", 2_000)] {
-        let text = scenario(&format!("{CONTROLLERS}\n{flags}\nuntil: 1m"), &["a", "b"]);
+        let text = scenario_yaml(&format!("{CONTROLLERS}\n{flags}\nuntil: 1m"), &["a", "b"]);
         let scenario = read(&text);
         let mut run = ScenarioRun::new(&scenario, RunOptions::default());
         while !run.advance(1_000) {}
-        let (next_pass, passes) = run.world().nodes().expect("nodes are simulated").passes();
-        assert!(passes >= 10, "{passes}");
+        let (next_pass, pass_count) = run.world().nodes().expect("nodes are simulated").passes();
+        assert!(pass_count >= 10, "{pass_count}");
         assert_eq!(
             next_pass,
-            Time(passes.cast_signed() * (period_ms + 1) * 1_000_000),
+            Time(pass_count.cast_signed() * (period_ms + 1) * 1_000_000),
             "{flags}"
         );
     }
@@ -259,18 +267,18 @@ fn monitor_period_starts_at_the_end_of_a_pass() {
 #[test]
 fn failed_node_causes_a_lease_read_per_pass_and_counts_as_unhealthy() {
     // CB-8, CB-15: once the node is Unknown, its health entry has the cached Lease, which equals the live one.
-    let text = scenario(
+    let text = scenario_yaml(
         &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 4m"),
         &["a west", "b west", "c west", "e west"],
     );
     let result = run(&text);
-    let unknown = change_times(&result, "a", "ready", "Unknown");
-    assert_eq!(unknown.len(), 1);
+    let unknown_times = change_times(&result, "a", "ready", "Unknown");
+    assert_eq!(unknown_times.len(), 1);
     let read_calls = result.calls.iter().filter(|call| {
         call.by == "nodelifecycle" && call.verb == "get" && call.reference == "Lease kube-node-lease/a"
     });
-    let read_times: Vec<f64> = read_calls.map(|call| seconds(&call.at)).collect();
-    assert!((read_times[0] - unknown[0]).abs() < 0.1, "{read_times:?}");
+    let read_times: Vec<f64> = read_calls.map(|call| parse_seconds(&call.at)).collect();
+    assert!((read_times[0] - unknown_times[0]).abs() < 0.1, "{read_times:?}");
     assert!(
         read_times
             .windows(2)

@@ -33,7 +33,7 @@ fn run(text: &str) -> ScenarioResult {
 
 /// A scenario with ready nodes that have one pod each. `settings` holds its other fields. A node is written `name` or
 /// `name zone`.
-fn scenario(settings: &str, nodes: &[&str]) -> String {
+fn scenario_yaml(settings: &str, nodes: &[&str]) -> String {
     let mut text = format!("kubeloupe: v1\n{settings}\nobjects:\n");
     for node in nodes {
         let (node, zone) = node.split_once(' ').unwrap_or((node, ""));
@@ -63,15 +63,15 @@ fn changes(result: &ScenarioResult) -> Vec<String> {
 }
 
 /// The times, in seconds, of a node's changes of this type whose taint or status ends with `suffix`.
-fn change_times(result: &ScenarioResult, node: &str, change: &str, suffix: &str) -> Vec<f64> {
+fn change_times(result: &ScenarioResult, node: &str, change_type: &str, suffix: &str) -> Vec<f64> {
     let matching = result.nodes.iter().filter(|entry| {
         let detail = entry.taint.as_deref().or(entry.status).unwrap_or_default();
-        entry.node == node && entry.change == change && detail.ends_with(suffix)
+        entry.node == node && entry.change == change_type && detail.ends_with(suffix)
     });
-    matching.map(|entry| seconds(&entry.at)).collect()
+    matching.map(|entry| parse_seconds(&entry.at)).collect()
 }
 
-fn seconds(text: &str) -> f64 {
+fn parse_seconds(text: &str) -> f64 {
     let text = text.strip_suffix('s').expect("times are in seconds");
     text.parse().expect("a number of seconds")
 }

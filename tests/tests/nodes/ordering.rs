@@ -78,10 +78,10 @@ impl Driver {
             .expect("the node lifecycle controller runs")
     }
 
-    fn informer(&self, kind: fn(&Self) -> kubeloupe_core::object::KindId) -> InformerId {
+    fn informer(&self, get_kind: fn(&Self) -> kubeloupe_core::object::KindId) -> InformerId {
         InformerId {
             watcher: Watcher::NodeLifecycle,
-            kind: kind(self),
+            kind: get_kind(self),
         }
     }
 
@@ -152,7 +152,7 @@ impl Driver {
         self.apply_enabled(Action::Nodes(NodeAction::One(choice)))
     }
 
-    fn next(&self) -> Action {
+    fn next_action(&self) -> Action {
         // Advance the clock when the cluster is quiescent, because monitor passes continue even then.
         self.0.next(Schedule::Fair).unwrap_or(Action::Advance)
     }
@@ -160,7 +160,7 @@ impl Driver {
     /// Follows the fair schedule until `stop` holds for the state and the next action.
     fn run_until(&mut self, stop: impl Fn(&Driver, &Action) -> bool) {
         for _ in 0..100_000 {
-            let next = self.next();
+            let next = self.next_action();
             if stop(self, &next) {
                 return;
             }
@@ -180,17 +180,18 @@ impl Driver {
         let mut lookahead = self.clone();
         lookahead.run_until(|driver, _| condition(driver));
         let at = lookahead.0.now();
-        self.run_until(|driver, next| driver.0.now() == at && *next == PASS);
+        self.run_until(|driver, next| driver.0.now() == at && *next == MONITOR_PASS);
     }
 
     /// Runs the remainder of the current monitor pass.
     fn finish_pass(&mut self) {
-        self.apply_enabled(PASS);
+        self.apply_enabled(MONITOR_PASS);
     }
 }
 
-const PASS: Action = Action::Nodes(NodeAction::Pass);
-const TICK: Action = Action::Nodes(NodeAction::TaintTick);
+const MONITOR_PASS: Action = Action::Nodes(NodeAction::Pass);
+/// One iteration of the taint loop.
+const TAINT_TICK: Action = Action::Nodes(NodeAction::TaintTick);
 
 fn seconds(seconds: i64) -> Time {
     Time::from_secs(seconds)
@@ -246,13 +247,15 @@ fn nd_2_later_pass_can_reorder_the_taint_queue() {
     let (b, c) = (driver.name("b"), driver.name("c"));
     assert_eq!(queued_nodes(&driver), [b, c]);
     let next_token_at = driver.0.now() + Duration::from_secs(10);
-    driver.run_until(|driver, next| *next == PASS && driver.0.now() + Duration::from_secs(5) > next_token_at);
+    driver.run_until(|driver, next| {
+        *next == MONITOR_PASS && driver.0.now() + Duration::from_secs(5) > next_token_at
+    });
     let mut fair = driver.clone();
     driver.choose(NodeChoice::BeginPass);
     driver.choose(NodeChoice::Evaluate(c));
     driver.finish_pass();
     assert_eq!(queued_nodes(&driver), [c, b]);
-    fair.apply_enabled(PASS);
+    fair.apply_enabled(MONITOR_PASS);
     assert_eq!(queued_nodes(&fair), [b, c]);
     for (driver, first, second) in [(&mut fair, "b", "c"), (&mut driver, "c", "b")] {
         driver.run_until_time(next_token_at);
@@ -267,7 +270,7 @@ fn nd_2_later_pass_can_reorder_the_taint_queue() {
 fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
     let mut driver = cluster(&["a y", "b y", "c z", "d z"]);
     driver.fail_nodes(&["a", "c"]);
-    driver.run_until(|_, next| *next == TICK);
+    driver.run_until(|_, next| *next == TAINT_TICK);
     let kind = driver.kinds().node;
     driver.apply(Action::Fault(Fault::Nodes(NodeFault::Refuse(RefusedCalls {
         verb: RefusedVerb::Patch,
@@ -277,7 +280,7 @@ fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
         reason: Reason::InternalError,
     }))));
     let mut fair = driver.clone();
-    fair.apply_enabled(TICK);
+    fair.apply_enabled(TAINT_TICK);
     assert_eq!((fair.is_tainted("a"), fair.is_tainted("c")), (false, true));
     driver.choose(NodeChoice::Zone(driver.zone("z")));
     assert_eq!((driver.is_tainted("a"), driver.is_tainted("c")), (false, false));
@@ -286,7 +289,7 @@ fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
     assert!(!enabled.contains(&Action::Nodes(NodeAction::One(NodeChoice::Zone(
         driver.zone("z")
     )))));
-    driver.apply_enabled(TICK);
+    driver.apply_enabled(TAINT_TICK);
     assert_eq!((driver.is_tainted("a"), driver.is_tainted("c")), (true, false));
 }
 
@@ -296,7 +299,7 @@ fn nd_3_zone_order_decides_whether_a_zone_with_only_excluded_nodes_is_removed() 
     // state.
     let excluded = "a y node.kubernetes.io/exclude-disruption";
     let mut driver = cluster(&[excluded, "b z"]);
-    driver.run_until(|driver, next| *next == PASS && driver.0.now() > seconds(1));
+    driver.run_until(|driver, next| *next == MONITOR_PASS && driver.0.now() > seconds(1));
     driver.choose(NodeChoice::BeginPass);
     for node in ["b", "a"] {
         driver.choose(NodeChoice::Evaluate(driver.name(node)));
@@ -329,17 +332,17 @@ fn nd_4_taint_loop_can_run_before_or_after_a_simultaneous_pass() {
     driver.fail_nodes(&["a"]);
     driver.run_until_pass(|driver| driver.ready_status("a") == Some(ConditionStatus::Unknown));
     let at = driver.0.now();
-    assert!(!driver.0.enabled().contains(&TICK), "no node is queued yet");
-    driver.apply_enabled(PASS);
+    assert!(!driver.0.enabled().contains(&TAINT_TICK), "no node is queued yet");
+    driver.apply_enabled(MONITOR_PASS);
     // Loop before pass: the node waits for the next iteration, 100 ms later.
     let mut fair = driver.clone();
     fair.run_until(|driver, _| driver.is_tainted("a"));
     assert_eq!(fair.0.now(), at + Duration::from_millis(100));
     // Loop after pass: the node is queued but still Ready in the cache, which receives the change 20 ms later.
     // The token is spent (RQ-4), and a later pass has to queue the node again.
-    driver.apply_enabled(TICK);
+    driver.apply_enabled(TAINT_TICK);
     assert!(
-        !driver.0.enabled().contains(&TICK),
+        !driver.0.enabled().contains(&TAINT_TICK),
         "the loop runs once per instant"
     );
     driver.run_until(|driver, _| driver.is_tainted("a"));
@@ -363,15 +366,15 @@ fn nd_4_taint_added_during_the_pass_survives_master_disruption() {
     });
     let mut driver = found.expect("one of the nodes renews its Lease at the right time");
     let mut fair = driver.clone();
-    fair.apply_enabled(PASS);
+    fair.apply_enabled(MONITOR_PASS);
     fair.run_until_time(driver.0.now() + Duration::from_secs(30));
     assert_eq!((fair.is_tainted("a"), fair.is_tainted("b")), (false, false));
     // In the other order, the pass is still running when the next token becomes available.
     driver.choose(NodeChoice::BeginPass);
-    while !driver.0.enabled().contains(&TICK) {
+    while !driver.0.enabled().contains(&TAINT_TICK) {
         driver.apply_enabled(Action::Advance);
     }
-    driver.apply_enabled(TICK);
+    driver.apply_enabled(TAINT_TICK);
     assert!(driver.is_tainted("b"));
     driver.finish_pass();
     assert!(driver.lifecycle().is_in_master_disruption());
@@ -393,7 +396,7 @@ fn nd_5_seventh_update_attempt_can_succeed() {
         reason: Reason::InternalError,
     }))));
     let mut fair = driver.clone();
-    fair.apply_enabled(PASS);
+    fair.apply_enabled(MONITOR_PASS);
     assert_eq!(fair.ready_status("a"), Some(ConditionStatus::Unknown));
     assert_eq!(fair.lifecycle().skipped().len(), 0);
     driver.choose(NodeChoice::BeginPass);
@@ -402,8 +405,8 @@ fn nd_5_seventh_update_attempt_can_succeed() {
     assert_eq!(driver.ready_status("a"), Some(ConditionStatus::True));
     assert_eq!(driver.lifecycle().skipped().len(), 1);
     // The injected errors are used up, so the next pass updates the node.
-    driver.run_until(|_, next| *next == PASS);
-    driver.apply_enabled(PASS);
+    driver.run_until(|_, next| *next == MONITOR_PASS);
+    driver.apply_enabled(MONITOR_PASS);
     assert_eq!(driver.ready_status("a"), Some(ConditionStatus::Unknown));
 }
 
@@ -439,7 +442,7 @@ fn probe_timestamp(driver: &Driver, node: &str) -> Time {
 
 /// Advances only the clock until a pass can start.
 fn wait_for_pass(driver: &mut Driver) -> Time {
-    while !driver.0.enabled().contains(&PASS) {
+    while !driver.0.enabled().contains(&MONITOR_PASS) {
         driver.apply_enabled(Action::Advance);
     }
     driver.0.now()
@@ -449,13 +452,13 @@ fn wait_for_pass(driver: &mut Driver) -> Time {
 fn nd_6_lease_renewals_can_be_observed_a_pass_later() {
     let (mut driver, [first, second]) = cluster_with_simultaneous_renewals("");
     let mut fair = driver.clone();
-    fair.run_until(|_, next| *next == PASS);
+    fair.run_until(|_, next| *next == MONITOR_PASS);
     let now = fair.0.now();
-    fair.apply_enabled(PASS);
+    fair.apply_enabled(MONITOR_PASS);
     assert!(probe_timestamp(&fair, &first) >= now && probe_timestamp(&fair, &second) >= now);
     driver.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
     assert_eq!(wait_for_pass(&mut driver), now);
-    driver.apply_enabled(PASS);
+    driver.apply_enabled(MONITOR_PASS);
     assert!(probe_timestamp(&driver, &first) < now && probe_timestamp(&driver, &second) < now);
 }
 
@@ -469,18 +472,18 @@ fn nd_6_one_of_two_renewals_may_be_seen_a_pass_earlier() {
     driver.run_until(|_, next| *next == Action::Nodes(NodeAction::Deliver(informer)));
     driver.apply_enabled(Action::Deliver(informer));
     let now = wait_for_pass(&mut driver);
-    driver.apply_enabled(PASS);
+    driver.apply_enabled(MONITOR_PASS);
     assert!(probe_timestamp(&driver, &first) >= now);
     assert!(probe_timestamp(&driver, &second) < now);
-    driver.run_until(|driver, next| *next == PASS && driver.0.now() > now);
-    driver.apply_enabled(PASS);
+    driver.run_until(|driver, next| *next == MONITOR_PASS && driver.0.now() > now);
+    driver.apply_enabled(MONITOR_PASS);
     assert!(probe_timestamp(&driver, &second) >= driver.0.now());
 }
 
 #[test]
 fn nd_7_simultaneous_renewals_can_be_reordered_or_delayed() {
     let (driver, [first, second]) = cluster_with_simultaneous_renewals("");
-    let version = |driver: &Driver, node: &str| {
+    let lease_version = |driver: &Driver, node: &str| {
         let lease = driver.0.api().get(&ObjectKey {
             kind: driver.kinds().lease,
             namespace: Name::NODE_LEASE_NAMESPACE,
@@ -499,14 +502,14 @@ fn nd_7_simultaneous_renewals_can_be_reordered_or_delayed() {
     let mut fair = driver.clone();
     fair.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
     let mut other = driver.clone();
-    let (earlier, later) = if version(&fair, &first) < version(&fair, &second) {
+    let (earlier, later) = if lease_version(&fair, &first) < lease_version(&fair, &second) {
         (&first, &second)
     } else {
         (&second, &first)
     };
     other.choose(NodeChoice::Beat(other.name(later)));
     other.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
-    assert!(version(&other, later) < version(&other, earlier));
+    assert!(lease_version(&other, later) < lease_version(&other, earlier));
     assert_eq!(next_renewal(&other, earlier), next_renewal(&fair, earlier));
     // Jitter: the clock advances before the kubelet renews, which shifts all its later renewals.
     let mut delayed = driver;
@@ -546,15 +549,15 @@ fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
     let mut first_read_at = Time::START;
     let mut lookahead = driver.clone();
     while first_read_at == Time::START {
-        let next = lookahead.next();
+        let next = lookahead.next_action();
         let now = lookahead.0.now();
         if count_reads(&lookahead.apply(next)) > 0 {
             first_read_at = now;
         }
     }
-    driver.run_until(|driver, next| driver.0.now() == first_read_at && *next == PASS);
+    driver.run_until(|driver, next| driver.0.now() == first_read_at && *next == MONITOR_PASS);
     let mut fair = driver.clone();
-    assert_eq!(count_reads(&fair.apply_enabled(PASS)), 1);
+    assert_eq!(count_reads(&fair.apply_enabled(MONITOR_PASS)), 1);
     driver.choose(NodeChoice::BeginPass);
     let mut busy_workers = 0;
     let next_worker_start = |driver: &Driver| {
@@ -580,7 +583,7 @@ fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
     if let Some(name) = overdue_node.map(|node| node.meta.name) {
         total_reads += count_reads(&driver.choose(NodeChoice::Evaluate(name)));
     }
-    total_reads += count_reads(&driver.apply_enabled(PASS));
+    total_reads += count_reads(&driver.apply_enabled(MONITOR_PASS));
     assert_eq!(total_reads, 8);
     assert_eq!(driver.lifecycle().skipped().len(), 20);
 }

@@ -1,13 +1,13 @@
 //! Limits and validation of scenarios with nodes.
 
-use super::{CONTROLLERS, read, read_generated, run, scenario, try_read};
+use super::{CONTROLLERS, read, read_generated, run, scenario_yaml, try_read};
 use kubeloupe_formats::Problem;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 
 #[test]
 fn node_changes_beyond_the_limit_are_counted_in_a_note() {
-    let text = scenario(
+    let text = scenario_yaml(
         &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"),
         &["a", "b", "c", "e"],
     );
@@ -37,10 +37,10 @@ fn node_changes_beyond_the_limit_are_counted_in_a_note() {
 
 #[test]
 fn node_limit_is_enforced() {
-    let text = scenario(CONTROLLERS, &["a", "b", "c"]);
+    let text = scenario_yaml(CONTROLLERS, &["a", "b", "c"]);
     let limits = Limits::default().with(Limit::Nodes, 2);
     let Err(error) = try_read(&text, limits) else {
-        panic!("three are too many");
+        panic!("expected three nodes to exceed the limit");
     };
     assert!(
         matches!(
@@ -57,8 +57,8 @@ fn node_limit_is_enforced() {
 
 #[test]
 fn faults_for_unknown_nodes_and_zones_are_rejected() {
-    let problem = |fault: &str| {
-        let text = scenario(
+    let problem_with_fault = |fault: &str| {
+        let text = scenario_yaml(
             &format!("{CONTROLLERS}\nactions: [{{at: 0s, fault: {{{fault}}}}}]"),
             &["a zone-1"],
         );
@@ -66,12 +66,14 @@ fn faults_for_unknown_nodes_and_zones_are_rejected() {
             .err()
             .map(|error| error.problem)
     };
-    assert!(matches!(problem("nodeOutage: {node: b}"), Some(Problem::NoSuchNode { name }) if name == "b"));
     assert!(
-        matches!(problem("zoneOutage: {zone: zone-2}"), Some(Problem::NoSuchZone { name }) if name == "zone-2")
+        matches!(problem_with_fault("nodeOutage: {node: b}"), Some(Problem::NoSuchNode { name }) if name == "b")
     );
-    assert!(problem("nodeOutage: {node: a}").is_none());
-    assert!(problem("zoneOutage: {zone: zone-1}").is_none());
+    assert!(
+        matches!(problem_with_fault("zoneOutage: {zone: zone-2}"), Some(Problem::NoSuchZone { name }) if name == "zone-2")
+    );
+    assert!(problem_with_fault("nodeOutage: {node: a}").is_none());
+    assert!(problem_with_fault("zoneOutage: {zone: zone-1}").is_none());
 }
 
 #[test]

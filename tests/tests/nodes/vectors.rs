@@ -17,7 +17,7 @@ fn specification_vectors_pass() {
             recordings.insert(id, recording);
         }
     }
-    let mut seen = BTreeSet::new();
+    let mut seen_ids = BTreeSet::new();
     let mut failures = Vec::new();
     for line in text.lines() {
         let vector: Value = serde_json::from_str(line).expect("each line is a vector");
@@ -26,21 +26,21 @@ fn specification_vectors_pass() {
             .expect("each vector has an id")
             .to_owned();
         let description = vector["about"].as_str().unwrap_or_default();
-        assert!(!description.is_empty() && seen.insert(id.clone()), "{id}");
+        assert!(!description.is_empty() && seen_ids.insert(id.clone()), "{id}");
         let named_recordings = vector["recordings"].as_array().into_iter().flatten();
         let named_recordings = named_recordings.map(|name| recordings.get(name.as_str().unwrap_or_default()));
-        let inline = vector["runs"].as_array().into_iter().flatten().map(Some);
-        let mut runs = 0;
-        for recording in named_recordings.chain(inline) {
-            runs += 1;
+        let inline_recordings = vector["runs"].as_array().into_iter().flatten().map(Some);
+        let mut run_count = 0;
+        for recording in named_recordings.chain(inline_recordings) {
+            run_count += 1;
             if let Err(difference) = replay(recording) {
                 failures.push(format!("{id} ({description}): {difference}"));
             }
         }
-        assert!(runs > 0, "{id} has nothing to run");
+        assert!(run_count > 0, "{id} has nothing to run");
     }
     let expected_ids: BTreeSet<String> = (1..=75).map(|number| format!("V{number:02}")).collect();
-    assert_eq!(seen, expected_ids);
+    assert_eq!(seen_ids, expected_ids);
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 

@@ -1,13 +1,13 @@
 //! Zone states and eviction rates.
 
-use super::{CONTROLLERS, change_times, run, scenario};
+use super::{CONTROLLERS, change_times, run, scenario_yaml};
 
 #[test]
 fn each_zone_has_its_own_eviction_rate() {
     // RQ-8: two nodes in zone `a` and one node in zone `b` go down at the same time.
     let outages =
         ["a1", "a2", "b1"].map(|node| format!("- {{at: 30s, fault: {{nodeOutage: {{node: {node}}}}}}}\n"));
-    let text = scenario(
+    let text = scenario_yaml(
         &format!("{CONTROLLERS}\nuntil: 3m\nactions:\n{}", outages.concat()),
         &[
             "a1 a", "a2 a", "a3 a", "a4 a", "a5 a", "b1 b", "b2 b", "b3 b", "b4 b",
@@ -49,8 +49,8 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
     let zones: Vec<(&str, Option<&str>, f64)> = result
         .zones
         .iter()
-        .filter(|zone| zone.zone == "::a" && zone.state != Some("Initial"))
-        .map(|zone| (zone.at.as_str(), zone.state, zone.qps))
+        .filter(|change| change.zone == "::a" && change.state != Some("Initial"))
+        .map(|change| (change.at.as_str(), change.state, change.qps))
         .collect();
     // One monitor pass marks three of four nodes Unknown, which stops evictions. The next pass marks the fourth node,
     // so the zone is in FullDisruption. That restores the normal eviction rate, starting with an empty token bucket.
@@ -68,9 +68,9 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
     let taints: Vec<(&str, &str)> = result
         .nodes
         .iter()
-        .filter(|node| node.change == "taint")
-        .filter(|node| node.taint.as_deref() == Some("node.kubernetes.io/unreachable:NoExecute"))
-        .map(|node| (node.at.as_str(), node.node.as_str()))
+        .filter(|change| change.change == "taint")
+        .filter(|change| change.taint.as_deref() == Some("node.kubernetes.io/unreachable:NoExecute"))
+        .map(|change| (change.at.as_str(), change.node.as_str()))
         .collect();
     assert_eq!(
         taints,
@@ -96,6 +96,6 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
             ("180.12s", "Pod d/pa3"),
         ]
     );
-    let untainted = result.nodes.iter().filter(|node| node.change == "untaint");
+    let untainted = result.nodes.iter().filter(|change| change.change == "untaint");
     assert_eq!(untainted.count(), 8);
 }

@@ -1,6 +1,6 @@
 //! Random actions on a [`WorldSpec`].
 
-use super::world_spec::{ReferenceSpec, WorldSpec, finalizers, reference};
+use super::world_spec::{ReferenceSpec, WorldSpec, finalizers_from_bits, reference_spec};
 use kubeloupe_core::apiserver::{DeleteOptions, OwnerPatch, Patch, Policy, Reason, Request, Target, Verb};
 use kubeloupe_core::object::{Object, OwnerReference};
 use kubeloupe_core::sim::{Action, Fault, InjectedError, World};
@@ -9,7 +9,8 @@ use proptest::option;
 use proptest::prelude::*;
 use std::sync::Arc;
 
-/// An action described by indices, which are resolved against the world that it is applied to.
+/// An action described by indices, which are resolved against the world that it is applied to. An `object` field is an
+/// index into the stored objects, modulo their number.
 #[derive(Clone, Debug)]
 pub(crate) enum ActionSpec {
     /// One of the enabled steps.
@@ -22,14 +23,17 @@ pub(crate) enum ActionSpec {
     Restart,
     Delete {
         object: usize,
+        /// An index into the propagation policies: background, foreground and orphan.
         policy: Option<u8>,
         grace_is_zero: bool,
     },
+    /// A client replaces an object's finalizers.
     Finalizers {
         object: usize,
         /// The new finalizers, as a bit mask for [`finalizers`].
         bits: u8,
     },
+    /// A client replaces an object's owner references.
     Owners {
         object: usize,
         owners: Vec<ReferenceSpec>,
@@ -51,14 +55,14 @@ fn action_spec() -> impl Strategy<Value = ActionSpec> {
         3 => (0_usize..8, option::of(0_u8..3), any::<bool>())
             .prop_map(|(object, policy, grace_is_zero)| ActionSpec::Delete { object, policy, grace_is_zero }),
         1 => (0_usize..8, 0_u8..8).prop_map(|(object, bits)| ActionSpec::Finalizers { object, bits }),
-        2 => (0_usize..8, vec(reference(), 0..3)).prop_map(|(object, owners)| ActionSpec::Owners { object, owners }),
+        2 => (0_usize..8, vec(reference_spec(), 0..3)).prop_map(|(object, owners)| ActionSpec::Owners { object, owners }),
         1 => (0_usize..8).prop_map(|object| ActionSpec::Touch { object }),
     ]
 }
 
 impl ActionSpec {
     /// Resolves the action in `world`. Returns `None` if it does not apply there.
-    pub(crate) fn action(&self, spec: &WorldSpec, world: &mut World) -> Option<Action> {
+    pub(crate) fn resolve(&self, spec: &WorldSpec, world: &mut World) -> Option<Action> {
         match self {
             ActionSpec::Step(choice) => pick(world.enabled(), *choice),
             ActionSpec::Conflict(choice) => {
@@ -96,7 +100,7 @@ impl ActionSpec {
             }
             ActionSpec::Finalizers { object, bits } => {
                 let names = Arc::make_mut(&mut world.cluster_mut().names);
-                let finalizers = Some(finalizers(names, *bits).into());
+                let finalizers = Some(finalizers_from_bits(names, *bits).into());
                 patch(
                     world,
                     *object,
@@ -141,13 +145,13 @@ fn pick(mut actions: Vec<Action>, choice: usize) -> Option<Action> {
     Some(actions.swap_remove(choice))
 }
 
-fn request(world: &World, object: usize, verb: Verb) -> Option<Action> {
+fn request(world: &World, object_index: usize, verb: Verb) -> Option<Action> {
     let objects: Vec<&Arc<Object>> = world.api().objects().collect();
-    let object = objects.get(object % objects.len().max(1))?;
+    let object = objects.get(object_index % objects.len().max(1))?;
     let target = Target::object(object.key(), world.cluster().kinds.get(object.kind).preferred());
     Some(Action::Client(Box::new(Request { target, verb })))
 }
 
-fn patch(world: &World, object: usize, patch: Patch) -> Option<Action> {
-    request(world, object, Verb::Patch(Box::new(patch)))
+fn patch(world: &World, object_index: usize, patch: Patch) -> Option<Action> {
+    request(world, object_index, Verb::Patch(Box::new(patch)))
 }

@@ -8,7 +8,7 @@ use kubeloupe_core::sim::{Action, Actor, Call, Effect, Item, Step, World};
 #[derive(Default)]
 pub(crate) struct InvariantChecker {
     /// The uids of the objects that have been removed from the garbage collector's graph at some point.
-    removed: Set<Name>,
+    removed_uids: Set<Name>,
 }
 
 impl InvariantChecker {
@@ -24,7 +24,7 @@ impl InvariantChecker {
         for effect in &step.effects {
             match effect {
                 Effect::NodeRemoved { node, .. } => {
-                    self.removed.insert(node.uid);
+                    self.removed_uids.insert(node.uid);
                 }
                 Effect::Call(call) if call.by == Actor::GarbageCollector && !call.injected => {
                     check_call(&before, action, call)?;
@@ -36,12 +36,12 @@ impl InvariantChecker {
         Ok(Some(step))
     }
 
-    /// Checks that owners and dependents list each other (GC-4). There is one exception, as upstream: an owner that was
-    /// removed and is then referenced by a new dependent does not regain its old dependents.
+    /// Checks that owners and dependents list each other (GC-4). There is one exception, which upstream also has: an owner
+    /// that was removed and is then referenced by a new dependent does not regain its old dependents.
     fn check_graph(&self, world: &World) -> Result<(), String> {
         for violation in world.gc().check() {
             let is_known_exception = match violation {
-                GraphViolation::MissingDependent { owner, .. } => self.removed.contains(&owner.uid),
+                GraphViolation::MissingDependent { owner, .. } => self.removed_uids.contains(&owner.uid),
                 GraphViolation::StrayDependent { .. }
                 | GraphViolation::DetachedDependent { .. }
                 | GraphViolation::Leaked { .. } => false,
@@ -134,13 +134,13 @@ fn check_finalizer_removal(
         return Ok(());
     };
     let graph = before.gc().graph();
-    let blocks = |dependent: &NodeId| {
+    let blocks_owner = |dependent: &NodeId| {
         let owners = graph[*dependent].owners().iter();
         owners
             .filter(|owner| owner.uid == object.meta.uid)
             .any(OwnerReference::blocks)
     };
-    match graph.dependents(node).find(blocks) {
+    match graph.dependents(node).find(blocks_owner) {
         Some(dependent) => Err(format!(
             "{request:?} releases an owner that {:?} still blocks",
             graph[dependent].identity()

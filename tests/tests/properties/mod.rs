@@ -29,14 +29,14 @@ const MAX_STEPS: u32 = 20_000;
 
 fn config() -> ProptestConfig {
     let default = ProptestConfig::default();
-    let no_file: Option<Box<FileFailurePersistence>> = None;
+    let no_persistence: Option<Box<FileFailurePersistence>> = None;
     ProptestConfig {
         // A fixed seed, unless the environment sets one, keeps the tests from being flaky.
         rng_seed: match default.rng_seed {
             RngSeed::Random => RngSeed::Fixed(20_261_130),
             fixed => fixed,
         },
-        failure_persistence: no_file.map(|file| file as _),
+        failure_persistence: no_persistence.map(|file| file as _),
         ..default
     }
 }
@@ -50,7 +50,7 @@ fn apply_actions(
     let mut world = spec.world();
     let mut actions = Vec::new();
     for action_spec in planned_actions {
-        let Some(action) = action_spec.action(spec, &mut world) else {
+        let Some(action) = action_spec.resolve(spec, &mut world) else {
             continue;
         };
         if checker.apply(&mut world, &action)?.is_some() {
@@ -83,11 +83,11 @@ fn run_with_faults(
     let mut actions = Vec::new();
     let mut pending = faults.iter();
     let mut next_fault = pending.next();
-    for number in 0..steps {
+    for step_index in 0..steps {
         let action = match next_fault {
-            Some(fault_spec) if fault_spec.after_steps <= number => {
+            Some(fault_spec) if fault_spec.after_steps <= step_index => {
                 next_fault = pending.next();
-                spec.action(&world, fault_spec)
+                spec.fault_action(&world, fault_spec)
             }
             _ => match world.next(Schedule::Random) {
                 Some(action) => action,
@@ -132,15 +132,15 @@ proptest! {
     fn same_actions_give_the_same_digest(spec in world_spec(), planned_actions in action_specs()) {
         let (world, actions) = or_fail(apply_actions(&spec, &planned_actions, &mut InvariantChecker::default()))?;
         let mut replayed = spec.world();
-        let mut silent = spec.world();
+        let mut without_effects = spec.world();
         for action in &actions {
             // Names in a client's request are interned when the request is built, so copy them to both worlds.
             let names = world.cluster().names.clone();
             replayed.cluster_mut().names = names.clone();
-            silent.cluster_mut().names = names;
+            without_effects.cluster_mut().names = names;
             prop_assert!(replayed.apply(action).is_ok());
-            prop_assert!(silent.apply_silently(action).is_ok());
-            prop_assert_eq!(replayed.digest(), silent.digest());
+            prop_assert!(without_effects.apply_silently(action).is_ok());
+            prop_assert_eq!(replayed.digest(), without_effects.digest());
         }
         prop_assert_eq!(replayed.digest(), world.digest());
     }
@@ -152,10 +152,10 @@ proptest! {
         let (world, _) = or_fail(apply_actions(&spec, &planned_actions, &mut InvariantChecker::default()))?;
         let names = &world.cluster().names;
         let mut nodes = dot_nodes(world.gc().graph());
-        let mut number = 0;
+        let mut node_number = 0;
         nodes.retain(|_| {
-            number += 1;
-            omit_mask >> (number % 64) & 1 == 0
+            node_number += 1;
+            omit_mask >> (node_number % 64) & 1 == 0
         });
         let retained_nodes: Vec<&DotNode> = nodes.iter().collect();
         let simulated = DotGraph::from_nodes(names, &nodes);
@@ -229,7 +229,8 @@ proptest! {
         }
     }
 
-    /// Exactly the objects that are still terminating at quiescence are diagnosed as stuck, and their fixes free them.
+    /// Exactly the objects that are still terminating at quiescence are diagnosed as stuck, and their fixes let the
+    /// deletion finish.
     #[test]
     fn permanently_terminating_objects_are_diagnosed_as_stuck(spec in world_spec(), planned_actions in action_specs()) {
         let mut checker = InvariantChecker::default();
@@ -306,11 +307,11 @@ proptest! {
     #[test]
     fn same_node_actions_give_the_same_digest(spec in node_cluster_spec(), faults in fault_specs(), steps in 0_usize..150) {
         let (world, actions) = or_fail(run_with_faults(&spec, &faults, steps, &mut InvariantChecker::default()))?;
-        let (mut replayed, mut silent) = (spec.world(), spec.world());
+        let (mut replayed, mut without_effects) = (spec.world(), spec.world());
         for action in &actions {
             prop_assert!(replayed.apply(action).is_ok());
-            prop_assert!(silent.apply_silently(action).is_ok());
-            prop_assert_eq!(replayed.digest(), silent.digest());
+            prop_assert!(without_effects.apply_silently(action).is_ok());
+            prop_assert_eq!(replayed.digest(), without_effects.digest());
         }
         prop_assert_eq!(replayed.digest(), world.digest());
     }

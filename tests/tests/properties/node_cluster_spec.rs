@@ -27,11 +27,12 @@ pub(crate) struct NodeClusterSpec {
 pub(crate) struct FaultSpec {
     pub(crate) after_steps: usize,
     fault_type: usize,
+    /// The index of the affected node. For a fault that affects no single node, it selects the kind and the verb.
     node: usize,
 }
 
 const ZONES: [&str; 3] = ["y", "z", ""];
-/// The number of fault types that [`NodeClusterSpec::action`] distinguishes.
+/// The number of fault types that [`NodeClusterSpec::fault_action`] distinguishes.
 const FAULT_TYPES: usize = 7;
 
 pub(crate) fn node_cluster_spec() -> impl Strategy<Value = NodeClusterSpec> {
@@ -41,9 +42,9 @@ pub(crate) fn node_cluster_spec() -> impl Strategy<Value = NodeClusterSpec> {
         prop_oneof![Just(37_u32), Just(31), Just(29)],
         any::<u64>(),
     )
-        .prop_map(|(zones, pods, minor, seed)| NodeClusterSpec {
+        .prop_map(|(zones, pods_per_node, minor, seed)| NodeClusterSpec {
             zones,
-            pods_per_node: pods,
+            pods_per_node,
             minor,
             seed,
         })
@@ -95,8 +96,8 @@ impl NodeClusterSpec {
                     ..NodeFacts::default()
                 })),
             }));
-            for pod in 0..self.pods_per_node {
-                let name = names.intern(&format!("n{number}-p{pod}"));
+            for pod_index in 0..self.pods_per_node {
+                let name = names.intern(&format!("n{number}-p{pod_index}"));
                 // Pods with an even number get this toleration. The others have none.
                 let toleration = Toleration {
                     key: Name::EMPTY,
@@ -105,7 +106,7 @@ impl NodeClusterSpec {
                     effect: Name::NO_EXECUTE,
                     seconds: Some(20),
                 };
-                let tolerations = if pod % 2 == 0 {
+                let tolerations = if pod_index % 2 == 0 {
                     vec![toleration]
                 } else {
                     Vec::new()
@@ -147,13 +148,13 @@ impl NodeClusterSpec {
         world
     }
 
-    fn node(&self, world: &World, node: usize) -> Name {
-        let name = format!("n{}", node % self.zones.len());
+    fn node_name(&self, world: &World, node_index: usize) -> Name {
+        let name = format!("n{}", node_index % self.zones.len());
         world.cluster().names.find(&name).expect("the name is interned")
     }
 
-    pub(crate) fn action(&self, world: &World, fault_spec: &FaultSpec) -> Action {
-        let node = self.node(world, fault_spec.node);
+    pub(crate) fn fault_action(&self, world: &World, fault_spec: &FaultSpec) -> Action {
+        let node = self.node_name(world, fault_spec.node);
         let kinds = world.nodes().expect("nodes are simulated").kinds();
         let fault = match fault_spec.fault_type {
             0 => NodeFault::Node { node, down: true },
@@ -185,7 +186,7 @@ impl NodeClusterSpec {
         let caches =
             [kinds.node, kinds.lease, kinds.pod].map(|kind| NodeFault::Cache { kind, stalls: false });
         let nodes = (0..self.zones.len()).flat_map(|number| {
-            let node = self.node(world, number);
+            let node = self.node_name(world, number);
             [
                 NodeFault::Node { node, down: false },
                 NodeFault::Lease { node, stops: false },

@@ -11,7 +11,7 @@ use proptest::option;
 use proptest::prelude::*;
 use std::sync::Arc;
 
-/// A small world, described by numbers so that proptest can shrink it.
+/// A small simulated cluster, described by indexes and bit masks so that proptest can shrink it.
 #[derive(Clone, Debug)]
 pub(crate) struct WorldSpec {
     pub(crate) objects: Vec<ObjectSpec>,
@@ -24,11 +24,11 @@ pub(crate) struct WorldSpec {
 /// An object. Its name and uid are derived from its index.
 #[derive(Clone, Debug)]
 pub(crate) struct ObjectSpec {
-    kind: usize,
-    namespace: usize,
+    kind_index: usize,
+    namespace_index: usize,
     owners: Vec<ReferenceSpec>,
     /// A bit mask over [`FINALIZERS`].
-    finalizers: u8,
+    finalizer_bits: u8,
     is_deleting: bool,
     is_scheduled: bool,
 }
@@ -38,7 +38,7 @@ pub(crate) struct ObjectSpec {
 pub(crate) struct ReferenceSpec {
     owner_index: usize,
     error: ReferenceError,
-    blocking: Option<bool>,
+    block_owner_deletion: Option<bool>,
 }
 
 /// The deliberate error in a reference. Even with `None`, the reference can be invalid, because the owner may be in
@@ -67,7 +67,7 @@ pub(crate) const FINALIZERS: [&str; 3] = ["foregroundDeletion", "orphan", "examp
 
 pub(crate) fn world_spec() -> impl Strategy<Value = WorldSpec> {
     (
-        vec(object(), 1..8),
+        vec(object_spec(), 1..8),
         prop_oneof![Just(500_u32), Just(2)],
         1_u32..4,
         any::<u64>(),
@@ -80,28 +80,28 @@ pub(crate) fn world_spec() -> impl Strategy<Value = WorldSpec> {
         })
 }
 
-fn object() -> impl Strategy<Value = ObjectSpec> {
+fn object_spec() -> impl Strategy<Value = ObjectSpec> {
     (
         0..KINDS.len(),
         0..NAMESPACES.len(),
-        vec(reference(), 0..4),
+        vec(reference_spec(), 0..4),
         prop_oneof![4 => Just(0_u8), 1 => 0_u8..8],
         prop::bool::weighted(0.15),
         any::<bool>(),
     )
         .prop_map(
-            |(kind, namespace, owners, finalizers, is_deleting, is_scheduled)| ObjectSpec {
-                kind,
-                namespace,
+            |(kind_index, namespace_index, owners, finalizer_bits, is_deleting, is_scheduled)| ObjectSpec {
+                kind_index,
+                namespace_index,
                 owners,
-                finalizers,
+                finalizer_bits,
                 is_deleting,
                 is_scheduled,
             },
         )
 }
 
-pub(crate) fn reference() -> impl Strategy<Value = ReferenceSpec> {
+pub(crate) fn reference_spec() -> impl Strategy<Value = ReferenceSpec> {
     let error = prop_oneof![
         12 => Just(ReferenceError::None),
         1 => Just(ReferenceError::Name),
@@ -110,10 +110,12 @@ pub(crate) fn reference() -> impl Strategy<Value = ReferenceSpec> {
         1 => Just(ReferenceError::UnknownKind),
         1 => Just(ReferenceError::Uid),
     ];
-    (0_usize..8, error, option::of(any::<bool>())).prop_map(|(owner_index, error, blocking)| ReferenceSpec {
-        owner_index,
-        error,
-        blocking,
+    (0_usize..8, error, option::of(any::<bool>())).prop_map(|(owner_index, error, block_owner_deletion)| {
+        ReferenceSpec {
+            owner_index,
+            error,
+            block_owner_deletion,
+        }
     })
 }
 
@@ -121,7 +123,7 @@ impl WorldSpec {
     pub(crate) fn world(&self) -> World {
         let mut cluster = recording_cluster(37);
         let objects: Vec<Arc<Object>> = (0..self.objects.len())
-            .map(|number| Arc::new(self.object(&mut cluster, number)))
+            .map(|index| Arc::new(self.object(&mut cluster, index)))
             .collect();
         let config = Config {
             concurrent_gc_syncs: self.workers,
@@ -133,34 +135,34 @@ impl WorldSpec {
         world
     }
 
-    fn object(&self, cluster: &mut Cluster, number: usize) -> Object {
-        let spec = &self.objects[number];
-        let (api_version, kind) = KINDS[spec.kind];
+    fn object(&self, cluster: &mut Cluster, index: usize) -> Object {
+        let spec = &self.objects[index];
+        let (api_version, kind) = KINDS[spec.kind_index];
         let owners = spec
             .owners
             .iter()
             .map(|reference| self.reference(cluster, reference))
             .collect();
         let names = Arc::make_mut(&mut cluster.names);
-        let mut finalizers = finalizers(names, spec.finalizers);
+        let mut finalizers = finalizers_from_bits(names, spec.finalizer_bits);
         if spec.is_deleting && finalizers.is_empty() {
             // Add a finalizer, because the API server would already have removed a terminating object that has none.
             finalizers.push(names.intern(FINALIZERS[2]));
         }
-        let id = cluster
+        let kind_id = cluster
             .kinds
             .known(names.intern(api_version), names.intern(kind))
             .expect("the kind is in the table");
-        let is_namespaced = cluster.kinds.get(id).is_namespaced();
+        let is_namespaced = cluster.kinds.get(kind_id).is_namespaced();
         let meta = ObjectMeta {
-            name: names.intern(&format!("o{number}")),
+            name: names.intern(&format!("o{index}")),
             namespace: if is_namespaced {
-                names.intern(NAMESPACES[spec.namespace])
+                names.intern(NAMESPACES[spec.namespace_index])
             } else {
                 Name::EMPTY
             },
-            uid: names.intern(&format!("uid{number}")),
-            resource_version: 1 + number as u64,
+            uid: names.intern(&format!("uid{index}")),
+            resource_version: 1 + index as u64,
             deletion_timestamp: spec.is_deleting.then_some(Time::START),
             deletion_grace_period_s: spec.is_deleting.then_some(0),
             finalizers: finalizers.into(),
@@ -182,7 +184,7 @@ impl WorldSpec {
             Facts::None
         };
         Object {
-            kind: id,
+            kind: kind_id,
             meta,
             facts,
         }
@@ -190,13 +192,13 @@ impl WorldSpec {
 
     pub(crate) fn reference(&self, cluster: &mut Cluster, reference: &ReferenceSpec) -> OwnerReference {
         let owner_index = reference.owner_index % self.objects.len();
-        let (mut api_version, mut kind) = KINDS[self.objects[owner_index].kind];
+        let (mut api_version, mut kind) = KINDS[self.objects[owner_index].kind_index];
         let (mut name, mut uid) = (format!("o{owner_index}"), format!("uid{owner_index}"));
         match reference.error {
             ReferenceError::None => {}
             ReferenceError::Name => "wrong".clone_into(&mut name),
             ReferenceError::Kind => {
-                (api_version, kind) = KINDS[(self.objects[owner_index].kind + 1) % KINDS.len()]
+                (api_version, kind) = KINDS[(self.objects[owner_index].kind_index + 1) % KINDS.len()]
             }
             ReferenceError::Version if api_version == "example.com/v1" => api_version = "example.com/v1beta1",
             ReferenceError::Version => api_version = "extensions/v1beta1",
@@ -210,13 +212,13 @@ impl WorldSpec {
             name: names.intern(&name),
             uid: names.intern(&uid),
             controller: None,
-            block_owner_deletion: reference.blocking,
+            block_owner_deletion: reference.block_owner_deletion,
         }
     }
 }
 
 /// The finalizers whose bits are set. `foregroundDeletion` and `orphan` exclude each other (API-3).
-pub(crate) fn finalizers(names: &mut Names, bits: u8) -> Vec<Name> {
+pub(crate) fn finalizers_from_bits(names: &mut Names, bits: u8) -> Vec<Name> {
     let bits = if bits & 3 == 3 { bits & !2 } else { bits };
     FINALIZERS
         .iter()

@@ -43,6 +43,7 @@ fn run(text: &str) -> ScenarioResult {
     run_scenario(&read(text), RunOptions::default())
 }
 
+/// A scenario without actions: a Deployment with one ReplicaSet and one pod, and an unrelated ConfigMap.
 const DEPLOYMENT: &str = r#"
 kubeloupe: v1
 title: Foreground deletion waits for blocking dependents

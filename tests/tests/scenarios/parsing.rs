@@ -71,7 +71,7 @@ expect: {objects: []}
     let times: Vec<i64> = scenario
         .actions
         .iter()
-        .map(|timed| timed.at.0 / 1_000_000_000)
+        .map(|timed_action| timed_action.at.0 / 1_000_000_000)
         .collect();
     assert_eq!(times, [2, 3, 4, 5, 60]);
     assert!(scenario.config.nodes.lifecycle && !scenario.config.nodes.taint_eviction);
@@ -310,17 +310,20 @@ fn repeated_json_key_concatenates_lists_and_otherwise_keeps_the_last_value() {
             .len(),
         2
     );
-    let config = |latency| {
+    let config_with_latency = |latency| {
         read(&format!(
             r#"{{"kubeloupe": "v1", "title": "\"}}", "latency": {latency}}}"#
         ))
         .config
     };
     assert_eq!(
-        config(r#"{"api": 1, "watch": 3, "api": 5, "api": 2}"#),
-        config(r#"{"watch": 3, "api": 2}"#)
+        config_with_latency(r#"{"api": 1, "watch": 3, "api": 5, "api": 2}"#),
+        config_with_latency(r#"{"watch": 3, "api": 2}"#)
     );
-    assert_ne!(config(r#"{"api": 1, "api": 2}"#), config(r#"{"api": 1}"#));
+    assert_ne!(
+        config_with_latency(r#"{"api": 1, "api": 2}"#),
+        config_with_latency(r#"{"api": 1}"#)
+    );
 }
 
 #[test]

@@ -3,12 +3,12 @@
 use super::{read, run};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 
-/// A ReplicaSet with this many dependents, deleted after a second.
-fn owner_with_dependents(dependents: u32, flags: &str) -> String {
+/// A scenario in which a ReplicaSet that owns `dependent_count` ConfigMaps is deleted after one second.
+fn owner_with_dependents(dependent_count: u32, flags: &str) -> String {
     let mut text = format!(
         "kubeloupe: v1\n{flags}objects:\n- {{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: r, namespace: ns, uid: r}}}}\n"
     );
-    for number in 0..dependents {
+    for number in 0..dependent_count {
         text.push_str(&format!(
             "- {{apiVersion: v1, kind: ConfigMap, metadata: {{name: c{number}, namespace: ns, uid: c{number}, ownerReferences: \
              [{{apiVersion: apps/v1, kind: ReplicaSet, name: r, uid: r}}]}}}}\n"

@@ -3,15 +3,15 @@
 use super::*;
 use kubeloupe_formats::text::{Lang, describe_error};
 
-fn rollout() -> String {
+fn rollout_scenario_text() -> String {
     std::fs::read_to_string(data_path("tests/fixtures/99-rollout-exceeds-max-surge.yaml"))
         .expect("the file exists")
 }
 
 #[test]
 fn created_objects_have_the_time_of_their_creation() {
-    let result = run(&rollout());
-    let times = |kind: &str| -> Vec<&str> {
+    let result = run(&rollout_scenario_text());
+    let creation_times = |kind: &str| -> Vec<&str> {
         let created = result
             .objects
             .iter()
@@ -20,35 +20,37 @@ fn created_objects_have_the_time_of_their_creation() {
         times.sort_unstable();
         times
     };
-    assert_eq!(times("ReplicaSet "), ["0s", "100.02s"]);
-    let pods = times("Pod ");
+    assert_eq!(creation_times("ReplicaSet "), ["0s", "100.02s"]);
+    let pod_times = creation_times("Pod ");
     assert!(
-        pods[..7].iter().all(|at| ["100.04s", "100.06s"].contains(at)),
-        "{pods:?}"
+        pod_times[..7]
+            .iter()
+            .all(|at| ["100.04s", "100.06s"].contains(at)),
+        "{pod_times:?}"
     );
-    assert!(pods[7].starts_with("120."), "{pods:?}");
+    assert!(pod_times[7].starts_with("120."), "{pod_times:?}");
 }
 
 #[test]
 fn expected_time_of_a_created_object_may_be_that_of_its_last_write() {
-    let text = rollout();
+    let text = rollout_scenario_text();
     let result = run(&text);
     let new_replica_set = result
         .objects
         .iter()
         .find(|object| object.at.as_deref() == Some("100.02s"))
         .expect("the new ReplicaSet");
-    for (at, ok, actual) in [
+    for (at, is_met, actual) in [
         ("100.02s", true, "created, at 100.02s"),
         ("160.28s", true, "created, at 100.02s, last changed at 160.28s"),
         ("130s", false, "created, at 100.02s"),
     ] {
-        let expect = format!(
+        let expect_yaml = format!(
             "expect: {{objects: [{{ref: {}, fate: created, at: {at}}}]}}",
             new_replica_set.reference
         );
-        let expectation = &run(&format!("{text}{expect}")).expectations[0];
-        assert_eq!((expectation.ok, expectation.actual.as_str()), (ok, actual));
+        let expectation = &run(&format!("{text}{expect_yaml}")).expectations[0];
+        assert_eq!((expectation.ok, expectation.actual.as_str()), (is_met, actual));
     }
 }
 

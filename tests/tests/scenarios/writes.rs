@@ -17,7 +17,7 @@ struct Case {
     namespaced: bool,
     bodies: [Value; 2],
     /// Whether controllers read the field from [`Facts`] instead of from the allow-listed JSON.
-    typed: bool,
+    is_typed: bool,
 }
 
 /// What an action does with a field.
@@ -31,7 +31,7 @@ enum Outcome {
 }
 
 impl Case {
-    fn new((group, kind): (&str, &'static str), bodies: [Value; 2], typed: bool) -> Self {
+    fn new((group, kind): (&str, &'static str), bodies: [Value; 2], is_typed: bool) -> Self {
         let names = &mut Names::default();
         let kinds = builtin_kinds(names, 37);
         let builtin = kinds
@@ -44,7 +44,7 @@ impl Case {
             kind,
             namespaced: builtin.is_none_or(|builtin| builtin.is_namespaced()),
             bodies,
-            typed,
+            is_typed,
         }
     }
 
@@ -82,7 +82,7 @@ impl Case {
     fn scenario(&self, objects: Vec<Value>, actions: Vec<Value>) -> Option<Scenario> {
         let uses_controller_revisions =
             ["StatefulSet", "DaemonSet", "ControllerRevision"].contains(&self.kind);
-        let controllers = if self.typed && !uses_controller_revisions {
+        let controllers = if self.is_typed && !uses_controller_revisions {
             TYPED_CONTROLLERS.to_vec()
         } else {
             // Leave out the two node controllers. When they run, conditions are kept only as `Facts`, and not as JSON.
@@ -91,9 +91,9 @@ impl Case {
                 .filter(|name| !TYPED_CONTROLLERS[..2].contains(name))
                 .collect()
         };
-        let file =
+        let scenario_json =
             json!({ "kubeloupe": "v1", "controllers": controllers, "objects": objects, "actions": actions });
-        try_read(&file.to_string()).ok()
+        try_read(&scenario_json.to_string()).ok()
     }
 
     /// Applies the scenario's actions without running any controller. Returns whether the objects `a` and `b` then
@@ -113,17 +113,17 @@ impl Case {
                 return None;
             }
         }
-        let state = |name: &str| -> (Facts, Value) {
+        let state_of = |name: &str| -> (Facts, Value) {
             let mut objects = world.api().objects();
             let object = objects
                 .find(|object| world.cluster().names.text(object.meta.name) == name)
                 .unwrap();
-            match self.typed {
+            match self.is_typed {
                 true => (object.facts.clone(), Value::Null),
                 false => (Facts::None, world.fields(object)),
             }
         };
-        Some(state("a") != state("b"))
+        Some(state_of("a") != state_of("b"))
     }
 
     /// Whether the simulation can tell the two bodies apart when it loads them.
@@ -132,8 +132,8 @@ impl Case {
         scenario.is_some_and(|scenario| self.objects_differ(&scenario) == Some(true))
     }
 
-    /// Writes the first body to `a` and the second to `b`.
-    fn write(&self, verb: &str, subresource: Option<&str>) -> Outcome {
+    /// Writes the first body to the object `a` and the second to `b`, and returns what the write does with the field.
+    fn write_outcome(&self, verb: &str, subresource: Option<&str>) -> Outcome {
         let initial = [self.object("a", 0), self.object("b", 0)];
         let objects = if verb == "create" {
             Vec::new()
@@ -165,7 +165,7 @@ impl Case {
         ];
         let ignored_writes = writes
             .into_iter()
-            .filter(|&(verb, subresource)| self.write(verb, subresource) == Outcome::Dropped);
+            .filter(|&(verb, subresource)| self.write_outcome(verb, subresource) == Outcome::Dropped);
         ignored_writes
             .map(|write| format!("{write:?} of {} {}", self.kind, self.bodies[1]))
             .collect()
@@ -186,7 +186,7 @@ fn nest_value(keys: &[&str], list_mask: u32, value: Value) -> Value {
 
 /// Builds the case for a field that a controller declares. A declaration does not give the field's type, so this tries
 /// values of several types until two of them load as different objects.
-fn case_for_declared_field(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
+fn case_for_declared_field(group_kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
     let value_pairs = [
         [json!("Delete"), json!("Retain")],
         [json!(1), json!(2)],
@@ -229,7 +229,7 @@ fn case_for_declared_field(kind: (&str, &'static str), keys: &[&str]) -> Option<
                 pair.clone()
                     .map(|value| with_volume_source(nest_value(keys, list_mask, value)))
             });
-            bodies.map(|bodies| Case::new(kind, bodies, false))
+            bodies.map(|bodies| Case::new(group_kind, bodies, false))
         });
     candidates.into_iter().find(Case::is_field_read)
 }
@@ -237,9 +237,9 @@ fn case_for_declared_field(kind: (&str, &'static str), keys: &[&str]) -> Option<
 #[test]
 fn fields_declared_by_controllers_are_applied_or_reported_as_ignored() {
     let mut fields: Vec<_> = fields_read()
-        .map(|(kind, path)| {
+        .map(|(group_kind, path)| {
             (
-                kind,
+                group_kind,
                 path.trim_end_matches(['!', '?']).split('.').collect::<Vec<_>>(),
             )
         })
@@ -248,12 +248,12 @@ fn fields_declared_by_controllers_are_applied_or_reported_as_ignored() {
     fields.sort();
     fields.dedup();
     let mut failures = Vec::new();
-    for (kind, keys) in fields {
-        match case_for_declared_field(kind, &keys) {
+    for (group_kind, keys) in fields {
+        match case_for_declared_field(group_kind, &keys) {
             Some(case) => failures.extend(case.silently_ignored_writes()),
             // Scenarios keep a node's conditions only as `Facts`, which `TYPED_FIELDS` covers.
-            None if kind.1 == "Node" && keys.starts_with(&["status", "conditions"]) => {}
-            None => failures.push(format!("no values were found for {keys:?} of {kind:?}")),
+            None if group_kind.1 == "Node" && keys.starts_with(&["status", "conditions"]) => {}
+            None => failures.push(format!("no values were found for {keys:?} of {group_kind:?}")),
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -464,7 +464,7 @@ actions: [{{scale: {{kind: StatefulSet, namespace: d, name: db, replicas: 3}}}}]
         );
         run(&scenario).notes.concat()
     };
-    let advice = notes_with_controller("garbagecollector");
-    assert!(advice.contains("Add statefulset to controllers"), "{advice}");
+    let notes = notes_with_controller("garbagecollector");
+    assert!(notes.contains("Add statefulset to controllers"), "{notes}");
     assert_eq!(notes_with_controller("statefulset"), "");
 }

@@ -6,11 +6,11 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Replays a file, and checks its format and its counts of recordings and comparisons.
-fn replay(name: &str, recording_count: usize, comparison_count: usize) {
-    let file = format!("workloads-{name}.jsonl.gz");
+fn replay(format_name: &str, recording_count: usize, comparison_count: usize) {
+    let file = format!("workloads-{format_name}.jsonl.gz");
     assert_eq!(
         check_recordings(file, recording_count, comparison_count).formats,
-        [name]
+        [format_name]
     );
 }
 
@@ -50,7 +50,7 @@ fn deployments_are_synced_as_recorded() {
 fn specification_vectors_pass() {
     let vectors =
         read_recordings(&data_path("vectors/workloads/tv.jsonl")).expect("the vectors are readable");
-    let mut files: BTreeMap<String, Vec<Value>> = BTreeMap::new();
+    let mut recordings_by_file: BTreeMap<String, Vec<Value>> = BTreeMap::new();
     let mut seen = BTreeSet::new();
     for vector in &vectors {
         let id = vector["id"].as_str().expect("a vector has an id").to_owned();
@@ -58,7 +58,7 @@ fn specification_vectors_pass() {
             None => vector["case"].clone(),
             Some([file, name]) => {
                 let file = file.as_str().expect("a recording is in a file");
-                let recordings = files.entry(file.to_owned()).or_insert_with(|| {
+                let recordings = recordings_by_file.entry(file.to_owned()).or_insert_with(|| {
                     let path = data_path(&format!("recordings/{file}.jsonl.gz"));
                     read_recordings(&path).expect("the recordings are readable")
                 });

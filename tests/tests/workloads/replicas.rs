@@ -110,13 +110,13 @@ fn recreated_replica_set_does_not_inherit_expectations() {
         options_with_trace(),
     );
     assert!(result.quiescent);
-    let created: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
-    assert_eq!(created.len(), 2, "{created:?}");
-    assert!(created.iter().all(|(_, code)| *code == 201));
+    let create_calls: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
+    assert_eq!(create_calls.len(), 2, "{create_calls:?}");
+    assert!(create_calls.iter().all(|(_, code)| *code == 201));
     assert!(
-        created[1].0.starts_with("2."),
+        create_calls[1].0.starts_with("2."),
         "the second pod was created at {}",
-        created[1].0
+        create_calls[1].0
     );
     assert_eq!(pod_count(&result), 1);
 }
@@ -127,11 +127,11 @@ fn slow_start_stops_after_seven_calls_at_a_quota() {
         run_with_peak_pod_count(&read_case("48-slow-start-against-quota.a"), options_with_trace());
     assert!(result.quiescent);
     assert_eq!((peak, pod_count(&result)), (5, 5));
-    let created: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
-    let first_sync_calls = created.iter().filter(|(at, _)| *at == created[0].0);
+    let create_calls: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
+    let first_sync_calls = create_calls.iter().filter(|(at, _)| *at == create_calls[0].0);
     assert_eq!(first_sync_calls.clone().count(), 7);
     assert_eq!(first_sync_calls.filter(|(_, code)| *code == 403).count(), 2);
-    let retries = &created[7..];
+    let retries = &create_calls[7..];
     assert!(!retries.is_empty() && retries.iter().all(|(_, code)| *code == 403));
     let trace = trace_text(&result);
     for batch in [
@@ -176,20 +176,23 @@ until: quiescent
 
 #[test]
 fn without_expectations_pods_are_created_twice() {
-    let (with_expectations, peak_with) =
+    let (with_expectations, peak_with_expectations) =
         run_with_peak_pod_count(&scenario_with_lagging_pod_events(""), options_with_trace());
-    let ignoring_scenario =
+    let scenario_without_expectations =
         scenario_with_lagging_pod_events("- { at: 0s, fault: { ignoreExpectations: {} } }");
-    let (without_expectations, peak_without) =
-        run_with_peak_pod_count(&ignoring_scenario, options_with_trace());
+    let (without_expectations, peak_without_expectations) =
+        run_with_peak_pod_count(&scenario_without_expectations, options_with_trace());
     assert!(with_expectations.quiescent && without_expectations.quiescent);
-    assert_eq!((peak_with, pod_count(&with_expectations)), (3, 3));
+    assert_eq!((peak_with_expectations, pod_count(&with_expectations)), (3, 3));
     assert_eq!(
         pod_count(&without_expectations),
         3,
         "surplus pods are eventually deleted"
     );
-    assert!(peak_without > 3, "peak pod count: {peak_without}");
+    assert!(
+        peak_without_expectations > 3,
+        "peak pod count: {peak_without_expectations}"
+    );
     assert_eq!(
         matching_calls(&with_expectations, "replicaset", "create", "Pod").count(),
         3
@@ -245,12 +248,12 @@ fn rollout_respects_max_surge_and_max_unavailable() {
     while !run.advance(1) {
         let world = run.world();
         let is_ready = |detail: &kubeloupe_core::object::PodDetail| !detail.conditions.is_empty();
-        let active = world.api().objects().filter(|object| match &object.facts {
+        let active_pods = world.api().objects().filter(|object| match &object.facts {
             Facts::Pod(_) => !object.meta.is_deleting(),
             _ => false,
         });
         let (mut total, mut available) = (0, 0);
-        for pod in active {
+        for pod in active_pods {
             total += 1;
             if let Facts::Pod(facts) = &pod.facts {
                 available += usize::from(facts.detail.as_deref().is_some_and(is_ready));
@@ -344,12 +347,12 @@ until: quiescent
     let (result, _) = run_with_peak_pod_count(&scenario, options_with_trace());
     assert!(result.quiescent);
     assert_eq!(pod_count(&result), 2);
-    let created: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
-    assert_eq!(created.len(), 2, "{created:?}");
+    let create_calls: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
+    assert_eq!(create_calls.len(), 2, "{create_calls:?}");
     assert!(
-        created[1].0.starts_with("40"),
+        create_calls[1].0.starts_with("40"),
         "the missing pod was created at {}",
-        created[1].0
+        create_calls[1].0
     );
 }
 
@@ -379,7 +382,7 @@ fn workload_effects_have_messages_in_both_languages() {
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
     assert!(world.apply(&scenario.actions[0].action).is_ok());
-    let mut count = 0;
+    let mut workload_effect_count = 0;
     for _ in 0..400 {
         let Some(action) = world.next(Schedule::Fair) else {
             break;
@@ -393,11 +396,11 @@ fn workload_effects_have_messages_in_both_languages() {
                     !en.is_empty() && !zh.is_empty() && !en.contains('{') && !zh.contains('{'),
                     "{en} {zh}"
                 );
-                count += 1;
+                workload_effect_count += 1;
             }
         }
     }
-    assert!(count > 20, "{count} effects");
+    assert!(workload_effect_count > 20, "{workload_effect_count} effects");
 }
 
 /// Runs a case. Returns the Deployment's collisionCount, the name and size of each ReplicaSet, and the result.

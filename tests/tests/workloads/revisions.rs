@@ -1,5 +1,5 @@
-//! ControllerRevisions of StatefulSets and DaemonSets in a whole cluster: duplicate revisions and null timestamps (54
-//! and 56 in `tests/cases`), template changes, adoption, name collisions and cascading deletion.
+//! ControllerRevisions of StatefulSets and DaemonSets in a whole cluster: duplicate revisions and null timestamps
+//! (cases 54 and 56 in `tests/cases`), template changes, adoption, name collisions and cascading deletion.
 
 use super::trace_text;
 use crate::support::data_path;
@@ -32,7 +32,7 @@ impl FinalState {
 }
 
 fn final_state(world: &World) -> FinalState {
-    let text = |name| world.cluster().names.text(name).to_owned();
+    let name_text = |name| world.cluster().names.text(name).to_owned();
     let mut state = FinalState {
         status: None,
         revisions: Vec::new(),
@@ -42,17 +42,17 @@ fn final_state(world: &World) -> FinalState {
             Facts::RevisedSet(facts) => {
                 let status = facts.status;
                 state.status = Some((
-                    text(status.current_revision),
-                    text(status.update_revision),
+                    name_text(status.current_revision),
+                    name_text(status.update_revision),
                     status.collision_count,
                 ));
             }
             Facts::Revision(facts) => {
                 let owner = object.meta.owner_references.first();
-                let owner = owner.map_or(String::new(), |owner| text(owner.name));
+                let owner = owner.map_or(String::new(), |owner| name_text(owner.name));
                 state
                     .revisions
-                    .push((facts.number, text(object.meta.name), owner));
+                    .push((facts.number, name_text(object.meta.name), owner));
             }
             _ => {}
         }
@@ -79,11 +79,11 @@ fn run_case(name: &str) -> (FinalState, ScenarioResult) {
 
 /// The calls of the StatefulSet and DaemonSet controllers, as `verb ref code`.
 fn controller_calls(result: &ScenarioResult) -> Vec<String> {
-    let matching = result
+    let calls = result
         .calls
         .iter()
         .filter(|call| ["statefulset", "daemonset"].contains(&call.by));
-    matching
+    calls
         .map(|call| format!("{} {} {}", call.verb, call.reference, call.code))
         .collect()
 }
@@ -113,10 +113,10 @@ fn newer_duplicate_revision_is_rolled_out_once() {
     let status = ("db-7c9f".to_owned(), "db-7c9f".to_owned(), Some(0));
     assert_eq!(state.status, Some(status));
     assert_eq!(state.revision_numbers(), [1, 1]);
-    let mut created = controller_calls(&result);
-    created.retain(|call| call.starts_with("create"));
+    let mut create_calls = controller_calls(&result);
+    create_calls.retain(|call| call.starts_with("create"));
     assert_eq!(
-        created,
+        create_calls,
         [2, 1, 0].map(|ordinal| format!("create Pod data/db-{ordinal} 201"))
     );
 }
@@ -125,14 +125,15 @@ fn newer_duplicate_revision_is_rolled_out_once() {
 fn null_timestamp_creates_a_new_revision_only_with_bytewise_comparison() {
     let (state, _) = run_case("56-null-timestamp-in-revision-data.a");
     assert_eq!(state.revision_numbers(), [1, 2]);
-    let (current, update, collision_count) = state.status.clone().expect("the workload exists");
-    assert_eq!((&current, collision_count), (&update, Some(0)));
-    assert_eq!(update, state.revisions[1].1);
-    assert_ne!(update, "cache-84d9");
+    let (current_revision, update_revision, collision_count) =
+        state.status.clone().expect("the workload exists");
+    assert_eq!((&current_revision, collision_count), (&update_revision, Some(0)));
+    assert_eq!(update_revision, state.revisions[1].1);
+    assert_ne!(update_revision, "cache-84d9");
     let (state, result) = run_case("56-null-timestamp-in-revision-data.b");
     assert_eq!(state.revision_numbers(), [1]);
-    let (_, update, _) = state.status.expect("the workload exists");
-    assert_eq!(update, "cache-84d9");
+    let (_, update_revision, _) = state.status.expect("the workload exists");
+    assert_eq!(update_revision, "cache-84d9");
     assert!(
         !controller_calls(&result)
             .iter()
@@ -158,9 +159,9 @@ fn old_revisions_are_truncated_to_the_history_limit() {
             controller_calls(&result)
         );
         assert!(state.revisions.iter().all(|(_, _, owner)| owner == "db"));
-        let requests = controller_calls(&result);
-        let count = |verb: &str| requests.iter().filter(|call| call.starts_with(verb)).count();
-        assert_eq!((count("create"), count("delete")), (3, 1), "{requests:?}");
+        let calls = controller_calls(&result);
+        let count = |verb: &str| calls.iter().filter(|call| call.starts_with(verb)).count();
+        assert_eq!((count("create"), count("delete")), (3, 1), "{calls:?}");
         if kind == "StatefulSet" {
             let newest = state.revisions[1].1.clone();
             assert_eq!(state.status, Some((newest.clone(), newest, Some(0))));
@@ -182,14 +183,14 @@ fn rollback_reuses_the_old_revision_with_a_new_number() {
             ],
         ));
         assert_eq!(state.revision_numbers(), [2, 3], "{kind}");
-        let requests = controller_calls(&result);
-        let creates = requests.iter().filter(|call| call.starts_with("create")).count();
-        assert_eq!(creates, 2, "{kind} {requests:?}");
+        let calls = controller_calls(&result);
+        let create_count = calls.iter().filter(|call| call.starts_with("create")).count();
+        assert_eq!(create_count, 2, "{kind} {calls:?}");
         assert!(
-            requests
+            calls
                 .iter()
                 .any(|call| call.starts_with("put ControllerRevision ")),
-            "{requests:?}"
+            "{calls:?}"
         );
     }
 }
@@ -238,12 +239,12 @@ fn matching_orphan_revision_is_adopted() {
                 ("2s", "create", workload_yaml(kind, "db:1", 10)),
             ],
         ));
-        let requests = controller_calls(&result);
-        let expected_first_requests = [
+        let calls = controller_calls(&result);
+        let expected_first_calls = [
             format!("get {kind} default/db 200"),
             "patch ControllerRevision default/old 200".to_owned(),
         ];
-        assert_eq!(requests[..2], expected_first_requests, "{requests:?}");
+        assert_eq!(calls[..2], expected_first_calls, "{calls:?}");
         let owners: Vec<(i64, &str)> = state
             .revisions
             .iter()
@@ -273,16 +274,16 @@ fn name_collision_increments_the_collision_count() {
         ));
         let (_, _, collision_count) = state.status.clone().expect("the workload exists");
         assert_eq!(collision_count, Some(1), "{kind}");
-        let requests = controller_calls(&result);
-        let conflicts = requests.iter().filter(|call| call.ends_with(" 409")).count();
-        let created = requests
+        let calls = controller_calls(&result);
+        let conflicts = calls.iter().filter(|call| call.ends_with(" 409")).count();
+        let successful_creates = calls
             .iter()
             .filter(|call| call.starts_with("create") && call.ends_with(" 201"));
         let expected_conflicts = if kind == "DaemonSet" { 2 } else { 1 };
         assert_eq!(
-            (conflicts, created.count()),
+            (conflicts, successful_creates.count()),
             (expected_conflicts, 1),
-            "{kind} {requests:?}"
+            "{kind} {calls:?}"
         );
         assert_eq!(state.revision_numbers(), [1, 7], "{kind}");
         let trace = trace_text(&result);
@@ -295,16 +296,16 @@ fn name_collision_increments_the_collision_count() {
 /// Upstream's `UpdateStatefulSet` passes the current and update revisions to `truncateHistory` after a status error too.
 #[test]
 fn failed_status_write_keeps_the_current_and_update_revisions() {
-    let set = |image| workload_yaml("StatefulSet", image, 0);
-    // The controller sees `db:2` at 15 s, when the stored set is newer, so its status write conflicts.
-    let lag = "{ lagEvents: { kind: StatefulSet, by: 5s } }".to_owned();
+    let stateful_set_yaml = |image| workload_yaml("StatefulSet", image, 0);
+    // The controller sees `db:2` at 15 s, when the stored StatefulSet is newer, so its status write conflicts.
+    let lag_fault = "{ lagEvents: { kind: StatefulSet, by: 5s } }".to_owned();
     let text = scenario_yaml(
         "StatefulSet",
         &[
-            ("0s", "create", set("db:1")),
-            ("5s", "fault", lag),
-            ("10s", "update", set("db:2")),
-            ("14s", "update", set("db:3")),
+            ("0s", "create", stateful_set_yaml("db:1")),
+            ("5s", "fault", lag_fault),
+            ("10s", "update", stateful_set_yaml("db:2")),
+            ("14s", "update", stateful_set_yaml("db:3")),
         ],
     );
     let (state, result) = run(&text.replace("until: quiescent", "until: 18s"));

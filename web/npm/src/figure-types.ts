@@ -7,7 +7,7 @@ export type Anchor = "middle" | "end";
  * The motion of one step. Its last drawing is the state after the step.
  *
  * From one drawing to the next, a group that keeps its key moves to its new place, and its rectangles, paths and dials
- * change size smoothly. Other groups fade in or out, or travel as [`Group::enter_from`] and [`Group::exit_to`] say.
+ * change size smoothly. Other groups fade in or out, or move as set by [`Group::enter_from`] and [`Group::exit_to`].
  */
 export interface Clip {
   /** Each distinct group, once. */
@@ -54,6 +54,7 @@ export interface FrameFile {
   readonly title: string,
   /** The language of captions and labels. */
   readonly lang: "en" | "zh-Hans",
+  /** The view that the figure shows. */
   readonly lens: "deletion" | "nodes" | "expectations" | "hash",
   /** The scenario, for the full player. */
   readonly source: ScenarioFile,
@@ -81,11 +82,11 @@ export interface Group {
   readonly shapes: ReadonlyArray<Shape>,
   /** Circular gauges, in front of the shapes. */
   readonly dials?: ReadonlyArray<Dial>,
-  /** The key of the group from which this group travels when it appears. */
+  /** The key of the group from which this group moves in when it appears. */
   readonly from?: string,
-  /** The key of the group to which this group travels when it disappears. */
+  /** The key of the group to which this group moves when it disappears. */
   readonly to?: string,
-  /** The control point of the quadratic curve on which the group's centre travels to its position. */
+  /** The control point of the quadratic curve along which the group's centre moves to its position. */
   readonly via?: [number, number],
   /** Makes the group a button in the app, and identifies it. */
   readonly control?: string,
@@ -102,13 +103,13 @@ export interface Keyframe {
   readonly height: number,
   /** Indexes into the clip's groups, from back to front. */
   readonly groups: ReadonlyArray<number>,
-  /** The real time that the transition takes. */
+  /** The real time that the transition takes, in milliseconds. */
   readonly millis: number,
   /** Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last. */
   readonly elapses: boolean,
   /** The position on the timeline. */
   readonly position: number,
-  /** The virtual time. */
+  /** The virtual time, in seconds. */
   readonly seconds: number,
 }
 
@@ -124,8 +125,8 @@ export interface ScenarioFile {
 
 /** An SVG element. For text, `y` is the baseline. */
 export type Shape = { readonly type: "rect", readonly x: number, readonly y: number, readonly width: number, readonly height: number, readonly radius: number, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
-  | { readonly type: "path", readonly d: string, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
-  | { readonly type: "text", readonly x: number, readonly y: number, readonly size: number, readonly text: string, readonly fill: Ink, readonly anchor?: Anchor, readonly bold?: boolean, readonly mono?: boolean, /** Whether the text is struck through. */ readonly struck?: boolean, readonly opacity?: number, };
+  | { readonly type: "path", /** The path data, as in SVG's `d` attribute. */ readonly d: string, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
+  | { readonly type: "text", readonly x: number, readonly y: number, readonly size: number, readonly text: string, readonly fill: Ink, readonly anchor?: Anchor, readonly bold?: boolean, /** Whether the text is monospaced. */ readonly mono?: boolean, /** Whether the text is struck through. */ readonly struck?: boolean, readonly opacity?: number, };
 
 /** The drawings of all frames at one width. */
 export interface Sheet {
@@ -141,6 +142,7 @@ export interface Sheet {
 
 /** The style of a line or border. */
 export interface Stroke {
+  /** The colour. */
   readonly ink: Ink,
   readonly width: number,
   /** The length of dashes and gaps; 0 for a continuous line. */

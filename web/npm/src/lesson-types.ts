@@ -50,10 +50,12 @@ export interface Layouts {
 
 /** A frame file that was compiled from a lesson. */
 export interface LessonFile {
+  /** The version of the frame file format. */
   readonly kubeloupeFigure: 1,
   readonly title: string,
   /** The language of the labels in pictures. */
   readonly lang: "en" | "zh-Hans",
+  /** The view that draws the lesson. */
   readonly lens: "deletion" | "nodes" | "expectations" | "hash",
   readonly source: ScenarioFile,
   /** The top-level steps with plain captions, for viewers that do not support scenes. */
@@ -200,6 +202,7 @@ export interface Term {
 export interface Turn {
   /** The animation from the previous picture. It has no keyframes if nothing has changed. */
   readonly clip: Clip,
+  /** The virtual time. */
   readonly seconds: number,
   readonly goals: ReadonlyArray<GoalState>,
   readonly solved: boolean,

@@ -11,7 +11,7 @@ export interface Level {
   readonly story: RichText | null,
   /** A hint for the fix. */
   readonly hint: RichText | null,
-  /** The rule to remember, shown once a fix holds. */
+  /** The rule to remember, shown once the learner has fixed the program. */
   readonly rule: RichText | null,
   /** The heading of the program, such as `Reconcile(orders)`. */
   readonly heading: string,
@@ -41,7 +41,10 @@ export interface Line {
 /** One step of one actor. */
 export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail";
 
-/** `broken`: the goal is reached. `other`: another failure ended the run. `ended`: no move is left. */
+/**
+ * `open`: play continues. `broken`: the goal failure happened. `other`: another failure ended the run. `ended`: no
+ * move is left.
+ */
 export type Outcome = "open" | "broken" | "other" | "ended";
 
 /** A piece of a line. It is an argument if it has options. */
@@ -66,7 +69,7 @@ export interface Turn {
   readonly next: number | null,
   /** The index of the line that the last move ran. */
   readonly last: number | null,
-  /** The possible moves with their labels. The first is the main one. Empty unless the outcome is `open`. */
+  /** The possible moves with their button labels, primary button first. Empty unless the outcome is `open`. */
   readonly offers: ReadonlyArray<[Move, string]>,
   readonly outcome: Outcome,
 }

@@ -252,7 +252,7 @@ export interface Fix {
 
 /** The forecast for one cascading policy. */
 export interface Forecast {
-  /** The policy. */
+  /** The cascading policy. */
   readonly cascade: Cascade,
   /** Whether the cluster reached a steady state. */
   readonly quiescent: boolean,
@@ -264,7 +264,7 @@ export interface Forecast {
   readonly digest: string,
   /** The number of objects per outcome. */
   readonly counts: Readonly<Record<string, number>>,
-  /** The delete requests that the API server rejects. */
+  /** The targets whose delete request the API server rejects. */
   readonly refused: ReadonlyArray<string>,
   /** Targets that are already terminating and are not changed by the request. */
   readonly unchanged: ReadonlyArray<string>,
@@ -296,7 +296,10 @@ export interface ForecastReport extends Provenance {
   readonly kubeloupe: string,
   /** Minor version whose behaviour is simulated, such as `1.37`. */
   readonly kubernetes: string,
-  /** The switches that differ from the simulated version's defaults. */
+  /**
+   * The switches (settings for behaviour that differs between Kubernetes versions) that are not at the simulated
+   * version's default.
+   */
   readonly switches?: Readonly<Record<string, boolean>>,
   /** The targets, in order of deletion. */
   readonly delete: ReadonlyArray<string>,
@@ -361,7 +364,9 @@ export interface GraphMetrics {
 /** The versions and collision counts that reproduce a ReplicaSet's label. */
 export interface HashLabel {
   readonly label: string,
+  /** The largest collisionCount that was tried. */
   readonly triedCounts: number,
+  /** The versions and collision counts that reproduce the label. */
   readonly madeBy: ReadonlyArray<HashMaker>,
   /**
    * The cluster's version, if the label was not reproduced and the cluster is newer than every supported version.
@@ -398,7 +403,7 @@ export interface ImpactForecast {
   readonly warnings: ReadonlyArray<string>,
   /** What the forecast assumes, one sentence each. */
   readonly assumptions: ReadonlyArray<string>,
-  /** The policy. */
+  /** The cascading policy. */
   readonly cascade: Cascade,
   /** Whether the cluster reached a steady state. */
   readonly quiescent: boolean,
@@ -410,7 +415,7 @@ export interface ImpactForecast {
   readonly digest: string,
   /** The number of objects per outcome. */
   readonly counts: Readonly<Record<string, number>>,
-  /** The delete requests that the API server rejects. */
+  /** The targets whose delete request the API server rejects. */
   readonly refused: ReadonlyArray<string>,
   /** Targets that are already terminating and are not changed by the request. */
   readonly unchanged: ReadonlyArray<string>,
@@ -467,15 +472,15 @@ export interface LeftOut {
 export interface Metrics {
   /** The number of times that discovery returned no resources or monitors failed to sync. */
   readonly garbagecollector_controller_resources_sync_error_total: number,
-  /** The queues. */
+  /** One entry per work queue. */
   readonly workqueue: ReadonlyArray<QueueMetrics>,
-  /** The collector's graph. */
+  /** The garbage collector's dependency graph. */
   readonly graph: GraphMetrics,
   /** The absent-owner cache. */
   readonly absentOwnerCache: CacheMetrics,
   /** The number of resources that the garbage collector watches. */
   readonly monitors: number,
-  /** The rate limit of the collector's client. */
+  /** Delays caused by the rate limit of the garbage collector's client. */
   readonly client: ClientMetrics,
   /** One entry per zone. Present if the node lifecycle controller runs. */
   readonly node_collector?: ReadonlyArray<ZoneMetricsResult>,
@@ -561,7 +566,10 @@ export interface OwnerCoordinates {
 export interface PassResult {
   /** The virtual time. */
   readonly at: string,
-  /** `podsFirst`, `contentRemains`, `contentFails`, `discoveryIncomplete` or `finalize`. */
+  /**
+   * How the sync ended: `podsFirst` (Pods must be deleted before other content), `contentRemains`, `contentFails`
+   * (deleting some content failed), `discoveryIncomplete` or `finalize`.
+   */
   readonly outcome: "podsFirst" | "contentRemains" | "contentFails" | "discoveryIncomplete" | "finalize",
   /** Depending on `outcome`, the number of remaining Pods, of remaining objects, or of resources that failed. */
   readonly count?: number,
@@ -733,9 +741,11 @@ export interface TemplateChange {
 
 /** The differences between two hashed texts. */
 export interface TemplateComparison {
+  /** The first of the two objects or Kubernetes versions that are compared. */
   readonly first: string,
   readonly second: string,
   readonly sameHash?: boolean,
+  /** Whether the Deployment controller's `EqualIgnoreHash` treats the templates as equal. */
   readonly equalForApi?: boolean,
   readonly differences: ReadonlyArray<TemplateDifference>,
 }
@@ -743,7 +753,9 @@ export interface TemplateComparison {
 /** A field whose hashed text differs. */
 export interface TemplateDifference {
   readonly field: string,
+  /** The field's path in the Go types. */
   readonly go: string,
+  /** The field's part of the first hashed text, if that text has the field. */
   readonly first?: string,
   readonly second?: string,
 }
@@ -757,15 +769,24 @@ export interface TemplateDump {
 
 /** The hash of a template in one Kubernetes version. */
 export interface TemplateHash {
+  /** The Kubernetes version, such as `1.37`. */
   readonly kubernetes: string,
   readonly hash: string,
+  /** The value of the `pod-template-hash` label. It differs from `hash` only in old versions. */
   readonly label: string,
+  /** The name of the ReplicaSet or ControllerRevision that the controller would create. */
   readonly name?: string,
   /** The 32-bit FNV sum, before encoding. */
   readonly sum: number,
+  /**
+   * Whether the hash is verified. False for a manifest if the defaults that this version's API server applies were
+   * not recorded.
+   */
   readonly certain: boolean,
+  /** Whether the hash depends on the controller manager's time zone. */
   readonly dependsOnZone?: boolean,
   readonly unknownFields?: ReadonlyArray<string>,
+  /** The fields that this version drops because their feature gate is off. */
   readonly droppedFields?: ReadonlyArray<string>,
 }
 
@@ -781,6 +802,7 @@ export interface TemplateHashes {
   readonly hashes: ReadonlyArray<TemplateHash>,
   /** The ReplicaSet in the input that has this Deployment's template. */
   readonly currentReplicaSet?: string,
+  /** For a ReplicaSet, the result of reproducing its `pod-template-hash` label. */
   readonly label?: HashLabel,
   /** With `explain`, the text that is hashed. */
   readonly dump?: TemplateDump,
@@ -791,9 +813,11 @@ export interface TemplateHashes {
 /** The range of the hashed text that one field produces. */
 export interface TemplatePart {
   readonly field: string,
+  /** The field's path in the Go types. */
   readonly go: string,
   readonly start: number,
   readonly end: number,
+  /** The source of the value: `given` (the input), `rewritten` (the input, normalized), `default` or `zero` (unset). */
   readonly origin: string,
 }
 

@@ -98,7 +98,10 @@ export interface DelayedItem {
 /** The result of the garbage collector's discovery sync (GC-71). `resting` means that no sync was due. */
 export type DiscoveryRound = "nothingFound" | "unchanged" | "monitorsFailed" | "waiting" | "timedOut" | "accepted" | "resting";
 
-/** The source of a timer. `startGate` is the timeout after which the garbage collector's workers start (GC-73). */
+/**
+ * The source of a timer. `agent` is a timer-driven actor such as a kubelet, `client` is the garbage collector's
+ * client-side rate limiter, and `startGate` is the timeout after which its workers start (GC-73).
+ */
 export type DueReason = "watchEvent" | "collector" | "namespace" | "workloads" | "agent" | "worker" | "startGate" | "discovery" | "client" | "nodes";
 
 /** An effect with a description for users. */
@@ -308,7 +311,7 @@ export type NamespaceDecision = { readonly type: "podsFirst", readonly pods: num
   | { readonly type: "discoveryIncomplete", }
   | { readonly type: "finalize", };
 
-/** The next timer to fire. */
+/** The next timer to fire. `why` is its source. */
 export interface NextDue {
   readonly at: string,
   readonly why: DueReason,
@@ -468,7 +471,10 @@ export type RefusedVerb = "get" | "patch" | "update" | "delete";
 /** Why an action is not possible in the current state. */
 export type Rejection = "nothingToDeliver" | "noGraphChange" | "queueEmpty" | "noSuchWorker" | "workerBusy" | "noCall" | "nothingDue" | "agentIdle" | "nodesIdle" | "timePassed";
 
-/** Why a health check skipped a node (NL-7). */
+/**
+ * Why a health check skipped a node (NL-7). `stale` means that the Lease cache is stale, and `lookup` that the
+ * Lease could not be read from the API server.
+ */
 export type SkipReason = "stale" | "lookup" | "retriesExhausted" | "other";
 
 /** One step of a simulation. */
@@ -493,7 +499,8 @@ export type Watcher = "garbagecollector" | "namespace" | "workloads" | "nodelife
 
 /**
  * The reason why an item was added to a queue or dropped from it. `badCoordinates` means that an owner reference
- * does not match the object with its UID, and `remaining` that a namespace still has content or finalizers.
+ * does not match the object with its UID, `remaining` that a namespace still has content or finalizers, and
+ * `availability` that a Pod becomes available when the item's delay ends.
  */
 export type Why = "virtualOwner" | "badCoordinates" | "ownerRemoved" | "ownerWaits" | "startsWaiting" | "startsOrphaning" | "unblocked" | "dependentRemoved" | "reidentified" | "stillVirtual" | "failed" | "unmappedKind" | "done" | "staleVirtual" | "alreadyDeleting" | "gone" | "scopeMismatch" | "remaining" | "namespaceDeleting" | "observed" | "availability" | "progressDeadline";
 

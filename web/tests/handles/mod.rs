@@ -1,12 +1,12 @@
 //! Each exported handle, used as the npm package uses it.
 
-use super::{message, sources};
+use super::{error_message, sources};
 use js_sys::{JSON, Reflect};
 use kubeloupe_web::*;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-const CLAIM: &[u8] = include_bytes!("../../../tests/diagnosis/inputs/claim-in-use.json");
+const CLAIM_IN_USE_DUMP: &[u8] = include_bytes!("../../../tests/diagnosis/inputs/claim-in-use.json");
 const SCENARIO: &[u8] = br#"{"kubeloupe": "v1", "files": ["claim.json"],
     "actions": [{"delete": {"kind": "Pod", "namespace": "shop", "name": "db-0"}}]}"#;
 const DEPLOYMENT: &str = r#"{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
@@ -35,9 +35,9 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     kubeloupe_formats::catalogue::chinese::link();
     let mut options = default_options();
     options.set_now("2026-01-02T01:00:00Z").unwrap();
-    let mut dump = DumpHandle::new(sources("claim.json", CLAIM), &options).unwrap();
+    let mut dump = DumpHandle::new(sources("claim.json", CLAIM_IN_USE_DUMP), &options).unwrap();
     while !dump.advance(50).unwrap() {}
-    assert!(message(&dump.diagnose_in(Some("typo".into())).unwrap_err()).contains("typo"));
+    assert!(error_message(&dump.diagnose_in(Some("typo".into())).unwrap_err()).contains("typo"));
     let mut diagnosis = dump.diagnose().unwrap();
     assert!(diagnosis.json("en").is_err());
     while !diagnosis.advance(5) {}
@@ -51,7 +51,7 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
 #[wasm_bindgen_test]
 fn run_and_simulation_handles_reach_the_same_state() {
     assert_eq!(files_needed("scenario", SCENARIO, "en").unwrap(), ["claim.json"]);
-    let files = sources("claim.json", CLAIM);
+    let files = sources("claim.json", CLAIM_IN_USE_DUMP);
     let mut run = RunHandle::new("scenario", SCENARIO, &files, &default_options(), false).unwrap();
     while !run.advance(5) {}
     let mut simulation = SimulationHandle::new("scenario", SCENARIO, &files, &default_options()).unwrap();
@@ -121,23 +121,23 @@ fn graph_comparison_finds_a_missing_object() {
 
 #[wasm_bindgen_test]
 fn a_collision_has_the_hash_of_the_original() {
-    let read = |manifest: &str| sources("web", manifest.as_bytes());
-    let hash = |manifest: &str| {
-        let result = hash_templates(&read(manifest), None, None, false, "en").unwrap();
+    let sources_of = |manifest: &str| sources("web", manifest.as_bytes());
+    let hash_of = |manifest: &str| {
+        let result = hash_templates(&sources_of(manifest), None, None, false, "en").unwrap();
         json_at(&result.json(), "templates.0.hashes.0.hash")
             .as_string()
             .unwrap()
     };
-    let collision = find_collision(&read(DEPLOYMENT), "nginx:2", None, "en").unwrap();
+    let collision = find_collision(&sources_of(DEPLOYMENT), "nginx:2", None, "en").unwrap();
     let template = JSON::stringify(&json_at(&collision.json(), "template")).unwrap();
-    let colliding = format!(
+    let colliding_manifest = format!(
         r#"{{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {{"name": "web"}}, "spec": {{"template": {template}}}}}"#
     );
-    assert!(colliding.contains("nginx:2"));
-    assert_eq!(hash(&colliding), hash(DEPLOYMENT));
+    assert!(colliding_manifest.contains("nginx:2"));
+    assert_eq!(hash_of(&colliding_manifest), hash_of(DEPLOYMENT));
     assert_eq!(
-        decode_hash(&hash(&colliding)).map(encode_sum),
-        Some(hash(&colliding))
+        decode_hash(&hash_of(&colliding_manifest)).map(encode_sum),
+        Some(hash_of(&colliding_manifest))
     );
 }
 

@@ -128,7 +128,7 @@ impl Styling<'_> {
         );
         let mut node = self
             .stored(id)
-            .map(|object| NodeStyle::of(self.world, object))
+            .map(|object| NodeStyle::from_object(self.world, object))
             .unwrap_or_default();
         node.tone = tone(state, mark);
         node.tag = match (state, mark) {

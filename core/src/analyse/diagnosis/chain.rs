@@ -60,7 +60,7 @@ impl Chain {
 pub(super) struct ChainContext<'a> {
     pub(super) index: ObjectIndex<'a>,
     /// The pods that use each terminating claim, and the claim of each terminating volume.
-    pub(super) users: &'a super::storage::StorageUsers,
+    pub(super) storage_users: &'a super::storage::StorageUsers,
     pub(super) log: &'a RunLog,
     pub(super) config: &'a Config,
     /// Whether a node's kubelet is down.
@@ -180,7 +180,7 @@ impl ChainBuilder<'_, '_> {
             _ => {
                 let users = self
                     .context
-                    .users
+                    .storage_users
                     .get(&(object.key(), finalizer))
                     .into_iter()
                     .flatten();
@@ -189,11 +189,11 @@ impl ChainBuilder<'_, '_> {
                     .collect();
                 self.add_link(Blocker::Finalizer(finalizer), None, users.is_empty());
                 for position in users {
-                    let user = Blocker::Dependent(self.identity(position));
+                    let blocker = Blocker::Dependent(self.identity(position));
                     if self.context.index.object_at(position).meta.is_deleting() {
-                        self.follow(user, position);
+                        self.follow(blocker, position);
                     } else {
-                        self.add_cause(user);
+                        self.add_cause(blocker);
                     }
                 }
             }

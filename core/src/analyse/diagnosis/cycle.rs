@@ -55,8 +55,8 @@ pub(super) async fn find_cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec
     components
 }
 
-/// Returns the strongly connected components among `nodes`, using Tarjan's algorithm. It is iterative because an
-/// ownership chain can be long enough to overflow the stack.
+/// Returns the strongly connected components among the graph's `nodes`, which are all less than `count`. Uses Tarjan's
+/// algorithm, without recursion because an ownership chain can be long enough to overflow the stack.
 fn strongly_connected_components<I: Iterator<Item = u32>>(
     nodes: &[u32],
     count: usize,
@@ -66,13 +66,13 @@ fn strongly_connected_components<I: Iterator<Item = u32>>(
     let mut visit_order: Vec<u32> = alloc::vec![UNSEEN; count];
     let mut low_link: Vec<u32> = alloc::vec![UNSEEN; count];
     let mut on_stack: Vec<bool> = alloc::vec![false; count];
-    let mut is_node: Vec<bool> = alloc::vec![false; count];
+    let mut is_in_subgraph: Vec<bool> = alloc::vec![false; count];
     for &node in nodes {
-        is_node[node as usize] = true;
+        is_in_subgraph[node as usize] = true;
     }
     let mut stack: Vec<u32> = Vec::new();
-    let mut found = Vec::new();
-    let mut counter = 0;
+    let mut components = Vec::new();
+    let mut visited_count = 0;
     for &root in nodes {
         if visit_order[root as usize] != UNSEEN {
             continue;
@@ -81,23 +81,23 @@ fn strongly_connected_components<I: Iterator<Item = u32>>(
         let mut node_to_visit = Some(root);
         loop {
             if let Some(node) = node_to_visit.take() {
-                visit_order[node as usize] = counter;
-                low_link[node as usize] = counter;
-                counter += 1;
+                visit_order[node as usize] = visited_count;
+                low_link[node as usize] = visited_count;
+                visited_count += 1;
                 stack.push(node);
                 on_stack[node as usize] = true;
-                let neighbours = successors(node).filter(|&other| is_node[other as usize]);
+                let neighbours = successors(node).filter(|&other| is_in_subgraph[other as usize]);
                 call_stack.push((node, neighbours.collect()));
             }
             let Some((node, neighbours)) = call_stack.last_mut() else {
                 break;
             };
             let node = *node;
-            if let Some(other) = neighbours.pop() {
-                if visit_order[other as usize] == UNSEEN {
-                    node_to_visit = Some(other);
-                } else if on_stack[other as usize] {
-                    low_link[node as usize] = low_link[node as usize].min(visit_order[other as usize]);
+            if let Some(neighbour) = neighbours.pop() {
+                if visit_order[neighbour as usize] == UNSEEN {
+                    node_to_visit = Some(neighbour);
+                } else if on_stack[neighbour as usize] {
+                    low_link[node as usize] = low_link[node as usize].min(visit_order[neighbour as usize]);
                 }
                 continue;
             }
@@ -111,9 +111,9 @@ fn strongly_connected_components<I: Iterator<Item = u32>>(
                 for &component_node in &component {
                     on_stack[component_node as usize] = false;
                 }
-                found.push(component);
+                components.push(component);
             }
         }
     }
-    found
+    components
 }

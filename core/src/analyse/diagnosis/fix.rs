@@ -205,7 +205,7 @@ impl Edit {
     }
 
     fn append_discovery_action(&self, actions: &mut Vec<Action>, world: &World) {
-        let remaining = match (self, &world.cluster().discovery_failure) {
+        let remaining_failure = match (self, &world.cluster().discovery_failure) {
             (Edit::RepairDiscovery(repaired_group), Some(DiscoveryFailure::Groups(groups))) => {
                 let previous_failure = actions.iter().rev().find_map(|action| match action {
                     Action::Fault(Fault::Discovery(failure)) => Some(failure.as_ref()),
@@ -223,7 +223,7 @@ impl Edit {
             }
             _ => None,
         };
-        actions.push(Action::Fault(Fault::Discovery(remaining)));
+        actions.push(Action::Fault(Fault::Discovery(remaining_failure)));
     }
 }
 

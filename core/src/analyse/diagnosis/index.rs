@@ -14,7 +14,7 @@ pub(super) struct ObjectIndex<'a> {
     pub(super) objects: Vec<&'a Arc<Object>>,
     by_key: Map<ObjectKey, u32>,
     by_uid: Map<Name, u32>,
-    /// For each position, the next position with the same UID. This is nearly always `NONE`.
+    /// For each position, the next position with the same UID. This is nearly always `NO_POSITION`.
     next_with_same_uid: Vec<u32>,
     /// For each owner UID, the dependents that have a blocking reference to it.
     blocking_dependents: Map<Name, Vec<u32>>,
@@ -25,7 +25,7 @@ pub(super) struct ObjectIndex<'a> {
     pub(super) has_crds: bool,
 }
 
-const NONE: u32 = u32::MAX;
+const NO_POSITION: u32 = u32::MAX;
 
 impl<'a> ObjectIndex<'a> {
     /// Indexes `objects`, excluding the placeholders whose UIDs are in `assumed_uids`.
@@ -43,7 +43,7 @@ impl<'a> ObjectIndex<'a> {
             assumed_uids,
             by_key: Map::default(),
             by_uid: Map::default(),
-            next_with_same_uid: alloc::vec![NONE; objects.len()],
+            next_with_same_uid: alloc::vec![NO_POSITION; objects.len()],
             blocking_dependents: Map::default(),
             namespace_content: Map::default(),
             instances: Map::default(),
@@ -110,9 +110,9 @@ impl<'a> ObjectIndex<'a> {
 
     /// Returns the objects with this UID. Only an edited dump has more than one.
     pub(super) fn objects_with_uid(&self, uid: Name) -> impl Iterator<Item = &'a Arc<Object>> {
-        let mut next = self.by_uid.get(&uid).copied().unwrap_or(NONE);
+        let mut next = self.by_uid.get(&uid).copied().unwrap_or(NO_POSITION);
         core::iter::from_fn(move || {
-            let position = (next != NONE).then_some(next)?;
+            let position = (next != NO_POSITION).then_some(next)?;
             next = self.next_with_same_uid[position as usize];
             Some(self.object_at(position))
         })

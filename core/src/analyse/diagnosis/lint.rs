@@ -32,20 +32,20 @@ pub(super) struct Lint {
 
 /// Checks the owner references and the UID of `object`.
 pub(super) fn lint_object(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<Lint> {
-    let mut found_lints = Vec::new();
+    let mut lints = Vec::new();
     let references = &object.meta.owner_references;
-    for (position, reference) in references.iter().enumerate() {
+    for (reference_index, reference) in references.iter().enumerate() {
         let Some((fault, intended_owner)) = find_fault(index, object, reference) else {
             continue;
         };
-        let uid_appears_earlier = references[..position]
+        let uid_appears_earlier = references[..reference_index]
             .iter()
             .any(|other| other.uid == reference.uid);
-        let uid_appears_later = references[position + 1..]
+        let uid_appears_later = references[reference_index + 1..]
             .iter()
             .any(|other| other.uid == reference.uid);
         let duplicate_uid = reference.uid != Name::EMPTY && (uid_appears_earlier || uid_appears_later);
-        found_lints.push(Lint {
+        lints.push(Lint {
             problem: if duplicate_uid {
                 Problem::UidNamedTwice(*reference)
             } else {
@@ -71,7 +71,7 @@ pub(super) fn lint_object(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<
         });
     }
     if extra_controller_references(object).next().is_some() {
-        found_lints.push(simple_lint(Problem::TwoControllers, Rule("API-1"), Vec::new()));
+        lints.push(simple_lint(Problem::TwoControllers, Rule("API-1"), Vec::new()));
     }
     let mut duplicates: Vec<Identity> = Vec::new();
     for other in index
@@ -82,9 +82,9 @@ pub(super) fn lint_object(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<
         duplicates.push(index.identity(other));
     }
     if !duplicates.is_empty() {
-        found_lints.push(simple_lint(Problem::SharedUid, Rule("GC-1"), duplicates));
+        lints.push(simple_lint(Problem::SharedUid, Rule("GC-1"), duplicates));
     }
-    found_lints
+    lints
 }
 
 /// Returns the references that are invalid or whose owner is terminating. Excludes those that cannot be checked.

@@ -68,11 +68,11 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
         .iter()
         .map(|verdict| (ObjectId::from_object(&verdict.object), verdict))
         .collect();
-    let users = &storage::storage_users(world);
+    let storage_users = &storage::storage_users(world);
     let is_unresponsive = &|node| world.is_silent(node);
     let before = ChainContext {
         index,
-        users,
+        storage_users,
         log,
         config: world.config(),
         is_unresponsive,
@@ -88,7 +88,7 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
             pace,
         )
         .await,
-        users,
+        storage_users,
         log,
         config: world.config(),
         is_unresponsive,
@@ -149,10 +149,10 @@ struct Diagnoser<'a> {
 impl Diagnoser<'_> {
     async fn findings(&self, pace: &mut Pace) -> Vec<Finding> {
         let index = &self.before.index;
-        let mut cycles_by_first: Map<u32, Vec<u32>> = Map::default();
+        let mut cycles_by_first_position: Map<u32, Vec<u32>> = Map::default();
         for cycle in find_cycles(index, pace).await {
             if let Some(&first) = cycle.first() {
-                cycles_by_first.insert(first, cycle);
+                cycles_by_first_position.insert(first, cycle);
             }
         }
         let mut findings = Vec::new();
@@ -160,7 +160,7 @@ impl Diagnoser<'_> {
             pace.spend(4).await;
             let mut lints = lint_object(index, object);
             // A cycle of terminating objects is reported in their wait chains instead.
-            let own_cycle = cycles_by_first
+            let own_cycle = cycles_by_first_position
                 .get(&(position as u32))
                 .filter(|_| !object.meta.is_deleting());
             lints.extend(own_cycle.map(|cycle| cycle_lint(index, cycle)));

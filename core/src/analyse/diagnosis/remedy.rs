@@ -151,13 +151,15 @@ fn object_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
     (!edits.is_empty()).then_some(edits)
 }
 
-/// Returns the edit that clears `blockOwnerDeletion` on the reference from `dependent` to `owner`.
+/// Returns the edit that clears `blockOwnerDeletion` on the reference from `dependent` to `owner_uid`.
 ///
 /// Returns `None` if there are several such references. The garbage collector compares only the last one with its
 /// previous state (GC-18), so it might not notice the change.
-fn unblock_edit(dependent: Arc<Object>, owner: Name) -> Option<Edit> {
+fn unblock_edit(dependent: Arc<Object>, owner_uid: Name) -> Option<Edit> {
     let references = dependent.meta.owner_references.iter().copied();
-    let matching: Vec<OwnerReference> = references.filter(|reference| reference.uid == owner).collect();
+    let matching: Vec<OwnerReference> = references
+        .filter(|reference| reference.uid == owner_uid)
+        .collect();
     let [reference] = matching.as_slice() else {
         return None;
     };

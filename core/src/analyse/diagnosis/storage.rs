@@ -32,7 +32,9 @@ pub(super) fn storage_users(world: &World) -> StorageUsers {
                     .filter(is_terminating)
                     .is_some_and(|claim| pod_uses_claim(cx, pod, claim))
                 {
-                    let pods = users.entry((mount.claim, cx.name(CLAIM_FINALIZER))).or_default();
+                    let pods = users
+                        .entry((mount.claim, cx.intern(CLAIM_FINALIZER)))
+                        .or_default();
                     pods.extend((pods.last() != Some(&pod.key())).then(|| pod.key()));
                 }
             }
@@ -43,7 +45,7 @@ pub(super) fn storage_users(world: &World) -> StorageUsers {
             let claim = cx
                 .referenced_key(CLAIM, &fields["spec"]["claimRef"])
                 .filter(|_| is_bound);
-            users.insert((volume.key(), cx.name(VOLUME_FINALIZER)), Vec::from_iter(claim));
+            users.insert((volume.key(), cx.intern(VOLUME_FINALIZER)), Vec::from_iter(claim));
         }
     });
     users

@@ -73,12 +73,12 @@ pub async fn trial(
         run.run_in_slices(pace).await;
         record_differences(&mut result, baseline, &run, false, pace).await;
         result.complete = run.view().quiescent;
-        let (force_deletes, version) = (
+        let (force_deletes, version_before) = (
             force_delete_edits(baseline, &run),
             run.world().api().last_version(),
         );
         apply_edits(&mut run, &force_deletes, pace).await;
-        if run.world().api().last_version() == version {
+        if run.world().api().last_version() == version_before {
             return result;
         }
     }
@@ -116,7 +116,7 @@ async fn record_differences(
         }
         let is_terminating_in =
             |run: &ForecastRun| live_object(run.world(), object).map(|stored| stored.meta.is_deleting());
-        let list = match (is_terminating_in(baseline), is_terminating_in(run)) {
+        let destination = match (is_terminating_in(baseline), is_terminating_in(run)) {
             (None | Some(true), Some(false)) => {
                 result.saved.insert(object.key());
                 None
@@ -130,8 +130,8 @@ async fn record_differences(
             }
             _ => None,
         };
-        if let Some(list) = list {
-            list.insert(object.key(), object.clone());
+        if let Some(destination) = destination {
+            destination.insert(object.key(), object.clone());
         }
         if destroys_storage(run, object) && !destroys_storage(baseline, object) {
             result.destroyed.push(object.clone());

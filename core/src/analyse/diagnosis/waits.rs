@@ -55,7 +55,7 @@ impl ForecastRun {
         let objects = world.api().objects().collect();
         let context = ChainContext {
             index: ObjectIndex::new(world.cluster(), objects, view.assumed_uids, Coverage::Dump, pace).await,
-            users: &storage::storage_users(world),
+            storage_users: &storage::storage_users(world),
             log: view.log,
             config: world.config(),
             is_unresponsive: &|node| world.is_silent(node),

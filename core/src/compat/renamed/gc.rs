@@ -1,8 +1,12 @@
 //! Former names of items in [`crate::gc`].
 
-use crate::gc::{GarbageCollector, GcContext, Graph, Node, ResourceSync};
+use crate::gc::{
+    DeletableResources, Discovery, DotNode, GarbageCollector, GcContext, Graph, Node, ResourceSync,
+    connected_nodes,
+};
 use crate::model::{Identity, NodeId, Response, Round, WorkerId};
-use crate::object::Time;
+use crate::object::{Name, Names, Time};
+use alloc::vec::Vec;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `GraphViolation`")]
@@ -60,4 +64,22 @@ impl ResourceSync {
     pub fn is_unfinished(&self) -> bool {
         self.is_resyncing()
     }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `DeletableResources`")]
+pub type Deletable = DeletableResources;
+
+impl DeletableResources {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `from_discovery`")]
+    pub fn of(names: &Names, discovery: &Discovery) -> Self {
+        Self::from_discovery(names, discovery)
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `connected_nodes`")]
+pub fn reached_from<'a>(nodes: &'a [DotNode], uids: &[Name]) -> Vec<&'a DotNode> {
+    connected_nodes(nodes, uids)
 }

@@ -1,8 +1,8 @@
 //! Former names of items in [`crate::hash`].
 
 use crate::hash::{
-    Fnv1a, PodTemplateHash, Prepared, Quantity, Value, ValueMap, hash_labels_differ,
-    truncates_replica_set_names, with_collision_count,
+    Fnv1a, HashError, PodTemplateHash, PreparedTemplate, Quantity, Template, Value, ValueMap,
+    hash_labels_differ, truncates_replica_set_names, with_collision_count,
 };
 use alloc::boxed::Box;
 
@@ -56,7 +56,7 @@ pub use crate::hash::ExpectedType as Expected;
 #[deprecated(note = "renamed to `LocalTimeZone`")]
 pub use crate::hash::LocalTimeZone as Zone;
 
-impl Prepared {
+impl PreparedTemplate {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `depends_on_time_zone`")]
     pub fn depends_on_zone(&self) -> bool {
@@ -64,8 +64,20 @@ impl Prepared {
     }
 }
 
+#[doc(hidden)]
+#[deprecated(note = "renamed to `PreparedTemplate`")]
+pub type Prepared = PreparedTemplate;
+
+impl Template {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `with_change`")]
+    pub fn changed(&self, change: impl FnOnce(&mut Value)) -> Result<Template, HashError> {
+        self.with_change(change)
+    }
+}
+
 pub(crate) mod analyse {
-    use crate::hash::analyse::{DEFAULT_MAX_COLLISION_COUNT, HashSource, find_hash_sources};
+    use crate::hash::analyse::{AnnotatedDump, DEFAULT_MAX_COLLISION_COUNT, HashSource, find_hash_sources};
     use crate::hash::{Form, HashError, Template};
     use alloc::vec::Vec;
 
@@ -87,4 +99,12 @@ pub(crate) mod analyse {
     ) -> Result<Vec<HashSource>, HashError> {
         find_hash_sources(template, form, label, max_count)
     }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `DumpedTexts`")]
+    pub use crate::hash::analyse::DumpedTexts as Sides;
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `AnnotatedDump`")]
+    pub type Explained = AnnotatedDump;
 }

@@ -1,12 +1,20 @@
 //! Former names of items in [`crate::sim`].
 
-use crate::sim::{Action, BranchId, DiscoveryState, History, World};
+use crate::apiserver::FailingRequest;
+use crate::object::{Duration, ObjectKey, Time};
+use crate::sim::{Action, BranchId, DiscoveryState, History, Throttle, World};
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `DiscoveryState`")]
 pub type Discovering = DiscoveryState;
 
 impl World {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `inject_failure`")]
+    pub fn hold(&mut self, object: ObjectKey, requests: FailingRequest, source: Option<ObjectKey>) {
+        self.inject_failure(object, requests, source)
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `discovery_state`")]
     pub fn discovering(&self) -> &DiscoveryState {
@@ -31,5 +39,13 @@ impl History {
     #[deprecated(note = "renamed to `discard_later_steps`")]
     pub fn forget_ahead(&mut self) -> Option<BranchId> {
         self.discard_later_steps()
+    }
+}
+
+impl Throttle {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `time_until_full`")]
+    pub fn fills_in(&self, now: Time) -> Duration {
+        self.time_until_full(now)
     }
 }

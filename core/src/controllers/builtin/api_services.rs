@@ -15,7 +15,7 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
     actor: Actor::ApiServer,
     keys: |cx, object| {
         let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts else {
-            return Vec::from_iter(cx.is(object.kind, API_SERVICE).then(|| object.key()));
+            return Vec::from_iter(cx.is_kind(object.kind, API_SERVICE).then(|| object.key()));
         };
         let versions = cx.cluster.kinds.get(kind).versions.clone();
         let keys = versions.iter().filter_map(|version| {
@@ -25,13 +25,13 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
         keys.collect()
     },
     sync: |cx, key| {
-        let service = cx.last_known(key).filter(|service| {
-            cx.label(service, "kube-aggregator.kubernetes.io/automanaged") == Some("true")
+        let api_service = cx.last_known(key).filter(|api_service| {
+            cx.label(api_service, "kube-aggregator.kubernetes.io/automanaged") == Some("true")
         })?;
         cx.related_including_deleted(key).next()?;
         match (cx.related(key).next(), cx.gone_since(key)) {
-            (None, None) => cx.delete(Rule("CTL-22"), service),
-            (Some(_), Some(_)) => cx.restore(Rule("CTL-22"), service),
+            (None, None) => cx.delete(Rule("CTL-22"), api_service),
+            (Some(_), Some(_)) => cx.recreate(Rule("CTL-22"), api_service),
             _ => {}
         }
         Some(())
@@ -48,7 +48,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
     ],
     // An APIService is indexed under its Service's namespace, by a Service key with an empty name.
     keys: |cx, object| {
-        if !cx.is(object.kind, API_SERVICE) {
+        if !cx.is_kind(object.kind, API_SERVICE) {
             return Vec::new();
         }
         let namespace_key = backend_service(cx, object).map(|service| ObjectKey {
@@ -58,7 +58,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
         namespace_key.into_iter().chain([object.key()]).collect()
     },
     fan_out: |cx, object| {
-        let is_watched = cx.is(object.kind, POD) || cx.is(object.kind, SERVICE);
+        let is_watched = cx.is_kind(object.kind, POD) || cx.is_kind(object.kind, SERVICE);
         let namespace_key = cx
             .key(SERVICE, object.meta.namespace, Name::EMPTY)
             .filter(|_| is_watched);
@@ -80,7 +80,7 @@ fn backend_service(cx: &mut ReconcileContext<'_>, api_service: &Object) -> Optio
 
 fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (version, group) = cx.text(key.name).split_once('.')?;
-    let group_version = cx.name(&format!("{group}/{version}"));
+    let group_version = cx.intern(&format!("{group}/{version}"));
     let is_failing = cx
         .cluster
         .discovery_failure
@@ -102,7 +102,7 @@ fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()
     if is_down != is_failing && (is_down || cx.fields(api_service)["status"]["lostBackend"] == true) {
         cx.plan.discovery_change = Some((group_version, is_down));
         let rule = if is_down { Rule("CTL-23") } else { Rule("CTL-24") };
-        cx.update(
+        cx.update_fields(
             Some(rule),
             api_service,
             &json!({ "status": { "lostBackend": is_down } }),
@@ -123,5 +123,5 @@ fn has_lost_all_pods(cx: &mut ReconcileContext<'_>, service: &Object) -> bool {
     !selected_pods()
         .filter_map(|pod| cx.get(pod.key()))
         .any(pods::is_healthy)
-        && selected_pods().any(|pod| cx.active(pod.key()).is_none())
+        && selected_pods().any(|pod| cx.get_active(pod.key()).is_none())
 }

@@ -30,7 +30,7 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
     ],
     finalizers: &[ATTACHER_FINALIZER],
     keys: |cx, object| {
-        if !cx.is(object.kind, ATTACHMENT) {
+        if !cx.is_kind(object.kind, ATTACHMENT) {
             return Vec::new();
         }
         let fields = cx.fields(object);
@@ -53,8 +53,8 @@ fn driver_key(cx: &mut ReconcileContext<'_>, driver: &Value) -> Option<ObjectKey
 
 /// Maps a scheduled pod or a new claim to its volumes. Pods are not indexed, so that loading them costs nothing.
 fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
-    let is_relevant =
-        pods::node(object) != Name::EMPTY || cx.is(object.kind, CLAIM) && !cx.is_from_snapshot(object);
+    let is_relevant = pods::node_name(object) != Name::EMPTY
+        || cx.is_kind(object.kind, CLAIM) && !cx.is_from_snapshot(object);
     if !is_relevant || cx.list_including_deleted(ATTACHMENT, None).next().is_none() {
         return Vec::new();
     }
@@ -74,13 +74,14 @@ fn pods_using_volume<'a>(
     spec: &Value,
 ) -> Option<Vec<&'a Object>> {
     let claim = cx.referenced_key(CLAIM, &spec["claimRef"])?;
-    let pods_of = |cx: &ReconcileContext<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
+    let pods_indexed_under =
+        |cx: &ReconcileContext<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
     let fields = cx.fields(cx.last_known(claim)?);
     if cx
         .gaps
         .is_some_and(|gaps| gaps.missing_pods.contains(&claim.namespace))
         // Pods with unknown volumes are indexed under the empty claim name.
-        || pods_of(
+        || pods_indexed_under(
             cx,
             ObjectKey {
                 name: Name::EMPTY,
@@ -92,10 +93,10 @@ fn pods_using_volume<'a>(
         return None;
     }
     let is_bound = fields["spec"]["volumeName"] == cx.text(key.name);
-    let candidates = pods_of(cx, claim);
+    let candidates = pods_indexed_under(cx, claim);
     let uses_volume = |pod: &&Object| {
         is_bound
-            && pods::node(pod) != Name::EMPTY
+            && pods::node_name(pod) != Name::EMPTY
             && !pods::has_stopped(pod)
             && volumes::mounts(cx, pod).iter().any(|mount| mount.claim == claim)
     };
@@ -107,7 +108,7 @@ fn pods_using_volume<'a>(
 fn is_on_node(cx: &mut ReconcileContext<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
     node.is_some_and(|node| match cx.get(node) {
         Some(node) => placement::may_run_on(cx, pod, node),
-        None => pods::node(pod) == node.name,
+        None => pods::node_name(pod) == node.name,
     })
 }
 
@@ -118,7 +119,7 @@ fn node_of(cx: &mut ReconcileContext<'_>, attachment: &Object) -> Option<ObjectK
 
 /// Syncs the attachments of one volume.
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    if !cx.is(key.kind, VOLUME) {
+    if !cx.is_kind(key.kind, VOLUME) {
         return None;
     }
     for attachment in cx.related(key).filter(|attachment| attachment.meta.is_deleting()) {
@@ -134,12 +135,12 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let driver = driver_key(cx, &spec["csi"]["driver"])?;
         cx.related_including_deleted(driver).next()
     })?;
-    let users = pods_using_volume(cx, key, spec)?;
-    let mut waiting_pods = users.clone();
+    let consumer_pods = pods_using_volume(cx, key, spec)?;
+    let mut waiting_pods = consumer_pods.clone();
     for attachment in cx.related(key) {
         let node = node_of(cx, attachment);
         waiting_pods.retain(|pod| !is_on_node(cx, pod, node));
-        if users.iter().any(|pod| is_on_node(cx, pod, node)) {
+        if consumer_pods.iter().any(|pod| is_on_node(cx, pod, node)) {
             continue;
         }
         let node_deleted_at = node
@@ -152,10 +153,10 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cx.delete(Rule("CTL-32"), attachment);
         }
     }
-    let is_shared = items(&spec["accessModes"])
+    let allows_multi_attach = items(&spec["accessModes"])
         .iter()
         .any(|mode| text(mode).ends_with("Many"));
-    if !is_shared && cx.related(key).next().is_some() {
+    if !allows_multi_attach && cx.related(key).next().is_some() {
         return None;
     }
     // A snapshot may omit VolumeAttachments, so for a pod from the snapshot, attach the volume only if it was
@@ -176,7 +177,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
 }
 
 fn attach(cx: &mut ReconcileContext<'_>, volume: &Object, pod: &Object, driver: &str) -> Option<()> {
-    let assigned_node = cx.key(NODE, Name::EMPTY, pods::node(pod));
+    let assigned_node = cx.key(NODE, Name::EMPTY, pods::node_name(pod));
     let mut nodes = assigned_node
         .into_iter()
         .chain(cx.list(NODE, None).map(Object::key));

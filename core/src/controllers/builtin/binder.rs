@@ -3,7 +3,7 @@
 //! `shouldDelete` in sig-storage-lib-external-provisioner).
 
 use super::attachments::ATTACHER_FINALIZER;
-use super::matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
+use super::volume_matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*, text};
 use crate::model::Rule;
@@ -19,94 +19,93 @@ const PROVISIONER_FINALIZER: &str = "external-provisioner.volume.kubernetes.io/f
 const IN_TREE_FINALIZER: &str = "kubernetes.io/pv-controller";
 const FINALIZERS: &[&str] = &[PROVISIONER_FINALIZER, IN_TREE_FINALIZER, ATTACHER_FINALIZER];
 
-pub(super) const BINDER: Reconciler =
-    Reconciler {
-        name: "persistentvolume-binder",
-        reads: &[
-            (
-                VOLUME,
-                &[
-                    "spec.capacity.storage",
-                    "spec.claimRef.name",
-                    "spec.claimRef.namespace",
-                    "spec.claimRef.uid",
-                    "spec.persistentVolumeReclaimPolicy",
-                    "spec.fc!",
-                    "spec.iscsi!",
-                    "spec.local!",
-                    "spec.nfs!",
-                ],
-            ),
-            (
-                CLAIM,
-                &["spec.storageClassName", "spec.volumeName", "status.phase"],
-            ),
-            (
-                STORAGE_CLASS,
-                &["provisioner", "reclaimPolicy", "volumeBindingMode"],
-            ),
-            matching::READS[0],
-            matching::READS[1],
-        ],
-        annotations: &[DEFAULT_CLASS_ANNOTATION, PROVISIONED_BY],
-        finalizers: FINALIZERS,
-        keys: |cx, object| {
-            // A pod matters here only because it triggers provisioning, which has already happened for the pods of a
-            // snapshot.
-            if cx.is(object.kind, POD) && cx.is_from_snapshot(object) {
-                return Vec::new();
-            }
-            if !cx.is(object.kind, VOLUME) {
-                return claim_keys(cx, object);
-            }
-            let fields = cx.fields(object);
-            let claim = cx.referenced_key(CLAIM, &fields["spec"]["claimRef"]);
-            Vec::from_iter(claim.or_else(|| {
-                matching::unreserved_key(cx).filter(|_| fields["status"]["phase"] == "Available")
-            }))
-        },
-        fan_out: |cx, object| {
-            let is_available = cx.is(object.kind, VOLUME)
-                && cx.active(object.key()).is_some()
-                && cx.fields(object)["status"]["phase"] == "Available";
-            if !is_available {
-                return Vec::new();
-            }
-            let claims = cx.list(CLAIM, None);
-            claims
-                .filter(|claim| cx.fields(claim)["status"]["phase"] != "Bound")
-                .map(Object::key)
-                .collect()
-        },
-        sync,
-        ..Reconciler::DEFAULT
-    };
+pub(super) const BINDER: Reconciler = Reconciler {
+    name: "persistentvolume-binder",
+    reads: &[
+        (
+            VOLUME,
+            &[
+                "spec.capacity.storage",
+                "spec.claimRef.name",
+                "spec.claimRef.namespace",
+                "spec.claimRef.uid",
+                "spec.persistentVolumeReclaimPolicy",
+                "spec.fc!",
+                "spec.iscsi!",
+                "spec.local!",
+                "spec.nfs!",
+            ],
+        ),
+        (
+            CLAIM,
+            &["spec.storageClassName", "spec.volumeName", "status.phase"],
+        ),
+        (
+            STORAGE_CLASS,
+            &["provisioner", "reclaimPolicy", "volumeBindingMode"],
+        ),
+        volume_matching::READS[0],
+        volume_matching::READS[1],
+    ],
+    annotations: &[DEFAULT_CLASS_ANNOTATION, PROVISIONED_BY],
+    finalizers: FINALIZERS,
+    keys: |cx, object| {
+        // A pod matters here only because it triggers provisioning, which has already happened for the pods of a
+        // snapshot.
+        if cx.is_kind(object.kind, POD) && cx.is_from_snapshot(object) {
+            return Vec::new();
+        }
+        if !cx.is_kind(object.kind, VOLUME) {
+            return claim_keys(cx, object);
+        }
+        let fields = cx.fields(object);
+        let claim = cx.referenced_key(CLAIM, &fields["spec"]["claimRef"]);
+        Vec::from_iter(claim.or_else(|| {
+            volume_matching::unreserved_key(cx).filter(|_| fields["status"]["phase"] == "Available")
+        }))
+    },
+    fan_out: |cx, object| {
+        let is_available = cx.is_kind(object.kind, VOLUME)
+            && cx.get_active(object.key()).is_some()
+            && cx.fields(object)["status"]["phase"] == "Available";
+        if !is_available {
+            return Vec::new();
+        }
+        let claims = cx.list(CLAIM, None);
+        claims
+            .filter(|claim| cx.fields(claim)["status"]["phase"] != "Bound")
+            .map(Object::key)
+            .collect()
+    },
+    sync,
+    ..Reconciler::DEFAULT
+};
 
 /// Syncs a claim and the volumes that refer to it.
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if key.name == Name::EMPTY {
         return None;
     }
-    let (volumes, pods): (Vec<&Object>, Vec<&Object>) =
-        cx.related(key).partition(|object| cx.is(object.kind, VOLUME));
+    let (volumes, pods): (Vec<&Object>, Vec<&Object>) = cx
+        .related(key)
+        .partition(|object| cx.is_kind(object.kind, VOLUME));
     let mut is_bound = false;
     for &volume in &volumes {
         let fields = cx.fields(volume);
-        let (uid, phase) = (
+        let (claim_uid, phase) = (
             fields["spec"]["claimRef"]["uid"].as_str(),
             text(&fields["status"]["phase"]),
         );
-        let is_claim_replaced = cx
-            .get(key)
-            .zip(uid)
-            .is_some_and(|(claim, uid)| cx.text(claim.meta.uid) != uid && !cx.is_from_snapshot(claim));
+        let is_claim_replaced = cx.get(key).zip(claim_uid).is_some_and(|(claim, claim_uid)| {
+            cx.text(claim.meta.uid) != claim_uid && !cx.is_from_snapshot(claim)
+        });
         // A `claimRef` without a UID is only a reservation, so its claim may not exist yet.
         let is_claim_deleted =
-            cx.gone_since(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
+            cx.gone_since(key).is_some() && (claim_uid.is_some() || cx.last_known(key).is_some());
         if matches!(phase, "Released" | "Failed") {
             reclaim(cx, volume, &fields);
         } else if is_claim_deleted || is_claim_replaced {
-            cx.update(
+            cx.update_fields(
                 Some(Rule("CTL-14")),
                 volume,
                 &json!({ "status": { "phase": "Released" } }),
@@ -115,13 +114,17 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             is_bound = true;
         }
     }
-    let claim = cx.active(key)?;
-    let consumer = pods.into_iter().find(|pod| super::pods::node(pod) != Name::EMPTY);
+    let claim = cx.get_active(key)?;
+    let consumer = pods
+        .into_iter()
+        .find(|pod| super::pods::node_name(pod) != Name::EMPTY);
     let fields = cx.fields(claim);
     let is_new = !cx.is_from_snapshot(claim);
     if fields["status"]["phase"] == "Pending" || is_new && fields["status"]["phase"].is_null() {
-        let unreserved_volumes = cx.related(matching::unreserved_key(cx)?).filter(|_| !is_bound);
-        if let Some(volume) = matching::best_volume(
+        let unreserved_volumes = cx
+            .related(volume_matching::unreserved_key(cx)?)
+            .filter(|_| !is_bound);
+        if let Some(volume) = volume_matching::best_volume(
             cx,
             claim,
             consumer,
@@ -151,7 +154,7 @@ fn bind(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Object) {
         (claim, json!({ "volumeName": cx.text(volume.meta.name) })),
     ];
     for (object, spec) in specs {
-        cx.update(
+        cx.update_fields(
             Some(Rule("CTL-33")),
             object,
             &json!({ "spec": spec, "status": { "phase": "Bound" } }),
@@ -183,7 +186,7 @@ fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
     } else if policy == "Delete" && !is_undeletable {
         cx.delete(Rule("CTL-15"), volume);
     } else if policy == "Recycle" {
-        cx.update(
+        cx.update_fields(
             Some(Rule("CTL-16")),
             volume,
             &json!({ "spec": { "claimRef": null }, "status": { "phase": "Available" } }),
@@ -198,7 +201,7 @@ fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) 
     if fields["spec"]["volumeName"].is_string() {
         return None;
     }
-    let class = matching::class_of(cx, &fields["spec"])?;
+    let class = volume_matching::class_of(cx, &fields["spec"])?;
     let class = cx.fields(class);
     if class["provisioner"] == NO_PROVISIONER
         || class["volumeBindingMode"] == "WaitForFirstConsumer" && !has_consumer
@@ -225,6 +228,6 @@ fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) 
     let key = cx.key_named(VOLUME, Name::EMPTY, &name)?;
     let volume = cx.new_object(key, &fields);
     cx.create(Rule("CTL-17"), volume, &fields);
-    cx.update(None, claim, &json!({ "spec": { "volumeName": name } }));
+    cx.update_fields(None, claim, &json!({ "spec": { "volumeName": name } }));
     Some(())
 }

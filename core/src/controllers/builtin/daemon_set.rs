@@ -29,7 +29,7 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
     creates_pods: true,
     keys: |cx, object| pods::keys(cx, object, DAEMON_SET),
     fan_out: |cx, object| {
-        if cx.is(object.kind, NODE) {
+        if cx.is_kind(object.kind, NODE) {
             cx.list(DAEMON_SET, None).map(Object::key).collect()
         } else {
             pods::adopters(cx, object, DAEMON_SET)
@@ -40,54 +40,54 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
 };
 
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let (set, fields) = pods::workload_to_sync(cx, key)?;
-    let revision = match &set.facts {
+    let (daemon_set, fields) = pods::workload_to_sync(cx, key)?;
+    let revision = match &daemon_set.facts {
         Facts::RevisedSet(facts) => Some(cx.related(key).find(
             |object| matches!(&object.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
         )?),
-        _ => newest_revision(cx, set),
+        _ => newest_revision(cx, daemon_set),
     };
     let hash = revision
         .and_then(|revision| cx.label(revision, pods::REVISION_LABEL))
         .map(String::from);
     let template = daemon_pod_template(&fields["spec"]["template"], hash.as_deref());
-    let create = |cx: &mut ReconcileContext<'_>, node: Name| {
+    let create_pod = |cx: &mut ReconcileContext<'_>, node: Name| {
         let mut template = template.clone();
         merge_fields(&mut template, &json!({ "spec": { "nodeName": cx.text(node) } }));
-        pods::create(cx, set, &template, "");
+        pods::create(cx, daemon_set, &template, "");
     };
 
-    let nodes = pods_by_node(cx, set, &template["spec"])?;
+    let nodes = pods_by_node(cx, daemon_set, &template["spec"])?;
     let strategy = &fields["spec"]["updateStrategy"];
     let is_rolling = hash.is_some() && strategy["type"] != "OnDelete";
-    let surge = scaled_int_or_percent(&strategy["rollingUpdate"]["maxSurge"], nodes.len(), 0);
-    let limit = if surge > 0 {
-        surge
+    let max_surge = scaled_int_or_percent(&strategy["rollingUpdate"]["maxSurge"], nodes.len(), 0);
+    let limit = if max_surge > 0 {
+        max_surge
     } else {
         scaled_int_or_percent(&strategy["rollingUpdate"]["maxUnavailable"], nodes.len(), 1)
     };
-    let unavailable = nodes
+    let unavailable_count = nodes
         .values()
         .filter(|pods| !matches!(pods[..], [pod] if pods::is_healthy(pod)))
         .count();
-    let mut budget = limit.saturating_sub(unavailable);
-    for (&node, running) in nodes.iter() {
+    let mut budget = limit.saturating_sub(unavailable_count);
+    for (&node, node_pods) in nodes.iter() {
         let is_old = |pod: &&Object| is_rolling && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref();
-        let (old, new): (Vec<&Object>, Vec<&Object>) = running.iter().copied().partition(is_old);
-        match (old.first(), new.first()) {
-            (None, None) => create(cx, node),
+        let (old_pods, new_pods): (Vec<&Object>, Vec<&Object>) = node_pods.iter().copied().partition(is_old);
+        match (old_pods.first(), new_pods.first()) {
+            (None, None) => create_pod(cx, node),
             (Some(old), Some(new)) if pods::is_healthy(new) => cx.delete(Rule("CTL-5"), old),
             (Some(old), None) if budget > 0 || !pods::is_healthy(old) => {
                 budget -= usize::from(pods::is_healthy(old));
-                if surge > 0 {
-                    create(cx, node)
+                if max_surge > 0 {
+                    create_pod(cx, node)
                 } else {
                     cx.delete(Rule("CTL-5"), old)
                 }
             }
             _ => {}
         }
-        for duplicate in new
+        for duplicate in new_pods
             .iter()
             .filter(|pod| !pod.meta.is_deleting() && node != Name::EMPTY)
             .skip(1)
@@ -102,31 +102,31 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
 /// that may no longer run on their node.
 fn pods_by_node<'a>(
     cx: &mut ReconcileContext<'a>,
-    set: &Object,
+    daemon_set: &Object,
     spec: &Value,
 ) -> Option<Map<Name, Vec<&'a Object>>> {
     // If the DaemonSet and a node both come from a snapshot, the node is a candidate only if it had one of the
     // DaemonSet's pods. That is more reliable than evaluating the scheduling constraints, which are only partly
     // simulated.
     let snapshot_pod_nodes = cx
-        .related_including_deleted(set.key())
-        .filter(|pod| cx.is(pod.kind, POD) && cx.is_from_snapshot(pod))
-        .map(pods::node);
+        .related_including_deleted(daemon_set.key())
+        .filter(|pod| cx.is_kind(pod.kind, POD) && cx.is_from_snapshot(pod))
+        .map(pods::node_name);
     let other_candidates = cx
         .list(NODE, None)
-        .filter(|node| !cx.is_from_snapshot(node) || !cx.is_from_snapshot(set));
+        .filter(|node| !cx.is_from_snapshot(node) || !cx.is_from_snapshot(daemon_set));
     let candidates = snapshot_pod_nodes
         .filter(|node| *node != Name::EMPTY)
         .chain(other_candidates.map(|node| node.meta.name));
     let mut nodes: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
-    for pod in pods::claim_pods(cx, set, |_, _| true)? {
+    for pod in pods::claim_pods(cx, daemon_set, |_, _| true)? {
         if pods::phase(pod).is_finished() {
             cx.delete(Rule("CTL-5"), pod);
         }
-        nodes.entry(pods::node(pod)).or_default().push(pod);
+        nodes.entry(pods::node_name(pod)).or_default().push(pod);
     }
     let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY)?;
-    nodes.retain(|&name, running| {
+    nodes.retain(|&name, node_pods| {
         let key = ObjectKey { name, ..node_key };
         let Some(node) = cx.get(key) else {
             return cx.gone_since(key).is_none();
@@ -135,7 +135,7 @@ fn pods_by_node<'a>(
             return true;
         }
         if cx.gaps.is_none() && !placement::fits(cx, spec, node, &[Name::NO_EXECUTE]) {
-            running.iter().for_each(|pod| cx.delete(Rule("CTL-4"), pod));
+            node_pods.iter().for_each(|pod| cx.delete(Rule("CTL-4"), pod));
         }
         false
     });
@@ -144,16 +144,16 @@ fn pods_by_node<'a>(
 
 /// The template with the revision label and the tolerations of `AddOrUpdateDaemonPodTolerations`.
 fn daemon_pod_template(template: &Value, hash: Option<&str>) -> Value {
-    let network = Some("network-unavailable").filter(|_| template["spec"]["hostNetwork"] == true);
-    let no_schedule = [
+    let network_taint_key = Some("network-unavailable").filter(|_| template["spec"]["hostNetwork"] == true);
+    let no_schedule_keys = [
         "disk-pressure",
         "memory-pressure",
         "pid-pressure",
         "unschedulable",
     ]
     .into_iter()
-    .chain(network);
-    let taints = no_schedule
+    .chain(network_taint_key);
+    let taints = no_schedule_keys
         .map(|key| (key, "NoSchedule"))
         .chain([("not-ready", "NoExecute"), ("unreachable", "NoExecute")]);
     let default_tolerations = taints.map(|(key, effect)| json!({ "key": format!("node.kubernetes.io/{key}"), "operator": "Exists", "effect": effect }));
@@ -182,17 +182,17 @@ fn scaled_int_or_percent(value: &Value, total: usize, default: usize) -> usize {
 }
 
 /// Returns the newest ControllerRevision of a DaemonSet in a snapshot, and recreates that revision if it was deleted.
-fn newest_revision<'a>(cx: &mut ReconcileContext<'a>, set: &Object) -> Option<&'a Object> {
+fn newest_revision<'a>(cx: &mut ReconcileContext<'a>, daemon_set: &Object) -> Option<&'a Object> {
     let revisions: Vec<&Object> = cx
-        .related_including_deleted(set.key())
-        .filter(|object| cx.is(object.kind, REVISION) && pods::is_controlled(object, set))
+        .related_including_deleted(daemon_set.key())
+        .filter(|object| cx.is_kind(object.kind, REVISION) && pods::is_controlled_by(object, daemon_set))
         .collect();
     let numbered = revisions
         .into_iter()
         .filter_map(|revision| Some((cx.fields(revision)["revision"].as_i64()?, revision)));
     let (_, newest) = numbered.max_by_key(|(number, _)| *number)?;
     if cx.gone_since(newest.key()).is_some() {
-        cx.restore(Rule("CTL-1"), newest);
+        cx.recreate(Rule("CTL-1"), newest);
     }
     Some(newest)
 }

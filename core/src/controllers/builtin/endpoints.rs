@@ -7,13 +7,13 @@ use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
 
-const KIND: GroupKind = ("", "Endpoints");
+const ENDPOINTS_KIND: GroupKind = ("", "Endpoints");
 
 pub(super) const ENDPOINTS: Reconciler = Reconciler {
     name: "endpoint",
     reads: &[(SERVICE, &["spec.selector", "spec.type"])],
     keys: |cx, object| {
-        let is_watched = cx.is(object.kind, SERVICE) || cx.is(object.kind, KIND);
+        let is_watched = cx.is_kind(object.kind, SERVICE) || cx.is_kind(object.kind, ENDPOINTS_KIND);
         Vec::from_iter(
             is_watched
                 .then(|| cx.key(SERVICE, object.meta.namespace, object.meta.name))
@@ -21,7 +21,7 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
         )
     },
     sync: |cx, key| {
-        let endpoints = cx.key(KIND, key.namespace, key.name)?;
+        let endpoints = cx.key(ENDPOINTS_KIND, key.namespace, key.name)?;
         if cx.gone_since(key).is_some() {
             cx.delete(Rule("CTL-18"), cx.get(endpoints)?);
         } else if cx.gone_since(endpoints).is_some() {
@@ -37,17 +37,17 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
 pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     name: "endpointslice",
     keys: |cx, object| {
-        let is_watched = cx.is(object.kind, ("discovery.k8s.io", "EndpointSlice"));
+        let is_watched = cx.is_kind(object.kind, ("discovery.k8s.io", "EndpointSlice"));
         Vec::from_iter(cx.self_or_controller(object, SERVICE).filter(|_| is_watched))
     },
     sync: |cx, key| {
         let service = service_with_selector(cx, key).filter(|service| !service.meta.is_deleting())?;
         for slice in cx
             .related_including_deleted(key)
-            .filter(|slice| super::pods::is_controlled(slice, service))
+            .filter(|slice| super::pods::is_controlled_by(slice, service))
         {
             if cx.gone_since(slice.key()).is_some() {
-                cx.restore(Rule("CTL-19"), slice);
+                cx.recreate(Rule("CTL-19"), slice);
             }
         }
         Some(())

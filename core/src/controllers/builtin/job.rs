@@ -50,8 +50,8 @@ pub(super) const JOBS: Reconciler = Reconciler {
             .collect()
     },
     fan_out: |cx, object| {
-        let is_job_done = cx.is(object.kind, JOB)
-            && (cx.active(object.key()).is_none() || releases_pods(&cx.fields(object)));
+        let is_job_done = cx.is_kind(object.kind, JOB)
+            && (cx.get_active(object.key()).is_none() || releases_pods(&cx.fields(object)));
         if is_job_done {
             cx.related(object.key()).map(Object::key).collect()
         } else {
@@ -59,9 +59,9 @@ pub(super) const JOBS: Reconciler = Reconciler {
         }
     },
     sync: |cx, key| {
-        if cx.is(key.kind, POD) {
+        if cx.is_kind(key.kind, POD) {
             sync_pod(cx, key)
-        } else if cx.is(key.kind, JOB) {
+        } else if cx.is_kind(key.kind, JOB) {
             sync_job(cx, key)
         } else {
             None
@@ -127,9 +127,9 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         }
         if is_job_running {
             let status = job_policy::status_patch_for_pod(cx, pod, &fields);
-            cx.update(None, job, &json!({ "status": status }));
+            cx.update_fields(None, job, &json!({ "status": status }));
             if status["retries"].is_object() && pods::is_fully_known(cx, job, &fields) {
-                cx.update(None, pod, &json!({ "status": { "held": true } }));
+                cx.update_fields(None, pod, &json!({ "status": { "held": true } }));
                 return None;
             }
         }
@@ -142,17 +142,18 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (job, fields) =
         pods::workload_to_sync(cx, key).filter(|(_, fields)| !is_finished(fields) && !is_external(fields))?;
     let (spec, status) = (&fields["spec"], &fields["status"]);
-    let owned = cx
+    let owned_pods = cx
         .related(key)
-        .filter(|pod| cx.is(pod.kind, POD) && pods::is_controlled(pod, job));
-    let (ended, active): (Vec<&Object>, Vec<&Object>) = owned.partition(|pod| has_ended(pod, &fields));
-    let mut tracked = ended;
-    tracked.retain(|pod| cx.has_finalizer(pod, TRACKING_FINALIZER));
-    if !tracked.iter().all(|pod| awaits_index_replacement(cx, pod)) {
+        .filter(|pod| cx.is_kind(pod.kind, POD) && pods::is_controlled_by(pod, job));
+    let (ended_pods, active_pods): (Vec<&Object>, Vec<&Object>) =
+        owned_pods.partition(|pod| has_ended(pod, &fields));
+    let mut tracked_pods = ended_pods;
+    tracked_pods.retain(|pod| cx.has_finalizer(pod, TRACKING_FINALIZER));
+    if !tracked_pods.iter().all(|pod| awaits_index_replacement(cx, pod)) {
         return None;
     }
-    for pod in tracked {
-        if active
+    for pod in tracked_pods {
+        if active_pods
             .iter()
             .any(|other| cx.label(other, INDEX_LABEL) == cx.label(pod, INDEX_LABEL))
         {
@@ -160,8 +161,8 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         }
     }
     if let Some(rule) = job_policy::failure_rule(&fields) {
-        active.iter().for_each(|pod| cx.delete(rule, pod));
-        cx.update(
+        active_pods.iter().for_each(|pod| cx.delete(rule, pod));
+        cx.update_fields(
             None,
             job,
             &json!({ "status": { "conditions": [{ "type": "Failed", "status": "True" }] } }),
@@ -172,19 +173,19 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         pods::count_or(&spec["parallelism"], 1),
         pods::count_or(&status["succeeded"], 0),
     );
-    let desired = match &spec["completions"] {
+    let desired_count = match &spec["completions"] {
         _ if spec["suspend"] == true => 0,
-        Value::Null if succeeded > 0 => active.len(),
+        Value::Null if succeeded > 0 => active_pods.len(),
         Value::Null => parallelism,
         completions => pods::count_or(completions, 1)
             .saturating_sub(succeeded)
             .min(parallelism),
     };
-    for pod in active.iter().skip(desired) {
+    for pod in active_pods.iter().skip(desired_count) {
         cx.remove_finalizers(Rule("CTL-7"), pod, |finalizer| finalizer == TRACKING_FINALIZER);
         cx.delete(Rule("CTL-4"), pod);
     }
-    if active.len() >= desired {
+    if active_pods.len() >= desired_count {
         return None;
     }
     let mut template = spec["template"].clone();
@@ -197,13 +198,13 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         &mut template,
         &json!({ "metadata": { "finalizers": finalizers } }),
     );
-    let missing_count = (desired - active.len()).min(pods::BURST_REPLICAS);
+    let missing_count = (desired_count - active_pods.len()).min(pods::BURST_REPLICAS);
     if !job_policy::has_index_limit(spec) {
         cx.wait_until(retry_time(status))?;
         return (0..missing_count).try_for_each(|_| pods::create(cx, job, &template, ""));
     }
     let mut next_retry = None;
-    for index in job_policy::pending_indexes(cx, &fields, &active, missing_count) {
+    for index in job_policy::pending_indexes(cx, &fields, &active_pods, missing_count) {
         let index = index.to_string();
         let retry = &status["retries"][&index];
         let retry_at = retry_time(retry);

@@ -40,8 +40,8 @@ fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
 
 /// Returns `Some(true)` if the Job failed, `Some(false)` if it succeeded, and `None` if it has not finished. A Job is
 /// not finished until all its pods have stopped.
-fn finished_as_failed(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<bool> {
-    let fields = cx.fields(object);
+fn finished_as_failed(cx: &mut ReconcileContext<'_>, job: &Object) -> Option<bool> {
+    let fields = cx.fields(job);
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let has_condition = |condition_type: &str| {
         items(&status["conditions"])
@@ -55,38 +55,41 @@ fn finished_as_failed(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<
     if !(failed || succeeded || has_condition("Complete")) {
         return None;
     }
-    let mut owned = cx.pods_related_by(job::JOBS.name, object.key());
-    let is_pending = |pod: &Object| !pods::has_stopped(pod) || cx.has_finalizer(pod, job::TRACKING_FINALIZER);
-    (!owned.any(|pod| pods::is_controlled(pod, object) && is_pending(pod))).then_some(failed)
+    let mut related_pods = cx.pods_related_by(job::JOBS.name, job.key());
+    let is_unfinished =
+        |pod: &Object| !pods::has_stopped(pod) || cx.has_finalizer(pod, job::TRACKING_FINALIZER);
+    (!related_pods.any(|pod| pods::is_controlled_by(pod, job) && is_unfinished(pod))).then_some(failed)
 }
 
 /// The Job, if it was created during the run or one of its pods has ended during the run.
-fn changed_job<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a Object> {
+fn job_changed_in_run<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a Object> {
     // The Job controller sets the simulation-only field `status.backoff` when it counts a pod.
-    cx.active(key)
+    cx.get_active(key)
         .filter(|job| !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number())
 }
 
 fn delete_after_ttl(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let job = changed_job(cx, key)?;
+    let job = job_changed_in_run(cx, key)?;
     let fields = cx.fields(job);
-    let ttl = fields["spec"]["ttlSecondsAfterFinished"]
+    let ttl_s = fields["spec"]["ttlSecondsAfterFinished"]
         .as_i64()
-        .filter(|ttl| (0..=MAX_TTL_S).contains(ttl))?;
+        .filter(|ttl_s| (0..=MAX_TTL_S).contains(ttl_s))?;
     finished_as_failed(cx, job)?;
     // `status.finishedAt` exists only in the simulation. It records when the TTL starts.
     let Some(finished_at) = fields["status"]["finishedAt"].as_i64() else {
-        cx.update(None, job, &json!({ "status": { "finishedAt": cx.now.0 } }));
+        cx.update_fields(None, job, &json!({ "status": { "finishedAt": cx.now.0 } }));
         return None;
     };
-    cx.wait_until(Time(finished_at) + Duration::from_secs(ttl))?;
+    cx.wait_until(Time(finished_at) + Duration::from_secs(ttl_s))?;
     delete(cx, Rule("CTL-29"), job, Policy::Foreground);
     Some(())
 }
 
 fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let job = changed_job(cx, key)?;
-    let cron_job = cx.controller(job).filter(|owner| cx.is(owner.kind, CRON_JOB))?;
+    let job = job_changed_in_run(cx, key)?;
+    let cron_job = cx
+        .controller(job)
+        .filter(|owner| cx.is_kind(owner.kind, CRON_JOB))?;
     let fields = cx.fields(cron_job);
     fields["spec"].as_object()?;
     let failed = finished_as_failed(cx, job)?;
@@ -97,7 +100,7 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     };
     let mut history = Vec::new();
     for other in cx.list(JOB, Some(key.namespace)) {
-        if pods::is_controlled(other, cron_job) && finished_as_failed(cx, other) == Some(failed) {
+        if pods::is_controlled_by(other, cron_job) && finished_as_failed(cx, other) == Some(failed) {
             history.push((cx.fields(other), other));
         }
     }

@@ -26,32 +26,32 @@ fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: 
     let was_running = facts.node != Name::EMPTY && !facts.phase.is_finished();
     // Pod GC adds `DisruptionTarget` to the pods of a removed Node. No kubelet reports their exit codes.
     let node = cx.key(NODE, Name::EMPTY, facts.node);
-    let orphaned =
+    let is_node_removed =
         was_running && node.is_some_and(|node| cx.get(node).is_none() && cx.last_known(node).is_some());
-    let evicted = facts
+    let is_disruption_target = facts
         .detail
         .as_ref()
         .is_some_and(|detail| detail.condition(Name::DISRUPTION_TARGET).is_some());
     let fields = cx.fields(pod);
     let has_condition = |pattern: &Value| {
         let status = pattern["status"].as_str().unwrap_or("True");
-        (orphaned || evicted) && pattern["type"] == "DisruptionTarget" && status == "True"
+        (is_node_removed || is_disruption_target) && pattern["type"] == "DisruptionTarget" && status == "True"
             || items(&fields["status"]["conditions"])
                 .iter()
                 .any(|condition| condition["type"] == pattern["type"] && condition["status"] == status)
     };
-    let matches = |rule: &&Value| match &rule["onExitCodes"] {
+    let rule_matches = |rule: &&Value| match &rule["onExitCodes"] {
         Value::Null => items(&rule["onPodConditions"]).iter().any(has_condition),
         codes => {
             let is_listed = items(&codes["values"])
                 .iter()
                 .any(|code| *code == SIGKILL_EXIT_CODE);
-            was_running && !orphaned && is_listed == (codes["operator"] == "In")
+            was_running && !is_node_removed && is_listed == (codes["operator"] == "In")
         }
     };
     rules
         .iter()
-        .find(matches)
+        .find(rule_matches)
         .map_or("", |rule| text(&rule["action"]))
 }
 
@@ -80,16 +80,16 @@ fn parse_index_ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
 /// and the time of the latest failure. Upstream keeps them in memory. `retries` has the same two values for each index.
 /// Upstream derives those from the failed pod. `failedByPolicy` means that a `FailJob` rule matched.
 pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
-    let (spec, old) = (&job["spec"], &job["status"]);
+    let (spec, old_status) = (&job["spec"], &job["status"]);
     let increment = |counter: &Value| pods::count_or(counter, 0) + 1;
     let index = completion_index(cx, pod).filter(|_| has_index_limit(spec));
-    let append = |status: &mut Value, list: &str, index: usize| {
-        status[list] = format!("{},{index}", text(&old[list]))
+    let append = |status: &mut Value, field: &str, index: usize| {
+        status[field] = format!("{},{index}", text(&old_status[field]))
             .trim_start_matches(',')
             .into();
     };
     if pods::phase(pod) == PodPhase::Succeeded {
-        let mut status = json!({ "succeeded": increment(&old["succeeded"]), "backoff": 0 });
+        let mut status = json!({ "succeeded": increment(&old_status["succeeded"]), "backoff": 0 });
         if let Some(index) = index {
             append(&mut status, "completedIndexes", index);
         }
@@ -97,9 +97,9 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
     }
     let action = failure_policy_action(cx, pod, spec);
     let counts_as_failure = action != "Ignore";
-    let mut status = json!({ "backoff": increment(&old["backoff"]), "failedAt": cx.now.0 });
+    let mut status = json!({ "backoff": increment(&old_status["backoff"]), "failedAt": cx.now.0 });
     if counts_as_failure {
-        status["failed"] = increment(&old["failed"]).into();
+        status["failed"] = increment(&old_status["failed"]).into();
     }
     if action == "FailJob" {
         status["failedByPolicy"] = true.into();
@@ -112,7 +112,8 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
         {
             append(&mut status, "failedIndexes", index);
         } else {
-            let backoff = pods::count_or(&old["retries"][&key]["backoff"], prior_failures).saturating_add(1);
+            let backoff =
+                pods::count_or(&old_status["retries"][&key]["backoff"], prior_failures).saturating_add(1);
             let failures = prior_failures
                 .saturating_add(counts_as_failure.into())
                 .to_string();
@@ -127,16 +128,17 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
 pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
     let (spec, status) = (&job["spec"], &job["status"]);
     let default_limit = if has_index_limit(spec) { usize::MAX } else { 6 };
-    let failed_indexes = parse_index_ranges(&status["failedIndexes"]).fold(0, |sum: usize, (first, last)| {
-        sum.saturating_add(last.saturating_sub(first)).saturating_add(1)
-    });
-    let finished_indexes = failed_indexes.saturating_add(pods::count_or(&status["succeeded"], 0));
+    let failed_index_count = parse_index_ranges(&status["failedIndexes"])
+        .fold(0, |sum: usize, (first, last)| {
+            sum.saturating_add(last.saturating_sub(first)).saturating_add(1)
+        });
+    let finished_index_count = failed_index_count.saturating_add(pods::count_or(&status["succeeded"], 0));
     if status["failedByPolicy"] == true {
         Some(Rule("CTL-27"))
     } else if pods::count_or(&status["failed"], 0) > pods::count_or(&spec["backoffLimit"], default_limit) {
         Some(Rule("CTL-8"))
-    } else if failed_indexes > pods::count_or(&spec["maxFailedIndexes"], usize::MAX)
-        || failed_indexes > 0 && finished_indexes >= pods::count_or(&spec["completions"], 1)
+    } else if failed_index_count > pods::count_or(&spec["maxFailedIndexes"], usize::MAX)
+        || failed_index_count > 0 && finished_index_count >= pods::count_or(&spec["completions"], 1)
     {
         Some(Rule("CTL-28"))
     } else {
@@ -148,18 +150,18 @@ pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
 pub(super) fn pending_indexes(
     cx: &ReconcileContext<'_>,
     job: &Value,
-    active: &[&Object],
+    active_pods: &[&Object],
     limit: usize,
 ) -> Vec<usize> {
     let status = &job["status"];
-    let running = active.iter().filter_map(|pod| completion_index(cx, pod));
-    let mut taken: Vec<(usize, usize)> = running.map(|index| (index, index)).collect();
-    for list in ["completedIndexes", "failedIndexes"] {
-        taken.extend(parse_index_ranges(&status[list]));
+    let active_indexes = active_pods.iter().filter_map(|pod| completion_index(cx, pod));
+    let mut excluded_ranges: Vec<(usize, usize)> = active_indexes.map(|index| (index, index)).collect();
+    for field in ["completedIndexes", "failedIndexes"] {
+        excluded_ranges.extend(parse_index_ranges(&status[field]));
     }
     let (mut pending, mut index) = (Vec::new(), 0);
     while index < pods::count_or(&job["spec"]["completions"], 1) && pending.len() < limit {
-        match taken
+        match excluded_ranges
             .iter()
             .find(|(first, last)| (*first..=*last).contains(&index))
         {

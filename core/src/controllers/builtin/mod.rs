@@ -5,12 +5,11 @@ mod api_services;
 mod attachments;
 mod binder;
 mod daemon_set;
+mod diagnosis_fields;
 mod endpoints;
-mod evidence;
 pub(crate) mod job;
 mod job_cleanup;
 mod job_policy;
-mod matching;
 mod namespace_defaults;
 pub(crate) mod operators;
 pub(crate) mod placement;
@@ -20,6 +19,7 @@ pub(crate) mod references;
 mod replication_controller;
 pub(crate) mod startup;
 pub(crate) mod stateful_set;
+mod volume_matching;
 pub(crate) mod volumes;
 
 use super::reconcile::{GroupKind, Reconciler};
@@ -68,7 +68,7 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
     let reads = all_reconcilers()
         .flat_map(|reconciler| reconciler.reads)
         .chain(pods::READS)
-        .chain(evidence::READS)
+        .chain(diagnosis_fields::READS)
         .chain(references::READS)
         .chain(startup::READS)
         .chain(super::limits::READS);
@@ -78,7 +78,7 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
 /// The allow-list of annotations that controllers read.
 pub fn annotations_read() -> impl Iterator<Item = &'static str> {
     all_reconcilers()
-        .flat_map(|one| one.annotations)
+        .flat_map(|reconciler| reconciler.annotations)
         .chain(pods::ANNOTATIONS)
         .chain(&[super::limits::AUTO_UPDATE_ANNOTATION])
         .copied()

@@ -31,8 +31,8 @@ pub(super) const TOKENS: Reconciler = Reconciler {
     name: "serviceaccount-token",
     annotations: &[ACCOUNT_NAME_ANNOTATION, ACCOUNT_UID_ANNOTATION],
     keys: |cx, object| {
-        if !cx.is(object.kind, ("", "Secret")) {
-            return Vec::from_iter(cx.is(object.kind, SERVICE_ACCOUNT).then(|| object.key()));
+        if !cx.is_kind(object.kind, ("", "Secret")) {
+            return Vec::from_iter(cx.is_kind(object.kind, SERVICE_ACCOUNT).then(|| object.key()));
         }
         let fields = cx.fields(object);
         let name = fields["metadata"]["annotations"][ACCOUNT_NAME_ANNOTATION].as_str();
@@ -56,17 +56,17 @@ pub(super) const TOKENS: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-/// Maps a Namespace, and the default object itself, to the key of the default object.
+/// Returns the key of the default object with this `kind` and `name`, if `object` is that object or its Namespace.
 fn default_key(
     cx: &mut ReconcileContext<'_>,
     object: &Object,
     kind: GroupKind,
     name: &str,
 ) -> Vec<ObjectKey> {
-    Vec::from_iter(if cx.is(object.kind, NAMESPACE) {
+    Vec::from_iter(if cx.is_kind(object.kind, NAMESPACE) {
         cx.key_named(kind, object.meta.name, name)
     } else {
-        (cx.is(object.kind, kind) && cx.text(object.meta.name) == name).then(|| object.key())
+        (cx.is_kind(object.kind, kind) && cx.text(object.meta.name) == name).then(|| object.key())
     })
 }
 

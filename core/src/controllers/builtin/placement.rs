@@ -1,6 +1,6 @@
 //! Selectors, and the scheduling constraints that decide whether a pod can run on a node.
 
-use super::{matching, pods, volumes};
+use super::{pods, volume_matching, volumes};
 use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
 use crate::nodes::{names_for_comparison, tolerates};
 use crate::object::{
@@ -30,19 +30,19 @@ pub(crate) fn label_selector(
 ) -> Option<LabelSelector> {
     let labels = labels.as_object().into_iter().flatten();
     let labels = labels
-        .map(|(key, value)| (cx.name(key), cx.name(text(value))))
+        .map(|(key, value)| (cx.intern(key), cx.intern(text(value))))
         .collect();
     let expressions = items(&value["matchExpressions"])
         .iter()
         .map(|expression| Expression {
-            key: cx.name(text(&expression["key"])),
+            key: cx.intern(text(&expression["key"])),
             operator: Operator::parse(
                 alloc::sync::Arc::make_mut(&mut cx.cluster.names),
                 text(&expression["operator"]),
             ),
             values: items(&expression["values"])
                 .iter()
-                .map(|value| cx.name(text(value)))
+                .map(|value| cx.intern(text(value)))
                 .collect(),
         });
     Some(LabelSelector {
@@ -54,10 +54,10 @@ pub(crate) fn label_selector(
 
 pub(super) fn tolerations(cx: &mut ReconcileContext<'_>, spec: &Value) -> List<Toleration> {
     let parse_toleration = |entry: &Value| Toleration {
-        key: cx.name(text(&entry["key"])),
+        key: cx.intern(text(&entry["key"])),
         operator: TolerationOperator::parse(text(&entry["operator"])),
-        value: cx.name(text(&entry["value"])),
-        effect: cx.name(text(&entry["effect"])),
+        value: cx.intern(text(&entry["value"])),
+        effect: cx.intern(text(&entry["effect"])),
         seconds: entry["tolerationSeconds"].as_i64(),
     };
     items(&spec["tolerations"]).iter().map(parse_toleration).collect()
@@ -83,14 +83,14 @@ pub(super) fn fits(cx: &mut ReconcileContext<'_>, spec: &Value, node: &Object, e
         tolerations(cx, spec)
     };
     let name = cx.text(node.meta.name);
-    let required = &spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
+    let node_affinity = &spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
     ["", name].contains(&text(&spec["nodeName"]))
         && spec["nodeSelector"]
             .as_object()
             .into_iter()
             .flatten()
             .all(|(key, value)| cx.label(node, key) == value.as_str())
-        && matches_terms(cx, required, node)
+        && matches_terms(cx, node_affinity, node)
         && taints.iter().all(|taint| {
             tolerations
                 .iter()
@@ -115,7 +115,7 @@ pub(crate) fn matches_terms(cx: &ReconcileContext<'_>, selector: &Value, node: &
 /// Whether the pod is on the node, or could be. A forecast cannot tell which node the scheduler chooses for a new pod.
 pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
     if cx.gaps.is_none() || cx.is_from_snapshot(pod) {
-        return pods::node(pod) == node.meta.name;
+        return pods::node_name(pod) == node.meta.name;
     }
     let fields = cx.fields(pod);
     fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
@@ -150,17 +150,17 @@ pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod:
     if cx.is_from_snapshot(pod) {
         return false;
     }
-    if pods::node(pod) != Name::EMPTY {
+    if pods::node_name(pod) != Name::EMPTY {
         return true;
     }
-    if matching::lacks_volume(cx, pod) {
+    if volume_matching::lacks_volume(cx, pod) {
         return false;
     }
     let fields = cx.fields(pod);
-    let claims = volumes::mounts(cx, pod);
-    claims
+    let mounts = volumes::mounts(cx, pod);
+    mounts
         .iter()
-        .all(|mount| cx.last_known(mount.claim).is_none() || cx.active(mount.claim).is_some())
+        .all(|mount| cx.last_known(mount.claim).is_none() || cx.get_active(mount.claim).is_some())
         && (cx.list_including_deleted(NODE, None).next().is_none()
             || cx
                 .list(NODE, None)

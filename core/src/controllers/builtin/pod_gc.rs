@@ -15,8 +15,8 @@ pub(super) const ORPHAN_DELETION_DELAY: Duration = Duration::from_secs(60);
 pub(super) const POD_GC: Reconciler = Reconciler {
     name: "podgc",
     keys: |cx, object| {
-        Vec::from_iter(match pods::node(object) {
-            Name::EMPTY => cx.is(object.kind, NODE).then(|| object.key()),
+        Vec::from_iter(match pods::node_name(object) {
+            Name::EMPTY => cx.is_kind(object.kind, NODE).then(|| object.key()),
             node => cx.key(NODE, Name::EMPTY, node),
         })
     },

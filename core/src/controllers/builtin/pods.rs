@@ -17,7 +17,8 @@ pub(super) const BURST_REPLICAS: usize = 500;
 /// The label that names the revision of a StatefulSet's or DaemonSet's pod.
 pub(super) const REVISION_LABEL: &str = crate::hash::CONTROLLER_REVISION_HASH_LABEL;
 
-/// The fields read from every kind that has a pod template.
+/// The fields read from every kind that has a pod template. See [`fields_read`](crate::controllers::fields_read) for
+/// the path syntax.
 pub(super) const WORKLOAD_FIELDS: &[&str] = &[
     "spec.replicas",
     "spec.selector",
@@ -59,12 +60,13 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     ),
 ];
 
+/// The annotations that the ReplicaSet and Deployment controllers read.
 pub(super) const ANNOTATIONS: &[&str] = &[
     "deployment.kubernetes.io/revision",
     "controller.kubernetes.io/pod-deletion-cost",
 ];
 
-pub(crate) fn node(pod: &Object) -> Name {
+pub(crate) fn node_name(pod: &Object) -> Name {
     match &pod.facts {
         Facts::Pod(facts) => facts.node,
         _ => Name::EMPTY,
@@ -144,7 +146,7 @@ pub(super) fn workload_to_sync<'a>(
     cx: &mut ReconcileContext<'a>,
     key: ObjectKey,
 ) -> Option<(&'a Object, Arc<Value>)> {
-    let owner = cx.active(key).filter(|_| !cx.is_terminating(key.namespace))?;
+    let owner = cx.get_active(key).filter(|_| !cx.is_terminating(key.namespace))?;
     let fields = cx.fields(owner);
     is_fully_known(cx, owner, &fields).then_some((owner, fields))
 }
@@ -157,7 +159,7 @@ pub(super) fn is_fully_known(cx: &ReconcileContext<'_>, owner: &Object, fields: 
             .is_some_and(|gaps| gaps.incomplete.contains(&owner.meta.uid))
 }
 
-pub(super) fn is_controlled(object: &Object, owner: &Object) -> bool {
+pub(super) fn is_controlled_by(object: &Object, owner: &Object) -> bool {
     controller_of(object).is_some_and(|reference| reference.uid == owner.meta.uid)
 }
 
@@ -165,7 +167,7 @@ pub(super) fn is_controlled(object: &Object, owner: &Object) -> bool {
 pub(super) fn claim_pods<'a>(
     cx: &mut ReconcileContext<'a>,
     owner: &Object,
-    eligible: impl Fn(&ReconcileContext<'_>, &Object) -> bool,
+    is_eligible: impl Fn(&ReconcileContext<'_>, &Object) -> bool,
 ) -> Option<Vec<&'a Object>> {
     let selector = placement::selector(cx, owner)?;
     // Do nothing if the selector does not match the template's labels, because the workload would create and release
@@ -190,15 +192,15 @@ pub(super) fn claim_pods<'a>(
         name: Name::EMPTY,
         ..owner.key()
     });
-    let mut owned = Vec::new();
+    let mut owned_pods = Vec::new();
     for pod in cx
         .related(owner.key())
         .filter(|pod| matches!(pod.facts, Facts::Pod(_)))
         .chain(orphans)
     {
-        match claimer.decide(pod, eligible(cx, pod)) {
+        match claimer.decide(pod, is_eligible(cx, pod)) {
             Claim::Ignore => {}
-            Claim::Keep => owned.push(pod),
+            Claim::Keep => owned_pods.push(pod),
             Claim::Release => cx.patch(
                 Rule("CTL-3"),
                 pod,
@@ -215,11 +217,11 @@ pub(super) fn claim_pods<'a>(
                         ..Patch::default()
                     },
                 );
-                owned.push(pod);
+                owned_pods.push(pod);
             }
         }
     }
-    Some(owned)
+    Some(owned_pods)
 }
 
 /// Creates a pod of `owner` from `template`. Its name is the owner's name, a dash and `suffix`. If `suffix` is empty,
@@ -235,7 +237,7 @@ pub(super) fn create(
     let (mut pod, spec) = (cx.new_object(key, template), &template["spec"]);
     pod.meta.owner_references = List::from_iter([controller_reference(cx.cluster, owner)]);
     pod.facts = Facts::Pod(PodFacts {
-        node: cx.name(text(&spec["nodeName"])),
+        node: cx.intern(text(&spec["nodeName"])),
         phase: PodPhase::Pending,
         termination_grace_period_s: spec["terminationGracePeriodSeconds"].as_i64().unwrap_or(30),
         detail: Some(Arc::new(PodDetail {

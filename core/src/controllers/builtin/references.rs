@@ -112,7 +112,7 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 /// Whether a workload can refer to an object of this kind.
 pub(crate) fn can_be_referenced(cx: &ReconcileContext<'_>, object: &Object) -> bool {
     let mut references = POD_REFERENCES.iter().chain(SPEC_REFERENCES);
-    references.any(|(kind, ..)| cx.is(object.kind, *kind))
+    references.any(|(kind, ..)| cx.is_kind(object.kind, *kind))
 }
 
 /// The objects that a workload, a new pod or a claim requires: all of them, or those for one purpose.
@@ -130,7 +130,7 @@ pub(crate) fn required_objects(
     let pod_spec = template.map_or(spec, |template| &template["spec"]);
     let mut found = Vec::new();
     for (references, spec) in [(POD_REFERENCES, pod_spec), (SPEC_REFERENCES, spec)] {
-        for &(kind, purpose, path, key) in references {
+        for &(kind, purpose, path, field_name) in references {
             if purpose_filter.is_some_and(|selected| selected != purpose) {
                 continue;
             }
@@ -141,7 +141,7 @@ pub(crate) fn required_objects(
                     .map_or(core::slice::from_ref(parent), Vec::as_slice)
             }) {
                 // Skip the `default` ServiceAccount, because its controller recreates it at once.
-                let name = reference.get(key).and_then(Value::as_str).filter(|name| {
+                let name = reference.get(field_name).and_then(Value::as_str).filter(|name| {
                     !name.is_empty()
                         && reference["optional"] != true
                         && (kind, *name) != (SERVICE_ACCOUNT, "default")
@@ -160,7 +160,7 @@ pub(crate) fn missing_for_admission(cx: &mut ReconcileContext<'_>, workload: &Ob
     let keys = required.map(|(key, _)| key);
     // Every cluster has the system PriorityClasses, and no other class may have their prefix.
     let is_built_in =
-        |key: &ObjectKey| cx.is(key.kind, PRIORITY_CLASS) && cx.text(key.name).starts_with("system-");
+        |key: &ObjectKey| cx.is_kind(key.kind, PRIORITY_CLASS) && cx.text(key.name).starts_with("system-");
     keys.filter(|key| cx.is_absent(*key) && !is_built_in(key))
         .collect()
 }
@@ -178,12 +178,12 @@ pub(crate) fn is_missing_config_map(cx: &mut ReconcileContext<'_>, key: ObjectKe
 /// The API server's message for a pod that refers to this missing object.
 pub(crate) fn admission_message(cx: &mut ReconcileContext<'_>, missing: ObjectKey) -> Name {
     let (namespace, name) = (cx.text(missing.namespace), cx.text(missing.name));
-    let cause = if cx.is(missing.kind, SERVICE_ACCOUNT) {
+    let cause = if cx.is_kind(missing.kind, SERVICE_ACCOUNT) {
         format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found")
-    } else if cx.is(missing.kind, PRIORITY_CLASS) {
+    } else if cx.is_kind(missing.kind, PRIORITY_CLASS) {
         format!("no PriorityClass with name {name} was found")
     } else {
         format!("pod rejected: RuntimeClass \"{name}\" not found")
     };
-    cx.name(&format!("pods is forbidden: {cause}"))
+    cx.intern(&format!("pods is forbidden: {cause}"))
 }

@@ -21,18 +21,18 @@ pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
 
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (owner, fields) = pods::workload_to_sync(cx, key)?;
-    let mut active = pods::claim_pods(cx, owner, |_, pod| {
-        is_active(pod) || pods::is_controlled(pod, owner)
+    let mut active_pods = pods::claim_pods(cx, owner, |_, pod| {
+        is_active(pod) || pods::is_controlled_by(pod, owner)
     })?;
-    active.retain(|pod| is_active(pod));
+    active_pods.retain(|pod| is_active(pod));
     let replicas = pods::count_or(&fields["spec"]["replicas"], 1);
-    for _ in (active.len()..replicas).take(pods::BURST_REPLICAS) {
+    for _ in (active_pods.len()..replicas).take(pods::BURST_REPLICAS) {
         pods::create(cx, owner, &fields["spec"]["template"], "");
     }
-    sort_by_key(&mut active, |pod| {
+    sort_by_key(&mut active_pods, |pod| {
         (Reverse(pods::is_healthy(pod)), pod.meta.creation_timestamp)
     });
-    for pod in active.iter().skip(replicas) {
+    for pod in active_pods.iter().skip(replicas) {
         cx.delete(Rule("CTL-4"), pod);
     }
     Some(())

@@ -9,6 +9,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
 
+/// The fields that the startup checks need. See [`fields_read`](crate::controllers::fields_read) for the path syntax.
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (POD, &["status.conditions.reason", "status.containerStatuses!"]),
     (VOLUME, &["spec.hostPath!"]),
@@ -40,16 +41,16 @@ impl StartupBlocker {
     }
 }
 
-/// What keeps a pending pod from becoming ready. Unless the world started from a snapshot, this checks only claims and
-/// nodes, because a scenario file need not define everything that its pods refer to.
+/// What keeps a pending pod from becoming ready. Unless the simulation started from a snapshot, this checks only claims
+/// and nodes, because a scenario file need not define everything that its pods refer to.
 pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {
     if !placement::is_schedulable(cx, pod) {
         return Some(StartupBlocker::Unschedulable);
     }
-    let stalled = &cx.gaps?.stalled;
+    let stalled_pods = &cx.gaps?.stalled;
     let mounts = volumes::mounts(cx, pod);
-    let mounted = mounts.iter().filter_map(|mount| cx.get(mount.claim));
-    let claims: Vec<&Object> = mounted.collect();
+    let mounted_claims = mounts.iter().filter_map(|mount| cx.get(mount.claim));
+    let claims: Vec<&Object> = mounted_claims.collect();
     if let Some(blocker) = storage_blocker(cx, pod, &claims) {
         return Some(blocker);
     }
@@ -58,12 +59,12 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
             return Some(StartupBlocker::ConfigurationMissing);
         }
     }
-    let mut siblings = stalled.get(&controller_of(pod)?.name)?.iter();
+    let mut siblings = stalled_pods.get(&controller_of(pod)?.name)?.iter();
     let sibling = siblings.find(|sibling| pods::have_same_template(cx.cluster, pod, sibling))?;
-    let scheduled = pods::node(sibling) != Name::EMPTY;
+    let scheduled = pods::node_name(sibling) != Name::EMPTY;
     // If the pod in the snapshot was never scheduled, its volume may have been the cause. A replacement with a new
     // claim is therefore assumed to start.
-    let has_new_claim = |claim: &&Object| !cx.is_from_snapshot(claim) && !pods::is_controlled(claim, pod);
+    let has_new_claim = |claim: &&Object| !cx.is_from_snapshot(claim) && !pods::is_controlled_by(claim, pod);
     (scheduled || !claims.iter().any(has_new_claim)).then_some(StartupBlocker::TemplateUnready { scheduled })
 }
 
@@ -108,6 +109,6 @@ fn storage_blocker(
             .iter()
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
     });
-    (has_matching_node && !is_reachable && pods::node(pod) == Name::EMPTY)
+    (has_matching_node && !is_reachable && pods::node_name(pod) == Name::EMPTY)
         .then_some(StartupBlocker::VolumeUnreachable)
 }

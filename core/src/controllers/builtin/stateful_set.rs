@@ -35,7 +35,7 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
     ],
     creates_pods: true,
     keys: |cx, object| {
-        if cx.is(object.kind, CLAIM) || cx.is(object.kind, REVISION) {
+        if cx.is_kind(object.kind, CLAIM) || cx.is_kind(object.kind, REVISION) {
             Vec::new()
         } else {
             pods::keys(cx, object, STATEFUL_SET)
@@ -51,7 +51,7 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
 /// Upstream keeps retrying the creation of a pod whose claim is terminating. Here, the removal of the claim triggers
 /// the retry.
 fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
-    if !cx.is(object.kind, CLAIM) || cx.gone_since(object.key()).is_none() {
+    if !cx.is_kind(object.kind, CLAIM) || cx.gone_since(object.key()).is_none() {
         return pods::adopters(cx, object, STATEFUL_SET);
     }
     let claim_name = cx.text(object.meta.name);
@@ -61,12 +61,12 @@ fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
         .match_indices('-')
         .map(|(index, _)| &claim_name[index + 1..]);
     pod_names
-        .filter(|pod| {
-            key_for(POD, pod)
-                .and_then(|pod| cx.get(pod))
+        .filter(|pod_name| {
+            key_for(POD, pod_name)
+                .and_then(|pod_key| cx.get(pod_key))
                 .is_none_or(|pod| !cx.is_from_snapshot(pod))
         })
-        .filter_map(|pod| key_for(STATEFUL_SET, pod.rsplit_once('-')?.0))
+        .filter_map(|pod_name| key_for(STATEFUL_SET, pod_name.rsplit_once('-')?.0))
         .collect()
 }
 
@@ -121,36 +121,40 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (set, fields) = pods::workload_to_sync(cx, key)?;
     let spec = &fields["spec"];
     let [current_revision, update_revision] = revisions(cx, set, &fields["status"])?;
-    let owned = pods::claim_pods(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
-    let owned: SortedMap<usize, &Object> = owned
+    let owned_pods = pods::claim_pods(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
+    let pods_by_ordinal: SortedMap<usize, &Object> = owned_pods
         .into_iter()
         .filter_map(|pod| Some((ordinal(cx, set, pod)?, pod)))
         .collect();
     let start = pods::count_or(&spec["ordinals"]["start"], 0);
     let desired_ordinals = start..start + pods::count_or(&spec["replicas"], 1);
     let partition = start + pods::count_or(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
-    let ordered = spec["podManagementPolicy"] != "Parallel";
+    let is_ordered = spec["podManagementPolicy"] != "Parallel";
     let delete_surplus = |cx: &mut ReconcileContext<'_>| {
-        let surplus = owned
+        let surplus = pods_by_ordinal
             .iter()
             .rev()
             .filter(|(ordinal, _)| !desired_ordinals.contains(ordinal));
         for (&ordinal, pod) in surplus {
             update_claim_owners(cx, set, spec, ordinal, pod, true);
             cx.delete(Rule("CTL-4"), pod);
-            if ordered {
+            if is_ordered {
                 return None;
             }
         }
         Some(())
     };
-    let deletes_first = !ordered && FixedSwitch::StatefulsetParallelDeletesFirst.is_on_in(cx.cluster.minor);
+    let deletes_first =
+        !is_ordered && FixedSwitch::StatefulsetParallelDeletesFirst.is_on_in(cx.cluster.minor);
 
     if deletes_first {
         delete_surplus(cx)?;
     }
-    for ordinal in desired_ordinals.clone().take(owned.len() + pods::BURST_REPLICAS) {
-        let pod = owned.get(&ordinal).copied();
+    for ordinal in desired_ordinals
+        .clone()
+        .take(pods_by_ordinal.len() + pods::BURST_REPLICAS)
+    {
+        let pod = pods_by_ordinal.get(&ordinal).copied();
         match pod {
             None => {
                 create_pod(
@@ -172,7 +176,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             Some(pod) if cx.is_from_snapshot(pod) => {}
             Some(pod) => update_claim_owners(cx, set, spec, ordinal, pod, false),
         }
-        if ordered && !pod.is_some_and(pods::is_healthy) {
+        if is_ordered && !pod.is_some_and(pods::is_healthy) {
             return None;
         }
     }
@@ -183,7 +187,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         return None;
     }
     for ordinal in (partition..desired_ordinals.end).rev() {
-        let pod = owned.get(&ordinal)?;
+        let pod = pods_by_ordinal.get(&ordinal)?;
         if cx.label(pod, pods::REVISION_LABEL) != Some(&update_revision) {
             cx.delete(Rule("CTL-5"), pod);
             break;
@@ -225,16 +229,16 @@ fn create_claims(
     ordinal: usize,
 ) -> Option<Vec<Value>> {
     let owner = Some(set).filter(|_| spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete");
-    let mut mounts = Vec::new();
+    let mut pod_volumes = Vec::new();
     for (key, template) in claims(cx, set, spec, ordinal) {
         if cx.gone_since(key).is_some() {
             volumes::create_claim(cx, key, template, owner);
         } else if cx.get(key).is_some_and(|claim| claim.meta.is_deleting()) {
             return None;
         }
-        mounts.push(json!({ "persistentVolumeClaim": { "claimName": cx.text(key.name) } }));
+        pod_volumes.push(json!({ "persistentVolumeClaim": { "claimName": cx.text(key.name) } }));
     }
-    Some(mounts)
+    Some(pod_volumes)
 }
 
 fn create_pod(
@@ -244,14 +248,14 @@ fn create_pod(
     ordinal: usize,
     revision: &str,
 ) -> Option<()> {
-    let mut mounts = create_claims(cx, set, spec, ordinal)?;
+    let mut pod_volumes = create_claims(cx, set, spec, ordinal)?;
     let mut template = spec["template"].clone();
-    mounts.extend_from_slice(items(&template["spec"]["volumes"]));
+    pod_volumes.extend_from_slice(items(&template["spec"]["volumes"]));
     let name = format!("{}-{ordinal}", cx.text(set.meta.name));
     let labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
     merge_fields(
         &mut template,
-        &json!({ "metadata": { "labels": labels }, "spec": { "volumes": mounts } }),
+        &json!({ "metadata": { "labels": labels }, "spec": { "volumes": pod_volumes } }),
     );
     pods::create(cx, set, &template, &ordinal.to_string())
 }
@@ -273,7 +277,7 @@ fn update_claim_owners(
         Some(set).filter(|_| policy["whenDeleted"] == "Delete")
     };
     for (key, _) in claims(cx, set, spec, ordinal) {
-        let Some(claim) = cx.active(key) else { continue };
+        let Some(claim) = cx.get_active(key) else { continue };
         let mut references = claim.meta.owner_references.to_vec();
         references.retain(|reference| reference.uid != set.meta.uid && reference.uid != pod.meta.uid);
         if references

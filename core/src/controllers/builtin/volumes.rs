@@ -41,7 +41,7 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
     name: "pv-protection",
     reads: &[(VOLUME, &["status.phase"])],
     finalizers: &[VOLUME_FINALIZER],
-    keys: |cx, object| Vec::from_iter(cx.is(object.kind, VOLUME).then(|| object.key())),
+    keys: |cx, object| Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key())),
     sync: |cx, key| {
         let volume = protect_or_get_terminating(cx, key, VOLUME_FINALIZER)?;
         let fields = cx.fields(volume);
@@ -59,7 +59,7 @@ pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
     name: "ephemeral-volume",
     keys: |cx, object| Vec::from_iter(cx.self_or_controller(object, POD)),
     sync: |cx, key| {
-        let pod = cx.active(key)?;
+        let pod = cx.get_active(key)?;
         for Mount { claim, template } in mounts(cx, pod) {
             let is_missing =
                 cx.gone_since(claim).is_some() || cx.get(claim).is_none() && !cx.is_from_snapshot(pod);
@@ -104,7 +104,7 @@ pub(crate) fn mounts(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec<Mount> 
 
 /// Maps a claim to itself and a pod to its claims.
 pub(super) fn claim_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
-    let own_key = cx.is(object.kind, CLAIM).then(|| object.key());
+    let own_key = cx.is_kind(object.kind, CLAIM).then(|| object.key());
     mounts(cx, object)
         .iter()
         .map(|mount| mount.claim)
@@ -114,7 +114,7 @@ pub(super) fn claim_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<
 
 /// Whether this is a pod whose volumes the snapshot does not show.
 pub(crate) fn has_unknown_volumes(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
-    cx.is(object.kind, POD) && cx.fields(object)["spec"].is_null() && cx.is_from_snapshot(object)
+    cx.is_kind(object.kind, POD) && cx.fields(object)["spec"].is_null() && cx.is_from_snapshot(object)
 }
 
 /// Creates a claim, with the finalizer that admission adds.
@@ -125,7 +125,7 @@ pub(super) fn create_claim(
     owner: Option<&Object>,
 ) {
     let mut claim = cx.new_object(key, template);
-    claim.meta.finalizers = List::from_iter([cx.name(CLAIM_FINALIZER)]);
+    claim.meta.finalizers = List::from_iter([cx.intern(CLAIM_FINALIZER)]);
     claim.meta.owner_references = List::from_iter(owner.map(|owner| controller_reference(cx.cluster, owner)));
     cx.create(Rule("CTL-12"), claim, template);
 }
@@ -178,7 +178,7 @@ pub(crate) fn pod_uses_claim(cx: &mut ReconcileContext<'_>, pod: &Object, claim:
     let is_shut_down = pod.meta.is_deleting() && pod.meta.deletion_grace_period_s == Some(0);
     let is_in_use = |mount: &Mount| {
         mount.claim == claim.key()
-            && (mount.template.is_none() || !is_shut_down && pods::is_controlled(claim, pod))
+            && (mount.template.is_none() || !is_shut_down && pods::is_controlled_by(claim, pod))
     };
-    pods::node(pod) != Name::EMPTY && mounts(cx, pod).iter().any(is_in_use)
+    pods::node_name(pod) != Name::EMPTY && mounts(cx, pod).iter().any(is_in_use)
 }

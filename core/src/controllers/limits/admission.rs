@@ -1,6 +1,6 @@
 //! Checks for admission control that may reject a deletion or a replacement pod.
 
-use super::{Changes, Disruption};
+use super::{Changes, DisruptedWorkload};
 use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, select, text};
 use crate::controllers::{placement, pods};
 use crate::hash::Quantity;
@@ -21,8 +21,8 @@ pub(super) const QUOTA: GroupKind = ("", "ResourceQuota");
 #[doc(hidden)]
 pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: KindId) -> bool {
     let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
-    let rule_includes = |list: &str, expected: &str| {
-        let mut values = items(&rule[list]).iter();
+    let rule_includes = |field_name: &str, expected: &str| {
+        let mut values = items(&rule[field_name]).iter();
         values.any(|value| ["*", "*/*", expected].contains(&text(value)))
     };
     let versions = kind.versions.iter();
@@ -47,7 +47,7 @@ pub(super) fn webhook_may_reject(
     configuration: &Object,
 ) -> bool {
     let fields = cx.fields(configuration);
-    let is_validating = cx.is(configuration.kind, VALIDATING);
+    let is_validating = cx.is_kind(configuration.kind, VALIDATING);
     items(&fields["webhooks"]).iter().any(|webhook| {
         let rules = &webhook["rules"];
         let intercepts = |cx: &mut ReconcileContext<'_>, operation, object: &Object| {
@@ -55,15 +55,15 @@ pub(super) fn webhook_may_reject(
         };
         // Match the webhook's rules first. Checking whether the webhook is down is slower, because it lists all pods in
         // the namespace of the webhook's Service.
-        let mut cached_result = None;
+        let mut cached_fails_closed = None;
         let mut fails_closed = |cx: &mut ReconcileContext<'_>| {
-            *cached_result
+            *cached_fails_closed
                 .get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_webhook_down(cx, webhook))
         };
         changes.deleted.iter().any(|object| {
             intercepts(cx, "DELETE", object)
                 || !object.meta.finalizers.is_empty() && intercepts(cx, "UPDATE", object) && fails_closed(cx)
-        }) || changes.disrupted.values().any(|workload| {
+        }) || changes.disrupted_workloads.values().any(|workload| {
             workload
                 .replacement
                 .is_some_and(|pod| intercepts(cx, "CREATE", pod))
@@ -113,12 +113,12 @@ pub(super) fn policy_may_reject(
     let Some(policy) = policy.and_then(|key| cx.get(key)).filter(|_| denies) else {
         return false;
     };
-    let (constraints, resources) = (
+    let (constraints, match_resources) = (
         &cx.fields(policy)["spec"]["matchConstraints"],
         &spec["matchResources"],
     );
     let mut matches = |operation, object: &Object| {
-        [constraints, resources].iter().all(|matcher| {
+        [constraints, match_resources].iter().all(|matcher| {
             let rules = &matcher["resourceRules"];
             (items(rules).is_empty() || any_rule_matches(cx, rules, operation, object))
                 && !any_rule_matches(cx, &matcher["excludeResourceRules"], operation, object)
@@ -126,7 +126,7 @@ pub(super) fn policy_may_reject(
         })
     };
     changes.deleted.iter().any(|object| matches("DELETE", object))
-        || changes.disrupted.values().any(|workload| {
+        || changes.disrupted_workloads.values().any(|workload| {
             workload.predates(binding) && workload.replacement.is_some_and(|pod| matches("CREATE", pod))
         })
 }
@@ -158,7 +158,10 @@ pub(super) fn quota_may_reject(cx: &mut ReconcileContext<'_>, changes: &Changes<
 
 /// Whether the workload's template shows a common violation of the Pod Security Standard that its namespace enforces.
 /// Such a workload can have running pods, if they were created before the namespace's `enforce` label was set.
-pub(super) fn may_violate_pod_security(cx: &mut ReconcileContext<'_>, workload: &Disruption<'_>) -> bool {
+pub(super) fn may_violate_pod_security(
+    cx: &mut ReconcileContext<'_>,
+    workload: &DisruptedWorkload<'_>,
+) -> bool {
     let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
     let is_set = |path| select(spec, path).into_iter().any(|value| value != false);
     let privileged_fields = [
@@ -202,7 +205,7 @@ fn selectors_match(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Obje
 
 /// The Namespace that contains `object`, or `object` itself if it is a Namespace.
 fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
-    let name = if cx.is(object.kind, NAMESPACE) {
+    let name = if cx.is_kind(object.kind, NAMESPACE) {
         object.meta.name
     } else {
         object.meta.namespace

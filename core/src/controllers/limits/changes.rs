@@ -10,17 +10,18 @@ use alloc::vec::Vec;
 /// The objects that a deletion touched.
 #[derive(Default)]
 pub(crate) struct Changes<'a> {
+    /// The objects whose deletion was requested.
     pub(crate) targets: &'a [ObjectKey],
     /// The initial state of each object that is deleted or terminating.
     pub(crate) deleted: Vec<&'a Object>,
     /// The objects in `deleted` that are not re-created under the same name.
     pub(crate) removed: Vec<&'a Object>,
     /// The workloads that remain, although one of their pods is deleted.
-    pub(crate) disrupted: Map<ObjectKey, Disruption<'a>>,
+    pub(crate) disrupted_workloads: Map<ObjectKey, DisruptedWorkload<'a>>,
 }
 
 /// A workload that remains, although some of its pods are deleted.
-pub(crate) struct Disruption<'a> {
+pub(crate) struct DisruptedWorkload<'a> {
     pub(crate) object: &'a Object,
     /// The oldest of the deleted pods.
     pub(crate) oldest_pod: &'a Object,
@@ -50,11 +51,13 @@ impl<'a> Changes<'a> {
             changes.deleted.push(object);
             changes
                 .removed
-                .extend(cx.active(object.key()).is_none().then_some(object));
+                .extend(cx.get_active(object.key()).is_none().then_some(object));
             changes.add_deleted_pod(cx, object);
         }
         for pod in created {
-            if let Some(workload) = workload_of(cx, pod).and_then(|key| changes.disrupted.get_mut(&key)) {
+            if let Some(workload) =
+                workload_of(cx, pod).and_then(|key| changes.disrupted_workloads.get_mut(&key))
+            {
                 workload.replacement = Some(pod);
             }
         }
@@ -62,8 +65,11 @@ impl<'a> Changes<'a> {
     }
 
     /// The workloads of a namespace that get a new pod, or would if they were simulated.
-    pub(super) fn workloads_replacing_pods(&self, namespace: Name) -> impl Iterator<Item = &Disruption<'a>> {
-        self.disrupted.values().filter(move |workload| {
+    pub(super) fn workloads_replacing_pods(
+        &self,
+        namespace: Name,
+    ) -> impl Iterator<Item = &DisruptedWorkload<'a>> {
+        self.disrupted_workloads.values().filter(move |workload| {
             workload.object.meta.namespace == namespace
                 && (workload.replacement.is_some() || workload.is_incomplete)
         })
@@ -72,13 +78,13 @@ impl<'a> Changes<'a> {
     fn add_deleted_pod<'s: 'a>(&mut self, cx: &ReconcileContext<'s>, pod: &'a Object) -> Option<()> {
         let key = workload_of(cx, pod).filter(|_| !pods::phase(pod).is_finished())?;
         // A Job that fails can be deleted as a result, by its TTL or its CronJob.
-        let object = if cx.is(key.kind, JOB) {
+        let object = if cx.is_kind(key.kind, JOB) {
             cx.last_known(key)
         } else {
-            cx.active(key)
+            cx.get_active(key)
         };
         let object = object.filter(|_| !cx.is_terminating(key.namespace))?;
-        let workload = self.disrupted.entry(key).or_insert(Disruption {
+        let workload = self.disrupted_workloads.entry(key).or_insert(DisruptedWorkload {
             object,
             oldest_pod: pod,
             pod_on_removed_node: None,
@@ -92,13 +98,13 @@ impl<'a> Changes<'a> {
             workload.oldest_pod = pod;
         }
         workload.loses_ready_pod |= pods::is_healthy(pod);
-        cx.gone_since(cx.key(NODE, Name::EMPTY, pods::node(pod))?)?;
+        cx.gone_since(cx.key(NODE, Name::EMPTY, pods::node_name(pod))?)?;
         workload.pod_on_removed_node = Some(pod);
         Some(())
     }
 }
 
-impl Disruption<'_> {
+impl DisruptedWorkload<'_> {
     /// Whether a deleted pod was created before `policy`, and so was never checked against it.
     pub(super) fn predates(&self, policy: &Object) -> bool {
         let created_at = self.oldest_pod.meta.creation_timestamp;

@@ -9,7 +9,7 @@ mod changes;
 mod recreation;
 
 pub use admission::rule_matches;
-pub(crate) use changes::{Changes, Disruption, workload_of};
+pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
 
 use super::reconcile::{ReconcileContext, kinds::*, select, text};
 use crate::object::{Object, ObjectKey};
@@ -40,7 +40,7 @@ enum Check {
     /// Tests each object that is deleted and not re-created.
     Removed(fn(&mut ReconcileContext<'_>, &Object) -> bool),
     /// Tests each workload that gets a new pod.
-    Replaced(fn(&mut ReconcileContext<'_>, &Disruption<'_>) -> bool),
+    Replaced(fn(&mut ReconcileContext<'_>, &DisruptedWorkload<'_>) -> bool),
     /// Tests each object of these kinds that remains.
     Remaining(
         &'static [GroupKind],
@@ -90,10 +90,10 @@ pub static LIMITS: &[Limit] = &[
         "limit-range",
         "LimitRange",
         "plugin/pkg/admission/limitranger",
-        Check::Remaining(&[("", "LimitRange")], |_, changes, range| {
+        Check::Remaining(&[("", "LimitRange")], |_, changes, limit_range| {
             changes
-                .workloads_replacing_pods(range.meta.namespace)
-                .any(|workload| workload.predates(range))
+                .workloads_replacing_pods(limit_range.meta.namespace)
+                .any(|workload| workload.predates(limit_range))
         }),
     ),
     limit(
@@ -107,7 +107,7 @@ pub static LIMITS: &[Limit] = &[
         "PriorityClass `system-*`",
         "pkg/registry/scheduling/priorityclass",
         Check::Removed(|cx, object| {
-            cx.is(object.kind, super::references::PRIORITY_CLASS)
+            cx.is_kind(object.kind, super::references::PRIORITY_CLASS)
                 && cx.text(object.meta.name).starts_with("system-")
         }),
     ),
@@ -117,8 +117,9 @@ pub static LIMITS: &[Limit] = &[
         "pkg/scheduler/framework/plugins/noderesources",
         Check::Replaced(|cx, workload| {
             let pod_fields = workload.pod_on_removed_node.map(|pod| cx.initial_fields(pod));
-            pod_fields
-                .is_some_and(|pod| matches!(text(&pod["status"]["qosClass"]), "Burstable" | "Guaranteed"))
+            pod_fields.is_some_and(|fields| {
+                matches!(text(&fields["status"]["qosClass"]), "Burstable" | "Guaranteed")
+            })
         }),
     ),
     limit(
@@ -170,7 +171,7 @@ pub static LIMITS: &[Limit] = &[
         "pkg/controller/job",
         Check::Search(|cx, changes| {
             let jobs = changes
-                .disrupted
+                .disrupted_workloads
                 .values()
                 .map(|workload| workload.object)
                 .filter(|job| {
@@ -178,7 +179,7 @@ pub static LIMITS: &[Limit] = &[
                     // if its status changed before it was deleted.
                     let fields = cx.fields(job);
                     !select(&fields, "spec.podFailurePolicy.rules.onExitCodes").is_empty()
-                        && (cx.active(job.key()).is_some() || fields != cx.initial_fields(job))
+                        && (cx.get_active(job.key()).is_some() || fields != cx.initial_fields(job))
                 });
             jobs.map(Object::key).collect()
         }),
@@ -195,7 +196,7 @@ pub static LIMITS: &[Limit] = &[
         "pkg/controller/{deployment,replicaset,statefulset,daemon,job}",
         Check::Search(|_, changes| {
             let incomplete = changes
-                .disrupted
+                .disrupted_workloads
                 .values()
                 .filter(|workload| workload.is_incomplete);
             incomplete.map(|workload| workload.object.key()).collect()
@@ -255,14 +256,14 @@ pub static LIMITS: &[Limit] = &[
             let kinds = ["VolumeSnapshot", "VolumeSnapshotContent"];
             kinds
                 .iter()
-                .any(|kind| cx.is(object.kind, ("snapshot.storage.k8s.io", kind)))
+                .any(|kind| cx.is_kind(object.kind, ("snapshot.storage.k8s.io", kind)))
         }),
     ),
     limit(
         "storage-driver",
         "CSIDriver",
         "pkg/volume/csi",
-        Check::Removed(|cx, object| cx.is(object.kind, ("storage.k8s.io", "CSIDriver"))),
+        Check::Removed(|cx, object| cx.is_kind(object.kind, ("storage.k8s.io", "CSIDriver"))),
     ),
     limit(
         "permissions",
@@ -274,23 +275,23 @@ pub static LIMITS: &[Limit] = &[
             let is_subject = |object: &&Object| {
                 [SERVICE_ACCOUNT, POD, NAMESPACE]
                     .iter()
-                    .any(|kind| cx.is(object.kind, *kind))
+                    .any(|kind| cx.is_kind(object.kind, *kind))
             };
-            let roles = changes
+            let rbac_objects = changes
                 .removed
                 .iter()
                 .filter(|object| cx.text(cx.cluster.kinds.get(object.kind).group) == RBAC_GROUP);
-            let roles: Vec<ObjectKey> = roles.map(|object| object.key()).collect();
-            if roles.is_empty() || changes.removed.iter().any(is_subject) {
+            let rbac_keys: Vec<ObjectKey> = rbac_objects.map(|object| object.key()).collect();
+            if rbac_keys.is_empty() || changes.removed.iter().any(is_subject) {
                 Vec::new()
             } else {
-                roles
+                rbac_keys
             }
         }),
     ),
 ];
 
-/// The fields of a pod template that the checks read.
+/// The fields of a pod template that the checks read. See [`fields_read`](super::fields_read) for the path syntax.
 const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
     "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
@@ -348,7 +349,7 @@ pub(crate) fn relevant_limits(
                 .for_each(|object| add(object, test(cx, object))),
             Check::Replaced(test) => {
                 for workload in changes
-                    .disrupted
+                    .disrupted_workloads
                     .values()
                     .filter(|workload| workload.replacement.is_some())
                 {

@@ -28,7 +28,7 @@ const API_SERVER_OBJECTS: &[[&str; 3]] = &[
 /// Whether the deleted object was a running Job whose CronJob has `concurrencyPolicy: Forbid`, so that its deletion
 /// lets the CronJob start another Job.
 pub(super) fn unblocks_schedule(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
-    cx.is(object.kind, JOB)
+    cx.is_kind(object.kind, JOB)
         && live_controller(cx, object)
             .is_some_and(|owner| cx.fields(owner)["spec"]["concurrencyPolicy"] == "Forbid")
         && !job::is_finished(&cx.initial_fields(object))
@@ -38,29 +38,29 @@ pub(super) fn unblocks_schedule(cx: &mut ReconcileContext<'_>, object: &Object) 
 pub(super) fn has_other_controller(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     live_controller(cx, object).is_some_and(|owner| {
         cx.cluster.kinds.get(owner.kind).custom
-            || cx.is(owner.kind, ("", "Endpoints"))
-            || cx.is(owner.kind, JOB) && job::is_external(&cx.fields(owner))
+            || cx.is_kind(owner.kind, ("", "Endpoints"))
+            || cx.is_kind(owner.kind, JOB) && job::is_external(&cx.fields(owner))
     })
 }
 
 /// Whether the object is the mirror pod or the Lease of a Node that remains.
 pub(super) fn belongs_to_kubelet(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     if object.meta.namespace == Name::NODE_LEASE_NAMESPACE
-        && cx.is(object.kind, ("coordination.k8s.io", "Lease"))
+        && cx.is_kind(object.kind, ("coordination.k8s.io", "Lease"))
     {
         return cx
             .key(NODE, Name::EMPTY, object.meta.name)
-            .and_then(|node| cx.active(node))
+            .and_then(|node| cx.get_active(node))
             .is_some();
     }
     matches!(object.facts, Facts::Pod(_))
-        && live_controller(cx, object).is_some_and(|owner| cx.is(owner.kind, NODE))
+        && live_controller(cx, object).is_some_and(|owner| cx.is_kind(owner.kind, NODE))
 }
 
 pub(super) fn belongs_to_api_server(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     if let Facts::IpAddress(address) = object.facts {
         let service = cx.key(SERVICE, address.parent_namespace, address.parent_name);
-        return service.and_then(|service| cx.active(service)).is_some();
+        return service.and_then(|service| cx.get_active(service)).is_some();
     }
     let kind = cx.cluster.kinds.get(object.kind);
     let identity = [kind.kind, object.meta.namespace, object.meta.name].map(|name| cx.text(name));
@@ -73,7 +73,7 @@ pub(super) fn belongs_to_api_server(cx: &mut ReconcileContext<'_>, object: &Obje
 
 /// The targets of the deletion that a Flux Kustomization or a self-healing Argo CD Application applies again.
 pub(super) fn reapplied_targets(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
-    let mut self_healing = crate::Set::default();
+    let mut self_healed_keys = crate::Set::default();
     for application in cx
         .list(APPLICATION, None)
         .filter(|application| !application.meta.is_deleting())
@@ -81,24 +81,26 @@ pub(super) fn reapplied_targets(cx: &mut ReconcileContext<'_>, changes: &Changes
         let fields = cx.fields(application);
         if fields["spec"]["syncPolicy"]["automated"]["selfHeal"] == true {
             for resource in items(&fields["status"]["resources"]) {
-                self_healing
+                self_healed_keys
                     .extend(cx.referenced_key((text(&resource["group"]), text(&resource["kind"])), resource));
             }
         }
     }
     let is_reapplied = |key: &ObjectKey| {
-        cx.active(*key).is_none()
-            && (self_healing.contains(key) || is_applied_by_flux(cx, *key) == Some(true))
+        cx.get_active(*key).is_none()
+            && (self_healed_keys.contains(key) || is_applied_by_flux(cx, *key) == Some(true))
     };
     changes.targets.iter().copied().filter(is_reapplied).collect()
 }
 
+/// Whether a Flux Kustomization applies the object again. A Kustomization that is not in the snapshot is assumed to do
+/// so. Returns `None` if the object is unknown or lacks Flux's labels.
 fn is_applied_by_flux(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<bool> {
     let object = cx.last_known(key)?;
-    let label = |key| cx.cluster.names.find(cx.label(object, key)?);
+    let label_value = |key| cx.cluster.names.find(cx.label(object, key)?);
     let (namespace, name) = (
-        label("kustomize.toolkit.fluxcd.io/namespace")?,
-        label("kustomize.toolkit.fluxcd.io/name")?,
+        label_value("kustomize.toolkit.fluxcd.io/namespace")?,
+        label_value("kustomize.toolkit.fluxcd.io/name")?,
     );
     let Some(owner) = cx
         .key(KUSTOMIZATION, namespace, name)
@@ -106,7 +108,7 @@ fn is_applied_by_flux(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<b
     else {
         return Some(true);
     };
-    Some(cx.active(owner.key()).is_some() && cx.fields(owner)["spec"]["suspend"] != true)
+    Some(cx.get_active(owner.key()).is_some() && cx.fields(owner)["spec"]["suspend"] != true)
 }
 
 /// The object's controller, in its namespace or cluster-scoped. `None` if the controller or the object's
@@ -119,7 +121,7 @@ fn live_controller<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a
     } else {
         Name::EMPTY
     };
-    cx.active(ObjectKey {
+    cx.get_active(ObjectKey {
         kind,
         namespace,
         name: owner.name,

@@ -33,9 +33,9 @@ pub(super) type Task = (usize, ObjectKey);
 pub(super) struct Cache {
     pub(super) entries: Map<ObjectKey, Entry>,
     /// Keys by kind and namespace.
-    pub(super) lists: Map<KindId, Map<Name, Vec<ObjectKey>>>,
+    pub(super) keys_by_kind: Map<KindId, Map<Name, Vec<ObjectKey>>>,
     /// For each task, the objects that the task's reconciler maps to the task's key, except the object that has that
-    /// key. Element 0 has the existing objects, and element 1 the deleted ones.
+    /// key. `related[0]` indexes the existing objects, and `related[1]` the deleted ones.
     pub(super) related: [Map<Task, Set<ObjectKey>>; 2],
 }
 
@@ -57,7 +57,7 @@ impl Cache {
         let key = entry.object.key();
         let previous = self.entries.insert(key, entry);
         if previous.is_none() {
-            self.lists
+            self.keys_by_kind
                 .entry(key.kind)
                 .or_default()
                 .entry(key.namespace)

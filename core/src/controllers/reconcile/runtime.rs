@@ -24,10 +24,10 @@ use serde_json::Value;
 pub(crate) struct Reconcilers {
     /// Each running reconciler, with the id that identifies it in actions and digests.
     running: Vec<(&'static Reconciler, Name)>,
-    /// What the snapshot lacks. `None` if the world did not start from a snapshot.
+    /// What the snapshot lacks. `None` if the simulation did not start from a snapshot.
     pub(crate) gaps: Option<Arc<Gaps>>,
     /// The UIDs of the objects whose finalizers no operator will remove.
-    abandoned: Set<Name>,
+    abandoned_uids: Set<Name>,
     /// See [`ReconcileContext::argo_tracked_objects`].
     argo_tracked_objects: Option<Map<Name, Vec<ObjectKey>>>,
     /// The ids of the kinds that are looked up for every write of a pod.
@@ -50,7 +50,7 @@ pub(crate) struct Reconcilers {
 
 impl Reconcilers {
     pub(crate) fn new(config: &Config, cluster: &mut Cluster) -> Self {
-        let frequent = [
+        let frequent_kinds = [
             POD,
             NODE,
             SERVICE,
@@ -61,11 +61,11 @@ impl Reconcilers {
             REPLICATION_CONTROLLER,
             ATTACHMENT,
         ];
-        let frequent = frequent
+        let frequent_kinds = frequent_kinds
             .into_iter()
             .filter_map(|kind| Some((kind, cluster.kind_named(kind)?)));
         let mut reconcilers = Reconcilers {
-            frequent_kinds: frequent.collect(),
+            frequent_kinds: frequent_kinds.collect(),
             gaps: config.is_snapshot().then(Arc::default),
             ..Self::default()
         };
@@ -79,7 +79,7 @@ impl Reconcilers {
         reconcilers
     }
 
-    /// Whether the cache is maintained: a reconciler runs, or the world started from a snapshot.
+    /// Whether the cache is maintained: a reconciler runs, or the simulation started from a snapshot.
     pub(crate) fn is_enabled(&self) -> bool {
         !self.running.is_empty() || self.gaps.is_some()
     }
@@ -94,35 +94,39 @@ impl Reconcilers {
             .push((reconciler, cluster.reconciler_id(reconciler.name)));
     }
 
-    /// Starts the stand-in for operators, which finalizes every object except the `abandoned` ones.
-    pub(crate) fn start_operators(&mut self, abandoned: Set<Name>, cx: &mut Context<'_>) {
-        self.abandoned = abandoned;
+    /// Starts the reconciler that simulates operators. It finalizes every object except those in `abandoned_uids`.
+    pub(crate) fn start_operators(&mut self, abandoned_uids: Set<Name>, cx: &mut Context<'_>) {
+        self.abandoned_uids = abandoned_uids;
         self.start(&operators::OPERATORS, cx.cluster);
-        let deleting = self
+        let terminating_entries = self
             .cache
             .entries
             .values()
             .filter(|entry| entry.deleted_at.is_none() && entry.object.meta.is_deleting());
-        for entry in deleting.cloned().collect::<Vec<Entry>>() {
+        for entry in terminating_entries.cloned().collect::<Vec<Entry>>() {
             self.store(entry, true, cx);
         }
         self.schedule(cx);
     }
 
     /// Returns a view of the cache for the reconciler with this index in `running`.
-    pub(crate) fn view<'a>(&'a mut self, reconciler: usize, cx: &'a mut Context<'_>) -> ReconcileContext<'a> {
+    pub(crate) fn view<'a>(
+        &'a mut self,
+        reconciler_index: usize,
+        cx: &'a mut Context<'_>,
+    ) -> ReconcileContext<'a> {
         ReconcileContext {
             cluster: cx.cluster,
             now: cx.now,
             gaps: self.gaps.as_deref(),
-            abandoned: &self.abandoned,
+            abandoned_uids: &self.abandoned_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
             plan: Plan::default(),
             cache: &self.cache,
             frequent_kinds: &self.frequent_kinds,
             parsed_fields: &mut self.parsed_fields,
             running: &self.running,
-            reconciler,
+            reconciler_index,
         }
     }
 
@@ -131,15 +135,15 @@ impl Reconcilers {
     fn tasks_for(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
         let mut tasks = Vec::new();
         let mut view = self.view(0, cx);
-        for (position, (reconciler, _)) in view.running.iter().enumerate() {
+        for (reconciler_index, (reconciler, _)) in view.running.iter().enumerate() {
             let keys_for = if fan_out {
                 reconciler.fan_out
             } else {
                 reconciler.keys
             };
-            view.reconciler = position;
+            view.reconciler_index = reconciler_index;
             for key in keys_for(&mut view, object) {
-                tasks.push((position, key));
+                tasks.push((reconciler_index, key));
             }
         }
         tasks
@@ -149,6 +153,7 @@ impl Reconcilers {
     /// affects to `dirty`.
     fn store(&mut self, entry: Entry, notify: bool, cx: &mut Context<'_>) {
         let (object, key) = (entry.object.clone(), entry.object.key());
+        // `Cache::related` has one map for existing objects (index 0) and one for deleted objects (index 1).
         let new_index = usize::from(entry.deleted_at.is_some());
         let previous = Arc::make_mut(&mut self.cache).insert(entry);
         let old_index = previous
@@ -159,8 +164,8 @@ impl Reconcilers {
         let tasks_unchanged = *old_tasks == *new_tasks;
         if notify {
             let fan_out_tasks = self.tasks_for(&object, true, cx);
-            let added = if tasks_unchanged { &[][..] } else { &new_tasks };
-            for task in old_tasks.iter().chain(added).chain(&fan_out_tasks) {
+            let added_tasks = if tasks_unchanged { &[][..] } else { &new_tasks };
+            for task in old_tasks.iter().chain(added_tasks).chain(&fan_out_tasks) {
                 self.dirty.insert(*task);
             }
         }
@@ -204,17 +209,17 @@ impl Reconcilers {
             name: owner.name,
             ..object.key()
         })?);
-        if view.is(object.kind, POD) {
-            return Some(view.name(&fields["spec"]["template"].to_string()));
+        if view.is_kind(object.kind, POD) {
+            return Some(view.intern(&fields["spec"]["template"].to_string()));
         }
-        view.is(object.kind, REPLICA_SET)
-            .then(|| view.name(&fields.to_string()))
+        view.is_kind(object.kind, REPLICA_SET)
+            .then(|| view.intern(&fields.to_string()))
     }
 
     /// Runs the sync of a task, and returns its requests without sending them.
-    fn plan(&mut self, (position, key): Task, cx: &mut Context<'_>) -> Plan {
-        let sync = self.running[position].0.sync;
-        let mut view = self.view(position, cx);
+    fn plan(&mut self, (reconciler_index, key): Task, cx: &mut Context<'_>) -> Plan {
+        let sync = self.running[reconciler_index].0.sync;
+        let mut view = self.view(reconciler_index, cx);
         sync(&mut view, key);
         view.plan
     }
@@ -255,8 +260,8 @@ impl Reconcilers {
     }
 
     fn requeue(&mut self, task: Task, due: Option<Time>) {
-        if let Some(slot) = self.queued.remove(&task) {
-            self.queue.remove(&slot);
+        if let Some(queue_key) = self.queued.remove(&task) {
+            self.queue.remove(&queue_key);
         }
         if let Some(due) = due {
             self.sequence += 1;
@@ -282,8 +287,8 @@ impl Reconcilers {
         self.queued.get(&task).filter(|(due, _)| *due <= cx.now)?;
         let plan = self.plan(task, cx);
         self.requeue(task, plan.requeue_at);
-        let subject = self.cache.entries.get(&key).map(|entry| entry.object.clone());
-        Some((self.running[task.0].0.actor, plan, subject))
+        let synced_object = self.cache.entries.get(&key).map(|entry| entry.object.clone());
+        Some((self.running[task.0].0.actor, plan, synced_object))
     }
 
     /// What keeps this pod from becoming ready.
@@ -319,6 +324,7 @@ impl Reconcilers {
         }
     }
 
+    /// Adds the changed fields and the queue to a digest. Pauses whenever `pace` has used up its work budget.
     pub(crate) async fn digest(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
         if self.running.is_empty() {
             return;
@@ -334,9 +340,9 @@ impl Reconcilers {
                 digester.name(&cluster.names, entry.fields);
             }
         }
-        for ((due, _), (position, key)) in &self.queue {
+        for ((due, _), (reconciler_index, key)) in &self.queue {
             digester.signed(due.0);
-            digester.name(&cluster.names, self.running[*position].1);
+            digester.name(&cluster.names, self.running[*reconciler_index].1);
             digester.key(cluster, key);
         }
     }
@@ -375,7 +381,7 @@ impl Controller for Reconcilers {
             .take(limit)
             .take_while(|((due, _), _)| *due <= now);
         due_tasks
-            .map(|(_, &(position, key))| Action::sync(self.running[position].1, key))
+            .map(|(_, &(reconciler_index, key))| Action::sync(self.running[reconciler_index].1, key))
             .collect()
     }
 

@@ -17,10 +17,10 @@ use serde_json::Value;
 pub(crate) struct ReconcileContext<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) now: Time,
-    /// What the snapshot (a dump of a running cluster) lacks. `None` if the world did not start from a snapshot.
+    /// What the snapshot (a dump of a running cluster) lacks. `None` if the simulation did not start from a snapshot.
     pub(crate) gaps: Option<&'a Gaps>,
     /// The UIDs of the objects whose finalizers no operator will remove.
-    pub(crate) abandoned: &'a Set<Name>,
+    pub(crate) abandoned_uids: &'a Set<Name>,
     /// For each Argo CD Application, the objects whose `tracking-id` annotation names it. Built on first use.
     pub(crate) argo_tracked_objects: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     pub(crate) plan: Plan,
@@ -30,7 +30,7 @@ pub(crate) struct ReconcileContext<'a> {
     pub(super) parsed_fields: &'a mut Map<Name, Arc<Value>>,
     pub(super) running: &'a [(&'static Reconciler, Name)],
     /// The index of the reconciler among the running ones.
-    pub(super) reconciler: usize,
+    pub(super) reconciler_index: usize,
 }
 
 /// The result of a sync.
@@ -88,19 +88,18 @@ impl<'a> ReconcileContext<'a> {
         self.cluster.names.text(name)
     }
 
-    /// Interns `text`.
-    pub(crate) fn name(&mut self, text: &str) -> Name {
+    pub(crate) fn intern(&mut self, text: &str) -> Name {
         crate::apiserver::intern(self.cluster, text)
     }
 
     /// Whether `id` is the kind with this API group and name.
-    pub(crate) fn is(&self, id: KindId, kind: GroupKind) -> bool {
+    pub(crate) fn is_kind(&self, id: KindId, kind: GroupKind) -> bool {
         self.cluster.is_kind(id, kind)
     }
 
     fn kind_named(&self, kind: (&str, &str)) -> Option<KindId> {
-        let mut frequent = self.frequent_kinds.iter();
-        match frequent.find(|(candidate, _)| candidate.1 == kind.1 && candidate.0 == kind.0) {
+        let mut frequent_kinds = self.frequent_kinds.iter();
+        match frequent_kinds.find(|(candidate, _)| candidate.1 == kind.1 && candidate.0 == kind.0) {
             Some((_, id)) => Some(*id),
             None => self.cluster.kind_named(kind),
         }
@@ -123,19 +122,19 @@ impl<'a> ReconcileContext<'a> {
 
     /// Like [`ReconcileContext::key`], for a name that may not be interned yet.
     pub(crate) fn key_named(&mut self, kind: (&str, &str), namespace: Name, name: &str) -> Option<ObjectKey> {
-        let name = self.name(name);
+        let name = self.intern(name);
         self.key(kind, namespace, name)
     }
 
     /// The key of the object that `reference` points to with its fields `namespace` and `name`.
     pub(crate) fn referenced_key(&mut self, kind: (&str, &str), reference: &Value) -> Option<ObjectKey> {
-        let namespace = self.name(text(&reference["namespace"]));
+        let namespace = self.intern(text(&reference["namespace"]));
         self.key_named(kind, namespace, reference["name"].as_str()?)
     }
 
     /// The key of `object` if it has this kind, or else the key of its controller if the controller has this kind.
     pub(crate) fn self_or_controller(&self, object: &Object, kind: GroupKind) -> Option<ObjectKey> {
-        if self.is(object.kind, kind) {
+        if self.is_kind(object.kind, kind) {
             return Some(object.key());
         }
         let owner =
@@ -153,7 +152,7 @@ impl<'a> ReconcileContext<'a> {
     }
 
     /// The object, unless it is being deleted.
-    pub(crate) fn active(&self, key: ObjectKey) -> Option<&'a Object> {
+    pub(crate) fn get_active(&self, key: ObjectKey) -> Option<&'a Object> {
         self.get(key).filter(|object| !object.meta.is_deleting())
     }
 
@@ -187,9 +186,9 @@ impl<'a> ReconcileContext<'a> {
     /// that namespace.
     pub(crate) fn is_absent(&self, key: ObjectKey) -> bool {
         let has_sibling_in_snapshot = |gaps: &Gaps| {
-            let lists = self.cache.lists.get(&key.kind);
-            let mut keys = lists
-                .and_then(|lists| lists.get(&key.namespace))
+            let keys_by_namespace = self.cache.keys_by_kind.get(&key.kind);
+            let mut keys = keys_by_namespace
+                .and_then(|keys_by_namespace| keys_by_namespace.get(&key.namespace))
                 .into_iter()
                 .flatten();
             keys.any(|key| {
@@ -215,7 +214,7 @@ impl<'a> ReconcileContext<'a> {
     pub(crate) fn has_seen(&self, kind: KindId) -> bool {
         let mut keys = self
             .cache
-            .lists
+            .keys_by_kind
             .get(&kind)
             .into_iter()
             .flat_map(Map::values)
@@ -253,9 +252,11 @@ impl<'a> ReconcileContext<'a> {
         namespace: Option<Name>,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
-        let lists = self.kind_named(kind).and_then(|kind| cache.lists.get(&kind));
-        let in_namespace = namespace.and_then(|namespace| lists?.get(&namespace));
-        let in_all_namespaces = lists
+        let keys_by_namespace = self
+            .kind_named(kind)
+            .and_then(|kind| cache.keys_by_kind.get(&kind));
+        let in_namespace = namespace.and_then(|namespace| keys_by_namespace?.get(&namespace));
+        let in_all_namespaces = keys_by_namespace
             .filter(|_| namespace.is_none())
             .into_iter()
             .flat_map(Map::values);
@@ -267,7 +268,7 @@ impl<'a> ReconcileContext<'a> {
 
     /// The existing objects that this reconciler's [`Reconciler::keys`] function maps to `key`.
     pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.objects_for_task((self.reconciler, key), false)
+        self.objects_for_task((self.reconciler_index, key), false)
     }
 
     /// Like [`ReconcileContext::related`], including deleted objects.
@@ -276,7 +277,7 @@ impl<'a> ReconcileContext<'a> {
         key: ObjectKey,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.related(key)
-            .chain(self.objects_for_task((self.reconciler, key), true))
+            .chain(self.objects_for_task((self.reconciler_index, key), true))
     }
 
     /// The pods that another reconciler maps to `key`, which saves indexing them twice. If that reconciler does not
@@ -291,8 +292,8 @@ impl<'a> ReconcileContext<'a> {
             .iter()
             .position(|(candidate, _)| candidate.name == reconciler)
         {
-            Some(position) => Box::new(
-                self.objects_for_task((position, key), false)
+            Some(reconciler_index) => Box::new(
+                self.objects_for_task((reconciler_index, key), false)
                     .filter(|object| matches!(object.facts, Facts::Pod(_))),
             ),
             None => Box::new(self.list(POD, Some(key.namespace))),
@@ -335,8 +336,8 @@ impl<'a> ReconcileContext<'a> {
 
     fn parse(&mut self, json: Name) -> Arc<Value> {
         let names = &self.cluster.names;
-        let parse = || Arc::new(serde_json::from_str(names.text(json)).unwrap_or_default());
-        self.parsed_fields.entry(json).or_insert_with(parse).clone()
+        let parse_json = || Arc::new(serde_json::from_str(names.text(json)).unwrap_or_default());
+        self.parsed_fields.entry(json).or_insert_with(parse_json).clone()
     }
 
     pub(crate) fn label(&self, object: &Object, key: &str) -> Option<&str> {
@@ -381,11 +382,11 @@ impl ReconcileContext<'_> {
             name: key.name,
             namespace: key.namespace,
             labels: labels
-                .map(|(key, value)| (self.name(key), self.name(text(value))))
+                .map(|(key, value)| (self.intern(key), self.intern(text(value))))
                 .collect(),
             finalizers: items(&metadata["finalizers"])
                 .iter()
-                .map(|finalizer| self.name(text(finalizer)))
+                .map(|finalizer| self.intern(text(finalizer)))
                 .collect(),
             ..ObjectMeta::default()
         };
@@ -409,12 +410,12 @@ impl ReconcileContext<'_> {
         if self.text(create.object.meta.name).ends_with('-') {
             create.generate_name = core::mem::take(&mut create.object.meta.name);
         }
-        let fields = self.name(&fields.to_string());
+        let fields = self.intern(&fields.to_string());
         self.request(rule, key, Verb::Create(Box::new(create)), Some(fields));
     }
 
     /// Creates a copy of a deleted object.
-    pub(crate) fn restore(&mut self, rule: Rule, deleted: &Object) {
+    pub(crate) fn recreate(&mut self, rule: Rule, deleted: &Object) {
         let (mut object, fields) = (deleted.clone(), self.fields(deleted));
         object.meta.finalizers = List::EMPTY;
         self.create(rule, object, &fields);
@@ -438,7 +439,7 @@ impl ReconcileContext<'_> {
     /// Adds the finalizer, if it is missing.
     pub(crate) fn add_finalizer(&mut self, rule: Rule, object: &Object, finalizer: &str) {
         if !self.has_finalizer(object, finalizer) {
-            let added = [self.name(finalizer)];
+            let added = [self.intern(finalizer)];
             let finalizers = Some(object.meta.finalizers.iter().copied().chain(added).collect());
             self.patch(
                 rule,
@@ -474,10 +475,10 @@ impl ReconcileContext<'_> {
 
     /// Merges the nested JSON object `changes` into the object's fields. If `rule` is set, this also sends a status
     /// patch, so that the change appears as a write.
-    pub(crate) fn update(&mut self, rule: Option<Rule>, object: &Object, changes: &Value) {
+    pub(crate) fn update_fields(&mut self, rule: Option<Rule>, object: &Object, changes: &Value) {
         let mut fields = Value::clone(&self.fields(object));
         crate::object::merge_fields(&mut fields, changes);
-        let fields = self.name(&fields.to_string());
+        let fields = self.intern(&fields.to_string());
         self.plan.field_updates.push((object.key(), fields));
         if let Some(rule) = rule {
             self.patch(

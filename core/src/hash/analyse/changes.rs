@@ -7,7 +7,7 @@ use crate::hash::field_path::{FieldPath, Step};
 use crate::hash::leaf::leaf;
 use crate::hash::normalise::drop_hash_label;
 use crate::hash::schema::{self, Kind, Type, type_at};
-use crate::hash::{Prepared, Value};
+use crate::hash::{PreparedTemplate, Value};
 use crate::sorted::{dedup, sort};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -30,15 +30,15 @@ pub struct FieldChange {
 }
 
 /// Compares two templates that were prepared for the same version. The result is empty exactly if
-/// [`Prepared::equals_ignoring_hash`] holds.
-pub fn field_changes(before: &Prepared, after: &Prepared) -> Vec<FieldChange> {
+/// [`PreparedTemplate::equals_ignoring_hash`] holds.
+pub fn field_changes(before: &PreparedTemplate, after: &PreparedTemplate) -> Vec<FieldChange> {
     let (mut old, mut new) = (before.value().clone(), after.value().clone());
     drop_hash_label(&mut old);
     drop_hash_label(&mut new);
     let mut differ = Differ {
         minor: before.minor,
         path: FieldPath::default(),
-        name: None,
+        element_name: None,
         changes: Vec::new(),
     };
     differ.compare_values(type_at(schema::ROOT), Some(&old), Some(&new));
@@ -48,7 +48,7 @@ pub fn field_changes(before: &Prepared, after: &Prepared) -> Vec<FieldChange> {
 struct Differ<'v> {
     minor: u32,
     path: FieldPath<'v>,
-    name: Option<&'v str>,
+    element_name: Option<&'v str>,
     changes: Vec<FieldChange>,
 }
 
@@ -95,19 +95,27 @@ impl<'v> Differ<'v> {
     }
 
     fn compare_lists(&mut self, ty: &Type, before: &'v [Value], after: &'v [Value]) {
-        let Pairing { sources, paired } = Pairing::new(ty, before, after, self.minor);
-        if !sources.iter().flatten().is_sorted() {
+        let Pairing {
+            old_indexes,
+            is_old_paired,
+        } = Pairing::new(ty, before, after, self.minor);
+        if !old_indexes.iter().flatten().is_sorted() {
             let by_name = !before.iter().map(name_of).eq(after.iter().map(name_of));
             let name_or_value =
                 |value: &Value| value.get("name").filter(|_| by_name).unwrap_or(value).clone();
             let element_order = |list: &[Value]| Some(Value::List(list.iter().map(name_or_value).collect()));
             self.report(element_order(before), element_order(after), true);
         }
-        for index in (0..before.len()).filter(|&index| !paired[index]) {
+        for index in (0..before.len()).filter(|&index| !is_old_paired[index]) {
             self.compare_elements(ty, index, before.get(index), None);
         }
-        for (index, source) in sources.into_iter().enumerate() {
-            self.compare_elements(ty, index, source.map(|source| &before[source]), after.get(index));
+        for (index, old_index) in old_indexes.into_iter().enumerate() {
+            self.compare_elements(
+                ty,
+                index,
+                old_index.map(|old_index| &before[old_index]),
+                after.get(index),
+            );
         }
     }
 
@@ -118,18 +126,18 @@ impl<'v> Differ<'v> {
         before: Option<&'v Value>,
         after: Option<&'v Value>,
     ) {
-        let outer_name = self.name;
-        self.name = after.or(before).and_then(name_of).or(outer_name);
+        let outer_element_name = self.element_name;
+        self.element_name = after.or(before).and_then(name_of).or(outer_element_name);
         self.path.push(Step::Index(index));
         self.compare_optional(ty, before, after);
         self.path.pop();
-        self.name = outer_name;
+        self.element_name = outer_element_name;
     }
 
     fn report(&mut self, before: Option<Value>, after: Option<Value>, reordered: bool) {
         self.changes.push(FieldChange {
             field: self.path.text(),
-            name: self.name.map(String::from),
+            name: self.element_name.map(String::from),
             before,
             after,
             reordered,
@@ -140,16 +148,16 @@ impl<'v> Differ<'v> {
 /// Which elements of two lists correspond, so that an insertion does not show as a change of every later element.
 struct Pairing {
     /// For each element of the newer list, the index of the corresponding element of the older list, if any.
-    sources: Vec<Option<usize>>,
+    old_indexes: Vec<Option<usize>>,
     /// For each element of the older list, whether it has a corresponding element in the newer list.
-    paired: Vec<bool>,
+    is_old_paired: Vec<bool>,
 }
 
 impl Pairing {
     fn new(ty: &Type, before: &[Value], after: &[Value], minor: u32) -> Self {
         let mut pairing = Pairing {
-            sources: alloc::vec![None; after.len()],
-            paired: alloc::vec![false; before.len()],
+            old_indexes: alloc::vec![None; after.len()],
+            is_old_paired: alloc::vec![false; before.len()],
         };
         // Match the common prefix and suffix first, so that a repeated element does not appear to move.
         let is_equal = |&(old, new): &(usize, usize)| equal(ty, before.get(old), after.get(new), minor);
@@ -174,30 +182,30 @@ impl Pairing {
         let mut next_old = 0;
         for (new, value) in after.iter().enumerate() {
             let both_unpaired =
-                pairing.sources[new].is_none() && pairing.paired.get(next_old) == Some(&false);
+                pairing.old_indexes[new].is_none() && pairing.is_old_paired.get(next_old) == Some(&false);
             if both_unpaired && name_of(value).and(name_of(&before[next_old])).is_none() {
                 pairing.pair(next_old, new);
             }
-            next_old = pairing.sources[new].map_or(next_old, |old| old + 1);
+            next_old = pairing.old_indexes[new].map_or(next_old, |old| old + 1);
         }
         pairing
     }
 
     fn pair(&mut self, old: usize, new: usize) {
-        self.sources[new] = Some(old);
-        self.paired[old] = true;
+        self.old_indexes[new] = Some(old);
+        self.is_old_paired[old] = true;
     }
 
     /// Pairs the remaining elements that have the same key, in order.
     fn pair_by(&mut self, before: &[Value], after: &[Value], key: &dyn Fn(&Value) -> Option<String>) {
         let mut unpaired: Map<String, Vec<usize>> = Map::default();
-        for old in (0..before.len()).rev().filter(|&old| !self.paired[old]) {
+        for old in (0..before.len()).rev().filter(|&old| !self.is_old_paired[old]) {
             if let Some(key) = key(&before[old]) {
                 unpaired.entry(key).or_default().push(old);
             }
         }
         for (new, value) in after.iter().enumerate() {
-            if self.sources[new].is_none()
+            if self.old_indexes[new].is_none()
                 && let Some(old) = key(value).and_then(|key| unpaired.get_mut(&key)?.pop())
             {
                 self.pair(old, new);

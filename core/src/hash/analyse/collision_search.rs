@@ -165,7 +165,7 @@ impl CollisionSearch {
 }
 
 fn with_annotation(template: &Template, value: &str) -> Result<Template, HashError> {
-    template.changed(|template| {
+    template.with_change(|template| {
         let root = template.as_map_mut();
         let annotations = root.map_mut("metadata").map_mut("annotations");
         annotations.set(COLLISION_ANNOTATION, Value::text(value));

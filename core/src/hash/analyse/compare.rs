@@ -1,4 +1,4 @@
-use super::{Explained, Part};
+use super::{AnnotatedDump, Part};
 use crate::Map;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -10,12 +10,13 @@ pub struct Difference {
     pub field: String,
     /// The Go path of the field.
     pub go: String,
-    pub dumped: Sides,
+    /// The field's text in each dump.
+    pub dumped: DumpedTexts,
 }
 
 /// The text that each of two dumps has for a field.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Sides {
+pub enum DumpedTexts {
     /// Only the first dump has the field, list element or map entry.
     First(String),
     /// Only the second dump has the field, list element or map entry.
@@ -27,7 +28,7 @@ pub enum Sides {
 /// Returns the fields that differ between two dumps, in the order of `first`. Fields that only `second` has come last.
 ///
 /// If one dump lacks a field, the fields nested in it are not reported separately.
-pub fn compare(first: &Explained, second: &Explained) -> Vec<Difference> {
+pub fn compare(first: &AnnotatedDump, second: &AnnotatedDump) -> Vec<Difference> {
     let (first_index, second_index) = (index_by_go_path(first), index_by_go_path(second));
     let mut differences = Vec::new();
     let mut skip_until = 0;
@@ -42,7 +43,7 @@ pub fn compare(first: &Explained, second: &Explained) -> Vec<Difference> {
         {
             None => {
                 skip_until = part.end;
-                differences.push(difference(part, Sides::First(text.into())));
+                differences.push(difference(part, DumpedTexts::First(text.into())));
             }
             Some(other) => {
                 let other_text = text_of(second, other);
@@ -50,7 +51,10 @@ pub fn compare(first: &Explained, second: &Explained) -> Vec<Difference> {
                     skip_until = part.end;
                 } else if part.is_leaf || other.is_leaf {
                     skip_until = part.end;
-                    differences.push(difference(part, Sides::Both(text.into(), other_text.into())));
+                    differences.push(difference(
+                        part,
+                        DumpedTexts::Both(text.into(), other_text.into()),
+                    ));
                 }
             }
         }
@@ -66,7 +70,10 @@ pub fn compare(first: &Explained, second: &Explained) -> Vec<Difference> {
         {
             None => {
                 skip_until = part.end;
-                differences.push(difference(part, Sides::Second(text_of(second, part).into())));
+                differences.push(difference(
+                    part,
+                    DumpedTexts::Second(text_of(second, part).into()),
+                ));
             }
             // The first loop has compared this part.
             Some(other) if part.is_leaf || other.is_leaf => skip_until = part.end,
@@ -76,19 +83,19 @@ pub fn compare(first: &Explained, second: &Explained) -> Vec<Difference> {
     differences
 }
 
-fn index_by_go_path(dump: &Explained) -> Map<&str, usize> {
+fn index_by_go_path(dump: &AnnotatedDump) -> Map<&str, usize> {
     let parts = dump.parts.iter().enumerate();
     parts.map(|(index, part)| (part.go.as_str(), index)).collect()
 }
 
-fn text_of<'e>(dump: &'e Explained, part: &Part) -> &'e str {
+fn text_of<'e>(dump: &'e AnnotatedDump, part: &Part) -> &'e str {
     &dump.text[part.start..part.end]
 }
 
-fn difference(part: &Part, dumped: Sides) -> Difference {
+fn difference(part: &Part, texts: DumpedTexts) -> Difference {
     Difference {
         field: part.field.clone(),
         go: part.go.clone(),
-        dumped,
+        dumped: texts,
     }
 }

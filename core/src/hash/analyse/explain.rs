@@ -1,7 +1,7 @@
 use crate::hash::decode::decode;
 use crate::hash::dump::{Sink, dump};
 use crate::hash::field_path::{Step, append};
-use crate::hash::prepare::Prepared;
+use crate::hash::prepare::PreparedTemplate;
 use crate::hash::schema::Field;
 use crate::hash::{HashError, Template, Value};
 use alloc::string::String;
@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 /// A template's *dump* (the go-spew text that is [hashed](crate::hash)), annotated with the field that produced each
 /// byte range.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Explained {
+pub struct AnnotatedDump {
     /// The text that is hashed.
     pub text: String,
     /// Every field, list element and map entry, in the order of the text. A parent precedes its children.
@@ -40,7 +40,7 @@ pub struct Part {
 pub enum Origin {
     /// The input has this value.
     Given,
-    /// The input has the value in another spelling, such as a non-canonical quantity.
+    /// The input has the value in a different notation, such as a non-canonical quantity.
     Rewritten,
     /// The API server defaults the field.
     Default,
@@ -53,7 +53,7 @@ pub enum Origin {
 ///
 /// # Errors
 /// Returns an error if `input` cannot be decoded, in which case preparing it fails too.
-pub fn explain(prepared: &Prepared, input: &Template) -> Result<Explained, HashError> {
+pub fn explain(prepared: &PreparedTemplate, input: &Template) -> Result<AnnotatedDump, HashError> {
     let input = decode(input.value(), prepared.minor)?.value;
     let mut explainer = Explainer {
         text: String::new(),
@@ -64,7 +64,7 @@ pub fn explain(prepared: &Prepared, input: &Template) -> Result<Explained, HashE
         go_path: String::new(),
     };
     dump(&prepared.value, prepared.dump_options(), &mut explainer);
-    Ok(Explained {
+    Ok(AnnotatedDump {
         text: explainer.text,
         parts: explainer.parts,
     })
@@ -89,8 +89,8 @@ impl Sink for Explainer<'_> {
     fn enter(&mut self, step: Step<'_>, field: Option<&'static Field>) {
         let path_lengths = (self.json_path.len(), self.go_path.len());
         let parent = self.values.last().copied().unwrap_or_default();
-        let inlined = field.is_some_and(Field::is_inline);
-        let values = if inlined {
+        let is_inline = field.is_some_and(Field::is_inline);
+        let values = if is_inline {
             parent
         } else {
             (child(parent.0, step), child(parent.1, step))
@@ -99,7 +99,7 @@ impl Sink for Explainer<'_> {
             Some(field) => append(&mut self.go_path, Step::Field(field.go)),
             None => append(&mut self.go_path, step),
         }
-        if !inlined {
+        if !is_inline {
             append(&mut self.json_path, step);
         }
         if let Some(&(parent, ..)) = self.open_parts.last() {

@@ -10,6 +10,6 @@ mod hash_source;
 pub use crate::compat::renamed::hash::analyse::*;
 pub use changes::{FieldChange, field_changes};
 pub use collision_search::{COLLISION_ANNOTATION, Collision, CollisionSearch, SearchState};
-pub use compare::{Difference, Sides, compare};
-pub use explain::{Explained, Origin, Part, explain};
+pub use compare::{Difference, DumpedTexts, compare};
+pub use explain::{AnnotatedDump, Origin, Part, explain};
 pub use hash_source::{DEFAULT_MAX_COLLISION_COUNT, HashSource, find_hash_sources};

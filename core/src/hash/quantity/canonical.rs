@@ -30,8 +30,8 @@ impl Quantity {
         if decimal.is_zero() {
             return String::new();
         }
-        let zeros = decimal.remove_factors(10);
-        let exponent = i64::from(zeros) - i64::from(decimal.scale);
+        let trailing_zeros = decimal.remove_factors(10);
+        let exponent = i64::from(trailing_zeros) - i64::from(decimal.scale);
         decimal.scale = 0;
         let mut formatted = with_suffix(&decimal, "");
         // Writing into a string cannot fail.
@@ -42,16 +42,16 @@ impl Quantity {
     /// Formats the value with a binary suffix. Returns `None` if its magnitude is below 1024 or it is not an integer.
     fn format_binary(&self) -> Option<String> {
         let mut decimal = self.amount.to_decimal();
-        let limit = Decimal {
+        let min_magnitude = Decimal {
             negative: false,
             digits: BigUint::from(1024_u32),
             scale: 0,
         };
-        if decimal.compare_abs(&limit).is_lt() || !decimal.rescale(0) {
+        if decimal.compare_abs(&min_magnitude).is_lt() || !decimal.rescale(0) {
             return None;
         }
-        let powers = decimal.remove_factors(1024);
-        let suffix = match powers {
+        let power_of_1024 = decimal.remove_factors(1024);
+        let suffix = match power_of_1024 {
             1 => "Ki",
             2 => "Mi",
             3 => "Gi",

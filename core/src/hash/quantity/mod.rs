@@ -72,9 +72,9 @@ impl Format {
 
 impl Quantity {
     /// The quantity that Kubernetes `1.minor` decodes from a validated string. It is unset if `text` is `None`.
-    pub(in crate::hash) fn decoded(text: Option<&str>, minor: u32) -> Quantity {
+    pub(in crate::hash) fn decode(text: Option<&str>, minor: u32) -> Quantity {
         let is_1_38_or_later = minor >= NEW_IMPLEMENTATION_SINCE;
-        let parsed = text.and_then(|text| Quantity::parse_as(text, is_1_38_or_later).ok());
+        let parsed = text.and_then(|text| Quantity::parse_for_version(text, is_1_38_or_later).ok());
         parsed.unwrap_or(Quantity {
             is_1_38_or_later,
             ..Quantity::default()

@@ -109,10 +109,10 @@ impl Quantity {
     /// # Errors
     /// Returns an error if upstream rejects the string, or if the string exceeds a limit.
     pub fn parse(text: &str) -> Result<Quantity, QuantityError> {
-        Quantity::parse_as(text, false)
+        Quantity::parse_for_version(text, false)
     }
 
-    pub(super) fn parse_as(text: &str, is_1_38_or_later: bool) -> Result<Quantity, QuantityError> {
+    pub(super) fn parse_for_version(text: &str, is_1_38_or_later: bool) -> Result<Quantity, QuantityError> {
         if text.is_empty() {
             return Err(QuantityError::Format);
         }
@@ -176,11 +176,11 @@ fn parse_int64(
     let is_canonical = if format == Format::BinarySi {
         !number.is_multiple_of(8)
     } else {
-        let ends_in_thousand = match parts.fraction.len() {
+        let ends_in_three_zeros = match parts.fraction.len() {
             0 => parts.whole.ends_with("000"),
             _ => number.is_multiple_of(1_000) && digit_count >= 3,
         };
-        digit_count < 19 && scale % 3 == 0 && !ends_in_thousand && !parts.whole.starts_with('0')
+        digit_count < 19 && scale % 3 == 0 && !ends_in_three_zeros && !parts.whole.starts_with('0')
     };
     Some(Quantity {
         amount: Amount::Small { value, scale },

@@ -2,7 +2,7 @@ use crate::object::{DiscoveryFailure, KindId, Kinds, Names};
 use crate::versions::{Overrides, Switch};
 use alloc::sync::Arc;
 
-/// The context that all parts of a world share: interned strings, kinds, the version and the state of discovery.
+/// The context that all parts of a simulation share: interned strings, kinds, the version and the state of discovery.
 #[derive(Clone, Debug, Default)]
 pub struct Cluster {
     pub names: Arc<Names>,

@@ -3,7 +3,8 @@ use crate::model::api::{Change, Cluster};
 use crate::object::{Name, Object, ObjectMeta};
 use alloc::sync::Arc;
 
-/// An item in the graph builder's queue: an event from a monitor, or a virtual delete from a worker (WQ-6).
+/// An item in the graph builder's queue: an event from one of the garbage collector's informers (monitors), or a
+/// virtual delete from a worker (WQ-6).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum GraphChange {
     /// A watch event from a monitor.

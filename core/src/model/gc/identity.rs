@@ -19,7 +19,7 @@ pub struct Identity {
 }
 
 impl Identity {
-    /// The identity of an observed object, with the apiVersion and kind of its monitor.
+    /// The identity of an observed object, with the apiVersion and kind of the informer that observed it.
     pub fn of(object: &Object, api_version: Name, kind: Name) -> Self {
         let meta = &object.meta;
         Identity {

@@ -16,8 +16,8 @@ pub enum NodeAction {
     EvictionWork,
     /// The eviction timers that are due fire (TE-7).
     EvictionTimers,
-    /// The loop that applies NoExecute taints runs once (NT-8). Runs in which the rate limit allows no taint are
-    /// skipped.
+    /// The *taint loop*, which applies NoExecute taints, runs once (NT-8). Runs in which the rate limit allows no taint
+    /// are skipped.
     TaintTick,
     /// The node lifecycle controller checks the health of all nodes (a *monitor pass*), without interleaving with the
     /// taint loop (NL-4, ZN-8). If a [`NodeChoice`] started a pass, this finishes it.

@@ -20,7 +20,7 @@ pub enum NodeEffect {
         /// The grace period that applies to the node.
         grace: Duration,
     },
-    /// A node was skipped in this pass (NL-7).
+    /// A node was skipped in this pass, for the reason `why` (NL-7).
     Skipped { node: Name, why: SkipReason },
     /// A Lease on the API server is newer than the cached one, so nodes are skipped until the cache catches up (CB-6).
     LeaseRecorded {

@@ -21,6 +21,7 @@ pub enum NodeFault {
     Cache {
         /// Node, Lease or Pod.
         kind: KindId,
+        /// `true` if the informer stalls, and `false` if it resumes.
         stalls: bool,
     },
     /// The next matching requests of the node lifecycle controller fail.

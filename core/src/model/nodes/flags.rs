@@ -70,7 +70,8 @@ impl NodeFlags {
         unhealthy_zone_threshold: Rate::new(0.55),
     };
 
-    /// The defaults for these switches. Older versions have a grace period of 40 s (K-2).
+    /// The defaults for the version-dependent behaviours in `switches`. Older versions have a grace period of 40 s
+    /// (K-2).
     pub fn defaults_for(switches: Switches) -> Self {
         let grace_s = if switches.has(Switch::NodeGrace50s) {
             50
@@ -94,7 +95,7 @@ impl NodeFlags {
 }
 
 impl NodeSwitches {
-    /// Extracts the switches that the node controllers read.
+    /// Extracts the version-dependent behaviours that affect the node controllers.
     pub fn of(switches: Switches) -> Self {
         NodeSwitches {
             noexecute_by_current_condition: switches.has(Switch::NodeNoexecuteByCurrentCondition),
@@ -106,7 +107,7 @@ impl NodeSwitches {
         }
     }
 
-    /// The switches of a minor version with its default feature gates.
+    /// The behaviours of a minor version with its default feature gates.
     pub fn of_minor(minor: u32) -> Self {
         NodeSwitches::of(Switches::of_minor(minor))
     }

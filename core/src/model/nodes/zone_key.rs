@@ -18,13 +18,13 @@ impl ZoneKey {
 
     /// Reads the key from a node's labels. The beta labels take precedence over the stable ones (ZN-1).
     pub fn of_labels(labels: &[(Name, Name)]) -> Self {
-        let label = |key: Name| {
+        let label_value = |key: Name| {
             let found = labels.iter().find(|&&(label, _)| label == key);
             found.map(|&(_, value)| value)
         };
         let beta_or_stable = |beta_key: Name, stable_key: Name| {
-            label(beta_key)
-                .or_else(|| label(stable_key))
+            label_value(beta_key)
+                .or_else(|| label_value(stable_key))
                 .unwrap_or(Name::EMPTY)
         };
         ZoneKey {
@@ -48,8 +48,8 @@ impl ZoneKey {
 
     fn chars(self, names: &Names) -> impl Iterator<Item = char> {
         let separator = if self == ZoneKey::default() { "" } else { ":\0:" };
-        let texts = [names.text(self.region), separator, names.text(self.zone)];
-        texts.into_iter().flat_map(str::chars)
+        let parts = [names.text(self.region), separator, names.text(self.zone)];
+        parts.into_iter().flat_map(str::chars)
     }
 }
 

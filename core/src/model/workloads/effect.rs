@@ -1,5 +1,5 @@
 use super::deployment_event::DeploymentEvent;
-use super::expected::{ControlleeExpectations, PodKey, Verdict};
+use super::expectations::{ControlleeExpectations, PodKey, Verdict};
 use super::pod_event::PodEvent;
 use crate::model::action::QueueName;
 use crate::model::effect::{Actor, Rule};
@@ -16,6 +16,7 @@ pub struct WorkloadEffect {
     pub queue: QueueName,
     /// The object's `namespace/name`, or empty if the effect concerns no particular object.
     pub key: Name,
+    /// The kind and details of the effect.
     pub what: WorkloadEffectKind,
     pub rule: Rule,
 }
@@ -65,6 +66,7 @@ pub enum WorkloadEffectKind {
     },
     /// The expectations were lowered for skipped or failed creations (RS-15).
     Skipped {
+        /// The number of creations that were skipped or failed.
         number: u32,
         /// The remaining expectations.
         left: Option<ControlleeExpectations>,

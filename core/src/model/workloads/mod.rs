@@ -2,10 +2,10 @@
 
 mod deployment_event;
 mod effect;
-mod expected;
+mod expectations;
 mod pod_event;
 
 pub use deployment_event::DeploymentEvent;
 pub use effect::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
-pub use expected::{ControlleeExpectations, EXPECTATIONS_TIMEOUT, PodKey, Verdict};
+pub use expectations::{ControlleeExpectations, EXPECTATIONS_TIMEOUT, PodKey, Verdict};
 pub use pod_event::PodEvent;

@@ -1,4 +1,6 @@
 //! Lists and applies [`NodeChoice`]s, the alternatives to the default order of work.
+//!
+//! The *taint loop* adds NoExecute taints to queued nodes every 100 ms. Each run is a *tick*.
 
 use super::environment::InformerStores;
 use super::{NodeEnvironment, NodeWrites, Nodes};
@@ -9,7 +11,7 @@ use crate::object::{Name, Names, Object, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The most choices of one kind that are listed at a time. Unlisted choices can still be applied.
+/// The maximum number of choices of one kind that are listed at a time. Unlisted choices can still be applied.
 const MAX_LISTED: usize = 64;
 /// The number of workers in a monitor pass, the periodic health check of all nodes (NL-6). This many nodes can get past
 /// the circuit breaker for stale Lease caches before one of them trips it (CB-9).
@@ -27,19 +29,19 @@ impl Nodes {
     pub fn choices(&self, cluster: &Cluster, informers: &Informers, now: Time) -> Vec<NodeAction> {
         let mut choices = Vec::new();
         if let Some(kubelets) = &self.kubelets {
-            let due = kubelets.due_at(now).take(MAX_LISTED);
-            append_if_several(&mut choices, due.map(NodeChoice::Beat).collect());
+            let due_nodes = kubelets.due_at(now).take(MAX_LISTED);
+            append_if_several(&mut choices, due_nodes.map(NodeChoice::Beat).collect());
         }
         if let Some(eviction) = &self.eviction {
             // List a queued item even if it is the only one. Handling it starts a deletion without running it, so other
             // work can run in between.
             choices.append(&mut eviction_choices(eviction, &cluster.names));
-            let due = eviction
+            let due_timers = eviction
                 .scheduled_deletions()
                 .take_while(|(due_time, _)| *due_time <= now)
                 .take(MAX_LISTED);
-            let due = due.map(|(_, pod)| NodeChoice::Timer(pod));
-            append_if_several(&mut choices, due.collect());
+            let timer_choices = due_timers.map(|(_, pod)| NodeChoice::Timer(pod));
+            append_if_several(&mut choices, timer_choices.collect());
         }
         if let Some(lifecycle) = &self.lifecycle {
             let queued_nodes = lifecycle.node_queue().take(NODE_WORKERS).map(NodeChoice::Node);
@@ -84,7 +86,7 @@ impl Nodes {
         now: Time,
     ) {
         if !lifecycle.is_pass_in_progress() {
-            if self.next_pass <= now && !lifecycle.node_names().is_empty() {
+            if self.next_pass_at <= now && !lifecycle.node_names().is_empty() {
                 choices.push(NodeChoice::BeginPass);
             }
             return;
@@ -92,10 +94,10 @@ impl Nodes {
         if self.pass_awaits_tick(now) {
             return;
         }
-        let remaining = lifecycle.unevaluated();
-        let claimed = lifecycle.claimed_nodes();
-        let in_flight = claimed.len();
-        for node in claimed.chain(remaining.iter().take(MAX_LISTED)) {
+        let remaining_nodes = lifecycle.unevaluated();
+        let claimed_nodes = lifecycle.claimed_nodes();
+        let claimed_count = claimed_nodes.len();
+        for node in claimed_nodes.chain(remaining_nodes.iter().take(MAX_LISTED)) {
             let name = node.meta.name;
             choices.push(NodeChoice::Evaluate(name));
             let update_fails = self.injected_failures.iter().any(|failure| {
@@ -111,16 +113,16 @@ impl Nodes {
         // List `TakeUp` (a worker claims the node) only for nodes whose Lease will be read from the API server, because
         // only that read can trip the circuit breaker.
         let reads_lease = |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
-        let lease_read_nodes: Vec<Name> = remaining
+        let lease_read_nodes: Vec<Name> = remaining_nodes
             .iter()
             .take(MAX_LISTED)
             .filter(reads_lease)
             .map(|node| node.meta.name)
             .collect();
-        if in_flight + 1 < PASS_WORKERS && in_flight + lease_read_nodes.len() > 1 {
+        if claimed_count + 1 < PASS_WORKERS && claimed_count + lease_read_nodes.len() > 1 {
             choices.extend(lease_read_nodes.into_iter().map(NodeChoice::TakeUp));
         }
-        if remaining.is_empty() && in_flight == 0 {
+        if remaining_nodes.is_empty() && claimed_count == 0 {
             choices.extend(
                 distinct_zone_orders(lifecycle)
                     .into_iter()
@@ -142,32 +144,32 @@ impl Nodes {
         match choice {
             NodeChoice::Beat(node) => self.send_heartbeats(env, Some(node)),
             NodeChoice::Node(node) => self.with_lifecycle(env, |lifecycle, cx| {
-                lifecycle.prefer_node(node) && lifecycle.work_on_next_node(cx).is_some()
+                lifecycle.prioritize_node(node) && lifecycle.work_on_next_node(cx).is_some()
             }),
             NodeChoice::Pod(pod) => self.with_lifecycle(env, |lifecycle, cx| {
                 lifecycle.add_due_pods(cx.now);
-                lifecycle.prefer_pod(pod) && lifecycle.work_on_next_pod(cx).is_some()
+                lifecycle.prioritize_pod(pod) && lifecycle.work_on_next_pod(cx).is_some()
             }),
             NodeChoice::EvictionNode(node) => self.with_eviction(env, |eviction, cx| {
-                eviction.prefer_node(node) && eviction.work_on_next_node(cx).is_some()
+                eviction.prioritize_node(node) && eviction.work_on_next_node(cx).is_some()
             }),
             NodeChoice::EvictionPod(pod, node) => self.with_eviction(env, |eviction, cx| {
-                eviction.prefer_pod(pod, node) && eviction.work_on_next_pod(cx).is_some()
+                eviction.prioritize_pod(pod, node) && eviction.work_on_next_pod(cx).is_some()
             }),
             NodeChoice::Deletion(pod) => self.with_eviction(env, |eviction, cx| {
-                eviction.prefer_started_deletion(pod) && eviction.run_started(cx).is_some()
+                eviction.prioritize_started_deletion(pod) && eviction.run_started(cx).is_some()
             }),
             NodeChoice::Timer(pod) => {
                 self.with_eviction(env, |eviction, cx| eviction.fire_timer(cx, pod).is_some())
             }
             NodeChoice::Zone(zone) => {
-                let mut remaining = self.zones_to_process(env.now);
-                let index = remaining.iter().position(|&other| other == zone)?;
-                remaining.remove(index);
+                let mut remaining_zones = self.zones_to_process(env.now);
+                let index = remaining_zones.iter().position(|&other| other == zone)?;
+                remaining_zones.remove(index);
                 if self.pending_zones.is_empty() {
                     self.begin_tick(env.now)?;
                 }
-                self.pending_zones = remaining;
+                self.pending_zones = remaining_zones;
                 self.with_lifecycle(env, |lifecycle, cx| {
                     lifecycle.taint_zone(cx, zone);
                     true
@@ -181,10 +183,10 @@ impl Nodes {
             _ if !in_pass => None,
             NodeChoice::TakeUp(node) => self.run_pass(env, |lifecycle, cx, _| lifecycle.claim_node(cx, node)),
             NodeChoice::Evaluate(node) => self.run_pass(env, |lifecycle, cx, progress| {
-                lifecycle.prefer_evaluation(node) && progress.evaluate(lifecycle, cx)
+                lifecycle.prioritize_evaluation(node) && progress.evaluate(lifecycle, cx)
             }),
             NodeChoice::EvaluateBriefly(node) => self.run_pass(env, |lifecycle, cx, progress| {
-                lifecycle.prefer_evaluation(node)
+                lifecycle.prioritize_evaluation(node)
                     && lifecycle.with_min_tries(|lifecycle| progress.evaluate(lifecycle, cx))
             }),
             NodeChoice::EndPass(order) => self.run_pass(env, |lifecycle, cx, progress| {
@@ -207,10 +209,10 @@ fn append_if_several(choices: &mut Vec<NodeChoice>, mut candidates: Vec<NodeChoi
 
 /// The next item of each taint eviction worker, nodes before pods (TE-1), and the deletions that have been started.
 fn eviction_choices(eviction: &TaintEviction, names: &Names) -> Vec<NodeChoice> {
-    let mut busy = [false; TaintEviction::WORKERS as usize];
+    let mut worker_has_item = [false; TaintEviction::WORKERS as usize];
     let mut is_first_for_worker = |node: Name| {
         let worker = TaintEviction::worker_of(names.text(node)) as usize;
-        !core::mem::replace(&mut busy[worker], true)
+        !core::mem::replace(&mut worker_has_item[worker], true)
     };
     let mut choices: Vec<NodeChoice> = eviction
         .started_deletions()
@@ -229,16 +231,16 @@ fn eviction_choices(eviction: &TaintEviction, names: &Names) -> Vec<NodeChoice> 
 /// The zone orders for the end of a pass that give different results. The result depends on which absent zones (those
 /// without counted nodes) come after the first zone that was not fully disrupted.
 fn distinct_zone_orders(lifecycle: &NodeLifecycle) -> Vec<ZoneOrder> {
-    let absent = lifecycle.absent_zones();
-    if absent.is_empty() {
+    let absent_indexes = lifecycle.absent_zone_indexes();
+    if absent_indexes.is_empty() {
         return Vec::from([lifecycle.zone_order]);
     }
-    let subset_count = 1_u32 << absent.len().min(MAX_ABSENT_ZONES);
+    let subset_count = 1_u32 << absent_indexes.len().min(MAX_ABSENT_ZONES);
     let late_zone_mask = |subset: u32| {
-        let absent_zones = absent.iter().take(MAX_ABSENT_ZONES).enumerate();
-        let late_zones = absent_zones.filter(|(index, _)| subset & (1 << index) != 0);
-        late_zones.fold(0, |mask, (_, index)| {
-            mask | 1_u64.checked_shl(*index).unwrap_or(0)
+        let absent_zones = absent_indexes.iter().take(MAX_ABSENT_ZONES).enumerate();
+        let late_zones = absent_zones.filter(|(bit, _)| subset & (1 << bit) != 0);
+        late_zones.fold(0, |mask, (_, zone_index)| {
+            mask | 1_u64.checked_shl(*zone_index).unwrap_or(0)
         })
     };
     (0..subset_count)

@@ -129,7 +129,7 @@ struct ApiClient<'a> {
 }
 
 impl NodeClient for ApiClient<'_> {
-    fn ask(&mut self, request: Request, _: bool, fx: &mut Effects) -> Response {
+    fn ask(&mut self, request: Request, _: bool, effects: &mut Effects) -> Response {
         let failure_index = self
             .injected_failures
             .iter()
@@ -144,9 +144,11 @@ impl NodeClient for ApiClient<'_> {
                 }
                 Response::failure(reason)
             }
-            None => self.api.handle(self.cluster, self.now, self.actor, &request, fx),
+            None => self
+                .api
+                .handle(self.cluster, self.now, self.actor, &request, effects),
         };
-        fx.push(|| {
+        effects.push(|| {
             Effect::Call(Box::new(Call {
                 by: self.actor,
                 request,

@@ -20,9 +20,9 @@ impl Controller for Option<Box<Nodes>> {
         }
     }
 
-    fn on_write(&mut self, event: &WatchEvent, is_initial_state: bool, cx: &mut Context<'_>) {
+    fn on_write(&mut self, event: &WatchEvent, is_initial: bool, cx: &mut Context<'_>) {
         if let Some(nodes) = self {
-            nodes.observe_write(cx.cluster, event, cx.now, is_initial_state);
+            nodes.observe_write(cx.cluster, event, cx.now, is_initial);
         }
     }
 

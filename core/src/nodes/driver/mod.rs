@@ -26,6 +26,7 @@ use pass::PassProgress;
 #[derive(Clone, Debug)]
 pub struct Nodes {
     config: NodesConfig,
+    /// The behaviours that depend on the Kubernetes version or on feature gates.
     switches: NodeSwitches,
     kinds: NodeKinds,
     lifecycle: Option<NodeLifecycle>,
@@ -44,7 +45,7 @@ pub struct Nodes {
     last_executed_tick: Option<Time>,
     /// The zones that the current run of the taint loop has yet to process.
     pending_zones: Vec<ZoneKey>,
-    next_pass: Time,
+    next_pass_at: Time,
     /// The current monitor pass (the periodic health check of all nodes), if one is in progress.
     pass_progress: Option<PassProgress>,
     /// Whether the taint loop may taint one node during the monitor pass that stops its zone's evictions
@@ -78,7 +79,7 @@ impl Nodes {
             last_tick: None,
             last_executed_tick: None,
             pending_zones: Vec::new(),
-            next_pass: now,
+            next_pass_at: now,
             pass_progress: None,
             taint_during_pass: config.taint_during_pass() == Some(true),
             avoided_taints: Vec::new(),
@@ -109,7 +110,7 @@ impl Nodes {
         self.last_tick = None;
         self.last_executed_tick = None;
         self.pending_zones.clear();
-        self.next_pass = now;
+        self.next_pass_at = now;
         self.pass_progress = None;
         self.record_change(now);
     }
@@ -120,14 +121,14 @@ impl Nodes {
         let informer_ids = |watcher: Watcher, kinds: &[KindId]| -> Vec<InformerId> {
             kinds.iter().map(|&kind| InformerId { watcher, kind }).collect()
         };
-        let mut watches = Vec::new();
+        let mut informers = Vec::new();
         if self.lifecycle.is_some() {
-            watches.extend(informer_ids(Watcher::NodeLifecycle, &[node, lease, pod]));
+            informers.extend(informer_ids(Watcher::NodeLifecycle, &[node, lease, pod]));
         }
         if self.eviction.is_some() {
-            watches.extend(informer_ids(Watcher::TaintEviction, &[node, pod]));
+            informers.extend(informer_ids(Watcher::TaintEviction, &[node, pod]));
         }
-        watches
+        informers
     }
 
     /// The informers that a [`NodeFault::Cache`] has stalled.
@@ -160,14 +161,8 @@ impl Nodes {
     }
 
     /// Handles a write to storage. If it creates or deletes a node, adds or removes that node's kubelet.
-    /// `is_initial_state` means that the object was loaded before the simulation started.
-    pub fn observe_write(
-        &mut self,
-        cluster: &Cluster,
-        event: &WatchEvent,
-        now: Time,
-        is_initial_state: bool,
-    ) {
+    /// `is_initial` means that the object was loaded before the simulation started.
+    pub fn observe_write(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time, is_initial: bool) {
         let kind = event.object.kind;
         if kind == self.kinds.node
             && let Some(kubelets) = &mut self.kubelets
@@ -175,7 +170,7 @@ impl Nodes {
             kubelets.observe(cluster, event, now);
         }
         let is_relevant = kind == self.kinds.node || kind == self.kinds.pod;
-        if is_relevant && !is_initial_state {
+        if is_relevant && !is_initial {
             self.record_change(now);
         }
     }
@@ -227,8 +222,8 @@ impl Nodes {
                 repeat_until_idle(limit, || eviction.fire_next(cx).is_some())
             }),
             NodeAction::TaintTick => {
-                let remaining = core::mem::take(&mut self.pending_zones);
-                if remaining.is_empty() {
+                let remaining_zones = core::mem::take(&mut self.pending_zones);
+                if remaining_zones.is_empty() {
                     self.begin_tick(env.now)?;
                     return self.with_lifecycle(env, |lifecycle, cx| {
                         lifecycle.taint_tick(cx);
@@ -236,7 +231,7 @@ impl Nodes {
                     });
                 }
                 self.with_lifecycle(env, |lifecycle, cx| {
-                    remaining
+                    remaining_zones
                         .into_iter()
                         .for_each(|zone| lifecycle.taint_zone(cx, zone));
                     true
@@ -329,9 +324,9 @@ impl Nodes {
     }
 
     /// Reports a delivery as an effect, unless it is a Lease event.
-    fn report_delivery(&self, informer: InformerId, delivery: &Delivery, fx: &mut Effects) {
+    fn report_delivery(&self, informer: InformerId, delivery: &Delivery, effects: &mut Effects) {
         if informer.kind != self.kinds.lease {
-            fx.push(|| Effect::Delivered {
+            effects.push(|| Effect::Delivered {
                 informer,
                 change: delivery.change,
                 object: delivery.object.clone(),
@@ -399,7 +394,7 @@ impl Nodes {
 
     /// The start time of the next monitor pass, and the number of completed passes.
     pub fn passes(&self) -> (Time, u64) {
-        (self.next_pass, self.completed_passes)
+        (self.next_pass_at, self.completed_passes)
     }
 
     /// Each time and zone at which a monitor pass stopped evictions just before the taint loop would have tainted a
@@ -421,13 +416,13 @@ impl Nodes {
         }
         digester.number(self.injected_failures.len() as u64);
         digester.number(self.stalled_kinds.len() as u64);
-        digester.signed(self.next_pass.0);
+        digester.signed(self.next_pass_at.0);
         digester.signed(self.last_tick.map_or(i64::MIN, |tick| tick.0));
         if let Some(progress) = &self.pass_progress {
             digester.signed(progress.start.0);
             digester.signed(progress.elapsed.0);
-            if let Some(open_until) = progress.open_until {
-                digester.signed(open_until.0);
+            if let Some(awaited_tick) = progress.awaited_tick {
+                digester.signed(awaited_tick.0);
             }
         }
         for zone in &self.pending_zones {

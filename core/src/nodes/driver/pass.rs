@@ -28,12 +28,12 @@ pub(super) struct PassProgress {
     /// A zone whose evictions stop when the pass ends, and in which the taint loop could taint a node before then.
     racing_zone: Option<ZoneKey>,
     /// If the pass cannot end until the taint loop has run, the time of that run.
-    pub(super) open_until: Option<Time>,
+    pub(super) awaited_tick: Option<Time>,
 }
 
 impl PassProgress {
     /// The controller's clock: the start of the pass plus the elapsed time, or `now` if that is later.
-    fn time(&self, now: Time) -> Time {
+    fn controller_time(&self, now: Time) -> Time {
         now.max(self.start + self.elapsed)
     }
 
@@ -61,17 +61,17 @@ impl Nodes {
     pub(super) fn pass_time(&self, now: Time) -> Time {
         self.pass_progress
             .as_ref()
-            .map_or(now, |progress| progress.time(now))
+            .map_or(now, |progress| progress.controller_time(now))
     }
 
-    /// Whether the current pass is kept open for a run of the taint loop that has not finished.
+    /// Whether the current pass is waiting for a run of the taint loop to start or finish.
     pub(super) fn pass_awaits_tick(&self, now: Time) -> bool {
-        let open_until = self
+        let awaited_tick = self
             .pass_progress
             .as_ref()
-            .and_then(|progress| progress.open_until);
-        open_until.is_some_and(|open_until| {
-            now < open_until
+            .and_then(|progress| progress.awaited_tick);
+        awaited_tick.is_some_and(|awaited_tick| {
+            now < awaited_tick
                 || !self.pending_zones.is_empty()
                 || self.next_tick(now).is_some_and(|due| due <= now)
         })
@@ -89,22 +89,22 @@ impl Nodes {
         }
         let mut progress = match self.pass_progress.take() {
             Some(progress) => progress,
-            None if self.lifecycle.is_none() || now < self.next_pass => return None,
+            None if self.lifecycle.is_none() || now < self.next_pass_at => return None,
             None => PassProgress {
                 start: now,
                 elapsed: Duration::ZERO,
                 initial_zone_states: self.zone_states(),
                 yields_to_taint_loop: self.taint_during_pass,
                 racing_zone: None,
-                open_until: None,
+                awaited_tick: None,
             },
         };
         let writes = self.with_lifecycle(env, |lifecycle, cx| {
-            cx.now = progress.time(now);
+            cx.now = progress.controller_time(now);
             run(lifecycle, cx, &mut progress)
         });
-        let ticks = (now - self.started_at).0.div_euclid(TAINT_LOOP_PERIOD.0);
-        let latest_tick = self.started_at + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
+        let tick_count = (now - self.started_at).0.div_euclid(TAINT_LOOP_PERIOD.0);
+        let latest_tick = self.started_at + Duration(tick_count.saturating_mul(TAINT_LOOP_PERIOD.0));
         if self
             .lifecycle
             .as_ref()
@@ -113,7 +113,7 @@ impl Nodes {
             if progress.racing_zone.take().is_some() {
                 // Skip the next tick, because it can come before the controller's cache shows the nodes as not ready.
                 self.last_tick = Some(latest_tick + TAINT_LOOP_PERIOD);
-                progress.open_until = Some(latest_tick + TAINT_LOOP_PERIOD + TAINT_LOOP_PERIOD);
+                progress.awaited_tick = Some(latest_tick + TAINT_LOOP_PERIOD + TAINT_LOOP_PERIOD);
             }
             self.pass_progress = Some(progress);
             return writes;
@@ -125,7 +125,7 @@ impl Nodes {
         // runs first (ND-4), so nodes queued by this pass wait for the loop's next run.
         self.last_tick = self.last_tick.max(Some(latest_tick));
         let duration = progress.elapsed.max(MIN_PASS_DURATION);
-        self.next_pass = now.max(progress.start + duration) + self.config.flags.monitor_period;
+        self.next_pass_at = now.max(progress.start + duration) + self.config.flags.monitor_period;
         if self.zone_states() != progress.initial_zone_states {
             self.record_change(now);
         }

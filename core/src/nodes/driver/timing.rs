@@ -46,7 +46,7 @@ impl Nodes {
             ),
             (
                 lifecycle.is_some()
-                    && (self.pass_progress.is_some() || self.next_pass <= now)
+                    && (self.pass_progress.is_some() || self.next_pass_at <= now)
                     && !self.pass_awaits_tick(now),
                 NodeAction::Pass,
             ),
@@ -67,10 +67,10 @@ impl Nodes {
                 .and_then(|eviction| eviction.next_due_after(now)),
             lifecycle.and_then(NodeLifecycle::next_due_pod),
             self.next_tick(now),
-            lifecycle.map(|_| self.next_pass),
+            lifecycle.map(|_| self.next_pass_at),
             self.pass_progress
                 .as_ref()
-                .and_then(|progress| progress.open_until),
+                .and_then(|progress| progress.awaited_tick),
         ]
         .into_iter()
         .flatten()
@@ -86,9 +86,9 @@ impl Nodes {
             .map_or(self.started_at, |last| last + TAINT_LOOP_PERIOD);
         let token_time = self.lifecycle.as_ref()?.next_token(now.max(earliest_tick))?;
         let since_start_ns = (token_time.max(earliest_tick) - self.started_at).0;
-        let ticks = since_start_ns.div_euclid(TAINT_LOOP_PERIOD.0)
+        let tick_count = since_start_ns.div_euclid(TAINT_LOOP_PERIOD.0)
             + i64::from(since_start_ns.rem_euclid(TAINT_LOOP_PERIOD.0) > 0);
-        Some(self.started_at + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0)))
+        Some(self.started_at + Duration(tick_count.saturating_mul(TAINT_LOOP_PERIOD.0)))
     }
 
     /// Whether the taint loop can run after a monitor pass that has just ended, because both were due at `now`. By
@@ -119,7 +119,7 @@ impl Nodes {
     pub fn is_quiescent(&self, now: Time) -> bool {
         let flags = &self.config.flags;
         let grace = flags.monitor_grace_period.max(flags.startup_grace_period);
-        let heartbeat_validity = Duration(grace.0.saturating_add(GRACE_MARGIN.0))
+        let max_detection_delay = Duration(grace.0.saturating_add(GRACE_MARGIN.0))
             .max(Duration(2 * self.config.flags.monitor_period.0));
         let eviction_pending = self.eviction.as_ref().is_some_and(|eviction| {
             eviction.next_due().is_some() || eviction.node_items().len() + eviction.pod_items().len() > 0
@@ -128,7 +128,7 @@ impl Nodes {
             lifecycle.node_queue().len() + lifecycle.pods_waiting() > 0
                 || lifecycle.next_due_pod().is_some()
                 || lifecycle.next_token(now).is_some()
-                || now <= self.last_change + heartbeat_validity
+                || now <= self.last_change + max_detection_delay
         });
         !eviction_pending
             && !lifecycle_pending

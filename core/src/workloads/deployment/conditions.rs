@@ -1,8 +1,10 @@
 use crate::object::{ConditionStatus, List, Message, Name, Time, WorkloadCondition};
 use alloc::vec::Vec;
 
-pub(super) fn get(conditions: &List<WorkloadCondition>, kind: Name) -> Option<&WorkloadCondition> {
-    conditions.iter().find(|condition| condition.kind == kind)
+pub(super) fn get(conditions: &List<WorkloadCondition>, condition_type: Name) -> Option<&WorkloadCondition> {
+    conditions
+        .iter()
+        .find(|condition| condition.kind == condition_type)
 }
 
 /// `SetDeploymentCondition` (DP-11). Does nothing if status and reason are unchanged. Otherwise moves the condition to
@@ -25,11 +27,11 @@ pub(super) fn set(conditions: &mut List<WorkloadCondition>, mut condition: Workl
     *conditions = list.into();
 }
 
-pub(super) fn remove(conditions: &mut List<WorkloadCondition>, kind: Name) {
-    if get(conditions, kind).is_some() {
+pub(super) fn remove(conditions: &mut List<WorkloadCondition>, condition_type: Name) {
+    if get(conditions, condition_type).is_some() {
         *conditions = conditions
             .iter()
-            .filter(|existing| existing.kind != kind)
+            .filter(|existing| existing.kind != condition_type)
             .cloned()
             .collect();
     }
@@ -37,14 +39,14 @@ pub(super) fn remove(conditions: &mut List<WorkloadCondition>, kind: Name) {
 
 /// Builds a condition with both timestamps set to `now`.
 pub(super) fn new(
-    kind: Name,
+    condition_type: Name,
     status: ConditionStatus,
     reason: Name,
     message: Message,
     now: Time,
 ) -> WorkloadCondition {
     WorkloadCondition {
-        kind,
+        kind: condition_type,
         status,
         reason,
         message,

@@ -17,8 +17,11 @@ const MAX_RETRIES: u32 = 15;
 /// The settings of the controller, most of which depend on the Kubernetes version and feature gates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DeploymentConfig {
+    /// The kind Deployment.
     pub deployments: KindId,
+    /// The kind ReplicaSet.
     pub replica_sets: KindId,
+    /// The kind Pod.
     pub pods: KindId,
     /// Whether ReplicaSet names that would be too long are truncated (1.34 and later).
     pub cut_names: bool,
@@ -59,10 +62,10 @@ pub struct DeploymentController {
 }
 
 impl DeploymentController {
-    pub fn new(config: DeploymentConfig, queue: QueueConfig) -> Self {
+    pub fn new(config: DeploymentConfig, queue_config: QueueConfig) -> Self {
         DeploymentController {
             config,
-            syncs: SyncQueue::new(queue),
+            syncs: SyncQueue::new(queue_config),
         }
     }
 
@@ -153,8 +156,8 @@ impl DeploymentController {
             }
             error => {
                 self.syncs.forget(worker, key);
-                let reported = error.map(ControllerEvent::Reported);
-                reported
+                let error_event = error.map(ControllerEvent::Reported);
+                error_event
                     .into_iter()
                     .chain([ControllerEvent::Forgot(key)])
                     .collect()
@@ -167,6 +170,7 @@ impl DeploymentController {
         self.syncs.in_flight.remove(&worker);
     }
 
+    /// Runs the worker's sync until it needs a response or ends, and applies its queue operations.
     fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
         let config = &self.config;
         let Some((key, now, actions)) = self
@@ -195,6 +199,7 @@ impl DeploymentController {
             .collect()
     }
 
+    /// Captures the cache contents that the sync of `key` reads.
     fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> SyncInput {
         let mut input = SyncInput {
             key,
@@ -211,12 +216,12 @@ impl DeploymentController {
         };
         input.deployment = Some(deployment.clone());
         let owned = cache.replica_sets.controlled_by(deployment.meta.uid);
-        let owned = owned.filter(|set| set.meta.namespace == namespace);
+        let owned = owned.filter(|replica_set| replica_set.meta.namespace == namespace);
         input.sets = owned
             .chain(cache.replica_sets.orphans(namespace))
             .cloned()
             .collect();
-        sort_by_key(&mut input.sets, |set| set.meta.name);
+        sort_by_key(&mut input.sets, |replica_set| replica_set.meta.name);
         let Facts::Deployment(facts) = &deployment.facts else {
             return input;
         };
@@ -225,10 +230,10 @@ impl DeploymentController {
         let new_name = intern(cluster, &new_name);
         input.namesake = cache.replica_sets.get(namespace, new_name).cloned();
         if facts.spec.strategy.kind == StrategyKind::Recreate {
-            let pods_of = |set: &Arc<Object>| {
+            let pods_of = |replica_set: &Arc<Object>| {
                 cache
                     .pods
-                    .controlled_by(set.meta.uid)
+                    .controlled_by(replica_set.meta.uid)
                     .filter(|pod| pod.meta.namespace == namespace)
                     .cloned()
                     .collect::<Vec<_>>()

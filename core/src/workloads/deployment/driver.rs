@@ -62,7 +62,7 @@ impl Driver for DeploymentController {
 }
 
 fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
-    use WorkloadEffectKind as Kind;
+    use WorkloadEffectKind as EffectKind;
     let rule = Rule("DP-15");
     for event in events {
         match event {
@@ -71,15 +71,17 @@ fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut Driver
                 cx.report_retry(key, delay, failures, rule);
             }
             ControllerEvent::Forgot(key) => cx.report_forget(key, rule),
-            ControllerEvent::Reported(error) => cx.report(Name::EMPTY, Kind::Reported(Arc::new(error)), rule),
-            ControllerEvent::Failed(key, error) => cx.report(key, Kind::Failed(Arc::new(error)), rule),
+            ControllerEvent::Reported(error) => {
+                cx.report(Name::EMPTY, EffectKind::Reported(Arc::new(error)), rule)
+            }
+            ControllerEvent::Failed(key, error) => cx.report(key, EffectKind::Failed(Arc::new(error)), rule),
             ControllerEvent::Did(key, action) => report_action(key, action, queue, cx),
         }
     }
 }
 
 fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
-    use WorkloadEffectKind as Kind;
+    use WorkloadEffectKind as EffectKind;
     let reason = QueueReason::ProgressDeadline;
     match action {
         SyncAction::Names {
@@ -87,7 +89,7 @@ fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mu
             collision_count,
         } => cx.report(
             key,
-            Kind::Named {
+            EffectKind::Named {
                 name,
                 collision_count,
             },
@@ -98,15 +100,17 @@ fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mu
             collision_count,
         } => cx.report(
             key,
-            Kind::Collided {
+            EffectKind::Collided {
                 name,
                 collision_count,
             },
             Rule("HS-9"),
         ),
-        SyncAction::Records(event) => {
-            cx.report(key, Kind::Event(WorkloadEvent::Deployment(event)), Rule("DP-3"))
-        }
+        SyncAction::Records(event) => cx.report(
+            key,
+            EffectKind::Event(WorkloadEvent::Deployment(event)),
+            Rule("DP-3"),
+        ),
         SyncAction::EnqueuesAfter(delay) => cx.report_enqueued(key, Some(delay), None, reason, Rule("DP-14")),
         SyncAction::EnqueuesRateLimited => {
             let delayed_entry = queue.delayed().find(|delayed| delayed.item == key);

@@ -29,15 +29,15 @@ impl DeploymentController {
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
-        set: &Arc<Object>,
+        replica_set: &Arc<Object>,
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
-        if set.meta.is_deleting() {
-            self.handle_replica_set_deletion(cluster, cache, set, &mut events);
-        } else if let Some(reference) = controller_of(set) {
-            self.enqueue_owner(cluster, cache, set.meta.namespace, reference, &mut events);
+        if replica_set.meta.is_deleting() {
+            self.handle_replica_set_deletion(cluster, cache, replica_set, &mut events);
+        } else if let Some(reference) = controller_of(replica_set) {
+            self.enqueue_owner(cluster, cache, replica_set.meta.namespace, reference, &mut events);
         } else {
-            self.enqueue_matching_deployments(cluster, cache, set, &mut events);
+            self.enqueue_matching_deployments(cluster, cache, replica_set, &mut events);
         }
         events
     }
@@ -79,7 +79,7 @@ impl DeploymentController {
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         match payload.object(self.config.replica_sets) {
-            Ok(set) => self.handle_replica_set_deletion(cluster, cache, set, &mut events),
+            Ok(replica_set) => self.handle_replica_set_deletion(cluster, cache, replica_set, &mut events),
             Err(error) => events.push(ControllerEvent::Reported(error)),
         }
         events
@@ -89,11 +89,11 @@ impl DeploymentController {
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
-        set: &Object,
+        replica_set: &Object,
         events: &mut Vec<ControllerEvent>,
     ) {
-        if let Some(reference) = controller_of(set) {
-            self.enqueue_owner(cluster, cache, set.meta.namespace, reference, events);
+        if let Some(reference) = controller_of(replica_set) {
+            self.enqueue_owner(cluster, cache, replica_set.meta.namespace, reference, events);
         }
     }
 
@@ -120,9 +120,10 @@ impl DeploymentController {
             Facts::Deployment(facts) if facts.spec.strategy.kind == StrategyKind::Recreate
         );
         let has_pods = || {
-            let sets = cache.replica_sets.controlled_by(deployment.meta.uid);
-            sets.filter(|set| set.meta.namespace == deployment.meta.namespace)
-                .flat_map(|set| cache.pods.controlled_by(set.meta.uid))
+            let replica_sets = cache.replica_sets.controlled_by(deployment.meta.uid);
+            replica_sets
+                .filter(|replica_set| replica_set.meta.namespace == deployment.meta.namespace)
+                .flat_map(|replica_set| cache.pods.controlled_by(replica_set.meta.uid))
                 .any(|pod| pod.meta.namespace == deployment.meta.namespace)
         };
         if uses_recreate && (self.config.pod_deletion_enqueues || !has_pods()) {
@@ -136,11 +137,16 @@ impl DeploymentController {
         if owner.kind != cluster.kinds.get(self.config.replica_sets).kind {
             return None;
         }
-        let set = cache.replica_sets.get(pod.meta.namespace, owner.name)?;
-        if set.meta.uid != owner.uid {
+        let replica_set = cache.replica_sets.get(pod.meta.namespace, owner.name)?;
+        if replica_set.meta.uid != owner.uid {
             return None;
         }
-        self.resolve_controller_ref(cluster, cache, set.meta.namespace, controller_of(set)?)
+        self.resolve_controller_ref(
+            cluster,
+            cache,
+            replica_set.meta.namespace,
+            controller_of(replica_set)?,
+        )
     }
 
     fn resolve_controller_ref(
@@ -175,10 +181,10 @@ impl DeploymentController {
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
-        set: &Object,
+        replica_set: &Object,
         events: &mut Vec<ControllerEvent>,
     ) {
-        if set.meta.labels.is_empty() || replica_set_facts(set).is_none() {
+        if replica_set.meta.labels.is_empty() || replica_set_facts(replica_set).is_none() {
             return;
         }
         let selects = |deployment: &&Arc<Object>| match &deployment.facts {
@@ -186,13 +192,13 @@ impl DeploymentController {
                 let selector = &facts.spec.selector;
                 !selector.is_empty()
                     && selector.invalid_expression().is_none()
-                    && selector.matches(&set.meta.labels)
+                    && selector.matches(&replica_set.meta.labels)
             }
             _ => false,
         };
         let deployments: Vec<Arc<Object>> = cache
             .deployments
-            .in_namespace(set.meta.namespace)
+            .in_namespace(replica_set.meta.namespace)
             .filter(selects)
             .cloned()
             .collect();

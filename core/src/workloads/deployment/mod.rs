@@ -1,7 +1,6 @@
 //! The Deployment controller.
 
 mod annotations;
-mod budget;
 mod clean_up;
 mod conditions;
 mod controller;
@@ -12,6 +11,7 @@ mod new_replica_set;
 mod recreate;
 mod rollback;
 mod rolling;
+mod rollout_limits;
 mod scale;
 mod status;
 mod sync;

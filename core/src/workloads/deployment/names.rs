@@ -16,10 +16,11 @@ mod tests {
     #[test]
     fn absent_and_zero_collision_counts_hash_differently() {
         let state = 0x811c_9dc5;
-        let (none, zero) = (pod_template_hash(state, None), pod_template_hash(state, Some(0)));
+        let (hash_without_count, hash_with_zero) =
+            (pod_template_hash(state, None), pod_template_hash(state, Some(0)));
         // The digits of 2166136261, each mapped to the safe alphabet.
-        assert_eq!(none, "65bb57b6b5");
-        assert_ne!(none, zero);
-        assert_ne!(zero, pod_template_hash(state, Some(1)));
+        assert_eq!(hash_without_count, "65bb57b6b5");
+        assert_ne!(hash_without_count, hash_with_zero);
+        assert_ne!(hash_with_zero, pod_template_hash(state, Some(1)));
     }
 }

@@ -1,7 +1,7 @@
 //! Finds, updates or creates the new ReplicaSet: the one that has the Deployment's current template.
 
-use super::budget::new_replicas;
 use super::names::{pod_template_hash, replica_set_name};
+use super::rollout_limits::new_replicas;
 use super::sync::{DeploymentSync, SyncAction, is_controlled_by, replica_set_facts, total_size};
 use super::{annotations, conditions};
 use crate::model::{Create, DeploymentEvent, Verb};
@@ -19,45 +19,58 @@ use alloc::vec::Vec;
 pub(super) use crate::hash::HASH_LABEL;
 
 /// The new ReplicaSet, and the old ones, oldest first.
-pub(super) type NewAndOldSets = (Option<Arc<Object>>, Vec<Arc<Object>>);
+pub(super) type NewAndOldReplicaSets = (Option<Arc<Object>>, Vec<Arc<Object>>);
 
 impl DeploymentSync<'_, '_> {
     /// `getAllReplicaSetsAndSyncRevision` (DP-3). A missing new ReplicaSet is created only if `create` is true.
-    pub(super) fn sync_replica_sets_and_revision(&mut self, create: bool) -> Result<NewAndOldSets, Stop> {
-        let new = self.find_new_replica_set();
-        let is_old = |set: &&Arc<Object>| new.as_ref().is_none_or(|new| new.meta.uid != set.meta.uid);
-        let old: Vec<Arc<Object>> = self.sets.iter().filter(is_old).cloned().collect();
-        let next_revision = 1 + self.highest_revision(&old);
-        let new = match new {
-            Some(new) => Some(self.update_new_replica_set(&new, next_revision)?),
-            None if create => Some(self.create_new_replica_set(&old, next_revision)?),
+    pub(super) fn sync_replica_sets_and_revision(
+        &mut self,
+        create: bool,
+    ) -> Result<NewAndOldReplicaSets, Stop> {
+        let new_replica_set = self.find_new_replica_set();
+        let is_old = |replica_set: &&Arc<Object>| {
+            new_replica_set
+                .as_ref()
+                .is_none_or(|new_replica_set| new_replica_set.meta.uid != replica_set.meta.uid)
+        };
+        let old_replica_sets: Vec<Arc<Object>> = self.replica_sets.iter().filter(is_old).cloned().collect();
+        let next_revision = 1 + self.highest_revision(&old_replica_sets);
+        let new_replica_set = match new_replica_set {
+            Some(new_replica_set) => Some(self.update_new_replica_set(&new_replica_set, next_revision)?),
+            None if create => Some(self.create_new_replica_set(&old_replica_sets, next_revision)?),
             None => None,
         };
-        Ok((new, old))
+        Ok((new_replica_set, old_replica_sets))
     }
 
     /// `FindNewReplicaSet` (HS-5): the oldest ReplicaSet with the Deployment's template.
     fn find_new_replica_set(&mut self) -> Option<Arc<Object>> {
-        let label = self.cx.intern(HASH_LABEL);
+        let hash_label = self.cx.intern(HASH_LABEL);
         let template = &self.facts.spec.template;
-        let has_template = |set: &&Arc<Object>| {
-            replica_set_facts(set).is_some_and(|facts| facts.spec.template.equals_ignoring(template, label))
+        let has_template = |replica_set: &&Arc<Object>| {
+            replica_set_facts(replica_set)
+                .is_some_and(|facts| facts.spec.template.equals_ignoring(template, hash_label))
         };
-        self.sets.iter().find(has_template).cloned()
+        self.replica_sets.iter().find(has_template).cloned()
     }
 
-    fn highest_revision(&self, sets: &[Arc<Object>]) -> i64 {
+    fn highest_revision(&self, replica_sets: &[Arc<Object>]) -> i64 {
         let cluster = &*self.cx.cluster;
-        let revision =
-            |set: &Arc<Object>| annotations::revision(cluster, &replica_set_facts(set)?.annotations);
-        sets.iter().filter_map(revision).fold(0, i64::max)
+        let revision = |replica_set: &Arc<Object>| {
+            annotations::revision(cluster, &replica_set_facts(replica_set)?.annotations)
+        };
+        replica_sets.iter().filter_map(revision).fold(0, i64::max)
     }
 
     /// Handles a new ReplicaSet that already exists. Updates its annotations and `minReadySeconds` if they are out of
     /// date. If they are up to date, updates the Deployment's revision and `Progressing` condition.
-    fn update_new_replica_set(&mut self, new: &Arc<Object>, next_revision: i64) -> Result<Arc<Object>, Stop> {
-        let Some(current) = replica_set_facts(new) else {
-            return Ok(new.clone());
+    fn update_new_replica_set(
+        &mut self,
+        new_replica_set: &Arc<Object>,
+        next_revision: i64,
+    ) -> Result<Arc<Object>, Stop> {
+        let Some(current) = replica_set_facts(new_replica_set) else {
+            return Ok(new_replica_set.clone());
         };
         let mut facts = current.clone();
         let changed = annotations::update_for_new_replica_set(
@@ -69,19 +82,19 @@ impl DeploymentSync<'_, '_> {
         );
         if changed || facts.spec.min_ready_seconds != self.spec().min_ready_seconds {
             facts.spec.min_ready_seconds = self.spec().min_ready_seconds;
-            return self.update_replica_set(new, facts);
+            return self.update_replica_set(new_replica_set, facts);
         }
         let revision = annotations::get(self.cx.cluster, &facts.annotations, annotations::REVISION);
         let revision = revision.unwrap_or_default().to_string();
         let mut needs_write = self.set_revision(&revision);
-        let kind = self.cx.intern("Progressing");
+        let condition_type = self.cx.intern("Progressing");
         if self.progress_deadline().is_some()
-            && conditions::get(&self.facts.status.conditions, kind).is_none()
+            && conditions::get(&self.facts.status.conditions, condition_type).is_none()
         {
             self.set_progressing_condition(
                 "FoundNewReplicaSet",
                 ConditionStatus::True,
-                Message::Found(new.meta.name),
+                Message::Found(new_replica_set.meta.name),
             );
             needs_write = true;
         }
@@ -89,17 +102,21 @@ impl DeploymentSync<'_, '_> {
             self.update_status()?;
         }
         // Annotations that were copied without triggering a write exist only in this local copy.
-        Ok(Arc::new(with_facts(new, facts)))
+        Ok(Arc::new(with_facts(new_replica_set, facts)))
     }
 
     /// Updates a ReplicaSet and returns the stored object.
     pub(super) fn update_replica_set(
         &mut self,
-        set: &Object,
+        replica_set: &Object,
         facts: ReplicaSetFacts,
     ) -> Result<Arc<Object>, Stop> {
-        let object = with_facts(set, facts);
-        let (kind, namespace, name) = (set.kind, set.meta.namespace, set.meta.name);
+        let object = with_facts(replica_set, facts);
+        let (kind, namespace, name) = (
+            replica_set.kind,
+            replica_set.meta.namespace,
+            replica_set.meta.name,
+        );
         Ok(self
             .cx
             .call_for_object(kind, namespace, name, || Verb::Update(Box::new(object)))??)
@@ -108,21 +125,21 @@ impl DeploymentSync<'_, '_> {
     /// Creates the new ReplicaSet (HS-7 to HS-10).
     fn create_new_replica_set(
         &mut self,
-        old: &[Arc<Object>],
+        old_replica_sets: &[Arc<Object>],
         next_revision: i64,
     ) -> Result<Arc<Object>, Stop> {
-        let new_set = self.build_new_replica_set(old, next_revision)?;
-        let (name, replicas) = (new_set.meta.name, super::sync::size(&new_set));
+        let new_replica_set = self.build_new_replica_set(old_replica_sets, next_revision)?;
+        let (name, replicas) = (new_replica_set.meta.name, super::sync::size(&new_replica_set));
         self.cx.emit(SyncAction::Names {
             name,
             collision_count: self.facts.status.collision_count,
         });
-        let (kind, namespace) = (new_set.kind, new_set.meta.namespace);
+        let (kind, namespace) = (new_replica_set.kind, new_replica_set.meta.namespace);
         let result = self.cx.call_for_object(kind, namespace, name, || {
-            Verb::Create(Box::new(Create::new(new_set)))
+            Verb::Create(Box::new(Create::new(new_replica_set)))
         })?;
         let mut was_created = true;
-        let set = match result {
+        let replica_set = match result {
             Ok(created) => created,
             Err(error) if error.is(Reason::AlreadyExists) => {
                 was_created = false;
@@ -153,14 +170,18 @@ impl DeploymentSync<'_, '_> {
         if needs_write {
             self.update_status()?;
         }
-        Ok(set)
+        Ok(replica_set)
     }
 
-    fn build_new_replica_set(&mut self, old: &[Arc<Object>], next_revision: i64) -> Result<Object, Stop> {
+    fn build_new_replica_set(
+        &mut self,
+        old_replica_sets: &[Arc<Object>],
+        next_revision: i64,
+    ) -> Result<Object, Stop> {
         let hash = pod_template_hash(self.spec().template.hash_state, self.facts.status.collision_count);
         let deployment_name = self.cx.cluster.names.text(self.object.meta.name);
         let name = replica_set_name(deployment_name, &hash, self.config.cut_names);
-        let (name, hash, label) = (
+        let (name, hash, hash_label) = (
             self.cx.intern(&name),
             self.cx.intern(&hash),
             self.cx.intern(HASH_LABEL),
@@ -168,15 +189,18 @@ impl DeploymentSync<'_, '_> {
         let spec = self.spec();
         let names = &self.cx.cluster.names;
         let template = PodTemplate {
-            labels: with_label(names, &spec.template.labels, label, hash),
+            labels: with_label(names, &spec.template.labels, hash_label, hash),
             ..PodTemplate::clone(&spec.template)
         };
         let selector = LabelSelector {
-            labels: with_label(names, &spec.selector.labels, label, hash),
+            labels: with_label(names, &spec.selector.labels, hash_label, hash),
             expressions: spec.selector.expressions.clone(),
         };
-        let replicas = new_replicas(names, spec, 0, total_size(old))?;
-        let (desired, max_replicas) = (spec.replicas, spec.replicas.wrapping_add(self.budget().surge));
+        let replicas = new_replicas(names, spec, 0, total_size(old_replica_sets))?;
+        let (desired, max_replicas) = (
+            spec.replicas,
+            spec.replicas.wrapping_add(self.rollout_limits().max_surge),
+        );
         let labels = template.labels.clone();
         let min_ready_seconds = spec.min_ready_seconds;
         let mut replica_set_annotations = List::EMPTY;
@@ -214,8 +238,13 @@ impl DeploymentSync<'_, '_> {
 
     /// Returns the cached ReplicaSet with this name if this Deployment controls it and the templates match (HS-9).
     fn reusable_replica_set(&mut self, name: Name) -> Result<Option<Arc<Object>>, Stop> {
-        let label = self.cx.intern(HASH_LABEL);
-        let Some(existing) = self.input.namesake.as_ref().filter(|set| set.meta.name == name) else {
+        let hash_label = self.cx.intern(HASH_LABEL);
+        let Some(existing) = self
+            .input
+            .namesake
+            .as_ref()
+            .filter(|replica_set| replica_set.meta.name == name)
+        else {
             return Err(SyncError::NotCached {
                 kind: self.config.replica_sets,
                 name,
@@ -224,7 +253,7 @@ impl DeploymentSync<'_, '_> {
         };
         let template = &self.facts.spec.template;
         let has_template = replica_set_facts(existing)
-            .is_some_and(|facts| facts.spec.template.equals_ignoring(template, label));
+            .is_some_and(|facts| facts.spec.template.equals_ignoring(template, hash_label));
         let is_reusable = is_controlled_by(existing, self.object.meta.uid) && has_template;
         Ok(is_reusable.then(|| existing.clone()))
     }
@@ -281,22 +310,22 @@ impl DeploymentSync<'_, '_> {
         status: ConditionStatus,
         message: Message,
     ) {
-        let (kind, reason, now) = (
+        let (condition_type, reason, now) = (
             self.cx.intern("Progressing"),
             self.cx.intern(reason),
             self.cx.now(),
         );
         conditions::set(
             &mut self.facts.status.conditions,
-            conditions::new(kind, status, reason, message, now),
+            conditions::new(condition_type, status, reason, message, now),
         );
     }
 }
 
-fn with_facts(set: &Object, facts: ReplicaSetFacts) -> Object {
+fn with_facts(replica_set: &Object, facts: ReplicaSetFacts) -> Object {
     Object {
         facts: Facts::ReplicaSet(Arc::new(facts)),
-        ..set.clone()
+        ..replica_set.clone()
     }
 }
 

@@ -1,4 +1,4 @@
-use super::budget::new_replicas;
+use super::rollout_limits::new_replicas;
 use super::status::is_complete;
 use super::sync::{DeploymentSync, available_count, size, total_size};
 use crate::object::Object;
@@ -10,25 +10,31 @@ use alloc::vec::Vec;
 impl DeploymentSync<'_, '_> {
     /// `rolloutRolling` (DP-8).
     pub(super) fn rollout_rolling(&mut self) -> Result<(), Stop> {
-        let (new, old) = self.sync_replica_sets_and_revision(true)?;
-        let Some(new) = new else { return Ok(()) };
-        let scale_result = self.reconcile_rolling(&new, &old);
-        self.write_status_after_scaling(scale_result, &old, Some(&new))
+        let (new_replica_set, old_replica_sets) = self.sync_replica_sets_and_revision(true)?;
+        let Some(new_replica_set) = new_replica_set else {
+            return Ok(());
+        };
+        let scale_result = self.reconcile_rolling(&new_replica_set, &old_replica_sets);
+        self.write_status_after_scaling(scale_result, &old_replica_sets, Some(&new_replica_set))
     }
 
     /// Scales the new ReplicaSet or, if its size does not change, the old ones (upstream:
     /// `reconcileRollingReplicaSets`).
-    fn reconcile_rolling(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<(), Stop> {
-        if self.scale_new(new, old)? {
+    fn reconcile_rolling(
+        &mut self,
+        new_replica_set: &Arc<Object>,
+        old_replica_sets: &[Arc<Object>],
+    ) -> Result<(), Stop> {
+        if self.scale_new(new_replica_set, old_replica_sets)? {
             return Ok(());
         }
-        let scaled = match self.scale_old(new, old) {
+        let scaled = match self.scale_old(new_replica_set, old_replica_sets) {
             // An error while scaling down old ReplicaSets is treated as if nothing was scaled (HS-10a).
             Err(Stop::Failed(_)) if !self.writes_status_after_failure() => false,
             result => result?,
         };
         if !scaled && is_complete(self.spec(), self.object.meta.generation, &self.facts.status) {
-            self.clean_up(old)?;
+            self.clean_up(old_replica_sets)?;
         }
         Ok(())
     }
@@ -42,79 +48,94 @@ impl DeploymentSync<'_, '_> {
     pub(super) fn write_status_after_scaling(
         &mut self,
         scale_result: Result<(), Stop>,
-        old: &[Arc<Object>],
-        new: Option<&Arc<Object>>,
+        old_replica_sets: &[Arc<Object>],
+        new_replica_set: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
         if !matches!(scale_result, Err(Stop::Failed(_)) if self.writes_status_after_failure()) {
             scale_result.clone()?;
         }
-        match self.write_rollout_status(old, new) {
+        match self.write_rollout_status(old_replica_sets, new_replica_set) {
             Err(Stop::Pending) => Err(Stop::Pending),
             write_result => scale_result.and(write_result),
         }
     }
 
     /// `reconcileNewReplicaSet` (DP-8 step 1). Returns whether it scaled.
-    fn scale_new(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<bool, Stop> {
+    fn scale_new(
+        &mut self,
+        new_replica_set: &Arc<Object>,
+        old_replica_sets: &[Arc<Object>],
+    ) -> Result<bool, Stop> {
         let desired = self.spec().replicas;
-        let target = if size(new) >= desired {
+        let target_size = if size(new_replica_set) >= desired {
             desired
         } else {
-            let total = total_size(old).wrapping_add(size(new));
-            new_replicas(&self.cx.cluster.names, self.spec(), size(new), total)?
+            let total = total_size(old_replica_sets).wrapping_add(size(new_replica_set));
+            new_replicas(&self.cx.cluster.names, self.spec(), size(new_replica_set), total)?
         };
-        let (scaled, _) = self.resize_if_changed(new, target)?;
+        let (scaled, _) = self.resize_if_changed(new_replica_set, target_size)?;
         Ok(scaled)
     }
 
     /// `reconcileOldReplicaSets` (DP-8 step 2): removes unhealthy replicas first, then surplus available ones. Returns
     /// whether it scaled.
-    fn scale_old(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<bool, Stop> {
-        let mut active: Vec<Arc<Object>> = old.iter().filter(|set| size(set) > 0).cloned().collect();
-        if total_size(&active) == 0 {
+    fn scale_old(
+        &mut self,
+        new_replica_set: &Arc<Object>,
+        old_replica_sets: &[Arc<Object>],
+    ) -> Result<bool, Stop> {
+        let mut active_replica_sets: Vec<Arc<Object>> = old_replica_sets
+            .iter()
+            .filter(|replica_set| size(replica_set) > 0)
+            .cloned()
+            .collect();
+        if total_size(&active_replica_sets) == 0 {
             return Ok(false);
         }
-        let total = total_size(old).wrapping_add(size(new));
-        let min_available = self.spec().replicas.wrapping_sub(self.budget().unavailable);
-        let new_unavailable = size(new).wrapping_sub(available_count(new));
+        let total = total_size(old_replica_sets).wrapping_add(size(new_replica_set));
+        let min_available = self
+            .spec()
+            .replicas
+            .wrapping_sub(self.rollout_limits().max_unavailable);
+        let new_unavailable = size(new_replica_set).wrapping_sub(available_count(new_replica_set));
         let max_scale_down = total.wrapping_sub(min_available).wrapping_sub(new_unavailable);
         if max_scale_down <= 0 {
             return Ok(false);
         }
         let mut unhealthy_removed = 0;
-        for set in &mut active {
+        for replica_set in &mut active_replica_sets {
             if unhealthy_removed >= max_scale_down {
                 break;
             }
-            if size(set) == 0 || size(set) == available_count(set) {
+            if size(replica_set) == 0 || size(replica_set) == available_count(replica_set) {
                 continue;
             }
-            let count =
-                (max_scale_down - unhealthy_removed).min(size(set).wrapping_sub(available_count(set)));
+            let count = (max_scale_down - unhealthy_removed)
+                .min(size(replica_set).wrapping_sub(available_count(replica_set)));
             if count < 0 {
                 // This ReplicaSet has more available replicas than its `spec.replicas`. Upstream stops here too.
                 return Ok(false);
             }
-            let target = size(set) - count;
-            let (_, updated_set) = self.resize_if_changed(set, target)?;
+            let target_size = size(replica_set) - count;
+            let (_, updated_replica_set) = self.resize_if_changed(replica_set, target_size)?;
             unhealthy_removed += count;
-            *set = updated_set;
+            *replica_set = updated_replica_set;
         }
-        let surplus = active
+        let surplus = active_replica_sets
             .iter()
-            .map(|set| available_count(set))
-            .fold(available_count(new), i32::wrapping_add)
+            .map(|replica_set| available_count(replica_set))
+            .fold(available_count(new_replica_set), i32::wrapping_add)
             .wrapping_sub(min_available);
         let mut healthy_removed = 0;
-        for set in &active {
+        for replica_set in &active_replica_sets {
             if surplus <= 0 || healthy_removed >= surplus {
                 break;
             }
-            if size(set) == 0 {
+            if size(replica_set) == 0 {
                 continue;
             }
-            let count = size(set).min(surplus - healthy_removed);
-            self.resize_if_changed(set, size(set) - count)?;
+            let count = size(replica_set).min(surplus - healthy_removed);
+            self.resize_if_changed(replica_set, size(replica_set) - count)?;
             healthy_removed += count;
         }
         Ok(unhealthy_removed + healthy_removed > 0)

@@ -12,95 +12,107 @@ use alloc::vec::Vec;
 impl DeploymentSync<'_, '_> {
     /// `scale` (DP-6): scales a single active ReplicaSet to `spec.replicas`, or several active ReplicaSets
     /// proportionally.
-    pub(super) fn scale(&mut self, new: Option<&Arc<Object>>, old: &[Arc<Object>]) -> Result<(), Stop> {
+    pub(super) fn scale(
+        &mut self,
+        new_replica_set: Option<&Arc<Object>>,
+        old_replica_sets: &[Arc<Object>],
+    ) -> Result<(), Stop> {
         let desired = self.spec().replicas;
-        let newest_first: Vec<Arc<Object>> = old.iter().rev().cloned().collect();
-        let active: Vec<Arc<Object>> = newest_first
+        let newest_first: Vec<Arc<Object>> = old_replica_sets.iter().rev().cloned().collect();
+        let active_replica_sets: Vec<Arc<Object>> = newest_first
             .iter()
-            .chain(new)
-            .filter(|set| size(set) > 0)
+            .chain(new_replica_set)
+            .filter(|replica_set| size(replica_set) > 0)
             .cloned()
             .collect();
-        let single_set = match active.as_slice() {
-            [] => new.or(newest_first.first()),
-            [set] => Some(set),
+        let only_replica_set = match active_replica_sets.as_slice() {
+            [] => new_replica_set.or(newest_first.first()),
+            [replica_set] => Some(replica_set),
             _ => None,
         };
-        if let Some(set) = single_set {
-            return self.resize_if_changed(set, desired).map(drop);
+        if let Some(replica_set) = only_replica_set {
+            return self.resize_if_changed(replica_set, desired).map(drop);
         }
-        if self.is_saturated(new) {
-            for set in newest_first.iter().filter(|set| size(set) > 0) {
-                self.resize_if_changed(set, 0)?;
+        if self.is_saturated(new_replica_set) {
+            for replica_set in newest_first.iter().filter(|replica_set| size(replica_set) > 0) {
+                self.resize_if_changed(replica_set, 0)?;
             }
             return Ok(());
         }
         if self.spec().strategy.kind == StrategyKind::RollingUpdate {
-            self.scale_proportionally(active)?;
+            self.scale_proportionally(active_replica_sets)?;
         }
         Ok(())
     }
 
     /// Whether the new ReplicaSet was scaled for the current `spec.replicas`, and has that many available pods.
-    fn is_saturated(&self, new: Option<&Arc<Object>>) -> bool {
-        let Some((set, facts)) = new.and_then(|new| Some((new, replica_set_facts(new)?))) else {
+    fn is_saturated(&self, new_replica_set: Option<&Arc<Object>>) -> bool {
+        let Some((replica_set, facts)) = new_replica_set
+            .and_then(|new_replica_set| Some((new_replica_set, replica_set_facts(new_replica_set)?)))
+        else {
             return false;
         };
         let desired = self.spec().replicas;
         let annotation = annotations::get(self.cx.cluster, &facts.annotations, annotations::DESIRED_REPLICAS);
         let annotated_replicas: Option<i64> = annotation.and_then(|text| text.parse().ok());
-        size(set) == desired
+        size(replica_set) == desired
             && annotated_replicas == Some(i64::from(desired))
-            && available_count(set) == desired
+            && available_count(replica_set) == desired
     }
 
-    fn scale_proportionally(&mut self, mut sets: Vec<Arc<Object>>) -> Result<(), Stop> {
+    fn scale_proportionally(&mut self, mut replica_sets: Vec<Arc<Object>>) -> Result<(), Stop> {
         let desired = self.spec().replicas;
         let allowed_size = if desired > 0 {
-            desired.wrapping_add(self.budget().surge)
+            desired.wrapping_add(self.rollout_limits().max_surge)
         } else {
             0
         };
-        let to_add = allowed_size.wrapping_sub(total_size(&sets));
+        let replicas_to_add = allowed_size.wrapping_sub(total_size(&replica_sets));
         let names = self.cx.cluster.names.clone();
-        match to_add {
+        match replicas_to_add {
             0 => {}
-            1.. => sort_by(&mut sets, |left, right| {
+            1.. => sort_by(&mut replica_sets, |left, right| {
                 size(right)
                     .cmp(&size(left))
                     .then_with(|| by_creation_time(&names, right, left))
             }),
-            _ => sort_by(&mut sets, |left, right| {
+            _ => sort_by(&mut replica_sets, |left, right| {
                 size(right)
                     .cmp(&size(left))
                     .then_with(|| by_creation_time(&names, left, right))
             }),
         }
-        let mut added = 0_i32;
-        let mut new_sizes = Vec::with_capacity(sets.len());
-        for set in &sets {
-            let share = self.proportion(set, to_add, added);
-            new_sizes.push(size(set).wrapping_add(share));
-            added = added.wrapping_add(share);
+        let mut replicas_added = 0_i32;
+        let mut new_sizes = Vec::with_capacity(replica_sets.len());
+        for replica_set in &replica_sets {
+            let share = self.proportion(replica_set, replicas_to_add, replicas_added);
+            new_sizes.push(size(replica_set).wrapping_add(share));
+            replicas_added = replicas_added.wrapping_add(share);
         }
-        if to_add != 0
-            && let Some(first) = new_sizes.first_mut()
+        if replicas_to_add != 0
+            && let Some(first_size) = new_sizes.first_mut()
         {
-            *first = first.wrapping_add(to_add.wrapping_sub(added)).max(0);
+            *first_size = first_size
+                .wrapping_add(replicas_to_add.wrapping_sub(replicas_added))
+                .max(0);
         }
-        for (set, new_size) in sets.iter().zip(new_sizes) {
-            self.resize(set, new_size)?;
+        for (replica_set, new_size) in replica_sets.iter().zip(new_sizes) {
+            self.resize(replica_set, new_size)?;
         }
         Ok(())
     }
 
-    /// `GetProportion`: this ReplicaSet's share of `to_add`, of which `added` is already assigned to others.
-    fn proportion(&self, set: &Object, to_add: i32, added: i32) -> i32 {
-        if size(set) == 0 || to_add == 0 || to_add == added {
+    /// `GetProportion`: this ReplicaSet's share of `replicas_to_add`, of which `replicas_added` is already assigned to
+    /// others.
+    fn proportion(&self, replica_set: &Object, replicas_to_add: i32, replicas_added: i32) -> i32 {
+        if size(replica_set) == 0 || replicas_to_add == 0 || replicas_to_add == replicas_added {
             return 0;
         }
-        let (change, remaining) = (self.proportional_change(set), to_add.wrapping_sub(added));
-        if to_add > 0 {
+        let (change, remaining) = (
+            self.proportional_change(replica_set),
+            replicas_to_add.wrapping_sub(replicas_added),
+        );
+        if replicas_to_add > 0 {
             change.min(remaining)
         } else {
             change.max(remaining)
@@ -108,12 +120,12 @@ impl DeploymentSync<'_, '_> {
     }
 
     /// The change in size that keeps this ReplicaSet at the same proportion of the maximum replica count.
-    fn proportional_change(&self, set: &Object) -> i32 {
+    fn proportional_change(&self, replica_set: &Object) -> i32 {
         let desired = self.spec().replicas;
         if desired == 0 {
-            return size(set).wrapping_neg();
+            return size(replica_set).wrapping_neg();
         }
-        let annotated_max = replica_set_facts(set).and_then(|facts| {
+        let annotated_max = replica_set_facts(replica_set).and_then(|facts| {
             annotations::replica_count(self.cx.cluster, &facts.annotations, annotations::MAX_REPLICAS)
         });
         let previous_max = annotated_max
@@ -122,55 +134,55 @@ impl DeploymentSync<'_, '_> {
         if previous_max == 0 {
             return 0;
         }
-        let max_replicas = desired.wrapping_add(self.budget().surge);
-        let exact = f64::from(size(set).wrapping_mul(max_replicas)) / f64::from(previous_max);
-        round(exact).wrapping_sub(size(set))
+        let max_replicas = desired.wrapping_add(self.rollout_limits().max_surge);
+        let exact_size = f64::from(size(replica_set).wrapping_mul(max_replicas)) / f64::from(previous_max);
+        round(exact_size).wrapping_sub(size(replica_set))
     }
 
     /// Like [`Self::resize`], but does nothing if the size is unchanged, even if the annotations are out of date.
     pub(super) fn resize_if_changed(
         &mut self,
-        set: &Arc<Object>,
+        replica_set: &Arc<Object>,
         new_size: i32,
     ) -> Result<(bool, Arc<Object>), Stop> {
-        if size(set) == new_size {
-            return Ok((false, set.clone()));
+        if size(replica_set) == new_size {
+            return Ok((false, replica_set.clone()));
         }
-        self.resize(set, new_size)
+        self.resize(replica_set, new_size)
     }
 
     /// `scaleReplicaSet`: updates the size and the replica annotations if either differs. Returns whether the size
     /// changed, and the resulting object.
-    fn resize(&mut self, set: &Arc<Object>, new_size: i32) -> Result<(bool, Arc<Object>), Stop> {
-        let Some(current) = replica_set_facts(set) else {
-            return Ok((false, set.clone()));
+    fn resize(&mut self, replica_set: &Arc<Object>, new_size: i32) -> Result<(bool, Arc<Object>), Stop> {
+        let Some(current) = replica_set_facts(replica_set) else {
+            return Ok((false, replica_set.clone()));
         };
         let mut facts = current.clone();
         let desired = self.spec().replicas;
-        let max_replicas = desired.wrapping_add(self.budget().surge);
+        let max_replicas = desired.wrapping_add(self.rollout_limits().max_surge);
         let annotations_changed =
             annotations::set_replica_counts(self.cx.cluster, &mut facts.annotations, desired, max_replicas);
         let old_size = facts.spec.replicas;
         if old_size == new_size && !annotations_changed {
-            return Ok((false, set.clone()));
+            return Ok((false, replica_set.clone()));
         }
         facts.spec.replicas = new_size;
-        let updated_set = self.update_replica_set(set, facts)?;
+        let updated_replica_set = self.update_replica_set(replica_set, facts)?;
         if old_size != new_size {
             self.cx.emit(SyncAction::Records(DeploymentEvent::Scaled {
-                set: set.meta.name,
+                set: replica_set.meta.name,
                 from: old_size,
                 to: new_size,
             }));
         }
-        Ok((old_size != new_size, updated_set))
+        Ok((old_size != new_size, updated_replica_set))
     }
 }
 
 /// Rounds half away from zero.
-fn round(exact: f64) -> i32 {
-    let half = if exact < 0.0 { -0.5 } else { 0.5 };
+fn round(value: f64) -> i32 {
+    let half = if value < 0.0 { -0.5 } else { 0.5 };
     #[expect(clippy::cast_possible_truncation, reason = "truncation is intended")]
-    let rounded = (exact + half) as i32;
+    let rounded = (value + half) as i32;
     rounded
 }

@@ -21,10 +21,10 @@ impl DeploymentSync<'_, '_> {
     /// `syncDeploymentStatus` (DP-11): writes the status if it changed, without evaluating progress.
     pub(super) fn write_status(
         &mut self,
-        old: &[Arc<Object>],
-        new: Option<&Arc<Object>>,
+        old_replica_sets: &[Arc<Object>],
+        new_replica_set: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
-        let status = self.calculate_status(old, new);
+        let status = self.calculate_status(old_replica_sets, new_replica_set);
         if status == self.facts.status {
             return Ok(());
         }
@@ -36,19 +36,19 @@ impl DeploymentSync<'_, '_> {
     /// conditions.
     pub(super) fn write_rollout_status(
         &mut self,
-        old: &[Arc<Object>],
-        new: Option<&Arc<Object>>,
+        old_replica_sets: &[Arc<Object>],
+        new_replica_set: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
-        let mut status = self.calculate_status(old, new);
-        self.update_progress_condition(&mut status, new);
+        let mut status = self.calculate_status(old_replica_sets, new_replica_set);
+        self.update_progress_condition(&mut status, new_replica_set);
         let failure_type = self.cx.intern("ReplicaFailure");
-        let failure_condition = |set: &Arc<Object>| {
-            replica_set_facts(set)
+        let failure_condition = |replica_set: &Arc<Object>| {
+            replica_set_facts(replica_set)
                 .and_then(|facts| conditions::get(&facts.status.conditions, failure_type).cloned())
         };
-        match new
+        match new_replica_set
             .and_then(failure_condition)
-            .or_else(|| old.iter().find_map(failure_condition))
+            .or_else(|| old_replica_sets.iter().find_map(failure_condition))
         {
             Some(condition) => conditions::set(
                 &mut status.conditions,
@@ -67,10 +67,14 @@ impl DeploymentSync<'_, '_> {
         self.update_status()
     }
 
-    fn update_progress_condition(&mut self, status: &mut DeploymentStatus, new: Option<&Arc<Object>>) {
-        let kind = self.cx.intern("Progressing");
+    fn update_progress_condition(
+        &mut self,
+        status: &mut DeploymentStatus,
+        new_replica_set: Option<&Arc<Object>>,
+    ) {
+        let condition_type = self.cx.intern("Progressing");
         let Some(deadline) = self.progress_deadline() else {
-            conditions::remove(&mut status.conditions, kind);
+            conditions::remove(&mut status.conditions, condition_type);
             return;
         };
         let (available_reason, updated_reason, exceeded_reason) = (
@@ -78,7 +82,7 @@ impl DeploymentSync<'_, '_> {
             self.cx.intern("ReplicaSetUpdated"),
             self.cx.intern("ProgressDeadlineExceeded"),
         );
-        let existing = conditions::get(&self.facts.status.conditions, kind).cloned();
+        let existing = conditions::get(&self.facts.status.conditions, condition_type).cloned();
         let was_available = existing
             .as_ref()
             .is_some_and(|existing| existing.reason == available_reason);
@@ -86,29 +90,47 @@ impl DeploymentSync<'_, '_> {
             return;
         }
         let now = self.cx.now();
-        let subject = match new {
-            Some(new) => Subject::ReplicaSet(new.meta.name),
+        let subject = match new_replica_set {
+            Some(new_replica_set) => Subject::ReplicaSet(new_replica_set.meta.name),
             None => Subject::Deployment(self.object.meta.name),
         };
         if is_complete(self.spec(), self.object.meta.generation, status) {
             let message = Message::Progressed(subject);
-            let condition = conditions::new(kind, ConditionStatus::True, available_reason, message, now);
+            let condition = conditions::new(
+                condition_type,
+                ConditionStatus::True,
+                available_reason,
+                message,
+                now,
+            );
             conditions::set(&mut status.conditions, condition);
         } else if has_progressed(&self.facts.status, status) {
             let message = Message::Progressing(subject);
-            let mut condition = conditions::new(kind, ConditionStatus::True, updated_reason, message, now);
+            let mut condition = conditions::new(
+                condition_type,
+                ConditionStatus::True,
+                updated_reason,
+                message,
+                now,
+            );
             if let Some(existing) = existing.filter(|existing| existing.status == ConditionStatus::True) {
                 condition.last_transition = existing.last_transition;
             }
-            conditions::remove(&mut status.conditions, kind);
+            conditions::remove(&mut status.conditions, condition_type);
             conditions::set(&mut status.conditions, condition);
-        } else if let Some(current) = conditions::get(&status.conditions, kind) {
+        } else if let Some(current) = conditions::get(&status.conditions, condition_type) {
             let is_overdue = current
                 .last_update
                 .is_none_or(|last_update| last_update + deadline < now);
             if current.reason == exceeded_reason || current.reason != available_reason && is_overdue {
                 let message = Message::TimedOut(subject);
-                let condition = conditions::new(kind, ConditionStatus::False, exceeded_reason, message, now);
+                let condition = conditions::new(
+                    condition_type,
+                    ConditionStatus::False,
+                    exceeded_reason,
+                    message,
+                    now,
+                );
                 conditions::set(&mut status.conditions, condition);
             }
         }
@@ -116,48 +138,58 @@ impl DeploymentSync<'_, '_> {
 
     /// `requeueStuckDeployment` (DP-14): schedules a sync for when the progress deadline expires.
     fn enqueue_if_stuck(&mut self, status: &DeploymentStatus) {
-        let (kind, exceeded_reason) = (
+        let (condition_type, exceeded_reason) = (
             self.cx.intern("Progressing"),
             self.cx.intern("ProgressDeadlineExceeded"),
         );
         let Some(deadline) = self.progress_deadline() else {
             return;
         };
-        let Some(existing) = conditions::get(&self.facts.status.conditions, kind) else {
+        let Some(existing) = conditions::get(&self.facts.status.conditions, condition_type) else {
             return;
         };
         if is_complete(self.spec(), self.object.meta.generation, status) || existing.reason == exceeded_reason
         {
             return;
         }
-        let second = Duration::from_secs(1);
+        let one_second = Duration::from_secs(1);
         let remaining = existing.last_update.map_or(Duration::ZERO, |last_update| {
             last_update + deadline - self.cx.now()
         });
-        self.cx.emit(if remaining < second {
+        self.cx.emit(if remaining < one_second {
             SyncAction::EnqueuesRateLimited
         } else {
-            SyncAction::EnqueuesAfter(Duration(remaining.0.saturating_add(second.0)))
+            SyncAction::EnqueuesAfter(Duration(remaining.0.saturating_add(one_second.0)))
         });
     }
 
     /// `calculateStatus` (DP-11).
-    fn calculate_status(&mut self, old: &[Arc<Object>], new: Option<&Arc<Object>>) -> DeploymentStatus {
+    fn calculate_status(
+        &mut self,
+        old_replica_sets: &[Arc<Object>],
+        new_replica_set: Option<&Arc<Object>>,
+    ) -> DeploymentStatus {
         let sum = |count: fn(&ReplicaSetStatus) -> i32| {
-            let count_of = |set: &Arc<Object>| replica_set_facts(set).map_or(0, |facts| count(&facts.status));
-            old.iter().chain(new).map(count_of).fold(0, i32::wrapping_add)
+            let count_of = |replica_set: &Arc<Object>| {
+                replica_set_facts(replica_set).map_or(0, |facts| count(&facts.status))
+            };
+            old_replica_sets
+                .iter()
+                .chain(new_replica_set)
+                .map(count_of)
+                .fold(0, i32::wrapping_add)
         };
-        let available_replicas = old
+        let available_replicas = old_replica_sets
             .iter()
-            .chain(new)
-            .map(|set| available_count(set))
+            .chain(new_replica_set)
+            .map(|replica_set| available_count(replica_set))
             .fold(0, i32::wrapping_add);
-        let desired = total_size(old.iter().chain(new));
+        let desired = total_size(old_replica_sets.iter().chain(new_replica_set));
         let mut status = DeploymentStatus {
             observed_generation: self.object.meta.generation,
             replicas: sum(|status| status.replicas),
-            updated_replicas: new
-                .and_then(|new| replica_set_facts(new))
+            updated_replicas: new_replica_set
+                .and_then(|new_replica_set| replica_set_facts(new_replica_set))
                 .map_or(0, |facts| facts.status.replicas),
             ready_replicas: sum(|status| status.ready_replicas),
             available_replicas,
@@ -165,13 +197,16 @@ impl DeploymentSync<'_, '_> {
             terminating_replicas: self
                 .config
                 .terminating_replicas
-                .then(|| total_terminating_replicas(old, new))
+                .then(|| total_terminating_replicas(old_replica_sets, new_replica_set))
                 .flatten(),
             collision_count: self.facts.status.collision_count,
             conditions: self.facts.status.conditions.clone(),
         };
-        let has_min_availability =
-            available_replicas >= self.spec().replicas.wrapping_sub(self.budget().unavailable);
+        let has_min_availability = available_replicas
+            >= self
+                .spec()
+                .replicas
+                .wrapping_sub(self.rollout_limits().max_unavailable);
         let (reason, condition_status, message) = if has_min_availability {
             (
                 "MinimumReplicasAvailable",
@@ -185,11 +220,12 @@ impl DeploymentSync<'_, '_> {
                 Message::NoMinimumAvailability,
             )
         };
-        let (kind, reason, now) = (self.cx.intern("Available"), self.cx.intern(reason), self.cx.now());
+        let (condition_type, reason, now) =
+            (self.cx.intern("Available"), self.cx.intern(reason), self.cx.now());
         let mut list: List<WorkloadCondition> = core::mem::take(&mut status.conditions);
         conditions::set(
             &mut list,
-            conditions::new(kind, condition_status, reason, message, now),
+            conditions::new(condition_type, condition_status, reason, message, now),
         );
         status.conditions = list;
         status
@@ -197,10 +233,13 @@ impl DeploymentSync<'_, '_> {
 }
 
 /// Sums `terminatingReplicas`. Returns `None` if a ReplicaSet that has been synced does not report it.
-fn total_terminating_replicas(old: &[Arc<Object>], new: Option<&Arc<Object>>) -> Option<i32> {
+fn total_terminating_replicas(
+    old_replica_sets: &[Arc<Object>],
+    new_replica_set: Option<&Arc<Object>>,
+) -> Option<i32> {
     let mut sum = 0_i32;
-    for set in old.iter().chain(new) {
-        let Some(facts) = replica_set_facts(set) else {
+    for replica_set in old_replica_sets.iter().chain(new_replica_set) {
+        let Some(facts) = replica_set_facts(replica_set) else {
             continue;
         };
         match facts.status.terminating_replicas {
@@ -213,10 +252,10 @@ fn total_terminating_replicas(old: &[Arc<Object>], new: Option<&Arc<Object>>) ->
 }
 
 /// `DeploymentProgressing` (DP-12): whether any replica count shows progress compared with the stored status.
-fn has_progressed(stored: &DeploymentStatus, new: &DeploymentStatus) -> bool {
+fn has_progressed(stored_status: &DeploymentStatus, new_status: &DeploymentStatus) -> bool {
     let old_replicas = |status: &DeploymentStatus| status.replicas.wrapping_sub(status.updated_replicas);
-    new.updated_replicas > stored.updated_replicas
-        || old_replicas(new) < old_replicas(stored)
-        || new.ready_replicas > stored.ready_replicas
-        || new.available_replicas > stored.available_replicas
+    new_status.updated_replicas > stored_status.updated_replicas
+        || old_replicas(new_status) < old_replicas(stored_status)
+        || new_status.ready_replicas > stored_status.ready_replicas
+        || new_status.available_replicas > stored_status.available_replicas
 }

@@ -1,5 +1,5 @@
-use super::budget::{Budget, resolve_budget};
 use super::controller::DeploymentConfig;
+use super::rollout_limits::{RolloutLimits, resolve_rollout_limits};
 use super::{annotations, conditions};
 use crate::model::{DeploymentEvent, Verb};
 use crate::object::{
@@ -63,7 +63,7 @@ pub(super) struct DeploymentSync<'s, 'a> {
     pub(super) object: Object,
     pub(super) facts: DeploymentFacts,
     /// Claimed ReplicaSets, oldest first.
-    pub(super) sets: Vec<Arc<Object>>,
+    pub(super) replica_sets: Vec<Arc<Object>>,
 }
 
 /// `syncDeployment` (DP-1). Emits [`SyncAction::Ends`] last, unless it is waiting for responses.
@@ -96,7 +96,7 @@ fn try_sync(
         input,
         object: Object::clone(deployment),
         facts: DeploymentFacts::clone(facts),
-        sets: Vec::new(),
+        replica_sets: Vec::new(),
     };
     if facts.spec.selector.is_empty() {
         return sync.handle_empty_selector();
@@ -112,8 +112,8 @@ fn try_sync(
     }
     sync.claim_replica_sets(deployment)?;
     if deployment.meta.is_deleting() {
-        let (new, old) = sync.sync_replica_sets_and_revision(false)?;
-        return sync.write_status(&old, new.as_ref());
+        let (new_replica_set, old_replica_sets) = sync.sync_replica_sets_and_revision(false)?;
+        return sync.write_status(&old_replica_sets, new_replica_set.as_ref());
     }
     sync.check_paused()?;
     if facts.spec.paused {
@@ -137,8 +137,8 @@ impl DeploymentSync<'_, '_> {
         &self.facts.spec
     }
 
-    pub(super) fn budget(&self) -> Budget {
-        resolve_budget(&self.cx.cluster.names, self.spec())
+    pub(super) fn rollout_limits(&self) -> RolloutLimits {
+        resolve_rollout_limits(&self.cx.cluster.names, self.spec())
     }
 
     /// Warns about an empty selector and updates `observedGeneration` (DP-1 step 2).
@@ -164,14 +164,16 @@ impl DeploymentSync<'_, '_> {
             finalizers: List::EMPTY,
             rechecks: true,
         };
-        let sets = self.input.sets.iter().cloned();
-        let claimed = claimer.claim(self.cx, sets, |_| true, |_| None)?;
+        let replica_sets = self.input.sets.iter().cloned();
+        let claimed = claimer.claim(self.cx, replica_sets, |_| true, |_| None)?;
         if !claimed.errors.is_empty() {
             return Err(SyncError::Claim(claimed.errors).into());
         }
-        self.sets = claimed.owned;
+        self.replica_sets = claimed.owned;
         let names = &self.cx.cluster.names;
-        sort_by(&mut self.sets, |left, right| by_creation_time(names, left, right));
+        sort_by(&mut self.replica_sets, |left, right| {
+            by_creation_time(names, left, right)
+        });
         Ok(())
     }
 
@@ -180,14 +182,14 @@ impl DeploymentSync<'_, '_> {
         if self.progress_deadline().is_none() {
             return Ok(());
         }
-        let kind = self.cx.intern("Progressing");
+        let condition_type = self.cx.intern("Progressing");
         let (paused_reason, resumed_reason, exceeded_reason) = (
             self.cx.intern("DeploymentPaused"),
             self.cx.intern("DeploymentResumed"),
             self.cx.intern("ProgressDeadlineExceeded"),
         );
         let current_reason =
-            conditions::get(&self.facts.status.conditions, kind).map(|condition| condition.reason);
+            conditions::get(&self.facts.status.conditions, condition_type).map(|condition| condition.reason);
         let was_paused = current_reason == Some(paused_reason);
         if current_reason == Some(exceeded_reason) || was_paused == self.spec().paused {
             return Ok(());
@@ -200,34 +202,37 @@ impl DeploymentSync<'_, '_> {
         let now = self.cx.now();
         conditions::set(
             &mut self.facts.status.conditions,
-            conditions::new(kind, ConditionStatus::Unknown, reason, message, now),
+            conditions::new(condition_type, ConditionStatus::Unknown, reason, message, now),
         );
         self.update_status()
     }
 
     /// `isScalingEvent` (DP-1 step 7): whether an active ReplicaSet was last scaled for a different `spec.replicas`.
     fn is_scaling_event(&mut self) -> Result<bool, Stop> {
-        let (new, old) = self.sync_replica_sets_and_revision(false)?;
+        let (new_replica_set, old_replica_sets) = self.sync_replica_sets_and_revision(false)?;
         let desired = self.spec().replicas;
         let cluster = &*self.cx.cluster;
-        let has_stale_desired_replicas = |set: &Arc<Object>| {
-            let facts = replica_set_facts(set);
+        let has_stale_desired_replicas = |replica_set: &Arc<Object>| {
+            let facts = replica_set_facts(replica_set);
             let annotated_replicas = facts.and_then(|facts| {
                 annotations::replica_count(cluster, &facts.annotations, annotations::DESIRED_REPLICAS)
             });
-            size(set) > 0 && annotated_replicas.is_some_and(|replicas| replicas != desired)
+            size(replica_set) > 0 && annotated_replicas.is_some_and(|replicas| replicas != desired)
         };
-        Ok(old.iter().chain(&new).any(has_stale_desired_replicas))
+        Ok(old_replica_sets
+            .iter()
+            .chain(&new_replica_set)
+            .any(has_stale_desired_replicas))
     }
 
     /// Scales and updates the status without advancing the rollout (DP-5).
     fn scale_and_write_status(&mut self) -> Result<(), Stop> {
-        let (new, old) = self.sync_replica_sets_and_revision(false)?;
-        self.scale(new.as_ref(), &old)?;
+        let (new_replica_set, old_replica_sets) = self.sync_replica_sets_and_revision(false)?;
+        self.scale(new_replica_set.as_ref(), &old_replica_sets)?;
         if self.spec().paused && self.rollback_revision().is_none() {
-            self.clean_up(&old)?;
+            self.clean_up(&old_replica_sets)?;
         }
-        self.write_status(&old, new.as_ref())
+        self.write_status(&old_replica_sets, new_replica_set.as_ref())
     }
 
     /// Writes the status and annotations of the working copy, which keeps its old `resourceVersion` (HS-10a).
@@ -260,34 +265,37 @@ impl DeploymentSync<'_, '_> {
 
 /// Orders by creation time, oldest first, then by name.
 pub(super) fn by_creation_time(names: &crate::object::Names, left: &Object, right: &Object) -> Ordering {
-    let created = |object: &Object| object.meta.creation_timestamp;
-    created(left)
-        .cmp(&created(right))
+    let creation_time = |object: &Object| object.meta.creation_timestamp;
+    creation_time(left)
+        .cmp(&creation_time(right))
         .then_with(|| names.compare(left.meta.name, right.meta.name))
 }
 
-pub(super) fn replica_set_facts(set: &Object) -> Option<&ReplicaSetFacts> {
-    match &set.facts {
+/// The spec, status and annotations of a ReplicaSet. Returns `None` for an object of another kind.
+pub(super) fn replica_set_facts(replica_set: &Object) -> Option<&ReplicaSetFacts> {
+    match &replica_set.facts {
         Facts::ReplicaSet(facts) => Some(facts),
         _ => None,
     }
 }
 
 /// `spec.replicas` of a ReplicaSet.
-pub(super) fn size(set: &Object) -> i32 {
-    replica_set_facts(set).map_or(0, |facts| facts.spec.replicas)
+pub(super) fn size(replica_set: &Object) -> i32 {
+    replica_set_facts(replica_set).map_or(0, |facts| facts.spec.replicas)
 }
 
 /// The sum of `spec.replicas`.
-pub(super) fn total_size<'s>(sets: impl IntoIterator<Item = &'s Arc<Object>>) -> i32 {
-    sets.into_iter().fold(0, |sum, set| sum.wrapping_add(size(set)))
+pub(super) fn total_size<'s>(replica_sets: impl IntoIterator<Item = &'s Arc<Object>>) -> i32 {
+    replica_sets
+        .into_iter()
+        .fold(0, |sum, replica_set| sum.wrapping_add(size(replica_set)))
 }
 
 /// `status.availableReplicas` of a ReplicaSet.
-pub(super) fn available_count(set: &Object) -> i32 {
-    replica_set_facts(set).map_or(0, |facts| facts.status.available_replicas)
+pub(super) fn available_count(replica_set: &Object) -> i32 {
+    replica_set_facts(replica_set).map_or(0, |facts| facts.status.available_replicas)
 }
 
-pub(super) fn is_controlled_by(set: &Object, uid: Name) -> bool {
-    controller_of(set).is_some_and(|owner| owner.uid == uid)
+pub(super) fn is_controlled_by(replica_set: &Object, uid: Name) -> bool {
+    controller_of(replica_set).is_some_and(|owner| owner.uid == uid)
 }

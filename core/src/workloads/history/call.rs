@@ -79,6 +79,7 @@ pub enum HistoryError {
     Refused {
         /// The index of the call within the sync.
         call: usize,
+        /// The status reason of the response.
         refusal: FailureReason,
     },
     /// The client rejected an update of an object without a name (HS-24).
@@ -114,7 +115,7 @@ pub enum CannotAdopt {
 #[derive(Debug)]
 pub struct HistoryContext<'a> {
     responses: &'a [HistoryResponse],
-    next: usize,
+    next_index: usize,
     pending: Option<HistoryCall>,
 }
 
@@ -123,7 +124,7 @@ impl<'a> HistoryContext<'a> {
     pub fn new(responses: &'a [HistoryResponse]) -> Self {
         HistoryContext {
             responses,
-            next: 0,
+            next_index: 0,
             pending: None,
         }
     }
@@ -138,12 +139,12 @@ impl<'a> HistoryContext<'a> {
         &mut self,
         call: impl FnOnce() -> HistoryCall,
     ) -> Result<Result<&'a HistoryResponse, FailedCall>, HistoryError> {
-        let Some(response) = self.responses.get(self.next) else {
+        let Some(response) = self.responses.get(self.next_index) else {
             self.pending = Some(call());
             return Err(HistoryError::Pending);
         };
-        let index = self.next;
-        self.next += 1;
+        let index = self.next_index;
+        self.next_index += 1;
         Ok(match response {
             HistoryResponse::Refused(reason) => Err(FailedCall {
                 index,

@@ -69,7 +69,7 @@ struct SyncState {
     input: Option<SyncInput>,
     responses: Vec<HistoryResponse>,
     /// The full API error, if any, for each of `responses`.
-    errors: Vec<Option<ApiError>>,
+    api_errors: Vec<Option<ApiError>>,
     /// The call from which the current request was built.
     pending_call: Option<HistoryCall>,
     /// Whether an earlier run emitted [`SyncAction::Chooses`].
@@ -77,10 +77,10 @@ struct SyncState {
 }
 
 impl HistoryController {
-    pub fn new(config: HistoryConfig, queue: QueueConfig) -> Self {
+    pub fn new(config: HistoryConfig, queue_config: QueueConfig) -> Self {
         HistoryController {
             config,
-            syncs: SyncQueue::new(queue),
+            syncs: SyncQueue::new(queue_config),
         }
     }
 
@@ -106,7 +106,8 @@ impl HistoryController {
         });
     }
 
-    fn set_cache<'c>(&self, cache: &'c WorkloadCache) -> &'c Collection {
+    /// The cached StatefulSets or DaemonSets.
+    fn parent_cache<'c>(&self, cache: &'c WorkloadCache) -> &'c Collection {
         if self.config.is_daemon {
             &cache.daemon_sets
         } else {
@@ -141,14 +142,14 @@ impl HistoryController {
             return Vec::new();
         };
         let state = &mut sync.state;
-        let pending = state.pending_call.take().zip(sync.requests.pop());
-        if let (Some((call, request)), Some(input)) = (pending, &mut state.input) {
+        let call_and_request = state.pending_call.take().zip(sync.requests.pop());
+        if let (Some((call, request)), Some(input)) = (call_and_request, &mut state.input) {
             let target = request.target;
             let name = match &call {
                 HistoryCall::Create(revision) => intern(cluster, &revision.name),
                 _ => target.name,
             };
-            state.errors.push(ApiError::from_response(
+            state.api_errors.push(ApiError::from_response(
                 response,
                 target.kind,
                 target.namespace,
@@ -186,18 +187,18 @@ impl HistoryController {
             return [ControllerEvent::Did(key, SyncAction::Ends(None))].into();
         };
         let mut cx = HistoryContext::new(&state.responses);
-        let mut selected = None;
-        let outcome = if self.config.is_daemon {
-            sync_daemon_set(input, &mut cx, &mut selected)
+        let mut selected_revision = None;
+        let result = if self.config.is_daemon {
+            sync_daemon_set(input, &mut cx, &mut selected_revision)
         } else {
-            sync_stateful_set(input, self.config.by_meaning, &mut cx, &mut selected)
+            sync_stateful_set(input, self.config.by_meaning, &mut cx, &mut selected_revision)
         };
         let pending_call = cx.pending_call();
         let mut events = Vec::new();
-        if let (Some(selected), false) = (selected, state.revision_reported) {
+        if let (Some(selected_revision), false) = (selected_revision, state.revision_reported) {
             state.revision_reported = true;
-            let name = intern(cluster, &selected.name);
-            let number = selected.number;
+            let name = intern(cluster, &selected_revision.name);
+            let number = selected_revision.number;
             events.push(ControllerEvent::Did(key, SyncAction::Chooses { name, number }));
         }
         if let Some(call) = pending_call {
@@ -205,9 +206,9 @@ impl HistoryController {
             state.pending_call = Some(call);
             return events;
         }
-        let error = outcome
+        let error = result
             .err()
-            .map(|error| sync_error(&state.errors, &input.objects, error));
+            .map(|error| sync_error(&state.api_errors, &input.objects, error));
         events.push(ControllerEvent::Did(key, SyncAction::Ends(error)));
         events
     }
@@ -215,16 +216,16 @@ impl HistoryController {
     /// Returns `None` if there is nothing to do for this key.
     fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> Option<SyncInput> {
         let (namespace, name) = split_key(cluster, key)?;
-        let set = self.set_cache(cache).get(namespace, name)?.clone();
-        let Facts::RevisedSet(facts) = &set.facts else {
+        let workload = self.parent_cache(cache).get(namespace, name)?.clone();
+        let Facts::RevisedSet(facts) = &workload.facts else {
             return None;
         };
         let selector = &facts.spec.selector;
-        let is_deleted_daemon_set = self.config.is_daemon && set.meta.is_deleting();
+        let is_deleted_daemon_set = self.config.is_daemon && workload.meta.is_deleting();
         if is_deleted_daemon_set || selector.is_empty() || selector.invalid_expression().is_some() {
             return None;
         }
-        let parent = convert::parent(cluster, &set, facts);
+        let parent = convert::parent(cluster, &workload, facts);
         // The revision logic checks only `matchLabels`, so drop the revisions that `matchExpressions` exclude.
         let is_excluded = |object: &Object| {
             selector
@@ -239,7 +240,7 @@ impl HistoryController {
         let revisions = revisions.collect();
         let pods: Vec<&Arc<Object>> = cache
             .pods
-            .controlled_by(set.meta.uid)
+            .controlled_by(workload.meta.uid)
             .filter(|pod| pod.meta.namespace == namespace && selector.matches(&pod.meta.labels))
             .collect();
         let text = |name: Name| String::from(cluster.names.text(name));
@@ -255,8 +256,8 @@ impl HistoryController {
                 text(status.update_revision),
                 status.collision_count,
             ),
-            is_generation_observed: status.observed_generation == set.meta.generation,
-            objects: KnownObjects::new(&set, cache.revisions.in_namespace(namespace)),
+            is_generation_observed: status.observed_generation == workload.meta.generation,
+            objects: KnownObjects::new(&workload, cache.revisions.in_namespace(namespace)),
         })
     }
 
@@ -286,15 +287,15 @@ impl HistoryController {
                 old.is_none_or(|old| old_owner != new_owner || old.meta.labels != object.meta.labels);
             if kind == self.config.revisions && new_owner.is_none() && !is_deleted && labels_or_owner_changed
             {
-                let sets = self.set_cache(cache).in_namespace(object.meta.namespace);
-                let matching_sets = sets.filter(|set| match &set.facts {
+                let workloads = self.parent_cache(cache).in_namespace(object.meta.namespace);
+                let matching_workloads = workloads.filter(|workload| match &workload.facts {
                     Facts::RevisedSet(facts) => {
                         let selector = &facts.spec.selector;
                         !selector.is_empty() && selector.matches(&object.meta.labels)
                     }
                     _ => false,
                 });
-                keys.extend(matching_sets.map(|set| (set.meta.namespace, set.meta.name)));
+                keys.extend(matching_workloads.map(|workload| (workload.meta.namespace, workload.meta.name)));
             }
         }
         let mut events = Vec::new();
@@ -306,7 +307,7 @@ impl HistoryController {
         events
     }
 
-    /// Returns the namespace and name of the cached set that `reference` points to.
+    /// Returns the namespace and name of the cached StatefulSet or DaemonSet that `reference` points to.
     fn resolve_controller_ref(
         &self,
         cluster: &Cluster,
@@ -317,7 +318,9 @@ impl HistoryController {
         if reference.kind != cluster.kinds.get(self.config.sets).kind {
             return None;
         }
-        let set = self.set_cache(cache).get(object.meta.namespace, reference.name)?;
-        (set.meta.uid == reference.uid).then_some((set.meta.namespace, set.meta.name))
+        let workload = self
+            .parent_cache(cache)
+            .get(object.meta.namespace, reference.name)?;
+        (workload.meta.uid == reference.uid).then_some((workload.meta.namespace, workload.meta.name))
     }
 }

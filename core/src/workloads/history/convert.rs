@@ -26,22 +26,22 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 pub(super) struct KnownObjects {
     /// The cached StatefulSet or DaemonSet.
-    pub(super) set: Arc<Object>,
+    pub(super) parent: Arc<Object>,
     /// The revisions that the API server returned during this sync, by name.
     revisions: BTreeMap<String, Arc<Object>>,
-    /// The cached revisions in the set's namespace.
+    /// The cached revisions in the parent's namespace.
     cached_revisions: Vec<Arc<Object>>,
-    /// The set as read from the API server, or `None` if this sync has not read it.
-    pub(super) live_set: Option<Arc<Object>>,
+    /// The parent as read from the API server, or `None` if this sync has not read it.
+    pub(super) live_parent: Option<Arc<Object>>,
 }
 
 impl KnownObjects {
-    pub(super) fn new<'a>(set: &Arc<Object>, revisions: impl Iterator<Item = &'a Arc<Object>>) -> Self {
+    pub(super) fn new<'a>(parent: &Arc<Object>, revisions: impl Iterator<Item = &'a Arc<Object>>) -> Self {
         KnownObjects {
-            set: set.clone(),
+            parent: parent.clone(),
             revisions: BTreeMap::new(),
             cached_revisions: revisions.cloned().collect(),
-            live_set: None,
+            live_parent: None,
         }
     }
 
@@ -98,12 +98,12 @@ pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
     })
 }
 
-pub(super) fn parent(cluster: &Cluster, set: &Object, facts: &RevisionOwnerFacts) -> Parent {
-    let (meta, spec, status) = (&set.meta, &facts.spec, &facts.status);
+pub(super) fn parent(cluster: &Cluster, parent: &Object, facts: &RevisionOwnerFacts) -> Parent {
+    let (meta, spec, status) = (&parent.meta, &facts.spec, &facts.status);
     let text = |name: Name| String::from(cluster.names.text(name));
     Parent {
         reference: Controller {
-            kind: text(cluster.kinds.get(set.kind).kind),
+            kind: text(cluster.kinds.get(parent.kind).kind),
             name: text(meta.name),
             uid: text(meta.uid),
         },
@@ -143,14 +143,14 @@ pub(super) fn request(
     call: &HistoryCall,
     objects: &KnownObjects,
 ) -> Request {
-    let set = &*objects.set;
-    let meta = &set.meta;
+    let parent = &*objects.parent;
+    let meta = &parent.meta;
     let (kind, name, verb) = match call {
         HistoryCall::GetParent => (config.sets, meta.name, Verb::Get),
         HistoryCall::WriteCount(count) => {
-            let live = objects.live_set.as_deref().unwrap_or(set);
-            let change = |status: &mut RevisionOwnerStatus| status.collision_count = Some(*count);
-            (config.sets, meta.name, status_update(live, change))
+            let live = objects.live_parent.as_deref().unwrap_or(parent);
+            let mutate = |status: &mut RevisionOwnerStatus| status.collision_count = Some(*count);
+            (config.sets, meta.name, status_update(live, mutate))
         }
         HistoryCall::WriteStatus {
             current,
@@ -158,7 +158,7 @@ pub(super) fn request(
             count,
         } => {
             let (current, update) = (intern(cluster, current), intern(cluster, update));
-            let change = |status: &mut RevisionOwnerStatus| {
+            let mutate = |status: &mut RevisionOwnerStatus| {
                 *status = RevisionOwnerStatus {
                     observed_generation: meta.generation,
                     current_revision: current,
@@ -166,10 +166,10 @@ pub(super) fn request(
                     collision_count: Some(*count),
                 };
             };
-            (config.sets, meta.name, status_update(set, change))
+            (config.sets, meta.name, status_update(parent, mutate))
         }
         HistoryCall::Adopt { name, uid } => {
-            let reference = controller_reference(cluster, set);
+            let reference = controller_reference(cluster, parent);
             let patch = Patch {
                 form: PatchForm::Strategic,
                 uid: Some(intern(cluster, uid)),
@@ -210,10 +210,10 @@ pub(super) fn request(
                     name: intern(cluster, &revision.name),
                     namespace: meta.namespace,
                     labels: intern_labels(cluster, &revision.labels),
-                    owner_references: [controller_reference(cluster, set)].into_iter().collect(),
+                    owner_references: [controller_reference(cluster, parent)].into_iter().collect(),
                     ..ObjectMeta::default()
                 },
-                facts: facts_of(revision),
+                facts: revision_facts(revision),
             };
             // The URL of a POST contains no name.
             (
@@ -225,14 +225,14 @@ pub(super) fn request(
         HistoryCall::Update(revision) => {
             let name = intern(cluster, &revision.name);
             let cached = objects.revision(cluster, &revision.name).cloned();
-            let cached = cached.map_or_else(ObjectMeta::default, |cached| cached.meta.clone());
+            let cached_meta = cached.map_or_else(ObjectMeta::default, |cached_meta| cached_meta.meta.clone());
             let object = Object {
                 kind: config.revisions,
                 meta: ObjectMeta {
                     labels: intern_labels(cluster, &revision.labels),
-                    ..cached
+                    ..cached_meta
                 },
-                facts: facts_of(revision),
+                facts: revision_facts(revision),
             };
             (config.revisions, name, Verb::Update(Box::new(object)))
         }
@@ -246,7 +246,7 @@ pub(super) fn request(
     Request { target, verb }
 }
 
-fn facts_of(revision: &Revision) -> Facts {
+fn revision_facts(revision: &Revision) -> Facts {
     Facts::Revision(Arc::new(RevisionFacts {
         data: revision.data.clone(),
         // Data built from a stored template is already defaulted, so rebuilding it changes nothing.
@@ -255,10 +255,10 @@ fn facts_of(revision: &Revision) -> Facts {
     }))
 }
 
-fn status_update(set: &Object, change: impl FnOnce(&mut RevisionOwnerStatus)) -> Verb {
-    let mut object = set.clone();
+fn status_update(parent: &Object, mutate: impl FnOnce(&mut RevisionOwnerStatus)) -> Verb {
+    let mut object = parent.clone();
     if let Facts::RevisedSet(facts) = &mut object.facts {
-        change(&mut Arc::make_mut(facts).status);
+        mutate(&mut Arc::make_mut(facts).status);
     }
     Verb::UpdateStatus(Box::new(object))
 }
@@ -285,7 +285,7 @@ pub(super) fn response(
     };
     match call {
         HistoryCall::GetParent => {
-            objects.live_set = Some(object.clone());
+            objects.live_parent = Some(object.clone());
             HistoryResponse::Parent(LiveParent {
                 uid: String::from(cluster.names.text(object.meta.uid)),
                 deleted_s: object.meta.deletion_timestamp.map(unix_seconds),

@@ -23,16 +23,16 @@ pub struct DaemonSetHistory {
 /// # Errors
 /// Fails if a call fails, or if the live DaemonSet's `collisionCount` differs from the cached one.
 pub fn construct(
-    set: &Parent,
-    cached: &[Revision],
+    parent: &Parent,
+    cached_revisions: &[Revision],
     pods: &[LabelledPod],
     cx: &mut HistoryContext<'_>,
 ) -> Result<DaemonSetHistory, HistoryError> {
-    let (mut matching, mut old) = (Vec::new(), Vec::new());
-    for revision in claim_revisions(set, cached, cx)? {
+    let (mut matching_revisions, mut old) = (Vec::new(), Vec::new());
+    for revision in claim_revisions(parent, cached_revisions, cx)? {
         let revision = with_hash_label(revision, cx)?;
-        if revision.data == set.data {
-            matching.push(revision);
+        if revision.data == parent.data {
+            matching_revisions.push(revision);
         } else {
             old.push(revision);
         }
@@ -44,10 +44,10 @@ pub fn construct(
         .unwrap_or(0)
         .max(0)
         + 1;
-    let current = match matching.len() {
-        0 => snapshot(set, next_number, cx)?,
+    let current = match matching_revisions.len() {
+        0 => create_revision(parent, next_number, cx)?,
         _ => {
-            let revision = deduplicate(set, matching, pods, cx)?;
+            let revision = deduplicate(parent, matching_revisions, pods, cx)?;
             if revision.number < next_number {
                 let renumbered = Revision {
                     number: next_number,
@@ -64,21 +64,21 @@ pub fn construct(
 
 /// `controlledHistories`: adopts matching orphans and releases owned revisions that no longer match (CR-2 to CR-6).
 fn claim_revisions(
-    set: &Parent,
-    cached: &[Revision],
+    parent: &Parent,
+    cached_revisions: &[Revision],
     cx: &mut HistoryContext<'_>,
 ) -> Result<Vec<Revision>, HistoryError> {
     let mut claimed = Vec::new();
     let mut errors = Vec::new();
-    let mut may_adopt: Option<Result<(), HistoryError>> = None;
-    for revision in cached {
-        let is_selected = set.selects(&revision.labels);
-        let uid = revision.controller.as_ref().map(|controller| &controller.uid);
+    let mut cached_recheck: Option<Result<(), HistoryError>> = None;
+    for revision in cached_revisions {
+        let is_selected = parent.selects(&revision.labels);
+        let controller_uid = revision.controller.as_ref().map(|controller| &controller.uid);
         let (name, revision_uid) = (revision.name.clone(), revision.uid.clone());
-        match uid {
-            Some(uid) if *uid != set.reference.uid => {}
+        match controller_uid {
+            Some(controller_uid) if *controller_uid != parent.reference.uid => {}
             Some(_) if is_selected => claimed.push(revision.clone()),
-            Some(_) if set.is_deleting => {}
+            Some(_) if parent.is_deleting => {}
             Some(_) => {
                 let release = || HistoryCall::Release {
                     name,
@@ -90,13 +90,13 @@ fn claim_revisions(
                     errors.push(failure.into());
                 }
             }
-            None if !is_selected || set.is_deleting || revision.is_deleting => {}
+            None if !is_selected || parent.is_deleting || revision.is_deleting => {}
             None => {
-                let recheck_result = match &may_adopt {
+                let recheck_result = match &cached_recheck {
                     Some(previous) => previous.clone(),
-                    None => match cx.recheck_parent(&set.reference.uid) {
+                    None => match cx.recheck_parent(&parent.reference.uid) {
                         Err(HistoryError::Pending) => return Err(HistoryError::Pending),
-                        result => may_adopt.insert(result).clone(),
+                        result => cached_recheck.insert(result).clone(),
                     },
                 };
                 if let Err(error) = recheck_result {
@@ -140,17 +140,17 @@ fn with_hash_label(mut revision: Revision, cx: &mut HistoryContext<'_>) -> Resul
 /// `dedupCurHistories` (HS-14): keeps the revision with the highest number (the last one on a tie), relabels the pods
 /// with its hash, and deletes the duplicates.
 fn deduplicate(
-    set: &Parent,
-    mut matching: Vec<Revision>,
+    parent: &Parent,
+    mut matching_revisions: Vec<Revision>,
     pods: &[LabelledPod],
     cx: &mut HistoryContext<'_>,
 ) -> Result<Revision, HistoryError> {
-    let highest = matching.iter().map(|revision| revision.number).max();
-    let index = matching
+    let highest = matching_revisions.iter().map(|revision| revision.number).max();
+    let index = matching_revisions
         .iter()
         .rposition(|revision| Some(revision.number) == highest);
-    let current = matching.remove(index.unwrap_or(0));
-    if matching.is_empty() {
+    let current = matching_revisions.remove(index.unwrap_or(0));
+    if matching_revisions.is_empty() {
         return Ok(current);
     }
     let hash = current
@@ -167,11 +167,11 @@ fn deduplicate(
         }
         Ok(())
     };
-    let relabel_once = set.switches.has(Switch::DaemonsetRelabelOnce);
+    let relabel_once = parent.switches.has(Switch::DaemonsetRelabelOnce);
     if relabel_once {
         relabel(cx)?;
     }
-    for duplicate in &matching {
+    for duplicate in &matching_revisions {
         // Without `DaemonsetRelabelOnce`, the pods are patched again for each duplicate, because their cached copies
         // still have the old label.
         if !relabel_once {
@@ -183,22 +183,26 @@ fn deduplicate(
 }
 
 /// `snapshot`: creates a revision for the template (HS-13, HS-15).
-fn snapshot(set: &Parent, number: i64, cx: &mut HistoryContext<'_>) -> Result<Revision, HistoryError> {
-    let mut labels = set.template_labels.clone();
+fn create_revision(
+    parent: &Parent,
+    number: i64,
+    cx: &mut HistoryContext<'_>,
+) -> Result<Revision, HistoryError> {
+    let mut labels = parent.template_labels.clone();
     labels.insert(
         String::from(CONTROLLER_REVISION_HASH_LABEL),
-        set.template_hash.clone(),
+        parent.template_hash.clone(),
     );
     let revision = Revision {
-        name: format!("{}-{}", set.reference.name, set.template_hash),
+        name: format!("{}-{}", parent.reference.name, parent.template_hash),
         labels,
-        annotations: set.annotations.clone(),
-        controller: Some(set.reference.clone()),
-        data: set.data.clone(),
+        annotations: parent.annotations.clone(),
+        controller: Some(parent.reference.clone()),
+        data: parent.data.clone(),
         number,
         ..Revision::default()
     };
-    let already_exists = match cx.try_call(|| HistoryCall::Create(revision.clone()))? {
+    let already_exists_error = match cx.try_call(|| HistoryCall::Create(revision.clone()))? {
         Ok(HistoryResponse::Revision(stored)) => return Ok(stored.clone()),
         Ok(_) => return Ok(revision),
         Err(failure) if failure.reason == FailureReason::AlreadyExists => failure,
@@ -206,21 +210,21 @@ fn snapshot(set: &Parent, number: i64, cx: &mut HistoryContext<'_>) -> Result<Re
     };
     let existing = match cx.call(|| HistoryCall::Get(revision.name.clone()))? {
         HistoryResponse::Revision(existing) => existing,
-        _ => return Err(already_exists.into()),
+        _ => return Err(already_exists_error.into()),
     };
-    if existing.data == set.data {
+    if existing.data == parent.data {
         return Ok(existing.clone());
     }
     let live_count = match cx.call(|| HistoryCall::GetParent)? {
         HistoryResponse::Parent(live) => live.collision_count,
         _ => None,
     };
-    match daemon_set_collision(set.collision_count, live_count, false) {
+    match daemon_set_collision(parent.collision_count, live_count, false) {
         DaemonSetCollision::Use => Ok(existing.clone()),
         DaemonSetCollision::Stale => Err(HistoryError::StaleCount),
         DaemonSetCollision::Count(count) => {
             cx.call(|| HistoryCall::WriteCount(count))?;
-            Err(already_exists.into())
+            Err(already_exists_error.into())
         }
     }
 }
@@ -231,12 +235,12 @@ fn snapshot(set: &Parent, number: i64, cx: &mut HistoryContext<'_>) -> Result<Re
 /// # Errors
 /// Stops at the first failed call.
 pub fn clean_up(
-    set: &Parent,
+    parent: &Parent,
     old: &[Revision],
     pods: &[LabelledPod],
     cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
-    let limit = usize::try_from(set.history_limit).unwrap_or(0);
+    let limit = usize::try_from(parent.history_limit).unwrap_or(0);
     let mut surplus = old.len().saturating_sub(limit);
     let mut sorted: Vec<&Revision> = old.iter().collect();
     sort_by_key(&mut sorted, |revision| revision.number);

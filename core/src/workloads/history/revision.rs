@@ -100,9 +100,9 @@ impl Parent {
 
     /// `EqualRevision` (HS-23). `candidate` is the data and the hash label of the other revision.
     pub(super) fn revisions_equal(&self, candidate: (&str, Option<&String>), revision: &Revision) -> bool {
-        let (data, label) = candidate;
+        let (data, hash_label) = candidate;
         let labels_differ = !self.switches.has(Switch::RevisionEqualityIgnoresLabels)
-            && match (label, revision.labels.get(REVISION_HASH_LABEL)) {
+            && match (hash_label, revision.labels.get(REVISION_HASH_LABEL)) {
                 (Some(left), Some(right)) => hash_labels_differ(left, right),
                 _ => false,
             };

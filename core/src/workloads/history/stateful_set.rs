@@ -21,29 +21,29 @@ pub struct SelectedRevisions {
     pub collision_count: i32,
 }
 
-/// `ListRevisions` (HS-26): the matching revisions that the set controls or that are orphans, in history order.
-pub fn list(set: &Parent, cached: &[Revision]) -> Vec<Revision> {
+/// `ListRevisions` (HS-26): the matching revisions that `parent` controls or that are orphans, in history order.
+pub fn list(parent: &Parent, cached_revisions: &[Revision]) -> Vec<Revision> {
     let is_candidate = |revision: &&Revision| {
-        set.selects(&revision.labels) && (revision.controller.is_none() || set.owns(revision))
+        parent.selects(&revision.labels) && (revision.controller.is_none() || parent.owns(revision))
     };
-    let mut revisions: Vec<Revision> = cached.iter().filter(is_candidate).cloned().collect();
+    let mut revisions: Vec<Revision> = cached_revisions.iter().filter(is_candidate).cloned().collect();
     sort_by(&mut revisions, Revision::compare);
     revisions
 }
 
-/// `adoptOrphanRevisions` (HS-26). Fetches the live set once, before the first adoption.
+/// `adoptOrphanRevisions` (HS-26). Fetches the live StatefulSet once, before the first adoption.
 ///
 /// # Errors
-/// Fails if the live set cannot be read, was replaced or is being deleted, or if a patch fails for any reason.
+/// Fails if the live StatefulSet cannot be read, was replaced or is being deleted, or if a patch fails for any reason.
 pub fn adopt_orphans(
-    set: &Parent,
+    parent: &Parent,
     revisions: &[Revision],
     cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
     let mut rechecked = false;
     for orphan in revisions.iter().filter(|revision| revision.controller.is_none()) {
         if !rechecked {
-            cx.recheck_parent(&set.reference.uid)?;
+            cx.recheck_parent(&parent.reference.uid)?;
             rechecked = true;
         }
         cx.call(|| HistoryCall::Adopt {
@@ -61,37 +61,43 @@ pub fn adopt_orphans(
 /// # Errors
 /// Fails if a call fails.
 pub fn select_revisions(
-    set: &Parent,
+    parent: &Parent,
     revisions: &[Revision],
     semantic_comparison: bool,
     cx: &mut HistoryContext<'_>,
 ) -> Result<SelectedRevisions, HistoryError> {
-    let mut count = set.collision_count.unwrap_or(0);
+    let mut collision_count = parent.collision_count.unwrap_or(0);
     let next_number = revisions.last().map_or(1, |latest| latest.number + 1);
-    let label = revision_hash(&set.data, Some(count));
-    let desired = (&*set.data, Some(&label));
-    let equal = revisions
+    let hash_label = revision_hash(&parent.data, Some(collision_count));
+    let desired = (&*parent.data, Some(&hash_label));
+    let equal_revision = revisions
         .iter()
-        .rfind(|revision| set.revisions_equal(desired, revision));
+        .rfind(|revision| parent.revisions_equal(desired, revision));
     let latest = revisions.last();
-    let is_equal_to = |equal: &Revision, latest: &Revision| {
-        set.revisions_equal((&equal.data, equal.labels.get(REVISION_HASH_LABEL)), latest)
+    let is_equal_to = |equal_revision: &Revision, latest: &Revision| {
+        parent.revisions_equal(
+            (
+                &equal_revision.data,
+                equal_revision.labels.get(REVISION_HASH_LABEL),
+            ),
+            latest,
+        )
     };
-    let update = match (equal, latest) {
-        (Some(equal), Some(latest)) if is_equal_to(equal, latest) => latest.clone(),
-        (Some(equal), _) => renumber(equal, next_number, cx)?,
-        (None, Some(latest)) if semantic_comparison && latest.rebuilt.as_ref() == Some(&set.data) => {
+    let update = match (equal_revision, latest) {
+        (Some(equal_revision), Some(latest)) if is_equal_to(equal_revision, latest) => latest.clone(),
+        (Some(equal_revision), _) => renumber(equal_revision, next_number, cx)?,
+        (None, Some(latest)) if semantic_comparison && latest.rebuilt.as_ref() == Some(&parent.data) => {
             latest.clone()
         }
-        (None, _) => create_revision(set, next_number, &mut count, cx)?,
+        (None, _) => create_revision(parent, next_number, &mut collision_count, cx)?,
     };
     let current = revisions
         .iter()
-        .find(|revision| revision.name == set.current_revision);
+        .find(|revision| revision.name == parent.current_revision);
     Ok(SelectedRevisions {
         current: current.unwrap_or(&update).clone(),
         update,
-        collision_count: count,
+        collision_count,
     })
 }
 
@@ -113,26 +119,26 @@ fn renumber(revision: &Revision, number: i64, cx: &mut HistoryContext<'_>) -> Re
 /// Creates a revision. As long as a revision with different data has that name, retries with a higher collision count
 /// (HS-22).
 fn create_revision(
-    set: &Parent,
+    parent: &Parent,
     number: i64,
-    count: &mut i32,
+    collision_count: &mut i32,
     cx: &mut HistoryContext<'_>,
 ) -> Result<Revision, HistoryError> {
-    let mut labels = set.template_labels.clone();
+    let mut labels = parent.template_labels.clone();
     // The label keeps the first hash even if a collision changes the name (HS-18).
     labels.insert(
         String::from(REVISION_HASH_LABEL),
-        revision_hash(&set.data, Some(*count)),
+        revision_hash(&parent.data, Some(*collision_count)),
     );
     loop {
-        let hash = revision_hash(&set.data, Some(*count));
-        let name = controller_revision_name(&set.reference.name, &hash);
+        let hash = revision_hash(&parent.data, Some(*collision_count));
+        let name = controller_revision_name(&parent.reference.name, &hash);
         let revision = Revision {
             name: name.clone(),
             labels: labels.clone(),
-            annotations: set.annotations.clone(),
-            controller: Some(set.reference.clone()),
-            data: set.data.clone(),
+            annotations: parent.annotations.clone(),
+            controller: Some(parent.reference.clone()),
+            data: parent.data.clone(),
             number,
             ..Revision::default()
         };
@@ -143,9 +149,9 @@ fn create_revision(
             Err(_) => {}
         }
         if let HistoryResponse::Revision(existing) = cx.call(|| HistoryCall::Get(name))? {
-            match stateful_set_collision(*count, existing.data == set.data) {
+            match stateful_set_collision(*collision_count, existing.data == parent.data) {
                 StatefulSetCollision::Use => return Ok(existing.clone()),
-                StatefulSetCollision::Again(next) => *count = next,
+                StatefulSetCollision::Again(next_count) => *collision_count = next_count,
             }
         }
     }
@@ -158,24 +164,24 @@ fn create_revision(
 /// # Errors
 /// Stops at the first failed call.
 pub fn truncate(
-    set: &Parent,
+    parent: &Parent,
     revisions: &[Revision],
     selection: Option<&SelectedRevisions>,
     pods: &[LabelledPod],
     cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
-    let is_live = |revision: &Revision| {
+    let is_in_use = |revision: &Revision| {
         let is_selected = selection.is_some_and(|selection| {
             revision.name == selection.current.name || revision.name == selection.update.name
         });
         is_selected || pods.iter().any(|pod| pod.hash.as_ref() == Some(&revision.name))
     };
-    let history: Vec<&Revision> = revisions.iter().filter(|revision| !is_live(revision)).collect();
+    let unused_revisions: Vec<&Revision> = revisions.iter().filter(|revision| !is_in_use(revision)).collect();
     // A negative limit deletes nothing.
-    let Ok(limit) = usize::try_from(set.history_limit) else {
+    let Ok(limit) = usize::try_from(parent.history_limit) else {
         return Ok(());
     };
-    for revision in &history[..history.len().saturating_sub(limit)] {
+    for revision in &unused_revisions[..unused_revisions.len().saturating_sub(limit)] {
         cx.call(|| HistoryCall::Delete(revision.name.clone()))?;
     }
     Ok(())

@@ -29,13 +29,13 @@ pub(super) struct SyncInput {
     pub(super) is_generation_observed: bool,
 }
 
-/// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated. `selected`
-/// receives the revision for the current template as soon as it is known.
+/// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated.
+/// `selected_revision` receives the revision for the current template as soon as it is known.
 pub(super) fn sync_stateful_set(
     input: &SyncInput,
     semantic_comparison: bool,
     cx: &mut HistoryContext<'_>,
-    selected: &mut Option<Revision>,
+    selected_revision: &mut Option<Revision>,
 ) -> Result<(), HistoryError> {
     let parent = &input.parent;
     let revisions = list(parent, &input.revisions);
@@ -43,7 +43,7 @@ pub(super) fn sync_stateful_set(
     let selection = select_revisions(parent, &revisions, semantic_comparison, cx);
     let result = match &selection {
         Ok(selection) => {
-            *selected = Some(selection.update.clone());
+            *selected_revision = Some(selection.update.clone());
             write_status(input, selection, cx)
         }
         Err(error) => Err(error.clone()),
@@ -68,12 +68,12 @@ fn write_status(
     } else {
         (selection.current.name.as_str(), selection.update.name.as_str())
     };
-    let count = selection.collision_count;
+    let collision_count = selection.collision_count;
     let (stored_current, stored_update, stored_count) = &input.status;
     if input.is_generation_observed
         && stored_current == current
         && stored_update == update
-        && *stored_count == Some(count)
+        && *stored_count == Some(collision_count)
     {
         return Ok(());
     }
@@ -81,19 +81,19 @@ fn write_status(
     cx.call(|| HistoryCall::WriteStatus {
         current,
         update,
-        count,
+        count: collision_count,
     })
     .map(drop)
 }
 
-/// Syncs a DaemonSet's revisions (HS-13 to HS-16a). `selected` is set as in [`sync_stateful_set`].
+/// Syncs a DaemonSet's revisions (HS-13 to HS-16a). `selected_revision` is set as in [`sync_stateful_set`].
 pub(super) fn sync_daemon_set(
     input: &SyncInput,
     cx: &mut HistoryContext<'_>,
-    selected: &mut Option<Revision>,
+    selected_revision: &mut Option<Revision>,
 ) -> Result<(), HistoryError> {
     let history = construct(&input.parent, &input.revisions, &input.pods, cx)?;
-    *selected = Some(history.current);
+    *selected_revision = Some(history.current);
     clean_up(&input.parent, &history.old, &input.pods, cx)
 }
 
@@ -103,13 +103,13 @@ pub(super) fn sync_error(
     objects: &KnownObjects,
     error: HistoryError,
 ) -> SyncError {
-    use super::CannotAdopt as Cause;
+    use super::CannotAdopt as HistoryCannotAdopt;
     use crate::object::CannotAdopt;
-    let api_error = |call: usize| api_errors.get(call).cloned().flatten();
-    let set = &objects.set;
-    let meta = &set.meta;
+    let api_error = |call_index: usize| api_errors.get(call_index).cloned().flatten();
+    let parent = &objects.parent;
+    let meta = &parent.meta;
     match error {
-        HistoryError::Refused { call, .. } => match api_error(call) {
+        HistoryError::Refused { call: call_index, .. } => match api_error(call_index) {
             Some(error) => error.into(),
             None => SyncError::RevisionNameMissing,
         },
@@ -124,22 +124,22 @@ pub(super) fn sync_error(
             )
         }
         HistoryError::CannotAdopt(cause) => {
-            let live = objects.live_set.as_ref();
+            let live = objects.live_parent.as_ref();
             let deletion_timestamp = live.and_then(|live| live.meta.deletion_timestamp);
             let cause = match cause {
-                Cause::JustDeleted(_) => CannotAdopt::JustDeleted {
+                HistoryCannotAdopt::JustDeleted(_) => CannotAdopt::JustDeleted {
                     namespace: meta.namespace,
                     name: meta.name,
                     at: deletion_timestamp.unwrap_or_default(),
                 },
-                Cause::Gone { .. } => CannotAdopt::Gone {
-                    kind: set.kind,
+                HistoryCannotAdopt::Gone { .. } => CannotAdopt::Gone {
+                    kind: parent.kind,
                     namespace: meta.namespace,
                     name: meta.name,
                     got: live.map_or(Name::EMPTY, |live| live.meta.uid),
                     wanted: meta.uid,
                 },
-                Cause::Get(call) => match api_error(call) {
+                HistoryCannotAdopt::Get(call_index) => match api_error(call_index) {
                     Some(error) => CannotAdopt::Get(error),
                     None => return SyncError::RevisionNameMissing,
                 },

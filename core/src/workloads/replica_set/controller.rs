@@ -310,9 +310,11 @@ impl ReplicaSetController {
         if !self.config.consistency {
             return None;
         }
-        let (pods, sets) = (self.config.pods, self.config.replica_sets);
+        let (pod_kind, replica_set_kind) = (self.config.pods, self.config.replica_sets);
         self.consistency
-            .ensure_ready(key, |kind| cache.last_seen_version(kind, pods, sets))
+            .ensure_ready(key, |kind| {
+                cache.last_seen_version(kind, pod_kind, replica_set_kind)
+            })
             .err()
     }
 

@@ -59,11 +59,11 @@ impl Driver for ReplicaSetController {
 }
 
 fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
-    use WorkloadEffectKind as Kind;
-    if !cx.fx.is_on() {
+    use WorkloadEffectKind as EffectKind;
+    if !cx.effects.is_on() {
         return;
     }
-    let remaining = |key| controller.expectations.counters().get(key).copied();
+    let remaining_expectations = |key| controller.expectations.counters().get(key).copied();
     for event in events {
         match event {
             ControllerEvent::Added(key) => cx.report_add(key, Rule("RS-6")),
@@ -75,30 +75,36 @@ fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &
             }
             ControllerEvent::Forgot(key) => cx.report_forget(key, Rule("RS-10")),
             ControllerEvent::CreationObserved(key) => {
-                cx.report(key, Kind::CreationObserved { left: remaining(key) }, Rule("RS-5"));
-            }
-            ControllerEvent::DeletionObserved(key, pod, tracked) => {
-                let expected = remaining(key);
                 cx.report(
                     key,
-                    Kind::DeletionObserved {
+                    EffectKind::CreationObserved {
+                        left: remaining_expectations(key),
+                    },
+                    Rule("RS-5"),
+                );
+            }
+            ControllerEvent::DeletionObserved(key, pod, was_tracked) => {
+                let remaining = remaining_expectations(key);
+                cx.report(
+                    key,
+                    EffectKind::DeletionObserved {
                         pod,
-                        tracked,
-                        left: expected,
+                        tracked: was_tracked,
+                        left: remaining,
                     },
                     Rule("RS-7"),
                 );
             }
             ControllerEvent::ExpectationsDeleted(key) => {
-                cx.report(key, Kind::ExpectationsDeleted, Rule("RS-2"))
+                cx.report(key, EffectKind::ExpectationsDeleted, Rule("RS-2"))
             }
             ControllerEvent::Reported(error) => {
-                cx.report(Name::EMPTY, Kind::Reported(Arc::new(error)), Rule("RS-9"))
+                cx.report(Name::EMPTY, EffectKind::Reported(Arc::new(error)), Rule("RS-9"))
             }
             ControllerEvent::Failed(key, error) => {
-                cx.report(key, Kind::Failed(Arc::new(error)), Rule("RS-10"))
+                cx.report(key, EffectKind::Failed(Arc::new(error)), Rule("RS-10"))
             }
-            ControllerEvent::Did(key, action) => report_action(key, action, remaining(key), cx),
+            ControllerEvent::Did(key, action) => report_action(key, action, remaining_expectations(key), cx),
         }
     }
 }
@@ -110,41 +116,43 @@ fn report_action(
     remaining: Option<ControlleeExpectations>,
     cx: &mut DriverContext<'_>,
 ) {
-    use WorkloadEffectKind as Kind;
+    use WorkloadEffectKind as EffectKind;
     let (kind, rule) = match action {
         SyncAction::Gate(verdict) => (
-            Kind::Gate {
+            EffectKind::Gate {
                 verdict,
                 expected: remaining,
             },
             Rule("EX-7"),
         ),
-        SyncAction::Reports(error) => (Kind::Reported(Arc::new(error)), Rule("RS-21")),
+        SyncAction::Reports(error) => (EffectKind::Reported(Arc::new(error)), Rule("RS-21")),
         SyncAction::Counts {
             active,
             desired,
             terminating,
         } => (
-            Kind::Pods {
+            EffectKind::Pods {
                 active,
                 desired,
                 terminating,
             },
             Rule("RS-14"),
         ),
-        SyncAction::ExpectsCreations(count) => (Kind::ExpectsCreations(count), Rule("RS-15")),
-        SyncAction::ExpectsDeletions(pods) => (Kind::ExpectsDeletions(pods), Rule("RS-17")),
-        SyncAction::StartsBatch { number, size } => (Kind::Batch { number, size }, Rule("RS-18")),
+        SyncAction::ExpectsCreations(count) => (EffectKind::ExpectsCreations(count), Rule("RS-15")),
+        SyncAction::ExpectsDeletions(pods) => (EffectKind::ExpectsDeletions(pods), Rule("RS-17")),
+        SyncAction::StartsBatch { number, size } => (EffectKind::Batch { number, size }, Rule("RS-18")),
         SyncAction::Skips(count) => (
-            Kind::Skipped {
+            EffectKind::Skipped {
                 number: count,
                 left: remaining,
             },
             Rule("RS-15"),
         ),
-        SyncAction::DeletionFailed(pod) => (Kind::DeletionFailed { pod, left: remaining }, Rule("RS-17")),
-        SyncAction::Records(event) => (Kind::Event(WorkloadEvent::Pod(event)), Rule("RS-19a")),
-        SyncAction::Forgets => (Kind::ExpectationsDeleted, Rule("RS-11")),
+        SyncAction::DeletionFailed(pod) => {
+            (EffectKind::DeletionFailed { pod, left: remaining }, Rule("RS-17"))
+        }
+        SyncAction::Records(event) => (EffectKind::Event(WorkloadEvent::Pod(event)), Rule("RS-19a")),
+        SyncAction::Forgets => (EffectKind::ExpectationsDeleted, Rule("RS-11")),
         SyncAction::EnqueuesAfter(delay) => {
             return cx.report_enqueued(key, Some(delay), None, QueueReason::Availability, Rule("RS-11"));
         }

@@ -147,12 +147,12 @@ fn delete_pods(
         }));
     }
     let to_delete = pods_to_delete(cx, config, input, active, count as usize);
-    let key = |pod: &Object| PodKey {
+    let pod_key = |pod: &Object| PodKey {
         namespace: pod.meta.namespace,
         name: pod.meta.name,
     };
     cx.emit(SyncAction::ExpectsDeletions(
-        to_delete.iter().map(|pod| key(pod)).collect(),
+        to_delete.iter().map(|pod| pod_key(pod)).collect(),
     ));
     let responses = cx.call_all(|cluster| {
         let api_version = cluster.kinds.get(config.pods).preferred();
@@ -174,7 +174,7 @@ fn delete_pods(
             cx.emit(SyncAction::Records(PodEvent::Deleted(pod.meta.name)));
             continue;
         };
-        cx.emit(SyncAction::DeletionFailed(key(pod)));
+        cx.emit(SyncAction::DeletionFailed(pod_key(pod)));
         if error.is(Reason::NotFound) {
             continue;
         }
@@ -196,18 +196,18 @@ fn pods_to_delete(
     if count >= active.len() {
         return active.to_vec();
     }
-    let node = |pod: &Object| match &pod.facts {
+    let node_of = |pod: &Object| match &pod.facts {
         Facts::Pod(facts) => facts.node,
         _ => Name::EMPTY,
     };
-    let rank = |pod: &Object| {
+    let rank_of = |pod: &Object| {
         let related = input.related.as_ref()?;
-        related.get(&node(pod)).copied()
+        related.get(&node_of(pod)).copied()
     };
     let mut ranked: Vec<RankedPod> = active
         .iter()
         .map(|pod| RankedPod {
-            rank: rank(pod).unwrap_or(0),
+            rank: rank_of(pod).unwrap_or(0),
             pod: pod.clone(),
         })
         .collect();

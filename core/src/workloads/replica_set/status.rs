@@ -48,10 +48,10 @@ pub(super) fn update_status(
     }
 }
 
-fn with_status(base: &Object, facts: &ReplicaSetFacts, status: ReplicaSetStatus) -> Object {
+fn with_status(base: &Object, cached_facts: &ReplicaSetFacts, status: ReplicaSetStatus) -> Object {
     let facts = match &base.facts {
         Facts::ReplicaSet(facts) => facts,
-        _ => facts,
+        _ => cached_facts,
     };
     Object {
         facts: Facts::ReplicaSet(Arc::new(ReplicaSetFacts {
@@ -89,8 +89,11 @@ fn calculate_status(
             status.available_replicas += i32::from(available);
         }
     }
-    let kind = cx.intern("ReplicaFailure");
-    let has_condition = status.conditions.iter().any(|condition| condition.kind == kind);
+    let condition_type = cx.intern("ReplicaFailure");
+    let has_condition = status
+        .conditions
+        .iter()
+        .any(|condition| condition.kind == condition_type);
     match failure {
         Some(error) if !has_condition => {
             let reason = match saturating_i32(active.len()).cmp(&facts.spec.replicas) {
@@ -100,7 +103,7 @@ fn calculate_status(
             };
             let mut conditions: Vec<WorkloadCondition> = status.conditions.to_vec();
             conditions.push(WorkloadCondition {
-                kind,
+                kind: condition_type,
                 status: ConditionStatus::True,
                 reason: cx.intern(reason),
                 message: Message::Error(Arc::new(error.clone())),
@@ -110,11 +113,11 @@ fn calculate_status(
             status.conditions = conditions.into();
         }
         None if has_condition => {
-            let others = status
+            let other_conditions = status
                 .conditions
                 .iter()
-                .filter(|condition| condition.kind != kind);
-            status.conditions = others.cloned().collect::<List<_>>();
+                .filter(|condition| condition.kind != condition_type);
+            status.conditions = other_conditions.cloned().collect::<List<_>>();
         }
         Some(_) | None => {}
     }
@@ -147,10 +150,10 @@ pub(super) fn next_availability(
     now: Time,
 ) -> Option<Duration> {
     let min_ready = Duration::from_secs(i64::from(min_ready_seconds));
-    let remaining = |pod: &Arc<Object>| Some(ready_since(pod, config.ready)?? + min_ready - now);
+    let time_until_available = |pod: &Arc<Object>| Some(ready_since(pod, config.ready)?? + min_ready - now);
     active
         .iter()
-        .filter_map(remaining)
+        .filter_map(time_until_available)
         .filter(|remaining| *remaining > Duration::ZERO)
         .min()
 }

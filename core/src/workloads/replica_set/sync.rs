@@ -160,8 +160,8 @@ fn try_sync(
     });
     manage_result?;
     let exact_requeue = config.exact_availability;
-    let updated = self::replica_set_facts(&updated).unwrap_or(facts);
-    let (spec, status) = (&updated.spec, &updated.status);
+    let updated_facts = self::replica_set_facts(&updated).unwrap_or(facts);
+    let (spec, status) = (&updated_facts.spec, &updated_facts.status);
     if spec.min_ready_seconds > 0 {
         let min_ready = Duration::from_secs(i64::from(spec.min_ready_seconds));
         if exact_requeue && status.ready_replicas != status.available_replicas {

@@ -6,6 +6,7 @@
 mod events;
 mod examples;
 mod lens;
+mod lesson;
 pub(crate) mod nodes;
 pub(crate) mod picture;
 pub(crate) mod text;

@@ -4,6 +4,8 @@ use crate::picture::{
     EdgeStyle, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, NodeStyle, Point, Rect, ReferenceStatus, Size, Tone,
     find_root, pack_grid, pack_rows, preferred_row_width,
 };
+use kubeloupe_core::object::Object;
+use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 
 #[doc(hidden)]
@@ -78,5 +80,13 @@ impl Tone {
     #[deprecated(note = "renamed to `css_class`")]
     pub fn word(self) -> &'static str {
         self.css_class()
+    }
+}
+
+impl NodeStyle {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `from_object`")]
+    pub fn of(world: &World, object: &Object) -> Self {
+        Self::from_object(world, object)
     }
 }

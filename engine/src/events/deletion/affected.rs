@@ -1,5 +1,5 @@
-//! The objects that a run changes. They are recorded so that a picture can reserve space for them without replaying
-//! the run.
+//! The objects that a run changes. They are recorded so that the ownership graph can reserve space for them without
+//! replaying the run.
 
 use super::extract::finalizers;
 use crate::recorder::RecordedStep;
@@ -84,8 +84,8 @@ impl AffectedObjects {
         (self.records.len() < MAX_RECORDS).then(|| self.records.iter().map(|(_, record)| record))
     }
 
-    /// Records the objects that a step writes, if their UIDs are in `involved`.
-    pub(super) fn record(&mut self, step: &RecordedStep<'_>, involved: &Map<Name, usize>) {
+    /// Records the objects that a step writes, if their UIDs are in `first_affected_at`.
+    pub(super) fn record(&mut self, step: &RecordedStep<'_>, first_affected_at: &Map<Name, usize>) {
         for effect in step.effects {
             let Effect::Written {
                 change,
@@ -97,7 +97,7 @@ impl AffectedObjects {
                 continue;
             };
             let uid = after.meta.uid;
-            if self.records.len() >= MAX_RECORDS || !involved.contains_key(&uid) {
+            if self.records.len() >= MAX_RECORDS || !first_affected_at.contains_key(&uid) {
                 continue;
             }
             let existing_index = self
@@ -108,15 +108,17 @@ impl AffectedObjects {
                 if !is_visible_write(*change, before.as_deref(), after) {
                     continue;
                 }
-                let first = match change {
+                let first_record = match change {
                     Change::Added => ObjectRecord::new(step.world, after, step.position),
                     _ => ObjectRecord::new(step.world, before.as_ref().unwrap_or(after), 0),
                 };
-                self.records.push((step.position, first));
+                self.records.push((step.position, first_record));
             }
-            let latest = ObjectRecord::new(step.world, after, step.position);
-            if latest.adds_relations_to(&self.records[existing_index.unwrap_or(self.records.len() - 1)].1) {
-                self.records.push((step.position, latest));
+            let latest_record = ObjectRecord::new(step.world, after, step.position);
+            if latest_record
+                .adds_relations_to(&self.records[existing_index.unwrap_or(self.records.len() - 1)].1)
+            {
+                self.records.push((step.position, latest_record));
             }
         }
     }

@@ -15,9 +15,9 @@ const MAX_ENTRIES: usize = 50_000;
 /// How many entries a lookup searches, from the newest.
 const SEARCH_LIMIT: usize = 2_000;
 
-/// One action or finding of a worker during an attempt. The picture lists them as lines in the worker's box.
+/// One operation of a worker during an attempt. The picture lists them as lines in the worker's box.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) enum Check {
+pub(crate) enum Operation {
     /// The worker takes an item from a queue. Every attempt starts with this.
     Take(QueueName, Identity),
     Request {
@@ -60,9 +60,9 @@ fn request_detail(verb: &Verb) -> &'static str {
     }
 }
 
-impl Check {
-    /// The garbage collector worker that runs in this step, if any, and its checks in the step.
-    pub(crate) fn from_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Check>)> {
+impl Operation {
+    /// The garbage collector worker that runs in this step, if any, and its operations in the step.
+    pub(crate) fn from_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Operation>)> {
         let (Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. }) = *action else {
             return None;
         };
@@ -70,16 +70,21 @@ impl Check {
             worker.queue,
             QueueName::AttemptToDelete | QueueName::AttemptToOrphan
         )
-        .then(|| (worker, effects.iter().filter_map(Check::from_effect).collect()))
+        .then(|| {
+            (
+                worker,
+                effects.iter().filter_map(Operation::from_effect).collect(),
+            )
+        })
     }
 
-    fn from_effect(effect: &Effect) -> Option<Check> {
+    fn from_effect(effect: &Effect) -> Option<Operation> {
         Some(match effect {
             Effect::Dequeued {
                 queue,
                 item: Item::Node { identity, .. },
-            } => Check::Take(*queue, *identity),
-            Effect::Call(call) => Check::Request {
+            } => Operation::Take(*queue, *identity),
+            Effect::Call(call) => Operation::Request {
                 verb: verb_name(&call.request.verb),
                 detail: request_detail(&call.request.verb),
                 key: call.request.target.key(),
@@ -89,39 +94,38 @@ impl Check {
                 item,
                 reference,
                 class,
-                because,
+                because: reason,
                 ..
-            } => Check::Classified(
-                Identity::of_reference(reference, item.namespace),
-                *class,
-                *because,
-            ),
-            Effect::Decided { decision, .. } => Check::Decided(decision.clone()),
+            } => Operation::Classified(Identity::of_reference(reference, item.namespace), *class, *reason),
+            Effect::Decided { decision, .. } => Operation::Decided(decision.clone()),
             Effect::Forgotten {
                 why: reason @ (QueueReason::AlreadyDeleting | QueueReason::StaleVirtual | QueueReason::Gone),
                 ..
-            } => Check::Skipped(*reason),
+            } => Operation::Skipped(*reason),
             Effect::Enqueued {
                 failures: Some(_), ..
-            } => Check::Requeued,
+            } => Operation::Requeued,
             _ => return None,
         })
     }
 }
 
-/// The [`Check`]s of attempts that span several steps, each with its step number and worker. The step that finishes an
-/// attempt is not logged.
+/// The [`Operation`]s of attempts that span several steps, each with its step number and worker. The step that
+/// finishes an attempt is not logged.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct AttemptLog(Vec<(usize, WorkerId, Check)>);
+pub(crate) struct AttemptLog(Vec<(usize, WorkerId, Operation)>);
 
 impl AttemptLog {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
         if self.0.len() < MAX_ENTRIES
-            && let Some((worker, checks)) = Check::from_step(step.action, step.effects)
+            && let Some((worker, operations)) = Operation::from_step(step.action, step.effects)
             && step.world.gc().item_of(worker).is_some()
         {
-            self.0
-                .extend(checks.into_iter().map(|check| (step.position, worker, check)));
+            self.0.extend(
+                operations
+                    .into_iter()
+                    .map(|operation| (step.position, worker, operation)),
+            );
         }
     }
 
@@ -130,7 +134,7 @@ impl AttemptLog {
     }
 
     /// The entries before `position`, newest first.
-    fn entries_before(&self, position: usize) -> impl Iterator<Item = &(usize, WorkerId, Check)> {
+    fn entries_before(&self, position: usize) -> impl Iterator<Item = &(usize, WorkerId, Operation)> {
         let end = self.0.partition_point(|entry| entry.0 < position);
         self.0[..end]
             .iter()
@@ -141,20 +145,20 @@ impl AttemptLog {
     /// The worker that last took this item before `position`.
     pub(crate) fn worker_of(&self, uid: Name, position: usize) -> Option<WorkerId> {
         let mut entries = self.entries_before(position);
-        let entry = entries.find(|entry| matches!(entry.2, Check::Take(_, item) if item.uid == uid))?;
+        let entry = entries.find(|entry| matches!(entry.2, Operation::Take(_, item) if item.uid == uid))?;
         Some(entry.1)
     }
 
-    /// The checks of a worker's unfinished attempt before `position`.
-    pub(crate) fn checks(&self, worker: WorkerId, position: usize) -> Vec<Check> {
-        let mut checks = Vec::new();
-        for (_, _, check) in self.entries_before(position).filter(|entry| entry.1 == worker) {
-            checks.push(check.clone());
-            if matches!(check, Check::Take(..)) {
+    /// The operations of a worker's unfinished attempt before `position`.
+    pub(crate) fn operations(&self, worker: WorkerId, position: usize) -> Vec<Operation> {
+        let mut operations = Vec::new();
+        for (_, _, operation) in self.entries_before(position).filter(|entry| entry.1 == worker) {
+            operations.push(operation.clone());
+            if matches!(operation, Operation::Take(..)) {
                 break;
             }
         }
-        checks.reverse();
-        checks
+        operations.reverse();
+        operations
     }
 }

@@ -42,7 +42,7 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
     if event.similar_count > 0 {
         object = tr!(lang, event_objects, object = object, count = event.similar_count);
     }
-    let other = short_name(names, event.other);
+    let other_object = short_name(names, event.other);
     let (_, detail) = event.name_and_detail(names);
     match event.kind {
         Kind::Delete(policy) => {
@@ -55,7 +55,7 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
             tr!(lang, event_delete, object = object, policy = policy)
         }
         Kind::Request(verb) => tr!(lang, event_request, object = object, verb = verb),
-        Kind::Refused(_) => tr!(lang, event_refused, object = object, code = detail),
+        Kind::Rejected(_) => tr!(lang, event_refused, object = object, code = detail),
         Kind::Created => tr!(lang, event_created, object = object),
         Kind::Removed(Actor::Kubelet) => tr!(lang, event_stopped, object = object),
         Kind::Removed(Actor::NamespaceController) if event.subject.namespace != Name::EMPTY => {
@@ -103,7 +103,7 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 QueueReason::Gone => "notFound",
                 // The remaining reasons name the object that caused the event. Only the graph builder's events have
                 // such an object.
-                _ if other.is_empty() => "other",
+                _ if other_object.is_empty() => "other",
                 QueueReason::OwnerRemoved | QueueReason::DependentRemoved => "removed",
                 QueueReason::OwnerWaits | QueueReason::StartsWaiting => "foreground",
                 QueueReason::StartsOrphaning => "orphan",
@@ -115,7 +115,7 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 lang,
                 event_queued,
                 object = object,
-                cause = other,
+                cause = other_object,
                 queue = detail,
                 reason = reason
             )
@@ -135,7 +135,7 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 lang,
                 event_classified,
                 object = object,
-                owner = other,
+                owner = other_object,
                 reason = reason
             )
         }
@@ -145,18 +145,23 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
             lang,
             event_virtual_node,
             object = object,
-            dependent = other,
+            dependent = other_object,
             detail = detail
         ),
         Kind::AbsentOwner(_) => tr!(lang, event_absent_owner, object = object, detail = detail),
-        Kind::ReferenceAdded => tr!(lang, event_reference_added, object = object, owner = other),
-        Kind::ReferenceRemoved => tr!(lang, event_reference_removed, object = object, owner = other),
+        Kind::ReferenceAdded => tr!(lang, event_reference_added, object = object, owner = other_object),
+        Kind::ReferenceRemoved => tr!(
+            lang,
+            event_reference_removed,
+            object = object,
+            owner = other_object
+        ),
         Kind::Cycle => tr!(lang, event_cycle, object = object),
         Kind::InvalidReference(_) => tr!(
             lang,
             event_invalid_reference,
             object = object,
-            owner = other,
+            owner = other_object,
             detail = detail
         ),
         Kind::Namespace(_) => tr!(lang, event_namespace, object = object, detail = detail),

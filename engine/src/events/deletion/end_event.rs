@@ -42,10 +42,10 @@ pub(super) fn end_event(
 ) -> KeyEvent {
     let names = &world.cluster().names;
     let terminating = world.api().objects().filter(|object| object.meta.is_deleting());
-    let first = terminating
+    let first_terminating = terminating
         .filter_map(|object| Some((order(object.meta.uid)?, object)))
         .min_by_key(|(order, object)| (*order, object.meta.resource_version));
-    let Some((_, object)) = first else {
+    let Some((_, object)) = first_terminating else {
         let counts = count_changes(changes);
         return KeyEvent::new(
             position,
@@ -101,34 +101,40 @@ pub(super) fn end_event(
 
 /// The number of objects for each [`Change`], in the order of its variants.
 fn count_changes(changes: impl Iterator<Item = (Change, Name)>) -> [usize; 4] {
-    let (mut removed, mut created) = (0, 0);
-    let (mut orphaned, mut volumes) = (Set::default(), Set::default());
+    let (mut removed_count, mut created_count) = (0, 0);
+    let (mut orphaned_uids, mut volume_uids) = (Set::default(), Set::default());
     for (change, uid) in changes {
         match change {
             Change::Removed => {
-                removed += 1;
-                orphaned.remove(&uid);
+                removed_count += 1;
+                orphaned_uids.remove(&uid);
             }
-            Change::Orphaned => orphaned.extend([uid]),
-            Change::Created => created += 1,
-            Change::VolumeDeleted => volumes.extend([uid]),
+            Change::Orphaned => orphaned_uids.extend([uid]),
+            Change::Created => created_count += 1,
+            Change::VolumeDeleted => volume_uids.extend([uid]),
         }
     }
-    [removed, orphaned.len(), created, volumes.len()]
+    [
+        removed_count,
+        orphaned_uids.len(),
+        created_count,
+        volume_uids.len(),
+    ]
 }
 
-fn summary_caption([removed, orphaned, created, volumes]: [usize; 4], lang: Lang) -> String {
+fn summary_caption(
+    [removed_count, orphaned_count, created_count, volume_count]: [usize; 4],
+    lang: Lang,
+) -> String {
     let extra_sentences = [
-        (volumes > 0).then(|| tr!(lang, event_end_volumes, count = volumes)),
-        (orphaned > 0).then(|| tr!(lang, event_end_orphaned, count = orphaned)),
-        (created > 0).then(|| tr!(lang, event_end_created, count = created)),
+        (volume_count > 0).then(|| tr!(lang, event_end_volumes, count = volume_count)),
+        (orphaned_count > 0).then(|| tr!(lang, event_end_orphaned, count = orphaned_count)),
+        (created_count > 0).then(|| tr!(lang, event_end_created, count = created_count)),
     ];
-    extra_sentences
-        .into_iter()
-        .flatten()
-        .fold(tr!(lang, event_end_removed, count = removed), |first, second| {
-            tr!(lang, event_sentences, first = first, second = second)
-        })
+    extra_sentences.into_iter().flatten().fold(
+        tr!(lang, event_end_removed, count = removed_count),
+        |first, second| tr!(lang, event_sentences, first = first, second = second),
+    )
 }
 
 /// Follows the chain of objects that delay the removal of `object`. Returns the last object of that chain, the `reason`

@@ -52,7 +52,8 @@ pub(super) struct Event {
 pub(super) enum Kind {
     Delete(Option<Policy>),
     Request(&'static str),
-    Refused(u16),
+    /// The API server rejects the user's request with this status code.
+    Rejected(u16),
     Created,
     Terminating(Actor),
     FinalizerAdded(Name),
@@ -122,7 +123,7 @@ impl Event {
         let (name, detail) = match self.kind {
             Kind::Delete(_) => ("request", "delete"),
             Kind::Request(verb) => ("request", verb),
-            Kind::Refused(code) => return ("refused", code.to_string()),
+            Kind::Rejected(code) => return ("refused", code.to_string()),
             Kind::Created => ("created", ""),
             Kind::Terminating(_) => ("terminating", ""),
             Kind::FinalizerAdded(finalizer) => ("finalizerAdded", names.text(finalizer)),

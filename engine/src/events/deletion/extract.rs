@@ -13,7 +13,7 @@ use kubeloupe_core::sim::{
 
 /// The events of a step, in order.
 pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
-    let mut events = Vec::from_iter(user_action(step));
+    let mut events = Vec::from_iter(user_action_event(step));
     let decision_consequence = step.effects.iter().find_map(|effect| match effect {
         Effect::Decided { decision, .. } => match decision {
             Decision::Keep => Some(Consequence::Kept),
@@ -91,7 +91,7 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
     events
 }
 
-fn user_action(step: &RecordedStep<'_>) -> Option<Event> {
+fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
     let request = match step.action {
         Action::Client(request) => request,
         Action::Fault(fault) => {
@@ -126,7 +126,7 @@ fn user_action(step: &RecordedStep<'_>) -> Option<Event> {
     for effect in step.effects {
         match effect {
             Effect::Call(call) if !call.response.is_success() => {
-                return Some(Event::new(Kind::Refused(call.response.code), event.subject));
+                return Some(Event::new(Kind::Rejected(call.response.code), event.subject));
             }
             Effect::Written { change, after, .. } if after.kind == key.kind => {
                 event.subject = identity_of(step.world.cluster(), after);
@@ -168,11 +168,11 @@ fn add_modification_events(
     }
     let (old, new) = (&before.meta.owner_references, &after.meta.owner_references);
     if old != new {
-        for (kind, references, others) in [
+        for (kind, references, other_references) in [
             (Kind::ReferenceRemoved, old, new),
             (Kind::ReferenceAdded, new, old),
         ] {
-            let other_uids: Set<Name> = others.iter().map(|reference| reference.uid).collect();
+            let other_uids: Set<Name> = other_references.iter().map(|reference| reference.uid).collect();
             let changed_references = references
                 .iter()
                 .filter(|reference| !other_uids.contains(&reference.uid));

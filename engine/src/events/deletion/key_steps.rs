@@ -64,7 +64,7 @@ impl KeySteps {
 
     /// Whether the run has affected this UID at or before `position`. The informers' initial list and unrelated
     /// retries do not count.
-    pub(crate) fn involves(&self, uid: Name, position: usize) -> bool {
+    pub(crate) fn has_affected(&self, uid: Name, position: usize) -> bool {
         self.first_affected_at
             .get(&uid)
             .is_some_and(|&first_position| first_position <= position)
@@ -118,7 +118,8 @@ impl KeySteps {
     fn observe(&mut self, step: &RecordedStep<'_>) -> (Vec<Event>, Option<usize>) {
         let mut events = extract::events(step);
         events.retain(|event| !self.is_routine(event, step.world));
-        let is_related = !self.ignores_earlier_work || events.iter().any(|event| self.is_related(event));
+        let is_caused_by_user =
+            !self.ignores_earlier_work || events.iter().any(|event| self.is_caused_by_user(event));
         let mut best: Option<(u8, usize)> = None;
         for (index, event) in events.iter().enumerate() {
             let uid = event.subject.uid;
@@ -131,7 +132,7 @@ impl KeySteps {
             // Skip steps that do not follow from the user's actions. Also skip the collector's decision to keep an
             // object that the run has not affected: the informers' initial list can queue an object whose owners all
             // exist.
-            if !is_related
+            if !is_caused_by_user
                 || event.consequence == Consequence::Kept && !self.first_affected_at.contains_key(&uid)
             {
                 continue;
@@ -167,7 +168,7 @@ impl KeySteps {
     /// Whether the event only updates the garbage collector's graph for an object that the run has not affected, as
     /// during the informers' initial list.
     fn is_routine(&self, event: &Event, world: &World) -> bool {
-        let is_sync = match event.kind {
+        let is_graph_update = match event.kind {
             Kind::Queued(QueueName::GraphChanges, QueueReason::Observed)
             | Kind::Dequeued(_)
             | Kind::VirtualNode("observed") => true,
@@ -185,12 +186,12 @@ impl KeySteps {
             }
             _ => false,
         };
-        is_sync && !self.first_affected_at.contains_key(&event.subject.uid)
+        is_graph_update && !self.first_affected_at.contains_key(&event.subject.uid)
     }
 
     /// Whether the event follows from the user's actions. A cluster whose controllers have caught up starts no work
     /// of its own: it only retries, and its kubelets and garbage collector finish earlier deletions.
-    fn is_related(&self, event: &Event) -> bool {
+    fn is_caused_by_user(&self, event: &Event) -> bool {
         self.first_affected_at.contains_key(&event.subject.uid)
             || match event.kind {
                 Kind::Removed(actor) | Kind::FinalizerRemoved(_, actor) => {
@@ -200,7 +201,7 @@ impl KeySteps {
                     kind,
                     Kind::Delete(_)
                         | Kind::Request(_)
-                        | Kind::Refused(_)
+                        | Kind::Rejected(_)
                         | Kind::Fault(_)
                         | Kind::Created
                         | Kind::Terminating(_)
@@ -217,7 +218,7 @@ impl KeySteps {
     fn rank(&self, event: &Event, step: &RecordedStep<'_>) -> Option<u8> {
         let graph = step.world.gc().graph();
         match event.kind {
-            Kind::Delete(_) | Kind::Refused(_) | Kind::Fault(_) | Kind::Cycle | Kind::Volume(_) => Some(0),
+            Kind::Delete(_) | Kind::Rejected(_) | Kind::Fault(_) | Kind::Cycle | Kind::Volume(_) => Some(0),
             Kind::InvalidReference(_) | Kind::Classified(EdgeState::Solid, _) => Some(1),
             Kind::Classified(..) | Kind::Namespace("podsFirst" | "empty") => Some(2),
             Kind::ReferenceRemoved | Kind::ReferenceAdded | Kind::Created | Kind::Terminating(_) => Some(3),
@@ -287,12 +288,12 @@ fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
 fn is_similar(event: &Event, important_event: &Event) -> bool {
     event.subject != important_event.subject
         && match (event.kind, important_event.kind) {
-            (Kind::Queued(first, _), Kind::Queued(other, _)) => first == other,
+            (Kind::Queued(queue, _), Kind::Queued(other_queue, _)) => queue == other_queue,
             (
-                Kind::Terminating(first) | Kind::Removed(first),
-                Kind::Terminating(other) | Kind::Removed(other),
-            ) => first == other,
-            (first, other) => first == other,
+                Kind::Terminating(actor) | Kind::Removed(actor),
+                Kind::Terminating(other_actor) | Kind::Removed(other_actor),
+            ) => actor == other_actor,
+            (kind, other_kind) => kind == other_kind,
         }
 }
 

@@ -12,7 +12,7 @@ mod extract;
 mod key_steps;
 
 pub(crate) use affected::{ObjectRecord, is_visible_write};
-pub(crate) use attempts::{Check, verb_name};
+pub(crate) use attempts::{Operation, verb_name};
 pub(crate) use disabled_controller::awaited_disabled_controller;
 pub(super) use event::{NAMES, full_name};
 pub(crate) use extract::finalizers;

@@ -2,7 +2,7 @@
 
 use super::Step;
 use super::model::Model;
-use crate::events::{Check, is_visible_write, verb_name};
+use crate::events::{Operation, is_visible_write, verb_name};
 use crate::text::short_kind;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::gc::{GraphChangeKind, Identity};
@@ -16,10 +16,10 @@ const SCAN_LIMIT: usize = 1_000;
 /// A part of the garbage collector that is drawn as a row of items: a queue, or the absent-owner cache.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Lane {
-    Changes,
-    Delete,
-    Orphan,
-    Cache,
+    GraphChanges,
+    AttemptToDelete,
+    AttemptToOrphan,
+    AbsentOwnerCache,
 }
 
 impl Lane {
@@ -67,9 +67,9 @@ pub(super) fn read_queues(
     shows_absent_owner: &dyn Fn(Name) -> bool,
 ) -> [Vec<QueueItem>; 4] {
     let gc = world.gc();
-    let item = |identity: Identity| shows_item(identity.uid).then(|| QueueItem::new(world, identity));
-    let attempts = |name| {
-        let Some(queue) = gc.queue(name) else {
+    let visible_item = |identity: Identity| shows_item(identity.uid).then(|| QueueItem::new(world, identity));
+    let queue_items = |queue_name| {
+        let Some(queue) = gc.queue(queue_name) else {
             return Vec::new();
         };
         let queued = queue.queued().take(SCAN_LIMIT).map(|node| (node, None));
@@ -78,7 +78,7 @@ pub(super) fn read_queues(
             .take(SCAN_LIMIT)
             .map(|delayed| (delayed.item, Some(delayed.due)));
         let items = queued.chain(delayed).filter_map(|(node, due)| {
-            let item = item(gc.graph().get(node)?.identity())?;
+            let item = visible_item(gc.graph().get(node)?.identity())?;
             Some(QueueItem { due, ..item })
         });
         items.collect()
@@ -86,15 +86,15 @@ pub(super) fn read_queues(
     let changes = gc.graph_changes().take(SCAN_LIMIT).filter_map(|change| {
         Some(QueueItem {
             change: Some(change.kind()),
-            ..item(change.identity(world.cluster()))?
+            ..visible_item(change.identity(world.cluster()))?
         })
     });
     let absent_owners = gc.absent_owners().owners().take(SCAN_LIMIT);
     let absent_owners = absent_owners.filter(|owner| shows_absent_owner(owner.uid));
     [
         changes.collect(),
-        attempts(QueueName::AttemptToDelete),
-        attempts(QueueName::AttemptToOrphan),
+        queue_items(QueueName::AttemptToDelete),
+        queue_items(QueueName::AttemptToOrphan),
         absent_owners.map(|owner| QueueItem::new(world, owner)).collect(),
     ]
 }
@@ -105,16 +105,16 @@ pub(super) struct Attempt {
     pub item: QueueItem,
     pub lane: Lane,
     /// What the worker has done so far (requests, classifications and decisions), each with the name of its object.
-    pub checks: Vec<(Check, String)>,
-    /// The number of `checks` from earlier steps, or `None` if the worker took the item from its queue in this step.
+    pub operations: Vec<(Operation, String)>,
+    /// The number of `operations` from earlier steps, or `None` if the worker took the item from its queue in this step.
     pub resumed_at: Option<usize>,
     pub is_finished: bool,
 }
 
 impl Attempt {
-    /// Whether the current step started the attempt or added a check to it.
+    /// Whether the current step started the attempt or added an operation to it.
     pub(super) fn has_progressed(&self) -> bool {
-        self.resumed_at != Some(self.checks.len())
+        self.resumed_at != Some(self.operations.len())
     }
 }
 
@@ -170,13 +170,13 @@ impl Activity {
             .attempt
             .as_ref()
             .filter(|attempt| attempt.has_progressed());
-        let item = attempt
+        let item_uid = attempt
             .map(|attempt| &attempt.item)
             .or(activity.graph_change.as_ref())
             .map(|item| item.uid);
         activity.focus = activity.requests.iter().map(|request| request.target).collect();
         if activity.focus.is_empty() {
-            activity.focus.extend(item.and_then(|uid| model.find(uid)));
+            activity.focus.extend(item_uid.and_then(|uid| model.find(uid)));
         }
         activity
     }
@@ -187,7 +187,7 @@ impl Activity {
         let attempt = self.attempt.clone().filter(|attempt| !attempt.is_finished);
         Activity {
             attempt: attempt.map(|attempt| Attempt {
-                resumed_at: Some(attempt.checks.len()),
+                resumed_at: Some(attempt.operations.len()),
                 ..attempt
             }),
             ..Activity::default()
@@ -260,52 +260,52 @@ impl Activity {
 /// The attempt that runs in this step. If there is none, another attempt that is still in progress.
 fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Attempt> {
     let (world, log) = (step.world, &step.key_steps?.attempts);
-    let assemble = |worker, new_checks: Vec<Check>| {
-        let is_dequeued_in_this_step = matches!(new_checks.first(), Some(Check::Take(..)));
-        let mut checks = if is_dequeued_in_this_step {
+    let build_attempt = |worker, new_operations: Vec<Operation>| {
+        let is_dequeued_in_this_step = matches!(new_operations.first(), Some(Operation::Take(..)));
+        let mut operations = if is_dequeued_in_this_step {
             Vec::new()
         } else {
-            log.checks(worker, step.position)
+            log.operations(worker, step.position)
         };
-        let resumed_at = checks.len().checked_sub(1);
-        checks.extend(new_checks);
-        let Check::Take(queue, identity) = *checks.first()? else {
+        let resumed_at = operations.len().checked_sub(1);
+        operations.extend(new_operations);
+        let Operation::Take(queue, identity) = *operations.first()? else {
             return None;
         };
-        let object_name = |check: &Check| match check {
-            Check::Request { key, .. } => {
+        let object_name = |operation: &Operation| match operation {
+            Operation::Request { key, .. } => {
                 short_name(world, world.cluster().kinds.get(key.kind).kind, key.name)
             }
-            Check::Classified(owner, ..) => short_name(world, owner.kind, owner.name),
+            Operation::Classified(owner, ..) => short_name(world, owner.kind, owner.name),
             _ => String::new(),
         };
         shows_item(identity.uid).then(|| Attempt {
             item: QueueItem::new(world, identity),
             lane: if queue == QueueName::AttemptToOrphan {
-                Lane::Orphan
+                Lane::AttemptToOrphan
             } else {
-                Lane::Delete
+                Lane::AttemptToDelete
             },
-            checks: checks[1..]
+            operations: operations[1..]
                 .iter()
-                .map(|check| (check.clone(), object_name(check)))
+                .map(|operation| (operation.clone(), object_name(operation)))
                 .collect(),
             resumed_at,
             is_finished: world.gc().item_of(worker).is_none(),
         })
     };
-    let current_checks = step
+    let current_operations = step
         .action
-        .and_then(|action| Check::from_step(action, step.effects));
-    current_checks
-        .and_then(|(worker, checks)| assemble(worker, checks))
+        .and_then(|action| Operation::from_step(action, step.effects));
+    current_operations
+        .and_then(|(worker, operations)| build_attempt(worker, operations))
         .or_else(|| {
             let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan].into_iter();
             let nodes = queues
                 .filter_map(|name| world.gc().queue(name))
                 .flat_map(|queue| queue.processing());
             let mut uids = nodes.filter_map(|&node| Some(world.gc().graph().get(node)?.identity().uid));
-            assemble(
+            build_attempt(
                 log.worker_of(uids.find(|&uid| shows_item(uid))?, step.position)?,
                 Vec::new(),
             )

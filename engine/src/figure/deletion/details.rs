@@ -25,7 +25,7 @@ pub(crate) enum Detail {
     Status,
 }
 
-/// Adds rows to the states of one run. The states must be passed to it in step order.
+/// Adds text rows to each [`State`] of one run. The states must be passed to it in step order.
 pub(super) struct Annotator<'a> {
     details: &'a [Detail],
     /// The UIDs of the objects that have an `OwnerRefInvalidNamespace` Event.
@@ -200,13 +200,13 @@ impl<'a> Annotator<'a> {
                     .into_iter()
                     .flat_map(|eviction| eviction.timers());
                 let timer = timers.find(|timer| timer.pod == PodId::of(object));
-                if let Some((since, end)) = timer.and_then(|timer| timer.waiting)
+                if let Some((start, end)) = timer.and_then(|timer| timer.waiting)
                     && !object.meta.is_deleting()
                 {
                     object_state.rows.push(Row::Countdown(Countdown {
                         purpose: "eviction",
                         end,
-                        total: Some(end - since),
+                        total: Some(end - start),
                     }));
                 }
             }

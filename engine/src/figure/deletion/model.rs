@@ -19,7 +19,7 @@ pub(super) struct Entity {
     pub uid: Name,
     /// Identifies its box in a drawing, for animations and clicks.
     pub id: String,
-    pub reference: ObjectRef,
+    pub object_ref: ObjectRef,
     /// `None` for an absent owner.
     pub key: Option<ObjectKey>,
     /// The simulation step from which it is drawn.
@@ -75,7 +75,7 @@ impl Model {
             let extra_rows =
                 usize::from(is_kind(POD) || is_kind(NAMESPACE) || is_kind(VOLUME) || is_kind(NODE));
             model.add(world, object.meta.uid, || Entity {
-                reference: ObjectRef::of(cluster, object),
+                object_ref: ObjectRef::of(cluster, object),
                 key: Some(object.key()),
                 first_position: *position,
                 is_namespace: is_kind(NAMESPACE),
@@ -123,7 +123,7 @@ impl Model {
     ) -> Option<Self> {
         let is_shown = |uid| {
             self.find(uid)
-                .is_some_and(|index| !is_hidden(&self.entities[index].reference.to_string()))
+                .is_some_and(|index| !is_hidden(&self.entities[index].object_ref.to_string()))
         };
         let mut records = self.records.clone();
         records.retain(|record| is_shown(record.object.meta.uid));
@@ -161,7 +161,7 @@ impl Model {
     /// Whether `namespace` is the Namespace of `entity`.
     pub(super) fn is_in(&self, entity: usize, namespace: usize) -> bool {
         let entity = &self.entities[entity];
-        entity.reference.namespace == self.entities[namespace].reference.name
+        entity.object_ref.namespace == self.entities[namespace].object_ref.name
     }
 
     fn add(&mut self, world: &World, uid: Name, entity: impl FnOnce() -> Entity) -> usize {
@@ -195,7 +195,7 @@ impl Model {
         let text = |name| world.cluster().names.text(name).to_owned();
         for reference in &meta.owner_references {
             let owner = self.add(world, reference.uid, || Entity {
-                reference: ObjectRef {
+                object_ref: ObjectRef {
                     kind: text(reference.kind),
                     namespace: text(meta.namespace),
                     name: text(reference.name),
@@ -218,8 +218,8 @@ impl Model {
         let Some(entity) = self.find(meta.uid) else { return };
         let mut link = |relation, kind, namespace: Name, name: &str| {
             for other in 0..self.entities.len() {
-                let Entity { key, reference, .. } = &self.entities[other];
-                if reference.name == name
+                let Entity { key, object_ref, .. } = &self.entities[other];
+                if object_ref.name == name
                     && key.is_some_and(|key| key.namespace == namespace && cluster.is_kind(key.kind, kind))
                 {
                     let is_incoming = matches!(relation, Relation::Contains | Relation::Runs);
@@ -253,17 +253,17 @@ impl Model {
 
     fn add_notes(&mut self, world: &World) {
         for index in 0..self.entities.len() {
-            let Entity { uid, reference, .. } = &self.entities[index];
-            let others = || self.entities.iter().map(|other| &other.reference);
+            let Entity { uid, object_ref, .. } = &self.entities[index];
+            let others = || self.entities.iter().map(|other| &other.object_ref);
             let mut notes = Vec::new();
             let is_in_other_namespace =
-                |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != reference.namespace;
+                |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != object_ref.namespace;
             let has_namespace_box = (0..self.entities.len())
                 .any(|other| self.entities[other].is_namespace && self.is_in(index, other));
-            if !reference.namespace.is_empty() && !has_namespace_box && others().any(is_in_other_namespace) {
-                notes.push(format!("ns: {}", reference.namespace));
+            if !object_ref.namespace.is_empty() && !has_namespace_box && others().any(is_in_other_namespace) {
+                notes.push(format!("ns: {}", object_ref.namespace));
             }
-            if others().filter(|&other| other == reference).count() > 1 {
+            if others().filter(|&other| other == object_ref).count() > 1 {
                 notes.push(format!("uid: {}", short_uid(world.cluster().names.text(*uid))));
             }
             let entity = &mut self.entities[index];

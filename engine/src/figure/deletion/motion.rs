@@ -6,7 +6,7 @@
 use super::activity::{Activity, Attempt, Request};
 use super::draw::Scene;
 use super::state::State;
-use crate::events::Check;
+use crate::events::Operation;
 use crate::picture::{Clip, Transition};
 use kubeloupe_core::object::{Duration, Time};
 
@@ -14,7 +14,7 @@ use kubeloupe_core::object::{Duration, Time};
 const TRAVEL_MS: u32 = 700;
 /// An item moves within the collector.
 const MOVE_MS: u32 = 450;
-/// A check appears, or an object changes.
+/// An operation appears in the worker's box, or an object changes.
 const CHANGE_MS: u32 = 350;
 /// The previous step's requests and highlights fade out.
 const FADE_OUT_MS: u32 = 180;
@@ -28,7 +28,7 @@ const MAX_BRIEF_STEPS: usize = 14;
 /// The shortest interval of virtual time between two steps that is animated.
 const MIN_IDLE: Duration = Duration::from_millis(500);
 
-/// Appends the motion from the first state to the last.
+/// Appends the animation from the first state to the last to `clip`.
 pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &mut Clip) {
     let steps = visible_steps(states);
     let Some((first, later_steps)) = steps.split_first() else {
@@ -41,13 +41,13 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
     } else {
         0
     };
-    let mut plan = Plan::new(scene, first, later_steps, brief_count);
+    let mut plan = KeyframePlan::new(scene, first, later_steps, brief_count);
     while plan.total_millis(false)
         > MAX_SPEED_UP * (MAX_CLIP_MS - plan.total_millis(true).min(MAX_IDLE_MS) / 2)
         && brief_count + 1 < later_steps.len()
     {
         brief_count = (brief_count + later_steps.len()) / 2;
-        plan = Plan::new(scene, first, later_steps, brief_count);
+        plan = KeyframePlan::new(scene, first, later_steps, brief_count);
     }
     let (change_ms, idle_ms) = (plan.total_millis(false), plan.total_millis(true));
     let scaled = |millis: u32, total: u32, budget: u32| millis * budget / total.max(budget);
@@ -72,7 +72,7 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
 /// deliver events, or only run the graph builder, just the last is kept.
 fn visible_steps(states: &[State]) -> Vec<&State> {
     let mut steps: Vec<&State> = Vec::new();
-    let mut last_kind = None;
+    let mut last_queue_step = None;
     for (index, state) in states.iter().enumerate() {
         let is_last = index + 1 == states.len();
 
@@ -84,29 +84,30 @@ fn visible_steps(states: &[State]) -> Vec<&State> {
             continue;
         }
         let changes_only_queues = state.objects == previous.objects && state.activity.requests.is_empty();
-        let kind = (changes_only_queues && state.activity.attempt.is_none())
+        // `Some(true)` if the step only runs the graph builder, and `Some(false)` if it only delivers events.
+        let queue_step = (changes_only_queues && state.activity.attempt.is_none())
             .then_some(state.activity.graph_change.is_some());
-        if kind.is_some() && kind == last_kind && state.time - previous.time < MIN_IDLE {
+        if queue_step.is_some() && queue_step == last_queue_step && state.time - previous.time < MIN_IDLE {
             steps.pop();
         }
-        last_kind = kind;
+        last_queue_step = queue_step;
         steps.push(state);
     }
     steps
 }
 
-/// Collects the keyframes of one clip.
-struct Plan<'a> {
+/// Collects the keyframes of one animation.
+struct KeyframePlan<'a> {
     scene: &'a Scene<'a>,
     /// The state of the latest keyframe.
     current: State,
     keyframes: Vec<(State, Transition)>,
 }
 
-impl<'a> Plan<'a> {
+impl<'a> KeyframePlan<'a> {
     /// The first `brief_count` steps get one keyframe each. If there are too many of them, some are skipped.
     fn new(scene: &'a Scene<'a>, first: &State, steps: &[&State], brief_count: usize) -> Self {
-        let mut plan = Plan {
+        let mut plan = KeyframePlan {
             scene,
             current: first.clone(),
             keyframes: Vec::new(),
@@ -186,7 +187,7 @@ impl<'a> Plan<'a> {
         if let Some(attempt) = attempt {
             self.add_attempt(&mut state, step, attempt);
         } else if let Some(event) = graph_change {
-            // The builder has taken its events, but has not queued anything yet.
+            // The graph builder has taken its events from `graphChanges` (`queues[0]`), but has not queued anything yet.
             state.queues[0].clone_from(&step.queues[0]);
             state.activity.graph_change = Some(event.clone());
             self.add_keyframe(state, MOVE_MS);
@@ -200,8 +201,8 @@ impl<'a> Plan<'a> {
     /// The queue item moves into the worker's box, where its requests and decisions appear one by one.
     fn add_attempt(&mut self, state: &mut State, step: &State, attempt: &Attempt) {
         let (model, has_worker) = (self.scene.model, self.scene.layout.collector.parts.has_worker());
-        let with_first_checks = |count: usize| Attempt {
-            checks: attempt.checks[..count].to_vec(),
+        let with_first_operations = |count: usize| Attempt {
+            operations: attempt.operations[..count].to_vec(),
             ..attempt.clone()
         };
         let mut count = attempt.resumed_at.unwrap_or(0);
@@ -209,35 +210,35 @@ impl<'a> Plan<'a> {
             state.queues[attempt.lane as usize]
                 .retain(|item| item.uid != attempt.item.uid || item.due.is_some());
         }
-        state.activity.attempt = Some(with_first_checks(count));
+        state.activity.attempt = Some(with_first_operations(count));
         state.activity.focus = Vec::from_iter(model.find(attempt.item.uid));
         if has_worker {
             self.add_keyframe(state.clone(), MOVE_MS);
         }
         // Similar requests, such as the patches that orphan dependents, travel together.
-        let as_write = |check: &Check| match *check {
-            Check::Request { verb, detail, .. } if verb != "GET" => Some((verb, detail)),
+        let as_write = |operation: &Operation| match *operation {
+            Operation::Request { verb, detail, .. } if verb != "GET" => Some((verb, detail)),
             _ => None,
         };
-        let is_similar = |a: &(Check, String), b: &(Check, String)| {
+        let is_similar = |a: &(Operation, String), b: &(Operation, String)| {
             as_write(&a.0).is_some() && as_write(&a.0) == as_write(&b.0)
         };
-        for batch in attempt.checks[count..].chunk_by(is_similar) {
+        for batch in attempt.operations[count..].chunk_by(is_similar) {
             count += batch.len();
-            state.activity.attempt = Some(with_first_checks(count));
+            state.activity.attempt = Some(with_first_operations(count));
             let is_sent = |request: &&Request| {
                 let target = model.entities[request.target].key;
-                batch.iter().any(|(check, _)| {
-                    matches!(*check, Check::Request { verb, key, .. } if verb == request.verb && Some(key) == target)
+                batch.iter().any(|(operation, _)| {
+                    matches!(*operation, Operation::Request { verb, key, .. } if verb == request.verb && Some(key) == target)
                 })
             };
             let sent_requests: Vec<Request> =
                 step.activity.requests.iter().filter(is_sent).copied().collect();
             if !sent_requests.is_empty() {
                 self.add_requests(state, step, &sent_requests);
-            } else if let Check::Classified(owner, class, _) = batch[0].0 {
+            } else if let Operation::Classified(owner, class, _) = batch[0].0 {
                 let ends = (model.find(owner.uid), model.find(attempt.item.uid));
-                let edges = model.edges.iter().zip(&mut state.classes);
+                let edges = model.edges.iter().zip(&mut state.edge_states);
                 for (_, edge_state) in edges.filter(|(edge, _)| (Some(edge.from), Some(edge.to)) == ends) {
                     *edge_state = class.into();
                 }

@@ -18,7 +18,7 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
             .filter(|object| !is_omitted_by_default(world, object));
         objects.take(limit + 1).collect()
     } else {
-        let index = Index::new(world);
+        let index = ObjectIndex::new(world);
         index
             .related(roots, true, limit)
             .or_else(|| index.related(roots, false, limit))?
@@ -48,19 +48,19 @@ pub(super) fn is_omitted_by_default(world: &World, object: &Object) -> bool {
     }
 }
 
-struct Index<'a> {
+struct ObjectIndex<'a> {
     world: &'a World,
     by_uid: Map<Name, &'a Arc<Object>>,
 }
 
-impl<'a> Index<'a> {
+impl<'a> ObjectIndex<'a> {
     fn new(world: &'a World) -> Self {
         let by_uid = world
             .api()
             .objects()
             .map(|object| (object.meta.uid, object))
             .collect();
-        Index { world, by_uid }
+        ObjectIndex { world, by_uid }
     }
 
     /// The roots, the objects that they contain, own or use, and the owners of all of these. `with_siblings` adds the
@@ -79,9 +79,9 @@ impl<'a> Index<'a> {
         }
 
         // Each pass adds at least one level of dependents.
-        let mut count = 0;
-        while count < selected_uids.len() {
-            count = selected_uids.len();
+        let mut previous_count = 0;
+        while previous_count < selected_uids.len() {
+            previous_count = selected_uids.len();
             for (&uid, object) in self.by_uid.iter() {
                 if object
                     .meta
@@ -97,11 +97,11 @@ impl<'a> Index<'a> {
             }
         }
         for kind in [CLAIM, VOLUME] {
-            let users: Vec<_> = selected_uids
+            let storage_users: Vec<_> = selected_uids
                 .iter()
                 .filter_map(|uid| self.by_uid.get(uid))
                 .collect();
-            for user in users {
+            for user in storage_users {
                 let namespace = if kind == CLAIM {
                     user.meta.namespace
                 } else {

@@ -70,7 +70,7 @@ pub(super) struct State {
     /// Indexed like [`Model::entities`].
     pub objects: Vec<ObjectState>,
     /// The garbage collector's latest classification of each edge: solid, dangling or waiting.
-    pub classes: Vec<EdgeState>,
+    pub edge_states: Vec<EdgeState>,
     /// Indexed by [`Lane`](super::activity::Lane).
     pub queues: [Vec<QueueItem>; 4],
     pub activity: Activity,
@@ -80,14 +80,14 @@ impl State {
     /// Reads the state at `step`. With `whole_cluster`, the garbage collector's queues also include the objects that
     /// are not drawn.
     pub(super) fn read(model: &Model, step: Step<'_>, whole_cluster: bool) -> Self {
-        let is_involved = |uid| {
+        let is_affected = |uid| {
             step.key_steps
-                .is_some_and(|steps| steps.involves(uid, step.position))
+                .is_some_and(|steps| steps.has_affected(uid, step.position))
         };
-        let classes = model.edges.iter().map(|edge| {
+        let edge_states = model.edges.iter().map(|edge| {
             let [owner, dependent] = [edge.from, edge.to].map(|index| model.entities[index].uid);
             match step.key_steps {
-                Some(steps) if edge.relation == Relation::Owns && is_involved(dependent) => {
+                Some(steps) if edge.relation == Relation::Owns && is_affected(dependent) => {
                     steps.edges().at(step.position, dependent, owner)
                 }
                 _ => EdgeState::Unclassified,
@@ -95,7 +95,7 @@ impl State {
         });
         let graph = step.world.gc().graph();
         let objects = model.entities.iter().map(|entity| ObjectState {
-            is_virtual: is_involved(entity.uid)
+            is_virtual: is_affected(entity.uid)
                 && graph
                     .find(entity.uid)
                     .is_some_and(|node| graph[node].is_virtual()),
@@ -103,12 +103,12 @@ impl State {
         });
         let mut objects: Vec<ObjectState> = objects.collect();
         mark_released_volumes(model, &mut objects);
-        let is_shown = |uid| whole_cluster || model.find(uid).is_some() && is_involved(uid);
+        let is_shown = |uid| whole_cluster || model.find(uid).is_some() && is_affected(uid);
         State {
             position: step.position,
             time: step.world.now(),
             objects,
-            classes: classes.collect(),
+            edge_states: edge_states.collect(),
             queues: read_queues(step.world, &is_shown, &|uid| {
                 whole_cluster || model.find(uid).is_some()
             }),
@@ -133,7 +133,8 @@ impl State {
 
     /// Whether only the time has changed since `earlier`.
     pub(super) fn is_idle_since(&self, earlier: &State) -> bool {
-        (&self.objects, &self.classes, &self.queues) == (&earlier.objects, &earlier.classes, &earlier.queues)
+        (&self.objects, &self.edge_states, &self.queues)
+            == (&earlier.objects, &earlier.edge_states, &earlier.queues)
             && self.activity == earlier.activity.between_steps()
     }
 }

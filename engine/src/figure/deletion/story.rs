@@ -28,6 +28,7 @@ struct StoryPainter {
     layout: LayoutCache,
 }
 
+/// Reads the run's states and returns the [`Painter`] that draws its events. `details` selects extra text rows.
 pub(in crate::figure) fn painter(
     mut finished_run: FinishedRun<'_>,
     details: &[Detail],
@@ -120,13 +121,13 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
 fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
     let is_used = |lane: Lane| states.iter().any(|state| !state.queues[lane as usize].is_empty());
     let [shows_delete, shows_orphan] =
-        [Lane::Delete, Lane::Orphan].map(|lane| options.queues && is_used(lane));
+        [Lane::AttemptToDelete, Lane::AttemptToOrphan].map(|lane| options.queues && is_used(lane));
     CollectorParts {
         lanes: [
             shows_delete || shows_orphan,
             shows_delete,
             shows_orphan,
-            options.cache && is_used(Lane::Cache),
+            options.cache && is_used(Lane::AbsentOwnerCache),
         ],
         collector_only: false,
     }
@@ -144,9 +145,9 @@ fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError
         "evictionScheduled",
         "evictionCancelled",
     ];
-    let mut log = NodeEvents::default();
-    finished_run.replay(|step| log.record(step))?;
-    let node_events: Vec<KeyEvent> = log
+    let mut node_recorder = NodeEvents::default();
+    finished_run.replay(|step| node_recorder.record(step))?;
+    let node_events: Vec<KeyEvent> = node_recorder
         .timeline
         .events()
         .filter(|event| NAMES.contains(&event.name))
@@ -193,7 +194,7 @@ impl StoryPainter {
         let mut entities = self.model.entities.iter();
         let subject = match event.uid {
             Some(uid) => self.model.find(uid),
-            None => entities.position(|entity| entity.reference.to_string() == event.subject),
+            None => entities.position(|entity| entity.object_ref.to_string() == event.subject),
         };
         if let Some(subject) = subject.filter(|subject| !state.activity.focus.contains(subject)) {
             state.activity.focus = vec![subject];

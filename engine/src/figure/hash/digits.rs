@@ -3,13 +3,13 @@
 
 use super::layout::{DIGITS, Layout};
 use super::shapes::{Style, add_card, label};
-use super::steps::{Progress, RADIUS, Steps};
+use super::steps::{PipelineScene, Progress, RADIUS};
 use crate::picture::{Drawing, Ink, Pen, Rect};
 use kubeloupe_core::hash::safe_encode;
 
 const ALL_DIGITS: &str = "0123456789";
 
-impl Steps<'_> {
+impl PipelineScene<'_> {
     /// Draws the digits of the sum and, below them, the characters of the hash. Each is in a small box (a tile). A
     /// tile's key includes its text, so that a changed tile is animated as a new one.
     pub(super) fn draw_tiles(&self, drawing: &mut Drawing) {
@@ -45,7 +45,7 @@ impl Steps<'_> {
             group.rect(row, 0.0, None, None);
             for index in 0..text.len() {
                 let (rect, character) = (Layout::tile(row, index), &text[index..=index]);
-                let (style, source) = match step {
+                let (style, animation_source) = match step {
                     Progress::Hashed => (self.style(step), "text".to_owned()),
                     _ => (Style::ACCENT, format!("sum {index} {}", &sum[index..=index])),
                 };
@@ -57,7 +57,8 @@ impl Steps<'_> {
                     layout.large_font_size,
                     style.ink,
                 );
-                tile.enter_from(source).text(line.mono().bold().centred());
+                tile.enter_from(animation_source)
+                    .text(line.mono().bold().centred());
             }
         }
     }

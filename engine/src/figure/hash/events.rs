@@ -6,7 +6,7 @@ use crate::events::{KeyEvent, subject_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::hash::{
-    Fnv1a, HASH_LABEL, Prepared, Template, replica_set_name, truncates_replica_set_names,
+    Fnv1a, HASH_LABEL, PreparedTemplate, Template, replica_set_name, truncates_replica_set_names,
     with_collision_count,
 };
 use kubeloupe_core::object::{DeploymentFacts, Facts, Name, Object, ObjectKey, PodTemplate, ReplicaSetFacts};
@@ -18,6 +18,7 @@ use std::sync::Arc;
 /// The state that is drawn for one event.
 #[derive(Clone, Default)]
 pub(super) struct Frame {
+    /// The Deployment as `Kind namespace/name`.
     pub(super) deployment: String,
     pub(super) pipeline: HashPipeline,
     pub(super) progress: Progress,
@@ -26,6 +27,7 @@ pub(super) struct Frame {
 
 #[derive(Clone)]
 pub(super) struct ReplicaSet {
+    /// The ReplicaSet as `Kind namespace/name`.
     pub(super) subject: String,
     pub(super) name: String,
     pub(super) image: String,
@@ -38,7 +40,8 @@ pub(super) struct ReplicaSet {
 pub(super) struct KnownTemplate {
     pub(super) digest: u128,
     pub(super) template: Template,
-    pub(super) prepared: Prepared,
+    /// The template, decoded for hashing in the scenario's Kubernetes version.
+    pub(super) prepared: PreparedTemplate,
 }
 
 #[derive(Default)]
@@ -46,8 +49,9 @@ pub(super) struct HashEvents {
     pub(super) templates: Vec<KnownTemplate>,
     pub(super) events: Vec<(KeyEvent, Frame)>,
     pub(super) frame: Frame,
-    deployment: Option<ObjectKey>,
-    previous: Option<Arc<DeploymentFacts>>,
+    deployment_key: Option<ObjectKey>,
+    /// The Deployment's `spec` and `status` at the previous call to `observe`.
+    previous_facts: Option<Arc<DeploymentFacts>>,
     /// Whether a `rolledOut` event is still to come.
     is_rolling_out: bool,
 }
@@ -96,25 +100,26 @@ impl HashEvents {
                 .objects()
                 .find(|object| matches!(object.facts, Facts::Deployment(_)))
         };
-        self.deployment = self.deployment.or_else(|| Some(first_deployment()?.key()));
+        self.deployment_key = self.deployment_key.or_else(|| Some(first_deployment()?.key()));
         self.frame.replica_sets.clear();
-        let object = world.api().get(&self.deployment?)?;
+        let object = world.api().get(&self.deployment_key?)?;
         let Facts::Deployment(new) = &object.facts else {
             return None;
         };
         self.frame.deployment = subject_of(world.cluster(), object);
         self.frame.replica_sets = self.replica_sets(world, object, new);
-        let old = self.previous.replace(new.clone());
-        let current = self
+        let old = self.previous_facts.replace(new.clone());
+        let current_replica_set = self
             .frame
             .replica_sets
             .iter()
             .find(|replica_set| replica_set.is_current)
             .cloned();
-        let (count, replicas) = (new.status.collision_count, new.spec.replicas);
+        let (collision_count, replicas) = (new.status.collision_count, new.spec.replicas);
         match old {
             Some(old) if old.spec.template == new.spec.template => {
-                if let Some(count) = count.filter(|_| count != old.status.collision_count) {
+                if let Some(count) = collision_count.filter(|_| collision_count != old.status.collision_count)
+                {
                     let name = self.frame.pipeline.name.clone();
                     self.frame.progress = Progress::Collided;
                     self.frame.pipeline.collision_count = Some(count);
@@ -143,7 +148,7 @@ impl HashEvents {
                 });
                 self.frame.progress = Progress::Template;
                 self.frame.pipeline = HashPipeline {
-                    collision_count: count,
+                    collision_count,
                     kind: Some("ReplicaSet"),
                     minor: Some(world.config().minor),
                     ..pipeline.unwrap_or_default()
@@ -154,7 +159,7 @@ impl HashEvents {
                     tr!(lang, hash_event_template, changed = changed)
                 })
                 .important = world_at.0 > 0;
-                if let Some(replica_set) = current.clone().filter(|_| changed) {
+                if let Some(replica_set) = current_replica_set.clone().filter(|_| changed) {
                     self.add(world_at, "reused", "", |lang| {
                         tr!(lang, hash_event_reused, name = replica_set.name)
                     })
@@ -169,8 +174,8 @@ impl HashEvents {
                 }
             }
         }
-        let (replica_set, total) = (
-            current?,
+        let (replica_set, total_replicas) = (
+            current_replica_set?,
             self.frame
                 .replica_sets
                 .iter()
@@ -178,7 +183,7 @@ impl HashEvents {
                 .sum::<i64>(),
         );
         if replica_set.replicas == replicas
-            && total == i64::from(replicas)
+            && total_replicas == i64::from(replicas)
             && std::mem::take(&mut self.is_rolling_out)
         {
             self.add(world_at, "rolledOut", "", |lang| {
@@ -196,8 +201,8 @@ impl HashEvents {
         object: &Object,
         facts: &DeploymentFacts,
     ) {
-        let count = facts.status.collision_count;
-        let hash = with_collision_count(Fnv1a(facts.spec.template.hash_state), count);
+        let collision_count = facts.status.collision_count;
+        let hash = with_collision_count(Fnv1a(facts.spec.template.hash_state), collision_count);
         let deployment = world.cluster().names.text(object.meta.name);
         let name = replica_set_name(
             deployment,
@@ -207,7 +212,12 @@ impl HashEvents {
         (self.frame.progress, self.frame.pipeline.sum) = (Progress::Hashed, hash.sum);
         let sum = hash.sum.to_string();
         self.add(world_at, "hashed", &sum, |lang| {
-            tr!(lang, hash_event_hashed, counted = count.is_some(), sum = sum)
+            tr!(
+                lang,
+                hash_event_hashed,
+                counted = collision_count.is_some(),
+                sum = sum
+            )
         });
         (self.frame.progress, self.frame.pipeline.name) = (Progress::Named, name.clone());
         self.frame.pipeline.note = format!("{HASH_LABEL}: {}", hash.label(world.config().minor));
@@ -230,17 +240,17 @@ impl HashEvents {
     }
 
     fn find_template(&self, stored: &PodTemplate) -> Option<&KnownTemplate> {
-        let mut same_digest = self
+        let mut candidates = self
             .templates
             .iter()
             .filter(|known_template| known_template.digest == stored.content);
-        same_digest.find(|known_template| known_template.prepared.dump_state().0 == stored.hash_state)
+        candidates.find(|known_template| known_template.prepared.dump_state().0 == stored.hash_state)
     }
 
     /// The Deployment's ReplicaSets, oldest first.
     fn replica_sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<ReplicaSet> {
         let names = &world.cluster().names;
-        let label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
+        let hash_label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
         let owned_objects = world.api().objects().filter(|replica_set| {
             controller_of(replica_set).is_some_and(|reference| reference.uid == owner.meta.uid)
         });
@@ -266,7 +276,7 @@ impl HashEvents {
                 is_current: replica_set
                     .spec
                     .template
-                    .equals_ignoring(&facts.spec.template, label),
+                    .equals_ignoring(&facts.spec.template, hash_label),
             })
         });
         replica_sets.collect()

@@ -23,6 +23,7 @@ pub(super) struct Layout {
     pub line_height: f64,
     /// The space between the border of a step's box and its text.
     pub padding: f64,
+    /// The height of a label with rounded ends.
     pub pill_height: f64,
     /// The vertical distance between two steps of the hash computation.
     pub gap: f64,
@@ -30,6 +31,7 @@ pub(super) struct Layout {
     /// The background behind all steps.
     pub panel: Rect,
     pub template: Rect,
+    /// The box with the text that is hashed.
     pub text: Rect,
     /// The rows with one tile for each digit of the sum and each character of the hash. They can be narrower than the
     /// other steps.
@@ -59,59 +61,66 @@ impl Layout {
 
     /// `zoom` is 0 for the compact layout. `spare_height` widens the gaps, and then the panel's margins.
     fn zoomed(viewport: Viewport, replica_set_count: Option<usize>, zoom: f64, spare_height: f64) -> Self {
-        let grow = |base: f64, rate: f64| (base + rate * zoom).round();
+        let zoomed_size = |base: f64, rate: f64| (base + rate * zoom).round();
         let (width, is_wide) = (viewport.width, viewport.width >= MIN_WIDTH_FOR_HEADING_COLUMN);
         let margin = match (viewport.interactive, is_wide) {
             (false, _) => 1.0,
             (true, false) => 12.0,
             (true, true) => 20.0,
         };
-        let font_size = grow(if viewport.height.is_some() { 13.0 } else { 12.0 }, 1.8);
-        let (line_height, padding, pill_height) =
-            ((font_size * 1.4).round(), grow(5.0, 6.0), grow(20.0, 6.0));
+        let font_size = zoomed_size(if viewport.height.is_some() { 13.0 } else { 12.0 }, 1.8);
+        let (line_height, padding, pill_height) = (
+            (font_size * 1.4).round(),
+            zoomed_size(5.0, 6.0),
+            zoomed_size(20.0, 6.0),
+        );
         let extra_gap = (spare_height / 5.0).min(24.0).floor();
-        let gap = pill_height + grow(6.0, 14.0) + extra_gap;
-        let inset = if is_wide { grow(12.0, 10.0) } else { grow(7.0, 6.0) };
-        let vertical_inset = grow(8.0, 12.0) + ((spare_height - 4.0 * extra_gap) / 2.0).floor();
+        let gap = pill_height + zoomed_size(6.0, 14.0) + extra_gap;
+        let inset = if is_wide {
+            zoomed_size(12.0, 10.0)
+        } else {
+            zoomed_size(7.0, 6.0)
+        };
+        let vertical_inset = zoomed_size(8.0, 12.0) + ((spare_height - 4.0 * extra_gap) / 2.0).floor();
 
         let heading_x = margin + inset;
         let x = heading_x + if is_wide { font_size * 10.5 } else { 0.0 };
         let card_width = width - heading_x - x;
         let top = match replica_set_count {
-            Some(_) => line_height + grow(4.0, 6.0),
+            Some(_) => line_height + zoomed_size(4.0, 6.0),
             None => 4.0,
         };
         let mut y = top + vertical_inset;
-        let mut place = |gap_above: f64, width: f64, height: f64| {
+        let mut next_rect = |gap_above: f64, width: f64, height: f64| {
             let rect = Rect::new(x, y + gap_above, width, height);
             y += gap_above + height;
             rect
         };
         let template = match is_wide {
-            true => place(0.0, card_width, pill_height + 2.0 * padding),
-            false => place(line_height + 2.0, card_width, 2.0 * (pill_height + padding) + 4.0),
+            true => next_rect(0.0, card_width, pill_height + 2.0 * padding),
+            false => next_rect(line_height + 2.0, card_width, 2.0 * (pill_height + padding) + 4.0),
         };
         let text_rows = 2.0 + (2.0 * zoom + 0.2).floor();
-        let text = place(gap, card_width, text_rows * line_height + 2.0 * padding);
-        // The tiles leave room for the table of digits, unless that would make them too small.
+        let text = next_rect(gap, card_width, text_rows * line_height + 2.0 * padding);
+        // The tiles leave space for the table of digits, unless that would make them too small.
         let tile_size_beside_table = (card_width - font_size * 14.0 - 16.0) / DIGITS as f64 - 4.0;
         let max_tile_size = if tile_size_beside_table >= font_size * 2.0 {
             tile_size_beside_table
         } else {
             card_width / DIGITS as f64
         };
-        let tile_size = grow(24.0, 22.0).min(max_tile_size.floor());
+        let tile_size = zoomed_size(24.0, 22.0).min(max_tile_size.floor());
         let row_width = match is_wide {
             true => card_width.min((tile_size + 4.0) * DIGITS as f64),
             false => card_width,
         };
-        let sum = place(gap, row_width, tile_size);
-        let hash = place(
+        let sum = next_rect(gap, row_width, tile_size);
+        let hash = next_rect(
             if is_wide { (gap * 0.65).round() } else { gap },
             row_width,
             tile_size,
         );
-        let name = place(gap, card_width, grow(30.0, 28.0));
+        let name = next_rect(gap, card_width, zoomed_size(30.0, 28.0));
         let panel = Rect::new(margin, top, width - 2.0 * margin, y + vertical_inset - top);
 
         let count = replica_set_count.unwrap_or(0);
@@ -120,15 +129,15 @@ impl Layout {
             false => 1,
         };
         let (spacing, lines) = if is_wide { (12.0, 3.0) } else { (4.0, 2.0) };
-        let set_width = ((panel.width + spacing) / columns as f64 - spacing).floor();
-        let set_height = lines * line_height + 2.0 * padding;
-        let sets_top = top + panel.height + if is_wide { grow(24.0, 14.0) } else { 8.0 };
-        let place_set = |index: usize| {
-            let x = margin + (index % columns) as f64 * (set_width + spacing);
-            let y = sets_top + (index / columns) as f64 * (set_height + spacing);
-            Rect::new(x, y, set_width, set_height)
+        let replica_set_width = ((panel.width + spacing) / columns as f64 - spacing).floor();
+        let replica_set_height = lines * line_height + 2.0 * padding;
+        let replica_sets_top = top + panel.height + if is_wide { zoomed_size(24.0, 14.0) } else { 8.0 };
+        let replica_set_rect = |index: usize| {
+            let x = margin + (index % columns) as f64 * (replica_set_width + spacing);
+            let y = replica_sets_top + (index / columns) as f64 * (replica_set_height + spacing);
+            Rect::new(x, y, replica_set_width, replica_set_height)
         };
-        let replica_sets: Vec<_> = (0..count).map(place_set).collect();
+        let replica_sets: Vec<_> = (0..count).map(replica_set_rect).collect();
         let last = replica_sets.last().unwrap_or(&panel);
         Layout {
             width,
@@ -136,7 +145,8 @@ impl Layout {
             is_wide,
             interactive: viewport.interactive,
             font_size,
-            large_font_size: grow(14.0, if is_wide { 11.0 } else { 8.0 }).min((tile_size * 0.65).round()),
+            large_font_size: zoomed_size(14.0, if is_wide { 11.0 } else { 8.0 })
+                .min((tile_size * 0.65).round()),
             line_height,
             padding,
             pill_height,

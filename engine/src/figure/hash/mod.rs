@@ -24,13 +24,15 @@ use painter::HashPainter;
 /// The objects that a scenario file lists, creates or updates, as a JSON list.
 pub fn scenario_objects(source: Source<'_>) -> Option<String> {
     let scenario = with_actions(source, Vec::new())?;
-    let list = |field| scenario[field].as_array().into_iter().flatten();
-    let written_objects = list("actions").filter_map(|action| action.get("create").or(action.get("update")));
-    serde_json::to_string(&list("objects").chain(written_objects).collect::<Vec<_>>()).ok()
+    let array_items = |field| scenario[field].as_array().into_iter().flatten();
+    let written_objects =
+        array_items("actions").filter_map(|action| action.get("create").or(action.get("update")));
+    serde_json::to_string(&array_items("objects").chain(written_objects).collect::<Vec<_>>()).ok()
 }
 
+/// Replaces the run's events with those of the hash computation, and returns the [`Painter`] that draws them.
 pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
-    let (file, mut log) = (finished_run.file, HashEvents::default());
+    let (file, mut hash_events) = (finished_run.file, HashEvents::default());
     let source = |text| Source {
         name: &file.name,
         bytes: String::as_bytes(text),
@@ -40,26 +42,28 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
         .iter()
         .chain(file.files.values())
         .flat_map(|text| read_templates(&[source(text)], Limits::default()));
-    log.templates.extend(objects.flatten().filter_map(|object| {
-        let template = object.template.ok()?.without_hash_label();
-        let prepared = prepare(&template, form_of(&template), finished_run.scenario.config.minor).ok()?;
-        Some(KnownTemplate {
-            digest: prepared.content_digest(),
-            template,
-            prepared,
-        })
-    }));
+    hash_events
+        .templates
+        .extend(objects.flatten().filter_map(|object| {
+            let template = object.template.ok()?.without_hash_label();
+            let prepared = prepare(&template, form_of(&template), finished_run.scenario.config.minor).ok()?;
+            Some(KnownTemplate {
+                digest: prepared.content_digest(),
+                template,
+                prepared,
+            })
+        }));
     finished_run.run.seek(0)?;
-    log.observe((0, finished_run.run.world()));
-    finished_run.replay(|step| log.record(step))?;
-    let (events, mut frames): (Vec<_>, Vec<_>) = log.events.into_iter().unzip();
+    hash_events.observe((0, finished_run.run.world()));
+    finished_run.replay(|step| hash_events.record(step))?;
+    let (events, mut frames): (Vec<_>, Vec<_>) = hash_events.events.into_iter().unzip();
     let first = frames.first().ok_or(FigureError::NothingToShow(Lens::Hash))?;
     frames.insert(0, first.clone());
     finished_run.replace_events(
         |lang| tr!(lang, hash_event_start).into(),
         events.into_iter(),
-        |lang| tr!(lang, hash_event_end, count = log.frame.replica_sets.len()),
+        |lang| tr!(lang, hash_event_end, count = hash_events.frame.replica_sets.len()),
     );
-    frames.push(log.frame);
+    frames.push(hash_events.frame);
     Ok(HashPainter { frames })
 }

@@ -152,9 +152,9 @@ mod tests {
                 let drawing = story.draw_in(event, viewport(width, height), Lang::En);
                 assert_eq!((drawing.width, drawing.height), (width, height));
                 for group in &drawing.groups {
-                    let page = Rect::new(-group.x, -group.y, width, height);
+                    let viewport_rect = Rect::new(-group.x, -group.y, width, height);
                     assert!(
-                        group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+                        group.bounds().is_none_or(|bounds| viewport_rect.covers(&bounds)),
                         "{group:?}"
                     );
                     let is_small = |shape: &Shape| matches!(shape, Shape::Text { size, .. } if *size < 13.0);

@@ -22,7 +22,7 @@ pub(super) fn draw_replica_sets(
     for (replica_set, &rect) in frame.replica_sets.iter().zip(&layout.replica_sets) {
         let has_computed_name = frame.progress >= Progress::Named && replica_set.name == frame.pipeline.name;
         let (style, status) = match (replica_set.is_current, has_computed_name) {
-            (true, _) if !is_searching => (Style::GOOD, tr!(lang, hash_figure_current)),
+            (true, _) if !is_searching => (Style::SUCCESS, tr!(lang, hash_figure_current)),
             (false, true) if frame.progress == Progress::Collided => (Style::ERROR, "AlreadyExists"),
             (false, true) => (Style::WARNING, tr!(lang, hash_figure_same_name)),
             _ => (Style::PLAIN, ""),
@@ -49,10 +49,10 @@ fn draw_replica_set(
     let (size, left) = (layout.font_size, layout.padding + 4.0);
     let right = rect.width - left;
     let row_y = |index: f64| layout.padding + (index + 0.5) * layout.line_height;
-    let replicas = tr!(lang, hash_figure_replicas, count = replica_set.replicas);
+    let replicas_label = tr!(lang, hash_figure_replicas, count = replica_set.replicas);
     let group = add_card(drawing, &replica_set.subject, rect, 10.0, style);
     let description = format!(
-        "ReplicaSet {}, {}, {replicas}, {status}",
+        "ReplicaSet {}, {}, {replicas_label}, {status}",
         replica_set.name, replica_set.image
     );
     group.describe(replica_set.subject.clone(), description.trim_end_matches(", "));
@@ -72,9 +72,13 @@ fn draw_replica_set(
     } else {
         0
     };
-    let count = if pod_count > 0 { "" } else { replicas.as_str() };
-    group.text(label(count, right, middle, size, Ink::Heading).right());
-    let used_width = text_width(count, size) + f64::from(pod_count) * pitch + 6.0;
+    let count_label = if pod_count > 0 {
+        ""
+    } else {
+        replicas_label.as_str()
+    };
+    group.text(label(count_label, right, middle, size, Ink::Heading).right());
+    let used_width = text_width(count_label, size) + f64::from(pod_count) * pitch + 6.0;
     group.text(label(
         &fit(&replica_set.image, size, right - left - used_width),
         left,

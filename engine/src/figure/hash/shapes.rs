@@ -20,7 +20,7 @@ impl Style {
     pub(super) const ACTIVE: Self = Self::new(Ink::Panel, Ink::Accent, 2.0, Ink::Accent);
     pub(super) const ACCENT: Self = Self::new(Ink::AccentBg, Ink::Accent, 1.0, Ink::Accent);
     pub(super) const REQUEST: Self = Self::new(Ink::Accent, Ink::Accent, 1.0, Ink::OnAccent);
-    pub(super) const GOOD: Self = Self::new(Ink::KeptBg, Ink::Kept, 1.0, Ink::Kept);
+    pub(super) const SUCCESS: Self = Self::new(Ink::KeptBg, Ink::Kept, 1.0, Ink::Kept);
     pub(super) const WARNING: Self = Self::new(Ink::StuckBg, Ink::Stuck, 2.0, Ink::Stuck);
     pub(super) const ERROR: Self = Self::new(Ink::DeletedBg, Ink::Deleted, 2.0, Ink::Deleted);
     /// A step that has no value yet.

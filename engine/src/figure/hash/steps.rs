@@ -33,7 +33,7 @@ pub(super) fn draw_steps(
     layout: &Layout,
     lang: Lang,
 ) {
-    let steps = Steps {
+    let scene = PipelineScene {
         pipeline,
         progress,
         layout,
@@ -42,23 +42,24 @@ pub(super) fn draw_steps(
     drawing
         .group("panel", 0.0, 0.0)
         .rect(layout.panel, 14.0, Some(Ink::Sunk), None);
-    steps.draw_headings(drawing);
-    steps.draw_template(drawing);
-    steps.draw_text(drawing);
-    steps.draw_digit_table(drawing);
-    steps.draw_name(drawing);
-    steps.draw_tiles(drawing);
-    steps.draw_parameters(drawing);
+    scene.draw_headings(drawing);
+    scene.draw_template(drawing);
+    scene.draw_text(drawing);
+    scene.draw_digit_table(drawing);
+    scene.draw_name(drawing);
+    scene.draw_tiles(drawing);
+    scene.draw_parameters(drawing);
 }
 
-pub(super) struct Steps<'a> {
+/// The inputs for drawing the steps of the hash computation.
+pub(super) struct PipelineScene<'a> {
     pub pipeline: &'a HashPipeline,
     pub progress: Progress,
     pub layout: &'a Layout,
     pub lang: Lang,
 }
 
-impl Steps<'_> {
+impl PipelineScene<'_> {
     pub(super) fn style(&self, step: Progress) -> Style {
         match self.progress.cmp(&step) {
             Ordering::Less => Style::EMPTY,
@@ -77,7 +78,7 @@ impl Steps<'_> {
     /// Draws each step's heading and the arrow that leads to it.
     fn draw_headings(&self, drawing: &mut Drawing) {
         let (layout, lang, size) = (self.layout, self.lang, self.layout.font_size);
-        let bytes = match self.progress >= Progress::Serialized {
+        let size_label = match self.progress >= Progress::Serialized {
             true => tr!(lang, hash_figure_bytes, count = self.pipeline.byte_count),
             false => String::new(),
         };
@@ -89,7 +90,7 @@ impl Steps<'_> {
         };
         let steps = [
             (layout.template, tr!(lang, hash_figure_template), ""),
-            (layout.text, tr!(lang, hash_figure_text), bytes.as_str()),
+            (layout.text, tr!(lang, hash_figure_text), size_label.as_str()),
             (layout.sum, tr!(lang, hash_figure_sum), ""),
             (layout.hash, tr!(lang, hash_figure_hash), ""),
             (layout.name, name, kind),
@@ -111,9 +112,9 @@ impl Steps<'_> {
                 group.text(label(note, x, middle + layout.line_height, size, Ink::Kind));
             }
             if let Some(top) = previous_bottom.replace(rect.y + rect.height) {
-                let digits = self.pipeline.sum.to_string().len();
+                let digit_count = self.pipeline.sum.to_string().len();
                 let is_per_digit = layout.is_wide && rect == layout.hash && self.progress >= Progress::Named;
-                for index in 0..if is_per_digit { digits } else { 1 } {
+                for index in 0..if is_per_digit { digit_count } else { 1 } {
                     let x = layout.arrow_x() + Layout::tile(layout.sum, index).x - layout.sum.x;
                     draw_arrow(
                         group,
@@ -183,8 +184,8 @@ impl Steps<'_> {
         if self.progress < Progress::Serialized {
             return;
         }
-        let bytes = tr!(self.lang, hash_figure_bytes, count = pipeline.byte_count);
-        group.describe("", format!("{}: {bytes}", tr!(self.lang, hash_figure_text)));
+        let size_label = tr!(self.lang, hash_figure_bytes, count = pipeline.byte_count);
+        group.describe("", format!("{}: {size_label}", tr!(self.lang, hash_figure_text)));
         let rows = ((layout.text.height - 2.0 * layout.padding) / layout.line_height).round() as usize;
         let focus_row = if pipeline.focus.is_some() { rows / 2 } else { rows };
         let (left, mut rest) = (layout.padding + 4.0, pipeline.head.as_str());
@@ -262,7 +263,7 @@ impl Steps<'_> {
             );
             self.add_pill_control(group, "versions", version);
         }
-        let (count, explanation) = match pipeline.collision_count {
+        let (count_text, explanation) = match pipeline.collision_count {
             Some(count) if self.progress == Progress::Collided => {
                 (count.to_string(), tr!(lang, hash_figure_retry).into())
             }
@@ -275,25 +276,32 @@ impl Steps<'_> {
                 tr!(lang, hash_figure_uncounted, function = function),
             ),
         };
-        let count = format!("collisionCount: {count}");
+        let count_label = format!("collisionCount: {count_text}");
         let style = if self.progress == Progress::Collided {
             Style::WARNING
         } else {
             Style::PLAIN
         };
-        let group = self.draw_parameter(drawing, &count, self.layout.sum, &count, &explanation, style);
+        let group = self.draw_parameter(
+            drawing,
+            &count_label,
+            self.layout.sum,
+            &count_label,
+            &explanation,
+            style,
+        );
         if self.progress == Progress::Collided {
             group.enter_from(NAME_KEY);
         }
-        self.add_pill_control(group, "collision", count);
+        self.add_pill_control(group, "collision", count_label);
     }
 
-    /// Adds a rounded label above `step`, and an explanation beside it if that fits.
+    /// Adds a rounded label above `step_rect`, and an explanation beside it if that fits.
     fn draw_parameter<'d>(
         &self,
         drawing: &'d mut Drawing,
         key: &str,
-        step: Rect,
+        step_rect: Rect,
         text: &str,
         explanation: &str,
         style: Style,
@@ -308,7 +316,7 @@ impl Steps<'_> {
         } else {
             right - width
         };
-        let middle = step.y - layout.gap / 2.0;
+        let middle = step_rect.y - layout.gap / 2.0;
         if layout.is_wide && x + width + 10.0 + text_width(explanation, size) <= right {
             let group = drawing.group(format!("about {key}"), x + width + 10.0, middle);
             group.text(label(explanation, 0.0, 0.0, size, Ink::Heading));

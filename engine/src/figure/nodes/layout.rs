@@ -42,6 +42,7 @@ pub(super) struct Layout {
     /// `None` if there are too many nodes to draw, so that each zone shows a count for each state.
     pub tiles: Option<TileLayout>,
     pub legend: Legend,
+    /// The `y` of the first row of zones.
     top: f64,
     gap: f64,
     columns: usize,
@@ -89,9 +90,9 @@ impl Layout {
             (true, true) => (12.0, 8.0, 290.0),
             (false, _) => (1.0, 8.0, if viewport.height.is_some() { 260.0 } else { 200.0 }),
         };
-        let (count, inner_width) = (roster.zones.len().max(1), width - 2.0 * margin);
-        let rows = count.div_ceil((((inner_width + gap) / (min_width + gap)) as usize).max(1));
-        let columns = count.div_ceil(rows);
+        let (zone_count, inner_width) = (roster.zones.len().max(1), width - 2.0 * margin);
+        let rows = zone_count.div_ceil((((inner_width + gap) / (min_width + gap)) as usize).max(1));
+        let columns = zone_count.div_ceil(rows);
         let zone_width = ((inner_width + gap) / columns as f64 - gap).floor();
 
         let max_zone_nodes = roster
@@ -147,17 +148,17 @@ impl Layout {
             Density::Compact
         };
         let (body, min_tile_size, zone_height) = arrange(density);
-        let end = top + rows as f64 * (zone_height + gap) - gap;
+        let zones_bottom = top + rows as f64 * (zone_height + gap) - gap;
         let tiles =
             has_tiles.then(|| TileLayout::new(history, max_zone_nodes, body, min_tile_size, font_size));
         let has_leases_and_pods = tiles
             .as_ref()
-            .map(|tiles| (!tiles.leases.is_empty(), tiles.pods.is_some()));
+            .map(|tiles| (!tiles.lease_bars.is_empty(), tiles.pods.is_some()));
         let mut legend = legend(has_leases_and_pods.unwrap_or_default());
-        legend.origin = Point::new(margin + 2.0, end);
+        legend.origin = Point::new(margin + 2.0, zones_bottom);
         Layout {
             width,
-            height: (end + legend.height + bottom).max(viewport.height.unwrap_or(0.0)),
+            height: (zones_bottom + legend.height + bottom).max(viewport.height.unwrap_or(0.0)),
             font_size,
             is_interactive,
             is_figure: viewport.height.is_none(),

@@ -44,7 +44,7 @@ impl Legend {
     ) -> Self {
         let has_leases = has_leases && !history.lease_renewals.is_empty();
         let pods = if has_pods { &history.pods[..] } else { &[] };
-        let parts = [
+        let lease_and_pod_entries = [
             (has_leases, Symbol::Lease(Ink::Kept), tr!(lang, node_tile_lease)),
             (
                 has_leases && history.has_stale_cache(),
@@ -59,17 +59,17 @@ impl Legend {
             ),
         ];
         let marks = occurring_marks(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
-        let candidates = parts
+        let candidates = lease_and_pod_entries
             .into_iter()
             .chain(marks.map(|mark| (true, Symbol::Mark(mark), mark.label(lang))));
         let (mut entries, mut position) = (Vec::new(), Point::new(0.0, 5.0));
         for (_, symbol, label) in candidates.filter(|entry| entry.0 && detail != Detail::Labelled) {
-            let length = (symbol.width() + text_width(label, font_size)).ceil();
-            if position.x + length > width - 2.0 {
+            let entry_width = (symbol.width() + text_width(label, font_size)).ceil();
+            if position.x + entry_width > width - 2.0 {
                 position = Point::new(0.0, position.y + ROW_HEIGHT);
             }
             entries.push((position, symbol, label));
-            position.x += length + 10.0;
+            position.x += entry_width + 10.0;
         }
         Legend {
             origin: Point::default(),

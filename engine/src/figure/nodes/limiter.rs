@@ -52,7 +52,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     ) = (scene.layout, scene.lang, Geometry::new(scene, zone));
     let (sample, queued_count) = (
         scene.zone_sample(zone, scene.frame.zones),
-        scene.zone_sample(zone, scene.frame.queues).queued,
+        scene.zone_sample(zone, scene.frame.queues).queue_length,
     );
     // Until the controller has seen the zone, draw the limiter that the controller will create for it.
     let limiter = sample
@@ -68,18 +68,18 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         Some(Ink::Sunk),
         Some(Stroke::new(Ink::Line, 1.0)),
     );
-    let (tip, middle) = (gate.x - radius - queue_rect.x - 5.0, queue_rect.height / 2.0);
+    let (tip_x, middle_y) = (gate.x - radius - queue_rect.x - 5.0, queue_rect.height / 2.0);
     let arrow = [
-        PathSegment::Move(Point::new(tip - 8.0, middle - 4.5)),
-        PathSegment::Line(Point::new(tip, middle)),
-        PathSegment::Line(Point::new(tip - 8.0, middle + 4.5)),
+        PathSegment::Move(Point::new(tip_x - 8.0, middle_y - 4.5)),
+        PathSegment::Line(Point::new(tip_x, middle_y)),
+        PathSegment::Line(Point::new(tip_x - 8.0, middle_y + 4.5)),
         PathSegment::Close,
     ];
     group.path(&arrow, Some(Ink::Border), None);
     if layout.is_spacious() {
         group.text(scene.text_line(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading));
     } else if queued_count == 0 {
-        group.text(scene.text_line(tr!(lang, node_queue_short_title), 9.0, middle + 4.5, Ink::Kind));
+        group.text(scene.text_line(tr!(lang, node_queue_short_title), 9.0, middle_y + 4.5, Ink::Kind));
     }
     draw_gate(
         scene,
@@ -139,10 +139,10 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
     let (sample, roster) = (scene.zone_sample(zone, scene.frame.queues), &scene.history.roster);
     let is_admitting = scene.zone_sample(zone, scene.frame.admitting).tainted > sample.tainted;
     let label = |node: usize| {
-        let tile = layout.tiles.as_ref().map(|tiles| tiles.labels[node].as_str());
+        let tile_label = layout.tiles.as_ref().map(|tiles| tiles.labels[node].as_str());
         let name = &roster.nodes[node].name;
         let host = name.split('.').next().unwrap_or(name);
-        let short_name = tile
+        let short_name = tile_label
             .filter(|label| !label.is_empty())
             .or_else(|| host.rsplit('-').next());
         fit(short_name.unwrap_or(name), layout.font_size, 90.0)
@@ -157,10 +157,10 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
         .queue
         .len()
         .min(((queue_rect.width - 6.0) / pitch) as usize);
-    if visible_count < sample.queued {
-        let counter_width = text_width(&format!("+{}", sample.queued), layout.font_size);
+    if visible_count < sample.queue_length {
+        let counter_width = text_width(&format!("+{}", sample.queue_length), layout.font_size);
         visible_count = visible_count.min(((queue_rect.width - 14.0 - counter_width) / pitch) as usize);
-        let text = format!("+{}", sample.queued - visible_count);
+        let text = format!("+{}", sample.queue_length - visible_count);
         let group = drawing.group(format!("more:{zone}"), queue_rect.x + 8.0, gate.y + 4.5);
         group.text(scene.text_line(&text, 0.0, 0.0, WARNING.0).bold());
     }
@@ -265,13 +265,13 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued_count:
 /// A long and a short text with the number of evicted Pods. The long one also counts their replacements that cannot
 /// be scheduled.
 fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
-    let (history, count) = (scene.history, scene.zone_sample(zone, scene.frame.pods).evicted);
-    let unscheduled = history
+    let (history, evicted_count) = (scene.history, scene.zone_sample(zone, scene.frame.pods).evicted);
+    let unscheduled_pods = history
         .pods
         .iter()
         .filter(|pod| pod.slot.is_none() && pods::sample(scene, pod).is_some());
-    let origins = unscheduled.filter_map(|pod| history.pods[pod.replaces?].slot);
-    let pending_count = origins
+    let replaced_pod_slots = unscheduled_pods.filter_map(|pod| history.pods[pod.replaces?].slot);
+    let pending_count = replaced_pod_slots
         .filter(|node_slot| history.roster.nodes[node_slot.0].zone == zone)
         .count();
     [
@@ -279,10 +279,10 @@ fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
             tr!(
                 scene.lang,
                 node_zone_pending,
-                count = count,
+                count = evicted_count,
                 pending = pending_count
             )
         }),
-        (count > 0).then(|| tr!(scene.lang, node_zone_evicted, count = count)),
+        (evicted_count > 0).then(|| tr!(scene.lang, node_zone_evicted, count = evicted_count)),
     ]
 }

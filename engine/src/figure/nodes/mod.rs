@@ -117,6 +117,7 @@ impl<'a> ZonePicture<'a> {
     }
 }
 
+/// Draws the nodes view in figures and lessons.
 struct NodePainter(NodeHistory);
 
 pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
@@ -135,11 +136,11 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
     })?;
     recorder.sample(finished_run.run.world());
     let timeline = &recorder.events.timeline;
-    let (taints, pods) = (timeline.count("tainted"), timeline.count("evicted"));
+    let (tainted_count, evicted_count) = (timeline.count("tainted"), timeline.count("evicted"));
     finished_run.replace_events(
         |lang| tr!(lang, node_event_start).into(),
         timeline.events(),
-        |lang| recorder.history.end_caption(taints, pods, lang),
+        |lang| recorder.history.end_caption(tainted_count, evicted_count, lang),
     );
     Ok(NodePainter(recorder.history))
 }

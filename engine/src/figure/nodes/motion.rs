@@ -28,7 +28,7 @@ struct Plan<'a> {
     min_drawing_millis: u32,
 }
 
-/// Appends the motion, which ends with the drawing of `to`.
+/// Appends the animation from `from` to `to`. It ends with the drawing of `to`.
 pub(super) fn animate(
     picture: &ZonePicture<'_>,
     clip: &mut Clip,
@@ -59,11 +59,11 @@ pub(super) fn animate(
         Vec::<(Drawing, Transition, Moment)>::new(),
         picture.draw_frame(Frame::at(from)),
     );
-    let count = plan.keyframes.len();
+    let keyframe_count = plan.keyframes.len();
     for (index, (frame, transition)) in plan.keyframes.into_iter().enumerate() {
         let drawing = picture.draw_frame(frame);
         let is_visible = drawing != previous || matches!(transition, Transition::Elapse(_));
-        if is_visible || index + 1 == count {
+        if is_visible || index + 1 == keyframe_count {
             previous.clone_from(&drawing);
             keyframes.push((
                 drawing,
@@ -76,12 +76,12 @@ pub(super) fn animate(
             ));
         }
     }
-    let total: u32 = keyframes.iter().map(|keyframe| millis(keyframe.1)).sum();
+    let total_millis: u32 = keyframes.iter().map(|keyframe| millis(keyframe.1)).sum();
     for (drawing, transition, moment) in keyframes {
-        let scaled = millis(transition) * MAX_MILLIS / total.max(MAX_MILLIS);
+        let scaled_millis = millis(transition) * MAX_MILLIS / total_millis.max(MAX_MILLIS);
         let transition = match transition {
-            Transition::Change(_) => Transition::Change(scaled),
-            Transition::Elapse(_) => Transition::Elapse(scaled),
+            Transition::Change(_) => Transition::Change(scaled_millis),
+            Transition::Elapse(_) => Transition::Elapse(scaled_millis),
         };
         clip.push(drawing, transition, position(moment), moment.time);
     }
@@ -136,21 +136,25 @@ impl Plan<'_> {
             self.frame.moment = end;
             return;
         }
-        let total = millis(Transition::elapse(duration));
-        let max_count = if duration > MAX_INTERVAL_WITH_RENEWALS {
+        let total_millis = millis(Transition::elapse(duration));
+        let max_keyframe_count = if duration > MAX_INTERVAL_WITH_RENEWALS {
             10
         } else {
             duration.0 / Duration::from_secs(1).0
         };
-        let count = i64::from(total / self.min_drawing_millis).min(max_count).max(1);
-        for index in 1..=count {
-            let mut moment = self.history.moment_at(Time(start.0 + duration.0 / count * index));
-            if index == count || moment.position > end.position {
+        let keyframe_count = i64::from(total_millis / self.min_drawing_millis)
+            .min(max_keyframe_count)
+            .max(1);
+        for index in 1..=keyframe_count {
+            let mut moment = self
+                .history
+                .moment_at(Time(start.0 + duration.0 / keyframe_count * index));
+            if index == keyframe_count || moment.position > end.position {
                 moment = end;
             }
             self.push(
                 Frame { moment, ..self.frame },
-                Transition::Elapse(total / count as u32),
+                Transition::Elapse(total_millis / keyframe_count as u32),
             );
         }
     }

@@ -106,12 +106,12 @@ fn draw_pod(
     (pod, sample): (&PodHistory, PodSample),
     ink: Ink,
 ) {
-    let outline = if radius < 6.0 { 1.0 } else { 1.5 };
+    let outline_width = if radius < 6.0 { 1.0 } else { 1.5 };
     let fill = Some(if pod.is_new { NEW_POD_INK } else { Ink::Panel });
     match sample {
         PodSample::Tolerating { since, due } => {
             let (remaining, total) = ((due - scene.frame.moment.time).0, (due - since).0.max(1));
-            let width = (radius * 0.8).round() / 2.0;
+            let ring_width = (radius * 0.8).round() / 2.0;
             draw_circle(
                 group,
                 centre,
@@ -119,17 +119,23 @@ fn draw_pod(
                 Some(Ink::Panel),
                 Some(Stroke::new(Ink::Deleted, 0.5)),
             );
-            let stroke = Stroke::new(Ink::Deleted, width);
+            let stroke = Stroke::new(Ink::Deleted, ring_width);
             group.dial(
                 centre,
-                radius + (outline - width) / 2.0,
+                radius + (outline_width - ring_width) / 2.0,
                 remaining as f64 / total as f64,
                 stroke,
             );
         }
         PodSample::Terminating | PodSample::Removed => {
-            let stroke = Stroke::new(Ink::Deleted, outline);
-            draw_circle(group, centre, radius, None, Some(stroke.dashed(2.0 * outline)));
+            let stroke = Stroke::new(Ink::Deleted, outline_width);
+            draw_circle(
+                group,
+                centre,
+                radius,
+                None,
+                Some(stroke.dashed(2.0 * outline_width)),
+            );
             let corner =
                 |x: f64, y: f64| Point::new(centre.x + 0.4 * radius * x, centre.y + 0.4 * radius * y);
             let cross = [
@@ -150,7 +156,10 @@ fn draw_pod(
                 centre,
                 radius,
                 fill,
-                Some(Stroke::new(if pod.is_new { NEW_POD_INK } else { ink }, outline)),
+                Some(Stroke::new(
+                    if pod.is_new { NEW_POD_INK } else { ink },
+                    outline_width,
+                )),
             );
         }
     }

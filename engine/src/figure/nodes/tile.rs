@@ -18,6 +18,7 @@ pub(super) struct Tile {
     pub pods: Vec<(usize, PodSample)>,
 }
 
+/// The key of a node's tile in the drawing.
 pub(super) fn key(scene: &Scene<'_>, node: usize) -> String {
     format!("Node {}", scene.history.roster.nodes[node].name)
 }
@@ -29,7 +30,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
             scene.layout.origin(node.zone),
             layout.origin(index - roster.zones[node.zone].nodes.start),
         );
-        let flags = scene.history.node(index, scene.frame.nodes);
+        let flags = scene.history.node_at_position(index, scene.frame.nodes);
         Tile {
             origin: Point::new(
                 zone_origin.x + body.x + offset.x,
@@ -54,7 +55,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
     };
     for (node, tile) in existing_tiles() {
         draw(scene, layout, drawing, node, tile);
-        if !layout.leases.is_empty() {
+        if !layout.lease_bars.is_empty() {
             let group = drawing.group(format!("lease:{node}"), tile.origin.x, tile.origin.y);
             draw_leases(scene, layout, group, node, tile);
         }
@@ -76,17 +77,17 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         group.control(ZoneControl::Node(node).id());
     }
     let (width, height, left) = (layout.size.width, layout.size.height, layout.padding);
-    let dash = if flags.has(NodeStateFlags::SILENT) && flags.is_ready() {
+    let dash_length = if flags.has(NodeStateFlags::SILENT) && flags.is_ready() {
         4.0
     } else {
         0.0
     };
-    let (radius, outline) = if layout.detail == Detail::Small {
+    let (radius, outline_width) = if layout.detail == Detail::Small {
         (5.0, 1.0)
     } else {
         (9.0, 1.5)
     };
-    let stroke = Stroke::new(ink, outline).dashed(dash);
+    let stroke = Stroke::new(ink, outline_width).dashed(dash_length);
     group.rect(
         Rect::new(0.0, 0.0, width, height),
         radius,
@@ -106,7 +107,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         _ => flags.status().label(scene.lang),
     };
     let state_line = Line::new(state, width - left, baseline, ink).size(layout.font_size);
-    if layout.detail == Detail::Small && !layout.has_state_beside {
+    if layout.detail == Detail::Small && !layout.has_state_beside_name {
         let centre = Point::new(width / 2.0, baseline);
         let line = if state.is_empty() {
             title
@@ -116,7 +117,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         return group.text(Line { at: centre, ..line }.centred());
     }
     group.text(title);
-    if layout.has_state_beside {
+    if layout.has_state_beside_name {
         group.text(
             Line {
                 bold: layout.detail == Detail::Small,
@@ -126,11 +127,11 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         );
     }
     if layout.detail != Detail::Small {
-        let note = footer(scene, layout, tile)
-            .unwrap_or_else(|| if layout.has_state_beside { "" } else { state }.into());
-        let note = fit(&note, layout.font_size * 0.94, width - 4.0);
+        let footer_text = footer(scene, layout, tile)
+            .unwrap_or_else(|| if layout.has_state_beside_name { "" } else { state }.into());
+        let footer_text = fit(&footer_text, layout.font_size * 0.94, width - 4.0);
         group.text(
-            Line::new(&note, width / 2.0, height - 0.55 * layout.font_size, ink)
+            Line::new(&footer_text, width / 2.0, height - 0.55 * layout.font_size, ink)
                 .size(layout.font_size)
                 .centred(),
         );
@@ -170,7 +171,7 @@ fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String>
 /// Draws the ages of the node's Lease and its cached copy as bars. A bar is full when its Lease is as old as the grace
 /// period.
 fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, group: &mut Group, node: usize, tile: &Tile) {
-    let (lang, moment, grace) = (
+    let (lang, moment, grace_period) = (
         scene.lang,
         scene.frame.moment,
         scene.history.flags.monitor_grace_period,
@@ -180,15 +181,27 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, group: &mut Group, node: 
         (tr!(lang, node_tile_cached), CACHED_LEASE_INK),
     ];
     for ((&track, renewals), (label, ink)) in layout
-        .leases
+        .lease_bars
         .iter()
         .zip(&scene.history.lease_renewals[node])
         .zip(rows)
     {
-        let age = moment.time - scene.history.renewal(node, renewals, moment).unwrap_or_default();
-        draw_bar(group, track, age.0 as f64 / grace.0.max(1) as f64, (ink, Ink::Bg));
+        let age = moment.time
+            - scene
+                .history
+                .last_renewal(node, renewals, moment)
+                .unwrap_or_default();
+        draw_bar(
+            group,
+            track,
+            age.0 as f64 / grace_period.0.max(1) as f64,
+            (ink, Ink::Bg),
+        );
         if layout.detail == Detail::Labelled {
-            let (age, grace) = (whole_seconds(age).to_string(), whole_seconds(grace).to_string());
+            let (age, grace) = (
+                whole_seconds(age).to_string(),
+                whole_seconds(grace_period).to_string(),
+            );
             let (value, y) = (
                 tr!(lang, node_tile_age, age = age, grace = grace),
                 track.y + track.height / 2.0 + 0.35 * layout.font_size,

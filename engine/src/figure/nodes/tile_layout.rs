@@ -37,9 +37,9 @@ pub(super) struct TileLayout {
     /// For each node, as much of its name as fits. It can be empty.
     pub labels: Vec<String>,
     /// Whether the node's state fits beside its name.
-    pub has_state_beside: bool,
+    pub has_state_beside_name: bool,
     /// The bars of the Lease and its cached copy, if they are drawn.
-    pub leases: Vec<Rect>,
+    pub lease_bars: Vec<Rect>,
     pub pods: Option<PodGrid>,
     columns: usize,
     gap: f64,
@@ -55,7 +55,8 @@ pub(super) struct PodGrid {
     columns: usize,
 }
 
-fn lease_count(history: &NodeHistory) -> usize {
+/// The number of bars in a tile: one for the Lease and, if the Lease cache ever stalls, one for the cached copy.
+fn lease_bar_count(history: &NodeHistory) -> usize {
     usize::from(!history.lease_renewals.is_empty())
         + usize::from(!history.lease_renewals.is_empty() && history.has_stale_cache())
 }
@@ -88,20 +89,23 @@ impl TileLayout {
         is_figure: bool,
         density: Density,
     ) -> (f64, f64) {
-        let (leases, pods) = (lease_count(history) as f64, max_pods_per_node(history));
+        let (bar_count, pod_count) = (lease_bar_count(history) as f64, max_pods_per_node(history));
         match (node_count, is_figure, density) {
-            _ if history.roster.nodes.len() <= 4 && pods <= 6 && width >= 240.0 => {
-                let rows = pods.div_ceil(3) as f64;
+            _ if history.roster.nodes.len() <= 4 && pod_count <= 6 && width >= 240.0 => {
+                let rows = pod_count.div_ceil(3) as f64;
                 (
                     252.0_f64.min(width),
-                    54.0 + 20.0 * leases + LABELLED_POD_SIZE.1 * rows,
+                    54.0 + 20.0 * bar_count + LABELLED_POD_SIZE.1 * rows,
                 )
             }
-            (..=12, true, Density::Tight) => (39.0, 35.0 + 5.0 * leases),
-            (..=12, true, _) => (48.0, 43.0 + 5.0 * leases),
-            (..=12, false, _) => (50.0, 37.0 + 5.0 * leases),
+            (..=12, true, Density::Tight) => (39.0, 35.0 + 5.0 * bar_count),
+            (..=12, true, _) => (48.0, 43.0 + 5.0 * bar_count),
+            (..=12, false, _) => (50.0, 37.0 + 5.0 * bar_count),
             (_, true, Density::Tight) => (14.0, 14.0),
-            _ => (if is_figure { 22.0 } else { 28.0 }, 20.0 + 5.0 * leases.max(1.0)),
+            _ => (
+                if is_figure { 22.0 } else { 28.0 },
+                20.0 + 5.0 * bar_count.max(1.0),
+            ),
         }
     }
 
@@ -127,15 +131,15 @@ impl TileLayout {
         };
         let (columns, cell) = best_grid(node_count, body, gap, &score);
         let (width, height) = (cell.width.floor(), cell.height.min(1.3 * cell.width).floor());
-        let leases = if height < MIN_LEASE_HEIGHT {
+        let bar_count = if height < MIN_LEASE_HEIGHT {
             0
         } else {
-            lease_count(history)
+            lease_bar_count(history)
         };
         let slot_count = max_pods_per_node(history);
 
         let labelled_rows = slot_count.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
-        let labelled_height = 54.0 + 20.0 * leases as f64 + LABELLED_POD_SIZE.1 * labelled_rows as f64;
+        let labelled_height = 54.0 + 20.0 * bar_count as f64 + LABELLED_POD_SIZE.1 * labelled_rows as f64;
         let detail = match () {
             () if width >= 240.0 && height >= labelled_height => Detail::Labelled,
             () if width >= 92.0 && height >= 76.0 => Detail::Card,
@@ -147,8 +151,9 @@ impl TileLayout {
         } else {
             font_size
         };
-        // The padding, the title, the first bar's top, its thickness, the distance between bars, and the footer.
-        let (padding, title, bar_top, thickness, pitch, footer) = match detail {
+        // The padding, the title's font size and baseline, the first bar's top, the thickness of a bar, the distance
+        // between bars, and the footer's height.
+        let (padding, title, bar_top, thickness, pitch, footer_height) = match detail {
             Detail::Labelled => (
                 10.0 * scale,
                 (15.0 * scale, 22.0 * scale),
@@ -179,14 +184,15 @@ impl TileLayout {
                 thickness,
             )
         };
-        let pods_top = bar_top + leases as f64 * pitch - if detail == Detail::Labelled { 2.0 } else { 0.0 };
-        let pod_area = Rect::new(padding, pods_top, inner_width, height - footer - pods_top);
+        let pods_top =
+            bar_top + bar_count as f64 * pitch - if detail == Detail::Labelled { 2.0 } else { 0.0 };
+        let pod_area = Rect::new(padding, pods_top, inner_width, height - footer_height - pods_top);
 
         let state_width = match detail {
             Detail::Small => font_size * 0.75,
             _ => text_width("NoExecute", font_size) * 0.96,
         };
-        let (labels, has_state_beside) = labels(
+        let (labels, has_state_beside_name) = fit_node_names(
             history,
             title.0
                 * if detail == Detail::Small {
@@ -204,8 +210,8 @@ impl TileLayout {
             title: (title.0.round(), title.1),
             font_size,
             labels,
-            has_state_beside,
-            leases: (0..leases).map(bar).collect(),
+            has_state_beside_name,
+            lease_bars: (0..bar_count).map(bar).collect(),
             pods: PodGrid::new(
                 history,
                 slot_count,
@@ -270,10 +276,15 @@ impl PodGrid {
 
 /// The most complete form of the nodes' names that fits, and whether a state label of width `state_width` fits beside
 /// the names.
-fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Vec<String>, bool) {
+fn fit_node_names(
+    history: &NodeHistory,
+    font_size: f64,
+    width: f64,
+    state_width: f64,
+) -> (Vec<String>, bool) {
     let roster = &history.roster;
     let nodes_by_zone = roster.zones.iter().map(|zone| &roster.nodes[zone.nodes.clone()]);
-    let forms: [Vec<&str>; 3] = [
+    let name_forms: [Vec<&str>; 3] = [
         roster.nodes.iter().map(|node| node.name.as_str()).collect(),
         short_names(&roster.nodes),
         nodes_by_zone.flat_map(short_names).collect(),
@@ -283,19 +294,19 @@ fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Ve
         .flat_map(|has_state| [0, 1, 2].map(|form| (has_state, form)))
     {
         let max_width = width - if has_state { state_width } else { 0.0 };
-        if forms[form]
+        if name_forms[form]
             .iter()
-            .all(|name| text_width(name, size) <= max_width + 2.0)
+            .all(|name| text_width(name, font_size) <= max_width + 2.0)
         {
             return (
-                forms[form].iter().map(|name| (*name).to_owned()).collect(),
+                name_forms[form].iter().map(|name| (*name).to_owned()).collect(),
                 has_state,
             );
         }
     }
-    let shortened_names = forms[2].iter().map(|name| fit(name, size, width));
+    let shortened_names = name_forms[2].iter().map(|name| fit(name, font_size, width));
     let fitting_names = shortened_names.map(|name| {
-        if text_width(&name, size) <= width {
+        if text_width(&name, font_size) <= width {
             name
         } else {
             String::new()

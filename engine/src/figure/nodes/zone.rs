@@ -7,7 +7,7 @@ use super::scene::{
     occurring_marks,
 };
 use super::{ZoneControl, limiter};
-use crate::nodes::{Mark, zone_state};
+use crate::nodes::{Mark, zone_state_label};
 use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::nodes::ZoneState;
 
@@ -23,11 +23,11 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .at(scene.frame.zones)
         .is_some_and(|cache| cache.is_paused);
     let (label, colours) = match state {
-        Some(ZoneState::Normal) => (zone_state(lang, state), GOOD),
-        Some(ZoneState::PartialDisruption) => (zone_state(lang, state), WARNING),
-        Some(ZoneState::FullDisruption) => (zone_state(lang, state), BAD),
+        Some(ZoneState::Normal) => (zone_state_label(lang, state), GOOD),
+        Some(ZoneState::PartialDisruption) => (zone_state_label(lang, state), WARNING),
+        Some(ZoneState::FullDisruption) => (zone_state_label(lang, state), BAD),
         None if is_paused => (tr!(lang, node_zone_paused), PAUSED),
-        _ => (zone_state(lang, state), NEUTRAL),
+        _ => (zone_state_label(lang, state), NEUTRAL),
     };
     let name = scene.history.roster.zones[zone].name(lang);
     let border = if [WARNING, BAD].contains(&colours) {
@@ -35,7 +35,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     } else {
         Ink::Border
     };
-    let frame = Rect::new(0.0, 0.0, layout.zone_size.width, layout.zone_size.height);
+    let zone_rect = Rect::new(0.0, 0.0, layout.zone_size.width, layout.zone_size.height);
     drawing
         .group(
             format!("zone:{zone}:{}", state.map_or("", ZoneState::text)),
@@ -43,7 +43,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
             origin.y,
         )
         .describe(name, tr!(lang, nodes_described, name = name, marks = label))
-        .rect(frame, 12.0, None, Some(Stroke::new(border, 1.5)));
+        .rect(zone_rect, 12.0, None, Some(Stroke::new(border, 1.5)));
     draw_heading(scene, drawing, zone, label, colours);
     draw_unhealthy_fraction(scene, drawing, zone, colours);
     if layout.tiles.is_none() {
@@ -67,11 +67,11 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     };
     let (x, y, width) = (origin.x + layout.padding, origin.y + top, layout.inner_width());
     let name = scene.history.roster.zones[zone].name(lang);
-    let actions = [tr!(lang, node_zone_fail), tr!(lang, node_zone_recover)];
+    let button_labels = [tr!(lang, node_zone_fail), tr!(lang, node_zone_recover)];
     let (button_width, arrow_width) = match layout.is_interactive {
         true => (
-            actions
-                .map(|action| scene.pill_width(action))
+            button_labels
+                .map(|label| scene.pill_width(label))
                 .into_iter()
                 .fold(0.0, f64::max)
                 + height
@@ -112,7 +112,7 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     );
 
     let spare_width = width - title_width - arrow_width - button_width - scene.pill_width(state);
-    let left = title_width
+    let state_offset = title_width
         + arrow_width
         + if layout.is_interactive {
             (spare_width / 2.0).min(10.0)
@@ -120,20 +120,24 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
             spare_width
         };
     scene.draw_pill(
-        drawing.group(format!("state:{zone}:{state}"), x + left, y + height / 2.0 - 11.0),
+        drawing.group(
+            format!("state:{zone}:{state}"),
+            x + state_offset,
+            y + height / 2.0 - 11.0,
+        ),
         0.0,
         state,
         colours,
     );
     if layout.is_interactive {
-        let (control, action) = match scene.zone_sample(zone, scene.frame.nodes).counts.faulty {
-            0 => (ZoneControl::FailZone(zone), actions[0]),
-            _ => (ZoneControl::RecoverZone(zone), actions[1]),
+        let (control, button_label) = match scene.zone_sample(zone, scene.frame.nodes).counts.faulty {
+            0 => (ZoneControl::FailZone(zone), button_labels[0]),
+            _ => (ZoneControl::RecoverZone(zone), button_labels[1]),
         };
         let group = drawing.group(format!("button:{zone}"), x + width - button_width, y);
         group
             .control(control.id())
-            .describe("", tr!(lang, nodes_described, name = action, marks = name));
+            .describe("", tr!(lang, nodes_described, name = button_label, marks = name));
         group.rect(
             Rect::new(0.0, 0.0, button_width, height),
             7.0,
@@ -142,7 +146,7 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
         );
         group.text(
             scene
-                .text_line(action, button_width / 2.0, height / 2.0 + 4.5, Ink::Text)
+                .text_line(button_label, button_width / 2.0, height / 2.0 + 4.5, Ink::Text)
                 .centred(),
         );
     }
@@ -210,7 +214,7 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         [0_usize; Mark::ALL.len()],
     );
     for node in nodes.clone() {
-        counts[history.node(node, scene.frame.nodes).mark() as usize] += 1;
+        counts[history.node_at_position(node, scene.frame.nodes).mark() as usize] += 1;
     }
     let pitch = (body.height / occurring_marks(history).count().max(1) as f64)
         .min(3.0 * COUNT_ROW_HEIGHT)

@@ -36,7 +36,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
 /// rejected requests.
 pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
-    let (x, top, end) = (layout.requests_x, layout.watch.y, bottom(layout.watch));
+    let (x, top, watch_bottom) = (layout.requests_x, layout.watch.y, bottom(layout.watch));
     let ink = if requests.latest_group.is_some() {
         Ink::Accent
     } else {
@@ -44,18 +44,18 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     };
     canvas.draw_arrow(
         "request-track",
-        Point::new(x, end - 3.0),
+        Point::new(x, watch_bottom - 3.0),
         Point::new(x, top + 3.0),
         ink,
     );
-    // An empty group that marks where new Pods start their animation.
+    // An empty group that marks where requests enter the API server. New Pods start their animation there.
     canvas.group("inlet", x, top + 26.0);
     if requests.latest_group.is_none() {
         let group = canvas.group("request-label", x, middle(layout.watch) + 3.0);
         let (text, size) = (tr!(lang, ex_figure_requests), layout.small_font_size);
         draw_pill(group, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
     }
-    let Some((sent_count, count)) = requests.latest_group else {
+    let Some((sent_count, group_size)) = requests.latest_group else {
         return;
     };
     let with_count = |text: &str, count: usize| {
@@ -65,25 +65,25 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
             text.to_owned()
         }
     };
-    let (name, sync) = (
+    let (name, sync_key) = (
         format!("request:{}:{sent_count}", requests.sync_start),
         canvas.key("sync"),
     );
-    let (text, key) = (
+    let (text, request_key) = (
         with_count(
             if requests.planned_creations > 0 {
                 "POST"
             } else {
                 "DELETE"
             },
-            count,
+            group_size,
         ),
         canvas.key(&name),
     );
     let group = canvas
         .group(&name, x, top + 26.0)
-        .enter_from(sync)
-        .via(Point::new(x, end + 20.0))
+        .enter_from(sync_key)
+        .via(Point::new(x, watch_bottom + 20.0))
         .describe("", &text);
     draw_pill(
         group,
@@ -95,9 +95,13 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     );
     if requests.rejected_count() > 0 {
         let text = tr!(lang, ex_figure_rejected, count = requests.rejected_count());
-        let group = canvas.group(&format!("rejected:{}", requests.sync_start), x, end - 14.0);
+        let group = canvas.group(
+            &format!("rejected:{}", requests.sync_start),
+            x,
+            watch_bottom - 14.0,
+        );
         draw_pill(
-            group.enter_from(key).describe("", &text),
+            group.enter_from(request_key).describe("", &text),
             0.0,
             0.0,
             &text,
@@ -170,32 +174,32 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView
             false => centred_line(&replicas, indent, 0.72 * height, size, Ink::Text),
         });
     }
-    let (centre, row) = match layout.is_wide {
+    let (centre_x, control_y) = match layout.is_wide {
         true => (width - 8.0 - scale_control_width / 2.0, height / 2.0),
         false => (width / 2.0, height - 4.0 - BUTTON_SIZE / 2.0),
     };
     group.text(
         centred_line(
             &counts.desired.to_string(),
-            centre,
-            row,
+            centre_x,
+            control_y,
             if counts.desired < 100 { 18.0 } else { 16.0 },
             Ink::Text,
         )
         .bold()
         .centred(),
     );
-    for (change, symbol, name) in [(-1, "−", "fewer"), (1, "+", "more")] {
-        let (name, count) = (format!("{name}:{index}"), counts.desired + change);
-        let left = x + centre + change as f64 * (scale_control_width - BUTTON_SIZE) / 2.0;
-        let group = canvas.add_control(&name, Some(&name), left, y + row);
+    for (delta, symbol, name) in [(-1, "−", "fewer"), (1, "+", "more")] {
+        let (name, new_replicas) = (format!("{name}:{index}"), counts.desired + delta);
+        let left = x + centre_x + delta as f64 * (scale_control_width - BUTTON_SIZE) / 2.0;
+        let group = canvas.add_control(&name, Some(&name), left, y + control_y);
         group.describe(
             "",
             tr!(
                 lang,
                 ex_figure_scale,
                 name = replica_set.name,
-                count = count.max(0)
+                count = new_replicas.max(0)
             ),
         );
         let area = Rect::new(-BUTTON_SIZE / 2.0, -BUTTON_SIZE / 2.0, BUTTON_SIZE, BUTTON_SIZE);
@@ -205,7 +209,11 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView
             Some(Ink::AccentBg),
             Some(Stroke::new(Ink::AccentBg, 1.0)),
         );
-        let ink = if count < 0 { Ink::Border } else { Ink::Accent };
+        let ink = if new_replicas < 0 {
+            Ink::Border
+        } else {
+            Ink::Accent
+        };
         group.text(centred_line(symbol, 0.0, 0.0, 18.0, ink).bold().centred());
     }
 }

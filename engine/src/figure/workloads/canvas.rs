@@ -1,4 +1,4 @@
-//! Drawing helpers for the expectations picture, which shows one run or compares two.
+//! Drawing helpers for the picture of the ReplicaSet controller's expectations, which shows one run or compares two.
 
 use super::layout::Layout;
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, text_width};
@@ -90,7 +90,7 @@ impl Canvas<'_> {
     }
 }
 
-/// A line of text whose middle is at `y`.
+/// A line of text that is vertically centred on `y`.
 pub(super) fn centred_line(text: &str, x: f64, y: f64, size: f64, ink: Ink) -> Line<'_> {
     Line::new(text, x, y + 0.35 * size, ink).size(size)
 }

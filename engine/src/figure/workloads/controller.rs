@@ -54,26 +54,26 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
 
 /// Draws the observed creations and deletions as labels, such as `−3`, that move from the cache to their counters.
 pub(super) fn draw_observations(canvas: &mut Canvas<'_>) {
-    for (index, change) in canvas
+    for (index, observed_count) in canvas
         .scene
-        .observed
+        .observed_counts
         .into_iter()
         .enumerate()
-        .filter(|change| change.1 > 0)
+        .filter(|entry| entry.1 > 0)
     {
-        let (position, cache, size) = (
+        let (position, cache_key, size) = (
             counter_position(canvas, index),
             canvas.key("cache"),
             canvas.layout.font_size,
         );
         let group = canvas
             .group(&format!("observed:{index}"), position.x + 44.0, position.y)
-            .enter_from(cache);
+            .enter_from(cache_key);
         draw_pill(
             group,
             0.0,
             0.0,
-            &format!("−{change}"),
+            &format!("−{observed_count}"),
             size,
             (Ink::OnAccent, Ink::Accent),
         );
@@ -211,7 +211,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     let group = canvas.add_card("sync", area, Ink::Panel, None);
     let (pitch, y) = sync_row(area, 0);
     group.text(centred_line(&title, indent, y - area.y, size, Ink::Text).bold());
-    if let Some(due) = scene.counters.retry {
+    if let Some(due) = scene.counters.retry_at {
         let text = tr!(
             lang,
             ex_figure_retry,
@@ -236,14 +236,14 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         Some(_) => ("✓", Ink::Kept),
         None => ("–", Ink::Kind),
     };
-    let check = match sync.decision {
+    let check_result = match sync.decision {
         Decision::Requeue => "stale",
         _ => verdict_label(lang, sync.verdict).0,
     };
     let count_text = sync
         .pod_counts
         .map(|(cached, desired)| tr!(lang, ex_figure_counted, cached = cached, desired = desired));
-    let (id, count) = match sync.decision {
+    let (decision_id, count) = match sync.decision {
         Decision::Create(count) => ("create", count),
         Decision::Delete(count) => ("delete", count),
         Decision::Wait => ("wait", 0),
@@ -255,14 +255,19 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             "check",
             mark,
             ink,
-            Some(tr!(lang, ex_figure_check, verdict = check)),
+            Some(tr!(lang, ex_figure_check, verdict = check_result)),
         ),
         ("count", "•", Ink::Kind, count_text),
         (
             "decision",
             "▸",
             if is_current { Ink::Accent } else { Ink::Kind },
-            Some(tr!(lang, ex_figure_decision, decision = id, count = count)),
+            Some(tr!(
+                lang,
+                ex_figure_decision,
+                decision = decision_id,
+                count = count
+            )),
         ),
     ];
     for (row, (name, mark, ink, text)) in (1..).zip(rows) {
@@ -302,8 +307,8 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         area.width - 2.0 * layout.padding,
         sync_row(area, 4),
     );
-    if requests.deleted > 0 {
-        let text = tr!(lang, ex_figure_deleted, count = requests.deleted);
+    if requests.deletion_count > 0 {
+        let text = tr!(lang, ex_figure_deleted, count = requests.deletion_count);
         let group = canvas.group("totals", left, y).describe("", &text);
         group.text(centred_line(&text, 0.0, 0.0, size, Ink::Kind));
     }

@@ -1,4 +1,4 @@
-//! The layout of the expectations picture for one run.
+//! The layout of the picture of the ReplicaSet controller's expectations, for one run.
 //!
 //! The parts form a loop. Requests go up from the sync to the API server. Each Pod has a column, in which its watch
 //! events come down to the cache. Each event that arrives there lowers the expectations' counters, which the next sync
@@ -61,7 +61,7 @@ impl Layout {
             (false, false) => 3.0 * font_size + 2.0,
         };
         let api_height = header_height + set_count as f64 * (set_height + 4.0) - 4.0 + padding;
-        let (counters_height, stacked_height) = (4.7 * font_size, 17.2 * font_size);
+        let (expectations_height, stacked_height) = (4.7 * font_size, 17.2 * font_size);
         let (gap, track_height) = if is_wide {
             (18.0, 72.0)
         } else {
@@ -78,19 +78,28 @@ impl Layout {
         let api_server = Rect::new(x, y, width, (api_height + 0.1 * spare_height).round());
         let top = bottom(api_server) + (track_height + 0.45 * spare_height).round();
         let controller = Rect::new(x, top, width, (controller_height + 0.45 * spare_height).floor());
-        let (left, inner_width, end) = (x + padding, width - 2.0 * padding, bottom(controller) - padding);
+        let (left, inner_width, content_bottom) =
+            (x + padding, width - 2.0 * padding, bottom(controller) - padding);
         let set_width = match (is_wide, viewport.interactive) {
             (true, _) => (0.46 * inner_width).min(420.0).round(),
             (false, true) => 116.0,
             (false, false) => 8.4 * font_size,
         };
-        let right = left + set_width + if is_wide { gap } else { 0.0 };
+        let right_column_x = left + set_width + if is_wide { gap } else { 0.0 };
         let (cache, expectations, sync);
         if is_wide {
-            let (height, width) = (end - top - padding - gap, left + inner_width - right);
-            cache = Rect::new(right, top + padding, width, (0.48 * height).round());
-            expectations = Rect::new(right, bottom(cache) + gap, width, height - cache.height);
-            sync = Rect::new(left, top + header_height, set_width, end - top - header_height);
+            let (height, width) = (
+                content_bottom - top - padding - gap,
+                left + inner_width - right_column_x,
+            );
+            cache = Rect::new(right_column_x, top + padding, width, (0.48 * height).round());
+            expectations = Rect::new(right_column_x, bottom(cache) + gap, width, height - cache.height);
+            sync = Rect::new(
+                left,
+                top + header_height,
+                set_width,
+                content_bottom - top - header_height,
+            );
         } else {
             cache = Rect::new(
                 left,
@@ -102,16 +111,23 @@ impl Layout {
                 left,
                 bottom(cache) + gap,
                 inner_width,
-                (counters_height + 0.1 * spare_height).round(),
+                (expectations_height + 0.1 * spare_height).round(),
             );
             sync = Rect::new(
                 left,
                 bottom(expectations) + gap,
                 inner_width,
-                end - bottom(expectations) - gap,
+                content_bottom - bottom(expectations) - gap,
             );
         }
-        let row = |y: f64, height: f64| Rect::new(right + 6.0, y, left + inner_width - right - 12.0, height);
+        let row = |y: f64, height: f64| {
+            Rect::new(
+                right_column_x + 6.0,
+                y,
+                left + inner_width - right_column_x - 12.0,
+                height,
+            )
+        };
         let body = Rect::new(
             left,
             y + header_height,

@@ -1,4 +1,5 @@
-//! The expectations picture: the loop from a sync through the API server and the watch back to the cache.
+//! The picture of the expectations view, which shows the ReplicaSet controller's loop from a sync through the API
+//! server and the watch back to the cache.
 
 mod api_server;
 mod canvas;
@@ -47,13 +48,13 @@ impl ExpectationsPicture {
     /// Draws one scene for each run.
     pub fn draw(&self, scenes: &[Scene]) -> Drawing {
         let ExpectationsPicture { viewport, lang, .. } = *self;
-        let (interactive, is_compared) = (viewport.interactive, scenes.len() > 1);
+        let (interactive, is_comparison) = (viewport.interactive, scenes.len() > 1);
         let margin = match interactive {
             true if viewport.is_narrow() => 12.0,
             true => 20.0,
             false => 0.0,
         };
-        let heading_height = if is_compared {
+        let heading_height = if is_comparison {
             26.0
         } else if interactive {
             4.0
@@ -90,8 +91,8 @@ impl ExpectationsPicture {
                 interactive,
                 lang,
             };
-            if is_compared {
-                draw_title(canvas, y + 13.0);
+            if is_comparison {
+                draw_run_title(canvas, y + 13.0);
             } else if !interactive {
                 let time = format_time(lang, scene.time);
                 let group = canvas.drawing.group("clock", x + width - 4.0, 9.0);
@@ -114,7 +115,7 @@ impl ExpectationsPicture {
     }
 }
 
-fn draw_title(canvas: &mut Canvas<'_>, y: f64) {
+fn draw_run_title(canvas: &mut Canvas<'_>, y: f64) {
     let (area, lang) = (canvas.layout.api_server, canvas.lang);
     let (title, note) = match canvas.run {
         0 => (tr!(lang, ex_figure_with), tr!(lang, ex_figure_real)),

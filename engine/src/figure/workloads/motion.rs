@@ -14,55 +14,57 @@ const MAX_MILLIS: u32 = 5_500;
 /// An interval shorter than this gets no keyframe, unless a watch event arrives in it.
 const MIN_ELAPSED: Duration = Duration::from_millis(200);
 
-struct Motion<'a> {
+struct AnimationBuilder<'a> {
+    /// The current scene of each run.
     scenes: Vec<Scene>,
     /// The next waypoint: a simulation step to pass through, and the scene of each run there.
     target: &'a (usize, Vec<Scene>),
+    /// For each keyframe: the scene of each run, the transition to it, and its simulation step.
     keyframes: Vec<(Vec<Scene>, Transition, usize)>,
 }
 
 impl ExpectationsPicture {
-    /// Appends the motion from the scenes `start` through `waypoints`, each of which has a position and one scene for
-    /// each run.
+    /// Appends the animation from the scenes `start` through `waypoints`. Each waypoint has a simulation step and one
+    /// scene for each run.
     pub fn animate(&self, clip: &mut Clip, start: &[Scene], waypoints: &[(usize, Vec<Scene>)]) {
         let Some(last) = waypoints.last() else { return };
-        let mut motion = Motion {
+        let mut builder = AnimationBuilder {
             scenes: start.to_vec(),
             target: last,
             keyframes: Vec::new(),
         };
         for target in waypoints {
-            motion.target = target;
-            motion.animate_to_target();
+            builder.target = target;
+            builder.animate_to_target();
         }
-        motion
+        builder
             .keyframes
             .push((last.1.clone(), Transition::Change(60), last.0));
         let millis = |(Transition::Change(millis) | Transition::Elapse(millis))| millis;
-        let total = motion
+        let total_millis = builder
             .keyframes
             .iter()
             .map(|keyframe| millis(keyframe.1))
             .sum::<u32>()
             .max(MAX_MILLIS);
-        for (scenes, transition, position) in motion.keyframes {
+        for (scenes, transition, position) in builder.keyframes {
             let transition = match transition {
-                Transition::Change(millis) => Transition::Change(millis * MAX_MILLIS / total),
-                Transition::Elapse(millis) => Transition::Elapse(millis * MAX_MILLIS / total),
+                Transition::Change(millis) => Transition::Change(millis * MAX_MILLIS / total_millis),
+                Transition::Elapse(millis) => Transition::Elapse(millis * MAX_MILLIS / total_millis),
             };
             clip.push(self.draw(&scenes), transition, position, scenes[0].time);
         }
     }
 }
 
-impl Motion<'_> {
+impl AnimationBuilder<'_> {
     fn animate_to_target(&mut self) {
         let (time, target) = (self.scenes[0].time, self.target);
         let end = target.1[0].time;
         let has_arrival = self
             .scenes
             .iter()
-            .flat_map(Scene::pending)
+            .flat_map(Scene::pending_events)
             .any(|(_, due)| time < due && due <= end);
         if has_arrival || end - time >= MIN_ELAPSED {
             let transition = Transition::elapse((end - time).max(Duration::from_millis(600)));
@@ -73,12 +75,12 @@ impl Motion<'_> {
         self.add_keyframe(Transition::Change(450), &show_observations);
         self.add_keyframe(Transition::Change(250), &lower_counters);
         self.add_keyframe(Transition::CHANGE, &show_decision);
-        let rounds = target
+        let round_count = target
             .1
             .iter()
             .map(|scene| scene.requests.batches.len())
             .fold(1, usize::max);
-        for round in 0..rounds {
+        for round in 0..round_count {
             self.add_keyframe(Transition::Change(550), &|scene, target| {
                 send_requests(scene, target, round)
             });
@@ -136,12 +138,12 @@ fn show_observations(scene: &mut Scene, target: &Scene) {
         && scene.requests.sync_start == target.requests.sync_start
         && scene.requests.sent_count() == target.requests.sent_count()
     {
-        scene.observed = [current.add - next.add, current.del - next.del].map(|change| change.max(0));
+        scene.observed_counts = [current.add - next.add, current.del - next.del].map(|change| change.max(0));
     }
 }
 
 fn lower_counters(scene: &mut Scene, target: &Scene) {
-    if std::mem::take(&mut scene.observed) != [0; 2] {
+    if std::mem::take(&mut scene.observed_counts) != [0; 2] {
         scene.counters = target.counters.clone();
     }
 }
@@ -166,11 +168,11 @@ fn show_decision(scene: &mut Scene, target: &Scene) {
         .or(scene.sync);
     let (add, del) = match scene.sync.map(|sync| sync.decision) {
         Some(Decision::Delete(count)) if requests.planned_creations == 0 => (0, count as i64),
-        _ => (requests.planned_creations as i64, requests.deleted as i64),
+        _ => (requests.planned_creations as i64, requests.deletion_count as i64),
     };
     if let Some(expected) = target.counters.expected.filter(|_| add + del > 0) {
         scene.counters.expected = Some(ControlleeExpectations { add, del, ..expected });
-        (scene.counters.verdict, scene.counters.retry) = (Some(Verdict::Waiting), None);
+        (scene.counters.verdict, scene.counters.retry_at) = (Some(Verdict::Waiting), None);
     }
 }
 
@@ -191,8 +193,8 @@ fn send_requests(scene: &mut Scene, target: &Scene, round: usize) {
         if newly_sent > 0 {
             requests.latest_group = Some((requests.sent_count() + newly_sent, batch.sent_count()));
         }
-    } else if target.requests.deleted > requests.deleted {
-        requests.latest_group = Some((target.requests.deleted, target.requests.deleted));
+    } else if target.requests.deletion_count > requests.deletion_count {
+        requests.latest_group = Some((target.requests.deletion_count, target.requests.deletion_count));
     }
 }
 
@@ -212,8 +214,8 @@ fn apply_responses(scene: &mut Scene, target: &Scene, round: usize) {
         {
             scene.pods.push(pod.clone());
         }
-    } else if target.requests.deleted > scene.requests.deleted {
-        scene.requests.deleted = target.requests.deleted;
+    } else if target.requests.deletion_count > scene.requests.deletion_count {
+        scene.requests.deletion_count = target.requests.deletion_count;
         let target_pods: BTreeMap<_, _> = target.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
         for pod in &mut scene.pods {
             pod.copies[0] = target_pods

@@ -16,7 +16,7 @@ enum PodStyle {
     Ready,
     Pending,
     /// An active Pod that is surplus to its ReplicaSet's desired replicas.
-    Extra,
+    Surplus,
     Terminating,
     Finished,
     Unowned,
@@ -44,10 +44,10 @@ pub(super) fn column_x(canvas: &Canvas<'_>, column_width: f64, column: usize) ->
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (scene, column_width) = (canvas.scene, column_width(canvas));
-    let extra = extra_pods(scene);
+    let is_surplus = surplus_pods(scene);
     let pod_style = |column: usize, row: usize| {
         let copy = scene.pods[column].copies[row]?;
-        Some(PodStyle::for_pod(copy, row == 0 && extra[column]))
+        Some(PodStyle::for_pod(copy, row == 0 && is_surplus[column]))
     };
     for row in 0..2 {
         let pod_styles: Vec<_> = (0..scene.pods.len())
@@ -72,22 +72,23 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
 
 /// For each Pod, whether it is surplus to its ReplicaSet's desired replicas. The Pods chosen for deletion count as
 /// surplus first, and then the newest Pods.
-fn extra_pods(scene: &Scene) -> Vec<bool> {
-    let mut extra = vec![false; scene.pods.len()];
+fn surplus_pods(scene: &Scene) -> Vec<bool> {
+    let mut is_surplus = vec![false; scene.pods.len()];
     for (index, set) in scene.sets.iter().enumerate() {
         let is_owned =
             |pod: &ScenePod| pod.copies[0].is_some_and(|copy| copy.is_active() && copy.set == Some(index));
-        let owned_columns = (0..extra.len())
+        let owned_columns = (0..is_surplus.len())
             .rev()
             .filter(|&column| is_owned(&scene.pods[column]));
         let (to_delete, others): (Vec<_>, Vec<_>) =
             owned_columns.partition(|&column| set.tracked.contains(&scene.pods[column].name));
-        let surplus = (to_delete.len() + others.len()).saturating_sub(set.counts.desired.max(0) as usize);
-        for column in to_delete.into_iter().chain(others).take(surplus) {
-            extra[column] = true;
+        let surplus_count =
+            (to_delete.len() + others.len()).saturating_sub(set.counts.desired.max(0) as usize);
+        for column in to_delete.into_iter().chain(others).take(surplus_count) {
+            is_surplus[column] = true;
         }
     }
-    extra
+    is_surplus
 }
 
 fn draw_column(
@@ -101,10 +102,10 @@ fn draw_column(
     let radius = (0.4 * column_width)
         .min(layout.pod_rows[0].height.min(layout.pod_rows[1].height) / 2.0 - 1.0)
         .floor();
-    let pen = canvas.group(&format!("column:{}", pod.uid), x, 0.0);
+    let group = canvas.group(&format!("column:{}", pod.uid), x, 0.0);
     let ends = [layout.watch.y + 4.0, layout.track_end()].map(|y| Point::new(0.0, y));
     let dotted = Stroke::new(Ink::Border, 1.5).dashed(3.0);
-    pen.path(
+    group.path(
         &[PathSegment::Move(ends[0]), PathSegment::Line(ends[1])],
         None,
         Some(dotted),
@@ -120,26 +121,26 @@ fn draw_column(
             .mono()
             .centred();
         line.struck = pod_styles[0].is_none();
-        pen.text(line);
+        group.text(line);
     }
     for row in 0..2 {
         let y = middle(layout.pod_rows[row]);
-        let slot = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
+        let slot_group = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
         let Some((pod_style, copy)) = pod_styles[row].zip(pod.copies[row]) else {
             // A Pod can be missing from the API server only because it was removed.
             let ink = [Ink::Deleted, Ink::Border][row];
-            draw_circle(slot, 0.0, radius, None, Stroke::new(ink, 1.0).dashed(3.0));
+            draw_circle(slot_group, 0.0, radius, None, Stroke::new(ink, 1.0).dashed(3.0));
             if row == 0 {
-                slot.text(centred_line("×", 0.0, 0.0, radius.max(13.0), ink).centred());
+                slot_group.text(centred_line("×", 0.0, 0.0, radius.max(13.0), ink).centred());
             }
             continue;
         };
         let subject = format!("Pod {}/{}", canvas.scene.namespace, pod.name);
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
-        let pen = canvas.add_control(&format!("{}:{}", ROW_KEYS[row], pod.uid), id.as_deref(), x, y);
-        pod_style.draw(pen, 0.0, radius, copy.set == Some(1));
+        let group = canvas.add_control(&format!("{}:{}", ROW_KEYS[row], pod.uid), id.as_deref(), x, y);
+        pod_style.draw(group, 0.0, radius, copy.set == Some(1));
         if row == 0 {
-            pen.describe(
+            group.describe(
                 subject,
                 tr!(
                     lang,
@@ -150,17 +151,17 @@ fn draw_column(
             );
         }
         if row == 0 && copy.set.is_some() {
-            pen.enter_from(&inlet_key);
+            group.enter_from(&inlet_key);
         }
     }
 }
 
-/// Draws the number of active Pods in a row and, for the API server, a count of extra, terminating or unowned Pods.
+/// Draws the number of active Pods in a row and, for the API server, a count of surplus, terminating or unowned Pods.
 fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let (layout, lang) = (canvas.layout, canvas.lang);
     let count = |style: PodStyle| pod_styles.iter().filter(|pod_style| **pod_style == style).count();
-    let active = count(PodStyle::Ready) + count(PodStyle::Pending) + count(PodStyle::Extra);
-    let text = tr!(lang, ex_figure_active, count = active);
+    let active_count = count(PodStyle::Ready) + count(PodStyle::Pending) + count(PodStyle::Surplus);
+    let text = tr!(lang, ex_figure_active, count = active_count);
     let name = format!("{}-count", ROW_KEYS[row]);
     if row == 1 {
         let (cache, size) = (layout.cache, layout.font_size);
@@ -172,14 +173,14 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         return canvas.group(&name, 0.0, 0.0).describe("", label).text(line);
     }
     let (area, has_quota) = (layout.pod_rows[0], canvas.scene.quota.is_some());
-    let pen = canvas.group(
+    let group = canvas.group(
         &name,
         area.x + 4.0,
         layout.api_server.y + layout.header_height / 2.0 + 1.0,
     );
-    pen.text(centred_line(&text, 0.0, 0.0, layout.font_size, Ink::Text));
+    group.text(centred_line(&text, 0.0, 0.0, layout.font_size, Ink::Text));
     let mut label = format!("{}: {text}", tr!(lang, ex_lane_api));
-    let mut notable_styles = [PodStyle::Extra, PodStyle::Terminating, PodStyle::Unowned].into_iter();
+    let mut notable_styles = [PodStyle::Surplus, PodStyle::Terminating, PodStyle::Unowned].into_iter();
     // In a narrow panel, omit this note if there is a quota, which is drawn in the same place.
     if let Some(pod_style) = notable_styles
         .find(|pod_style| count(*pod_style) > 0)
@@ -192,7 +193,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
             count = count(pod_style)
         );
         if text_width(&text, layout.font_size) + text_width(&note, layout.font_size) < area.width + 12.0 {
-            pen.text(
+            group.text(
                 centred_line(
                     &note,
                     area.width,
@@ -206,7 +207,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         }
         label = format!("{label}, {note}");
     }
-    pen.describe("", label);
+    group.describe("", label);
 }
 
 /// Draws a symbol and a count for each [`PodStyle`], above a stacked bar. The bar's full length stands for the desired
@@ -227,19 +228,21 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let width_per_pod = area.width / (scene.pods.len() as f64).max(desired as f64);
     let id = (row == 0 && scene.pods.iter().any(|pod| pod.index.is_some())).then_some("pod:0");
     let nonzero_counts: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
-    let label = Vec::from_iter(
+    let label_parts = Vec::from_iter(
         nonzero_counts
             .iter()
             .map(|(pod_style, count)| format!("{} ×{count}", pod_style.label(lang))),
     );
-    let target = canvas.add_control(&format!("{}-row", ROW_KEYS[row]), id, 0.0, 0.0);
-    target.describe("", label.join(", ")).rect(area, 8.0, None, None);
-    let pen = canvas.group(ROW_KEYS[row], area.x, area.y + area.height / 2.0 - 5.0);
+    let control = canvas.add_control(&format!("{}-row", ROW_KEYS[row]), id, 0.0, 0.0);
+    control
+        .describe("", label_parts.join(", "))
+        .rect(area, 8.0, None, None);
+    let group = canvas.group(ROW_KEYS[row], area.x, area.y + area.height / 2.0 - 5.0);
     let (radius, mut x) = ((area.height / 2.0 - 7.0).min(13.0).floor(), 0.0);
     let bar = |x, width| Rect::new(x, radius + 5.0, width, 6.0);
-    pen.rect(bar(0.0, area.width), 3.0, Some(Ink::Border), None);
+    group.rect(bar(0.0, area.width), 3.0, Some(Ink::Border), None);
     for (pod_style, count) in counts {
-        pen.rect(
+        group.rect(
             bar(x, width_per_pod * count as f64),
             3.0,
             Some(pod_style.symbol_and_colours().1),
@@ -251,8 +254,8 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
 
     for (index, (pod_style, count)) in nonzero_counts.into_iter().enumerate() {
         let (x, text) = (index as f64 * spacing + radius + 1.0, format!("×{count}"));
-        pod_style.draw(pen, x, radius, false);
-        pen.text(centred_line(
+        pod_style.draw(group, x, radius, false);
+        group.text(centred_line(
             &text,
             x + radius + 4.0,
             0.0,
@@ -262,8 +265,8 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     }
 }
 
-fn draw_circle(pen: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Stroke) {
-    pen.rect(
+fn draw_circle(group: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Stroke) {
+    group.rect(
         Rect::new(x - radius, -radius, 2.0 * radius, 2.0 * radius),
         radius,
         fill,
@@ -275,18 +278,18 @@ impl PodStyle {
     const ALL: [Self; 6] = [
         Self::Ready,
         Self::Pending,
-        Self::Extra,
+        Self::Surplus,
         Self::Terminating,
         Self::Finished,
         Self::Unowned,
     ];
 
-    fn for_pod(copy: PodCopy, is_extra: bool) -> Self {
+    fn for_pod(copy: PodCopy, is_surplus: bool) -> Self {
         match copy.state {
             PodState::Terminating => Self::Terminating,
             PodState::Finished => Self::Finished,
             _ if copy.set.is_none() => Self::Unowned,
-            _ if is_extra => Self::Extra,
+            _ if is_surplus => Self::Surplus,
             PodState::Ready => Self::Ready,
             _ => Self::Pending,
         }
@@ -305,7 +308,7 @@ impl PodStyle {
         match self {
             Self::Ready => ("✓", Ink::Kept, Ink::KeptBg),
             Self::Pending => ("", Ink::Kept, Ink::KeptBg),
-            Self::Extra => ("!", Ink::Stuck, Ink::StuckBg),
+            Self::Surplus => ("!", Ink::Stuck, Ink::StuckBg),
             Self::Terminating => ("×", Ink::Deleted, Ink::DeletedBg),
             Self::Finished => ("–", Ink::Kind, Ink::Sunk),
             Self::Unowned => ("?", Ink::Kind, Ink::Panel),
@@ -313,15 +316,15 @@ impl PodStyle {
     }
 
     /// Draws a Pod. `in_second_set` adds an outer ring, which marks the Pods of the second ReplicaSet.
-    fn draw(self, pen: &mut Group, x: f64, radius: f64, in_second_set: bool) {
+    fn draw(self, group: &mut Group, x: f64, radius: f64, in_second_set: bool) {
         let (symbol, ink, fill) = self.symbol_and_colours();
         let dash = if self == Self::Terminating { 4.0 } else { 0.0 };
-        draw_circle(pen, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
+        draw_circle(group, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
         if in_second_set {
-            draw_circle(pen, x, radius + 2.0, None, Stroke::new(Ink::Orphaned, 1.5));
+            draw_circle(group, x, radius + 2.0, None, Stroke::new(Ink::Orphaned, 1.5));
         }
         if !symbol.is_empty() {
-            pen.text(
+            group.text(
                 centred_line(symbol, x, 0.0, radius.max(13.0), ink)
                     .bold()
                     .centred(),

@@ -11,7 +11,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
-struct StoryPainter {
+struct ExpectationsPainter {
     /// The state to draw at each simulation step that has an event or is in `waypoints`.
     scenes: BTreeMap<usize, Scene>,
     /// The simulation steps that an animation passes through between events.
@@ -20,15 +20,17 @@ struct StoryPainter {
     max_replica_sets: usize,
 }
 
-pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
-    finished.run.seek(0)?;
-    let mut recording = Recording::new(finished.run.world(), String::new());
-    finished.replay(|step| recording.record(step))?;
+pub(in crate::figure) fn painter(
+    mut finished_run: FinishedRun<'_>,
+) -> Result<impl Painter + use<>, FigureError> {
+    finished_run.run.seek(0)?;
+    let mut recording = Recording::new(finished_run.run.world(), String::new());
+    finished_run.replay(|step| recording.record(step))?;
     let (last_sample, created_count) = (
-        recording.samples[finished.run.length()],
+        recording.samples[finished_run.run.length()],
         recording.timeline.count("created"),
     );
-    finished.replace_events(
+    finished_run.replace_events(
         |lang| tr!(lang, ex_event_start).into(),
         recording.timeline.events(),
         |lang| {
@@ -41,29 +43,30 @@ pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl P
             )
         },
     );
-    let events = finished.events.iter().map(|event| event.position);
+    let event_positions = finished_run.events.iter().map(|event| event.position);
     let mut scenes = BTreeMap::new();
-    for position in events
+    for position in event_positions
         .chain(recording.waypoints.iter().copied())
         .collect::<BTreeSet<_>>()
     {
-        finished.run.seek(position)?;
-        let world = finished.run.world();
+        finished_run.run.seek(position)?;
+        let world = finished_run.run.world();
         scenes.insert(
             position,
             Scene::from_world(world, &recording, position, world.now()),
         );
     }
-    Ok(StoryPainter {
+    Ok(ExpectationsPainter {
         max_replica_sets: scenes.values().map(|scene| scene.sets.len()).fold(1, usize::max),
         waypoints: recording.waypoints,
         scenes,
     })
 }
 
-impl StoryPainter {
-    /// The latest known scene at a position, with the clock no earlier than `time`.
-    fn scene(&self, position: usize, time: Time) -> Vec<Scene> {
+impl ExpectationsPainter {
+    /// The latest known scene at a simulation step, with the clock no earlier than `time`. The list has at most one
+    /// scene, because a story has one run.
+    fn scenes_at(&self, position: usize, time: Time) -> Vec<Scene> {
         let latest = self.scenes.range(..=position).next_back();
         Vec::from_iter(latest.map(|(_, scene)| Scene {
             time: scene.time.max(time),
@@ -72,15 +75,15 @@ impl StoryPainter {
     }
 }
 
-impl Painter for StoryPainter {
+impl Painter for ExpectationsPainter {
     fn draw(&self, _: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
-        let sets = self.max_replica_sets;
+        let max_replica_sets = self.max_replica_sets;
         ExpectationsPicture {
             viewport,
             lang,
-            min_replica_sets: sets,
+            min_replica_sets: max_replica_sets,
         }
-        .draw(&self.scene(event.position, event.time))
+        .draw(&self.scenes_at(event.position, event.time))
     }
 
     fn animate(
@@ -91,19 +94,19 @@ impl Painter for StoryPainter {
         viewport: Viewport,
         lang: Lang,
     ) {
-        let (from, to, sets) = (&events[from], &events[to], self.max_replica_sets);
+        let (from, to, max_replica_sets) = (&events[from], &events[to], self.max_replica_sets);
         let mut positions = select_waypoints(self.waypoints.iter().copied(), from.position, to.position);
         positions.retain(|&position| position != to.position);
         let mut waypoints: Vec<_> = positions
             .into_iter()
-            .map(|position| (position, self.scene(position, Time::START)))
+            .map(|position| (position, self.scenes_at(position, Time::START)))
             .collect();
-        waypoints.push((to.position, self.scene(to.position, to.time)));
-        let start = self.scene(from.position, from.time);
+        waypoints.push((to.position, self.scenes_at(to.position, to.time)));
+        let start = self.scenes_at(from.position, from.time);
         ExpectationsPicture {
             viewport,
             lang,
-            min_replica_sets: sets,
+            min_replica_sets: max_replica_sets,
         }
         .animate(clip, &start, &waypoints);
     }

@@ -17,7 +17,7 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     let (area, size) = (layout.watch, layout.small_font_size);
     let delay = (scene.lags[0].0 > 0)
         .then(|| tr!(lang, ex_figure_delay, time = format_duration(lang, scene.lags[0])));
-    let next_arrival = scene.pending().next().map(|(event, due)| {
+    let next_arrival = scene.pending_events().next().map(|(event, due)| {
         tr!(
             lang,
             ex_figure_arrival,
@@ -51,24 +51,24 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     let lines = lines
         .into_iter()
         .filter_map(|(name, text, ink)| Some((name, text?, ink)));
-    let (end, mut y, max_width, rows);
+    let (right_x, mut y, max_width, max_lines);
     if layout.is_wide {
         let title = tr!(lang, ex_lane_watch);
-        (end, y, max_width, rows) = (x - 12.0, middle(area) - 18.0, x - layout.requests_x - 56.0, 2);
-        canvas.draw_title("watch", title, end - canvas.title_width(title), y);
+        (right_x, y, max_width, max_lines) = (x - 12.0, middle(area) - 18.0, x - layout.requests_x - 56.0, 2);
+        canvas.draw_title("watch", title, right_x - canvas.title_width(title), y);
         y += if canvas.interactive { 26.0 } else { 19.0 };
     } else {
         let title = tr!(lang, ex_figure_watch);
-        (end, y) = (
+        (right_x, y) = (
             right(area) + 10.0,
             bottom(area) - layout.header_height / 2.0 + 2.0,
         );
-        (max_width, rows) = (area.width + 16.0 - canvas.title_width(title), 1);
+        (max_width, max_lines) = (area.width + 16.0 - canvas.title_width(title), 1);
         canvas.draw_title("watch", title, x + 9.0, y);
     }
-    for (name, text, ink) in lines.take(rows) {
-        let pen = canvas.group(name, end, y).describe("", &text);
-        pen.text(centred_line(&fit(&text, size - 1.0, max_width), 0.0, 0.0, size, ink).right());
+    for (name, text, ink) in lines.take(max_lines) {
+        let group = canvas.group(name, right_x, y).describe("", &text);
+        group.text(centred_line(&fit(&text, size - 1.0, max_width), 0.0, 0.0, size, ink).right());
         y += size + 5.0;
     }
 }
@@ -90,7 +90,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             let (x, y) = (column_x(canvas, column_width, column), event_y(canvas, event));
             let [from, to] = [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));
             let id = (index == 0).then(|| format!("event:{column}"));
-            let pen = canvas.add_control(
+            let group = canvas.add_control(
                 &format!("event:{}:{}", pod.uid, event.version),
                 id.as_deref(),
                 x,
@@ -102,7 +102,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             };
 
             if event.due.is_some() {
-                pen.enter_from(from).exit_to(to);
+                group.enter_from(from).exit_to(to);
             }
             let abbreviation: String = type_label.chars().take(3).collect();
             let candidates = [
@@ -119,7 +119,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             let first_fit = widths.find(|(_, width)| width + 3.0 <= column_width);
             let (text, width) = first_fit.unwrap_or((symbol(event), EVENT_HEIGHT.min(column_width - 1.0)));
             let label = tr!(lang, ex_figure_event, kind = type_label, name = pod.name);
-            draw_event(pen, event, text, &label, width, size);
+            draw_event(group, event, text, &label, width, size);
         }
     }
 }
@@ -136,15 +136,15 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
         };
         // Group by periods of about a third of the delay. The period is rounded down to a power of two, so that it is
         // the same for similar delays.
-        let period = event.due.map(|due| ((due - event.sent_at).0 / 3).max(1).ilog2());
-        let key = (lane, period.map_or(-1, |period| event.sent_at.0 >> period));
+        let period_log2 = event.due.map(|due| ((due - event.sent_at).0 / 3).max(1).ilog2());
+        let key = (lane, period_log2.map_or(-1, |shift| event.sent_at.0 >> shift));
         match groups.iter_mut().find(|group| group.0 == key) {
             Some(group) => group.2 += 1,
             None => groups.push((key, event, 1)),
         }
     }
     let lane_width = (layout.watch.width / 3.0).min(140.0);
-    for (index, ((lane, period), event, count)) in groups.into_iter().enumerate().rev() {
+    for (index, ((lane, period_index), event, count)) in groups.into_iter().enumerate().rev() {
         let (x, y) = (column_x(canvas, lane_width, lane), event_y(canvas, event));
         let type_label = event.due.map_or(tr!(lang, ex_figure_lost), |_| event.type_name());
         let (label, [from, to]) = (
@@ -157,15 +157,15 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
         } else {
             format!("{} {count}", symbol(event))
         };
-        let pen = canvas.add_control(
-            &format!("events:{lane}:{period}"),
+        let label_group = canvas.add_control(
+            &format!("events:{lane}:{period_index}"),
             (index == 0).then_some("events"),
             x,
             y,
         );
-        pen.enter_from(from).exit_to(to);
+        label_group.enter_from(from).exit_to(to);
         draw_event(
-            pen,
+            label_group,
             event,
             &text,
             &label,
@@ -190,7 +190,10 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     if event.due.is_some() {
         return y;
     }
-    let later_events = canvas.scene.pending().filter(|(other, _)| other.uid == event.uid);
+    let later_events = canvas
+        .scene
+        .pending_events()
+        .filter(|(other, _)| other.uid == event.uid);
     let mut positions = later_events.map(|(other, _)| event_y(canvas, other));
     match positions.find(|other_y| (other_y - y).abs() < EVENT_HEIGHT) {
         Some(other_y) if end - other_y >= (other_y - start).min(1.5 * EVENT_HEIGHT) => other_y + EVENT_HEIGHT,
@@ -199,10 +202,10 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     }
 }
 
-fn draw_event(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, size: f64) {
+fn draw_event(group: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, size: f64) {
     // An accessible name must contain the visible text.
     let is_abbreviated = !label.ends_with(text);
-    pen.describe(
+    group.describe(
         "",
         if is_abbreviated {
             format!("{text}, {label}")
@@ -217,8 +220,8 @@ fn draw_event(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width:
         _ => (Ink::Deleted, Ink::DeletedBg, 0.0),
     };
     let area = Rect::new(-width / 2.0, -EVENT_HEIGHT / 2.0, width, EVENT_HEIGHT);
-    pen.rect(area, 6.0, Some(fill), Some(Stroke::new(ink, 1.0).dashed(dash)));
-    pen.text(centred_line(text, 0.0, 0.0, size, ink).centred());
+    group.rect(area, 6.0, Some(fill), Some(Stroke::new(ink, 1.0).dashed(dash)));
+    group.text(centred_line(text, 0.0, 0.0, size, ink).centred());
 }
 
 fn symbol(event: &PodEvent) -> &'static str {

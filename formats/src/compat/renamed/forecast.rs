@@ -1,12 +1,15 @@
 //! Former names of items in [`crate::forecast`].
 
 use crate::catalogue::Lang;
+use crate::dump::Dump;
 use crate::forecast::{
-    DeletionAnalysis, DeletionAnalysisRun, ExplanationStepReport, Forecaster, built_in_cluster, sanitize,
+    DeletionAnalysis, DeletionAnalysisRun, ExplanationStepReport, Forecaster, Preparation, built_in_cluster,
+    format_rounded_time, sanitize,
 };
 use kubeloupe_core::analyse::{Cascade, ForecastRun};
-use kubeloupe_core::model::Cluster;
-use kubeloupe_core::object::ObjectKey;
+use kubeloupe_core::hashed::Set;
+use kubeloupe_core::model::{Cluster, Config};
+use kubeloupe_core::object::{KindId, ObjectKey, Time};
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `DeletionAnalysis`")]
@@ -65,3 +68,17 @@ pub fn built_in(minor: u32) -> Cluster {
 #[doc(hidden)]
 #[deprecated(note = "renamed to `ExplanationStepReport`")]
 pub type WhyReport = ExplanationStepReport;
+
+impl Preparation {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `with_listed_kinds`")]
+    pub fn with_listed(cluster: Cluster, dump: Dump, listed_kinds: &Set<KindId>, config: Config) -> Self {
+        Self::with_listed_kinds(cluster, dump, listed_kinds, config)
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `format_rounded_time`")]
+pub fn rounded(time: Time) -> String {
+    format_rounded_time(time)
+}

@@ -1,8 +1,8 @@
 //! Former names of items in [`crate::reference`].
 
-use crate::reference::ObjectRef;
+use crate::reference::{ObjectRef, qualified_name};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::Object;
+use kubeloupe_core::object::{Name, Object};
 
 impl ObjectRef {
     #[doc(hidden)]
@@ -10,4 +10,10 @@ impl ObjectRef {
     pub fn names(&self, cluster: &Cluster, object: &Object) -> bool {
         self.matches(cluster, object)
     }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `qualified_name`")]
+pub fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
+    qualified_name(cluster, name, group)
 }

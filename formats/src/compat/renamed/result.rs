@@ -1,6 +1,6 @@
 //! Former names of items in [`crate::result`].
 
-use crate::result::{SkippedInput, choice_subject};
+use crate::result::{RejectionResult, SkippedInput, choice_subject};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::nodes::NodeChoice;
 
@@ -13,3 +13,7 @@ pub type LeftOut = SkippedInput;
 pub fn chosen_thing(cluster: &Cluster, choice: NodeChoice) -> String {
     choice_subject(cluster, choice)
 }
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `RejectionResult`")]
+pub type RefusalResult = RejectionResult;

@@ -3,11 +3,11 @@
 use crate::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, is_workload_annotation, kind_declaration, object_json, object_metadata_json,
-    to_hashable_value,
+    resolve_kind, to_hashable_value,
 };
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash;
-use kubeloupe_core::object::{Kind, Name, Object};
+use kubeloupe_core::object::{Kind, KindId, Name, Names, Object};
 use serde_json::Value;
 
 #[doc(hidden)]
@@ -42,4 +42,14 @@ pub fn stated_kind(cluster: &Cluster, kind: &Kind) -> Option<Value> {
 #[deprecated(note = "renamed to `to_hashable_value`")]
 pub fn hash_value(value: &Value) -> hash::Value {
     to_hashable_value(value)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `resolve_kind`")]
+pub fn resolve(
+    cluster: &Cluster,
+    api_version: Option<&str>,
+    matches: impl Fn(&Names, &kubeloupe_core::object::Kind) -> bool,
+) -> Option<(KindId, Name)> {
+    resolve_kind(cluster, api_version, matches)
 }

@@ -11,32 +11,32 @@ use kubeloupe_core::controllers::kinds::API_SERVICE;
 use kubeloupe_core::object::{GroupFailure, Name, Object};
 use std::sync::Arc;
 
-/// Explains deletions that a failing admission webhook blocks. `roots` are the blocked objects, and `obstacle` lists
-/// the requests that the webhook makes fail.
+/// Explains why a failing admission webhook blocks the deletion of `blocked_objects`. `obstacle` lists the requests
+/// that fail because of the webhook.
 pub(in crate::diagnosis) fn webhook_cause(
     cx: &Context<'_>,
     obstacle: &Obstacle,
     webhook: &Webhook,
-    roots: &[Arc<Object>],
+    blocked_objects: &[Arc<Object>],
 ) -> RootCause {
-    let keys: kubeloupe_core::Set<_> = roots.iter().map(|root| root.key()).collect();
-    let namespaces: kubeloupe_core::Set<_> = roots
+    let keys: kubeloupe_core::Set<_> = blocked_objects.iter().map(|object| object.key()).collect();
+    let namespaces: kubeloupe_core::Set<_> = blocked_objects
         .iter()
-        .filter(|root| root.meta.namespace == Name::EMPTY)
-        .map(|root| root.meta.name)
+        .filter(|object| object.meta.namespace == Name::EMPTY)
+        .map(|object| object.meta.name)
         .collect();
     let blocked_requests = obstacle
         .blocked_requests
         .iter()
         .filter(|(object, _)| keys.contains(&object.key()) || namespaces.contains(&object.meta.namespace));
-    let conditions = blocked_requests
+    let condition_evidence = blocked_requests
         .clone()
         .map(|(object, _)| cx.condition_evidence(object))
         .find(|messages| !messages.is_empty());
     let title = message!(advice_cause_webhook, webhook = webhook.name);
     let list_command = "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'custom-columns=KIND:.kind,NAME:.metadata.name,WEBHOOKS:.webhooks[*].name'";
     let mut cause = RootCause::stuck("webhook", title, message!(advice_confirm_backend), Vec::new())
-        .with_evidence(conditions.unwrap_or_default());
+        .with_evidence(condition_evidence.unwrap_or_default());
     let Some(configuration) = &webhook.configuration else {
         (cause.confirm_instruction, cause.checks) = (
             message!(advice_confirm_find_webhook),
@@ -45,9 +45,10 @@ pub(in crate::diagnosis) fn webhook_cause(
         return cause.with_remedy(Remedy::manual(message!(advice_fix_webhook), Vec::new()));
     };
     cause.checks = cx.check_commands("get", [configuration], "");
-    cause
-        .evidence
-        .push(message!(advice_evidence_webhook, object = cx.name(configuration)));
+    cause.evidence.push(message!(
+        advice_evidence_webhook,
+        object = cx.display_name(configuration)
+    ));
     if let Some((namespace, name)) = &webhook.service {
         cause.checks.push(endpoint_slices_command(namespace, name));
         cause
@@ -70,7 +71,7 @@ pub(in crate::diagnosis) fn webhook_cause(
                 finalizers,
             })
         });
-    let removals = Remedy::force(
+    let removal_remedy = Remedy::force(
         message!(advice_force_after_webhook),
         message!(advice_risk_finalizer),
         removals.collect(),
@@ -91,7 +92,7 @@ pub(in crate::diagnosis) fn webhook_cause(
             message!(advice_risk_webhook),
             vec![delete_edit(configuration, false)],
         ))
-        .with_remedy(removals.map(assume_repaired))
+        .with_remedy(removal_remedy.map(assume_repaired))
 }
 
 /// Explains `namespaces` whose deletion is blocked because discovery fails for one group version.
@@ -113,7 +114,7 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
         checks,
     );
     let repair = vec![Edit::RepairDiscovery(failure)];
-    let mut force = Remedy::force(
+    let mut forced_remedy = Remedy::force(
         message!(advice_force_api),
         message!(advice_risk_api),
         repair.clone(),
@@ -139,16 +140,16 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
                 name,
             ));
         }
-        force = force.filter(|_| is_failing).map(|force| Remedy {
+        forced_remedy = forced_remedy.filter(|_| is_failing).map(|remedy| Remedy {
             assumed_edits: vec![delete_edit(object, false)],
-            ..force
+            ..remedy
         });
     } else if let Some(namespace) = cx.view.get(namespaces[0].key()) {
         cause.evidence.extend(cx.condition_evidence(namespace));
     }
     cause
         .with_remedy(Remedy::manual(message!(advice_fix_api), repair))
-        .with_remedy(force.filter(|_| group_version.contains('/')))
+        .with_remedy(forced_remedy.filter(|_| group_version.contains('/')))
 }
 
 /// Explains namespace deletions that are blocked because discovery as a whole fails with `error`.
@@ -176,8 +177,8 @@ fn endpoint_slices_command(namespace: &str, service: &str) -> String {
 }
 
 /// The evidence that the Service `namespace/name` is missing or has no ready pod.
-fn backend_evidence(state: Option<BackendFailure>, namespace: &str, name: &str) -> Option<Message> {
-    Some(match state? {
+fn backend_evidence(failure: Option<BackendFailure>, namespace: &str, name: &str) -> Option<Message> {
+    Some(match failure? {
         BackendFailure::NoService => message!(advice_evidence_no_service, namespace = namespace, name = name),
         BackendFailure::NoReadyPod => {
             message!(advice_evidence_no_ready_pod, namespace = namespace, name = name)

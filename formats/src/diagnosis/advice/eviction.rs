@@ -3,7 +3,7 @@
 
 use super::Context;
 use crate::diagnosis::cause::{Message, message, short_duration};
-use crate::snapshot::view::{FIELD_PARSING_COST, items, string};
+use crate::snapshot::view::{FIELD_PARSING_COST, array_items, str_or_empty};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{NODE, POD};
 use kubeloupe_core::job::Pace;
@@ -58,12 +58,9 @@ pub(in crate::diagnosis) async fn find_stranded_pods(
             && !facts.phase.is_finished()
             && !controller_of(pod)
                 .is_some_and(|owner| ["DaemonSet", "Node"].contains(&cx.view.text(owner.kind)))
-            && cx
-                .run
-                .world()
-                .api()
-                .get(&pod.key())
-                .is_some_and(|current| current.meta.uid == pod.meta.uid && !current.meta.is_deleting())
+            && cx.run.world().api().get(&pod.key()).is_some_and(|stored_pod| {
+                stored_pod.meta.uid == pod.meta.uid && !stored_pod.meta.is_deleting()
+            })
         {
             let (rule, (reason, tolerates_indefinitely)) = match reason_if_tainted(cx, pod, node) {
                 Some(reason) => ("TE-5", reason),
@@ -93,11 +90,11 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
             .map(|name| cx.view.text(name))
             .contains(&key)
     };
-    let taint = items(&fields["spec"]["taints"])
+    let taint = array_items(&fields["spec"]["taints"])
         .iter()
-        .find(|taint| taint["effect"] == "NoExecute" && is_failure_taint(string(&taint["key"])))?;
-    let (name, taint_key) = (cx.view.text(node.meta.name), string(&taint["key"]));
-    let (Facts::Pod(facts), Facts::Node(node)) = (&pod.facts, &node.facts) else {
+        .find(|taint| taint["effect"] == "NoExecute" && is_failure_taint(str_or_empty(&taint["key"])))?;
+    let (name, taint_key) = (cx.view.text(node.meta.name), str_or_empty(&taint["key"]));
+    let (Facts::Pod(facts), Facts::Node(node_facts)) = (&pod.facts, &node.facts) else {
         return Some((
             message!(advice_stays_unknown, node = name, taint = taint_key),
             false,
@@ -113,13 +110,13 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
             false,
         ));
     };
-    let taints: Vec<Taint> = node
+    let taints: Vec<Taint> = node_facts
         .taints
         .iter()
         .filter(|taint| taint.effect == Name::NO_EXECUTE)
         .copied()
         .collect();
-    let limit = tolerated_for(
+    let toleration_limit = tolerated_for(
         &detail.tolerations,
         &taints,
         names_for_comparison(cx.view.cluster),
@@ -134,8 +131,8 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
         .elapsed_since(&taint["timeAdded"])
         .unwrap_or_default()
         .min(pod_age);
-    match limit.0.saturating_sub(elapsed.0) {
-        _ if limit < Duration::ZERO => Some((
+    match toleration_limit.0.saturating_sub(elapsed.0) {
+        _ if toleration_limit < Duration::ZERO => Some((
             message!(advice_stays_tolerates, node = name, taint = taint_key),
             true,
         )),
@@ -161,29 +158,29 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
 }
 
 /// Explains why the node lifecycle controller has not tainted the node yet.
-fn reason_if_untainted(zones: &ZoneNodeCounts, node: &Object, name: &str) -> Message {
+fn reason_if_untainted(zones: &ZoneNodeCounts, node: &Object, node_name: &str) -> Message {
     let flags = NodeFlags::DEFAULT;
-    let state = |&[ready, failed]: &[u32; 2]| ZoneState::from_counts(ready, failed, &flags);
-    let zone @ [ready, failed] = zones.get(&ZoneKey::of(node)).copied().unwrap_or_default();
-    match state(&zone) {
+    let zone_state = |&[ready, failed]: &[u32; 2]| ZoneState::from_counts(ready, failed, &flags);
+    let counts @ [ready, failed] = zones.get(&ZoneKey::of(node)).copied().unwrap_or_default();
+    match zone_state(&counts) {
         _ if zones
             .values()
-            .all(|zone| state(zone) == ZoneState::FullDisruption) =>
+            .all(|counts| zone_state(counts) == ZoneState::FullDisruption) =>
         {
-            message!(advice_stays_all_zones_down, node = name)
+            message!(advice_stays_all_zones_down, node = node_name)
         }
         ZoneState::PartialDisruption if flags.reduced_rate(ready + failed) == 0.0 => message!(
             advice_stays_zone_stopped,
-            node = name,
+            node = node_name,
             not_ready = failed,
             count = ready + failed
         ),
         ZoneState::PartialDisruption => message!(
             advice_stays_zone_slowed,
-            node = name,
+            node = node_name,
             not_ready = failed,
             count = ready + failed
         ),
-        _ => message!(advice_stays_queued, node = name),
+        _ => message!(advice_stays_queued, node = node_name),
     }
 }

@@ -14,7 +14,7 @@ pub(super) const METADATA_COLUMNS: &str =
     "-o custom-columns=UID:.metadata.uid,DELETED:.metadata.deletionTimestamp,FINALIZERS:.metadata.finalizers";
 
 /// Explains objects that are stuck because no controller removes `finalizer`.
-pub(in crate::diagnosis) fn abandoned_finalizer(
+pub(in crate::diagnosis) fn abandoned_finalizer_cause(
     cx: &Context<'_>,
     finalizer: Name,
     objects: &[Arc<Object>],
@@ -24,10 +24,14 @@ pub(in crate::diagnosis) fn abandoned_finalizer(
         finalizers: vec![finalizer],
     });
     let removals: Vec<Edit> = removals.collect();
-    // A repaired operator deletes the objects that it manages, and then removes its finalizer.
-    let inventories = cx.inventories.get_or_init(|| cx.run.inventories());
-    let inventories = || objects.iter().filter_map(|object| inventories.get(&object.key()));
-    let cleanup = inventories()
+    // A repaired operator deletes the objects that it manages (its inventory), and then removes its finalizer.
+    let all_inventories = cx.inventories.get_or_init(|| cx.run.inventories());
+    let inventories = || {
+        objects
+            .iter()
+            .filter_map(|object| all_inventories.get(&object.key()))
+    };
+    let cleanup_edits = inventories()
         .flat_map(|(deletions, _)| deletions)
         .chain(&removals)
         .cloned()
@@ -51,7 +55,7 @@ pub(in crate::diagnosis) fn abandoned_finalizer(
     .with_evidence(cx.age_evidence(objects))
     .with_remedy(Remedy {
         risk: Some(risk),
-        ..Remedy::manual(message!(advice_fix_operator), cleanup)
+        ..Remedy::manual(message!(advice_fix_operator), cleanup_edits)
     })
     .with_remedy(Remedy::force(
         message!(advice_force_finalizer),
@@ -61,7 +65,7 @@ pub(in crate::diagnosis) fn abandoned_finalizer(
 }
 
 /// Explains recent deletions that wait for `finalizer`, whose controller is assumed to be working.
-pub(in crate::diagnosis) fn pending_finalizer(
+pub(in crate::diagnosis) fn pending_finalizer_cause(
     cx: &Context<'_>,
     finalizer: Name,
     objects: &[Arc<Object>],
@@ -70,13 +74,13 @@ pub(in crate::diagnosis) fn pending_finalizer(
         id: "finalizing",
         title: message!(advice_cause_finalizing, finalizer = cx.view.text(finalizer)),
         finalizers: vec![finalizer],
-        resolution: abandoned_finalizer(cx, finalizer, objects).resolution,
-        ..deletion_in_progress(cx, objects)
+        resolution: abandoned_finalizer_cause(cx, finalizer, objects).resolution,
+        ..in_progress_cause(cx, objects)
     }
 }
 
 /// Explains deletions that are proceeding normally.
-pub(in crate::diagnosis) fn deletion_in_progress(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+pub(in crate::diagnosis) fn in_progress_cause(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
     let checks = cx.check_commands("get", objects, "--ignore-not-found");
     let cause = RootCause::stuck(
         "in-progress",
@@ -95,14 +99,16 @@ pub(in crate::diagnosis) fn deletion_in_progress(cx: &Context<'_>, objects: &[Ar
 }
 
 /// Explains objects that are terminating although nothing in the input blocks them.
-pub(in crate::diagnosis) fn unexplained_deletion(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+pub(in crate::diagnosis) fn unexplained_deletion_cause(
+    cx: &Context<'_>,
+    objects: &[Arc<Object>],
+) -> RootCause {
     let mut checks = cx.check_commands("get", objects, &format!("--ignore-not-found {METADATA_COLUMNS}"));
-    let definitions = objects
+    let crds = objects
         .iter()
         .filter(|object| cx.view.is_kind(object, CRD))
         .take(MAX_EXAMPLES);
-    checks
-        .extend(definitions.map(|crd| format!("kubectl get {} -A", shell_word(cx.view.text(crd.meta.name)))));
+    checks.extend(crds.map(|crd| format!("kubectl get {} -A", shell_word(cx.view.text(crd.meta.name)))));
     let cause = RootCause::stuck(
         "unexplained",
         message!(advice_cause_unexplained),
@@ -121,7 +127,10 @@ pub(in crate::diagnosis) fn unexplained_deletion(cx: &Context<'_>, objects: &[Ar
 }
 
 /// Explains terminating objects that remain until a client sends another DELETE request.
-pub(in crate::diagnosis) fn interrupted_deletion(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+pub(in crate::diagnosis) fn interrupted_deletion_cause(
+    cx: &Context<'_>,
+    objects: &[Arc<Object>],
+) -> RootCause {
     let deletions = objects
         .iter()
         .map(|object| delete_edit(object, !object.meta.grace_period_is_zero()))

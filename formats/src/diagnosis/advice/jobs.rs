@@ -8,14 +8,14 @@ use std::sync::Arc;
 
 /// Explains the `pods` that keep the `batch.kubernetes.io/job-tracking` finalizer because `job` is waiting to retry
 /// their completion indexes.
-pub(in crate::diagnosis) fn awaiting_retry(
+pub(in crate::diagnosis) fn job_retry_cause(
     cx: &Context<'_>,
     job: &Arc<Object>,
     pods: &[Arc<Object>],
 ) -> RootCause {
     RootCause::stuck(
         "job-retry",
-        message!(advice_cause_job_retry, job = cx.name(job)),
+        message!(advice_cause_job_retry, job = cx.display_name(job)),
         message!(advice_confirm_state),
         cx.check_commands("get", pods, METADATA_COLUMNS),
     )

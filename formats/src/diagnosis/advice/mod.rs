@@ -1,4 +1,4 @@
-//! The evidence and the steps for each kind of root cause.
+//! Builds each kind of root cause, with its evidence and remedies.
 
 pub(super) mod backends;
 pub(super) mod eviction;
@@ -15,7 +15,7 @@ use super::cause::{Message, message, short_duration};
 use super::command::object_args;
 use crate::reference::reference;
 use crate::snapshot::obstacles::{Obstacle, deletion_age, true_conditions};
-use crate::snapshot::view::View;
+use crate::snapshot::view::SnapshotView;
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::analyse::{Caveat, ForecastRun};
 use kubeloupe_core::apiserver::Policy;
@@ -31,7 +31,8 @@ const MAX_EXAMPLES: usize = 3;
 
 /// The input of a diagnosis.
 pub(super) struct Context<'a> {
-    pub(super) view: View<'a>,
+    /// The objects as they are in the input, before any simulation.
+    pub(super) view: SnapshotView<'a>,
     /// The finished baseline run, in which no deletion is requested.
     pub(super) run: &'a ForecastRun,
     pub(super) options: &'a DiagnosisOptions,
@@ -40,7 +41,7 @@ pub(super) struct Context<'a> {
     /// Caches [`ForecastRun::inventories`]: for each terminating Argo CD or Flux object, the deletions that its
     /// operator will make, and whether that list is complete.
     pub(super) inventories: OnceLock<Map<ObjectKey, (Vec<Edit>, bool)>>,
-    /// Caches [`ForecastRun::blocked_finalization_caveats`].
+    /// Caches [`ForecastRun::blocked_finalization_caveats`]: the reasons why an operator keeps its finalizer.
     pub(super) operator_blockers: OnceLock<Vec<Caveat>>,
 }
 
@@ -75,7 +76,8 @@ impl Context<'_> {
         })
     }
 
-    fn name(&self, object: &Object) -> String {
+    /// Formats the object as `Kind namespace/name`.
+    fn display_name(&self, object: &Object) -> String {
         reference(self.view.cluster, object)
     }
 
@@ -114,7 +116,7 @@ impl Context<'_> {
             } else {
                 message!(
                     advice_evidence_terminating,
-                    object = self.name(oldest),
+                    object = self.display_name(oldest),
                     duration = short_duration(deletion_age(oldest))
                 )
             },
@@ -131,7 +133,7 @@ impl Context<'_> {
             );
             message!(
                 advice_evidence_condition,
-                namespace = self.name(namespace),
+                namespace = self.display_name(namespace),
                 condition = self.view.text(condition.kind),
                 message = text
             )

@@ -4,7 +4,7 @@
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::shell_word;
-use crate::reference::qualified;
+use crate::reference::qualified_name;
 use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age, remaining_finalizers, true_conditions};
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::is_operator_finalizer;
@@ -12,7 +12,7 @@ use kubeloupe_core::object::{Name, Object, ResourceCount, Time};
 use std::sync::Arc;
 
 /// Explains a Namespace whose conditions report remaining `resources` that the input does not include.
-pub(in crate::diagnosis) fn unseen_content(
+pub(in crate::diagnosis) fn missing_content_cause(
     cx: &Context<'_>,
     namespace: &Arc<Object>,
     resources: &[ResourceCount],
@@ -20,10 +20,10 @@ pub(in crate::diagnosis) fn unseen_content(
     let name = cx.view.text(namespace.meta.name);
     let resources: Vec<String> = resources
         .iter()
-        .map(|count| qualified(cx.view.cluster, count.resource, count.group))
+        .map(|count| qualified_name(cx.view.cluster, count.resource, count.group))
         .collect();
     let finalizers: Vec<Name> = remaining_finalizers(namespace).collect();
-    let names: Vec<&str> = finalizers
+    let finalizer_names: Vec<&str> = finalizers
         .iter()
         .map(|finalizer| cx.view.text(*finalizer))
         .collect();
@@ -34,13 +34,15 @@ pub(in crate::diagnosis) fn unseen_content(
         .map_or(deletion_age(namespace), |transition_time| {
             Time::START - transition_time
         });
-    let needs_operator = names.iter().any(|finalizer| is_operator_finalizer(finalizer));
+    let needs_operator = finalizer_names
+        .iter()
+        .any(|finalizer| is_operator_finalizer(finalizer));
     let outcome = match needs_operator {
         true if cx.is_recent(wait_duration) => Outcome::Slow,
         false if wait_duration < STUCK_THRESHOLD => Outcome::Slow,
         _ => Outcome::Stuck,
     };
-    let title = if names.is_empty() {
+    let title = if finalizer_names.is_empty() {
         message!(
             advice_cause_content,
             namespace = name,
@@ -51,7 +53,7 @@ pub(in crate::diagnosis) fn unseen_content(
             advice_cause_content_finalizers,
             namespace = name,
             resources = resources.join(", "),
-            finalizers = names.join(", ")
+            finalizers = finalizer_names.join(", ")
         )
     };
 
@@ -79,7 +81,7 @@ pub(in crate::diagnosis) fn unseen_content(
 }
 
 /// Explains a Namespace whose content cannot be deleted because the API server rejects the requests.
-pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Object>) -> RootCause {
+pub(in crate::diagnosis) fn content_error_cause(cx: &Context<'_>, namespace: &Arc<Object>) -> RootCause {
     let title = message!(
         advice_cause_content_error,
         namespace = cx.view.text(namespace.meta.name)
@@ -103,7 +105,7 @@ pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Obje
 }
 
 /// Explains Namespaces that are stuck because no controller removes `finalizer` from `spec.finalizers`.
-pub(in crate::diagnosis) fn spec_finalizer(
+pub(in crate::diagnosis) fn spec_finalizer_cause(
     cx: &Context<'_>,
     finalizer: Name,
     namespaces: &[Arc<Object>],

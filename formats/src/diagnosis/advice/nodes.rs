@@ -13,13 +13,13 @@ use std::sync::Arc;
 
 pub(in crate::diagnosis) const LEASE: GroupKind = ("coordination.k8s.io", "Lease");
 
-/// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet. `stranded` lists the
-/// pods that have not been evicted.
-pub(in crate::diagnosis) fn failed_node(
+/// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet. `stranded_pods`
+/// have not been evicted.
+pub(in crate::diagnosis) fn failed_node_cause(
     cx: &Context<'_>,
     node: Name,
     pods: &[Arc<Object>],
-    stranded: &[StrandedPod],
+    stranded_pods: &[StrandedPod],
 ) -> RootCause {
     let name = cx.view.text(node);
     let ready_condition = cx
@@ -38,7 +38,7 @@ pub(in crate::diagnosis) fn failed_node(
         Some("False" | "Unknown") => ("node-down", message!(advice_cause_node_not_ready, node = name)),
         _ => ("kubelet", message!(advice_cause_kubelet, node = name)),
     };
-    let status = match (
+    let status_evidence = match (
         ready_condition["status"].as_str(),
         cx.options.elapsed_since(&ready_condition["lastTransitionTime"]),
     ) {
@@ -59,11 +59,14 @@ pub(in crate::diagnosis) fn failed_node(
         "kubectl describe {}",
         shell_word(&format!("nodes/{name}"))
     )];
-    checks.extend(cx.check_commands(
-        "get",
-        pods.iter().chain(stranded.iter().map(|stranded| &stranded.pod)),
-        "-o wide",
-    ));
+    checks.extend(
+        cx.check_commands(
+            "get",
+            pods.iter()
+                .chain(stranded_pods.iter().map(|stranded_pod| &stranded_pod.pod)),
+            "-o wide",
+        ),
+    );
 
     // Simulate a repaired kubelet with forced deletions: a kubelet sends the same request once it has stopped a pod.
     let kubelet_deletions: Vec<Edit> = pods.iter().map(|pod| delete_edit(pod, true)).collect();
@@ -73,10 +76,10 @@ pub(in crate::diagnosis) fn failed_node(
         .iter()
         .filter(|pod| ready_condition["status"] != "True" || deletion_age(pod).0 >= 0 || !cx.is_snapshot())
         .map(|pod| delete_edit(pod, true));
-    let evictions = stranded
+    let evictions = stranded_pods
         .iter()
-        .filter(|stranded| stranded.tolerates_indefinitely)
-        .map(|stranded| delete_edit(&stranded.pod, false))
+        .filter(|stranded_pod| stranded_pod.tolerates_indefinitely)
+        .map(|stranded_pod| delete_edit(&stranded_pod.pod, false))
         .collect();
     let cause = RootCause::stuck(id, title, message!(advice_confirm_node), checks);
     RootCause {
@@ -90,11 +93,11 @@ pub(in crate::diagnosis) fn failed_node(
     .with_evidence(
         lease_age.map(|elapsed| message!(advice_evidence_lease, duration = short_duration(elapsed))),
     )
-    .with_evidence([status])
+    .with_evidence([status_evidence])
     .with_evidence(most_overdue_pod.map(|pod| {
         message!(
             advice_evidence_grace_ended,
-            object = cx.name(pod),
+            object = cx.display_name(pod),
             duration = short_duration(deletion_age(pod))
         )
     }))

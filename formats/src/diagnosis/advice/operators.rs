@@ -1,6 +1,6 @@
 //! Finalizers that a working operator keeps on purpose, because of another object or a setting in the input.
 
-use super::finalizers::abandoned_finalizer;
+use super::finalizers::abandoned_finalizer_cause;
 use super::{Context, MAX_EXAMPLES};
 use crate::diagnosis::cause::{Message, RootCause, message};
 use crate::text::Lang;
@@ -9,7 +9,7 @@ use kubeloupe_core::controllers::Exemption;
 use kubeloupe_core::object::{Name, Object};
 use std::sync::Arc;
 
-const SOURCE_FINALIZER: &str = "snapshot.storage.kubernetes.io/pvc-as-source-protection";
+const SNAPSHOT_SOURCE_FINALIZER: &str = "snapshot.storage.kubernetes.io/pvc-as-source-protection";
 
 /// The VolumeSnapshots for which the snapshot controller keeps `finalizer` on a claim (`isPVCBeingUsed`).
 pub(in crate::diagnosis) fn unready_snapshots<'a>(
@@ -17,7 +17,7 @@ pub(in crate::diagnosis) fn unready_snapshots<'a>(
     finalizer: Name,
     claim: &Object,
 ) -> Vec<&'a Arc<Object>> {
-    if cx.view.text(finalizer) != SOURCE_FINALIZER {
+    if cx.view.text(finalizer) != SNAPSHOT_SOURCE_FINALIZER {
         return Vec::new();
     }
     let snapshots = cx.view.list(("snapshot.storage.k8s.io", "VolumeSnapshot"));
@@ -32,7 +32,7 @@ pub(in crate::diagnosis) fn unready_snapshots<'a>(
 }
 
 /// Explains claims that are the source of a VolumeSnapshot that is not ready.
-pub(in crate::diagnosis) fn snapshot_not_ready(
+pub(in crate::diagnosis) fn snapshot_not_ready_cause(
     cx: &Context<'_>,
     finalizer: Name,
     claims: &[Arc<Object>],
@@ -46,8 +46,8 @@ pub(in crate::diagnosis) fn snapshot_not_ready(
             snapshots.push(snapshot);
             evidence.push(message!(
                 advice_evidence_snapshot,
-                snapshot = cx.name(snapshot),
-                claim = cx.name(claim)
+                snapshot = cx.display_name(snapshot),
+                claim = cx.display_name(claim)
             ));
         }
     }
@@ -56,10 +56,10 @@ pub(in crate::diagnosis) fn snapshot_not_ready(
         title: message!(advice_cause_snapshot),
         confirm_instruction: message!(advice_confirm_snapshot),
         checks: cx.check_commands("describe", snapshots, ""),
-        ..abandoned_finalizer(cx, finalizer, claims)
+        ..abandoned_finalizer_cause(cx, finalizer, claims)
     };
     cause.remedies[0].risk = Some(message!(advice_risk_snapshot));
-    for_working_controller(cause.with_evidence(evidence), message!(advice_fix_snapshot))
+    adapt_to_working_controller(cause.with_evidence(evidence), message!(advice_fix_snapshot))
 }
 
 /// Returns the reason why Argo CD does not remove `finalizer` from `object`, if the input shows one.
@@ -81,12 +81,12 @@ pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
 
 /// Explains an Application or AppProject that has an [`argo_cd_blocker`]. `objects` must contain only that Application
 /// or AppProject.
-pub(in crate::diagnosis) fn argo_cd_waits(
+pub(in crate::diagnosis) fn argo_cd_blocker_cause(
     cx: &Context<'_>,
     finalizer: Name,
     objects: &[Arc<Object>],
 ) -> RootCause {
-    let cause = abandoned_finalizer(cx, finalizer, objects);
+    let cause = abandoned_finalizer_cause(cx, finalizer, objects);
     let Some(caveat @ Caveat::Exempt(exemption, ..)) = argo_cd_blocker(cx, finalizer, &objects[0]) else {
         return cause;
     };
@@ -96,20 +96,20 @@ pub(in crate::diagnosis) fn argo_cd_waits(
         title: Message(Lang::ALL.map(|lang| describe(lang).into())),
         ..cause
     };
-    let fix = match exemption {
+    let instruction = match exemption {
         Exemption::ApprovalRequired => message!(advice_fix_approve),
         Exemption::ProjectMissing => message!(advice_fix_restore_project),
         _ => message!(advice_fix_empty_project),
     };
-    for_working_controller(cause, fix)
+    adapt_to_working_controller(cause, instruction)
 }
 
-/// Adapts a cause from [`abandoned_finalizer`] to a controller that is working. `instruction` replaces the advice to
-/// restore the controller, and the steps that remove the finalizer by force are reworded.
-fn for_working_controller(mut cause: RootCause, instruction: Message) -> RootCause {
+/// Adapts a cause from [`abandoned_finalizer_cause`] to a controller that is working. `instruction` replaces the
+/// advice to restore the controller, and the steps that remove the finalizer by force are reworded.
+fn adapt_to_working_controller(mut cause: RootCause, instruction: Message) -> RootCause {
     cause.remedies[0].instruction = instruction;
-    for force in &mut cause.remedies[1..] {
-        force.instruction = message!(advice_force_finalizer_held);
+    for forced_remedy in &mut cause.remedies[1..] {
+        forced_remedy.instruction = message!(advice_force_finalizer_held);
     }
     cause
 }

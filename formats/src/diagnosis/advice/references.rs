@@ -13,7 +13,7 @@ use kubeloupe_core::object::{Name, ObjectKey};
 const OWNER_REFERENCE_FLAGS: &str = r#"--ignore-not-found -o 'jsonpath={.metadata.ownerReferences}{"\n"}'"#;
 
 /// Explains a cycle of foreground deletions that wait for each other. `wait` is one edge of the cycle.
-pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause {
+pub(in crate::diagnosis) fn deadlock_cause(cx: &Context<'_>, wait: &Wait) -> RootCause {
     let (owner, dependent) = (&wait.object, wait.target.as_ref().unwrap_or(&wait.object));
     let blocking_references = dependent
         .meta
@@ -31,7 +31,7 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
         message!(advice_risk_unblock),
         vec![edit],
     );
-    let title = message!(advice_cause_cycle, object = cx.name(owner));
+    let title = message!(advice_cause_cycle, object = cx.display_name(owner));
     RootCause::stuck(
         "cycle",
         title,
@@ -40,8 +40,8 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
     )
     .with_evidence([message!(
         advice_evidence_blocks,
-        dependent = cx.name(dependent),
-        owner = cx.name(owner)
+        dependent = cx.display_name(dependent),
+        owner = cx.display_name(owner)
     )])
     .with_remedy(unblock.map(|unblock| Remedy {
         must_remove: Some(owner.key()),
@@ -51,14 +51,17 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
 
 /// Explains an owner that is waiting for dependents that the garbage collector cannot process. The targets of `waits`
 /// are those dependents.
-pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait]) -> RootCause {
+pub(in crate::diagnosis) fn invalid_dependent_cause(cx: &Context<'_>, waits: &[&Wait]) -> RootCause {
     let checks = cx.check_commands(
         "get",
         waits.iter().filter_map(|wait| wait.target.as_ref()),
         OWNER_REFERENCE_FLAGS,
     );
     let edits = waits.iter().filter_map(|wait| wait.edit.clone()).collect();
-    let title = message!(advice_cause_invalid_dependent, object = cx.name(&waits[0].object));
+    let title = message!(
+        advice_cause_invalid_dependent,
+        object = cx.display_name(&waits[0].object)
+    );
     RootCause::stuck(
         "invalid-dependent",
         title,
@@ -73,7 +76,7 @@ pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait])
 }
 
 /// Explains invalid owner references. All `findings` must have the same problem and outcome.
-pub(in crate::diagnosis) fn invalid_references(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
+pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
     let first = findings[0];
     let mut checks = cx.check_commands(
         "get",
@@ -96,7 +99,7 @@ pub(in crate::diagnosis) fn invalid_references(cx: &Context<'_>, findings: &[&Fi
         Problem::Circle { .. } => ("ownership-cycle", message!(advice_cause_ownership_cycle)),
         _ => ("invalid-reference", message!(advice_cause_two_controllers)),
     };
-    let remedy = |goal, instruction, risk| {
+    let remedy_for_goal = |goal, instruction, risk| {
         let fixes = findings
             .iter()
             .flat_map(|finding| &finding.fixes)
@@ -114,25 +117,25 @@ pub(in crate::diagnosis) fn invalid_references(cx: &Context<'_>, findings: &[&Fi
         outcome: first.outcome,
         ..RootCause::stuck(id, title, message!(advice_confirm_references), checks)
     };
-    let is_collected = first.outcome == Outcome::WillBeDeleted;
-    let cause = cause.with_evidence(is_collected.then(|| message!(advice_evidence_collector)));
+    let will_be_deleted = first.outcome == Outcome::WillBeDeleted;
+    let cause = cause.with_evidence(will_be_deleted.then(|| message!(advice_evidence_collector)));
     match id {
         // Offer no command: owners are also absent during any background deletion, and in any dump that was filtered by
         // a label selector.
         "owner-absent" => cause
-            .with_remedy(is_collected.then(|| Remedy::manual(message!(advice_fix_collector), Vec::new()))),
-        "ownership-cycle" => cause.with_remedy(remedy(
+            .with_remedy(will_be_deleted.then(|| Remedy::manual(message!(advice_fix_collector), Vec::new()))),
+        "ownership-cycle" => cause.with_remedy(remedy_for_goal(
             FixGoal::Repairs,
             message!(advice_fix_break_cycle),
             message!(advice_risk_remove_reference),
         )),
         _ => cause
-            .with_remedy(remedy(
+            .with_remedy(remedy_for_goal(
                 FixGoal::Repairs,
                 message!(advice_fix_reference),
                 message!(advice_risk_reference),
             ))
-            .with_remedy(remedy(
+            .with_remedy(remedy_for_goal(
                 FixGoal::Keeps,
                 message!(advice_fix_remove_reference),
                 message!(advice_risk_remove_reference),
@@ -158,7 +161,7 @@ fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
     } else {
         Name::EMPTY
     };
-    let owner = object_args(
+    let owner_args = object_args(
         cx.view.cluster,
         ObjectKey {
             kind,
@@ -167,12 +170,12 @@ fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
         },
     );
     Some(format!(
-        "kubectl get {owner} --ignore-not-found -o custom-columns=UID:.metadata.uid"
+        "kubectl get {owner_args} --ignore-not-found -o custom-columns=UID:.metadata.uid"
     ))
 }
 
 /// Explains findings that cannot be verified. The same missing input must be the reason for all of `findings`.
-pub(in crate::diagnosis) fn unverified_findings(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
+pub(in crate::diagnosis) fn unverified_findings_cause(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
     let first = findings[0];
     let cause = match missing_input_command(cx.view.cluster, first) {
         Some(check) => RootCause::stuck(

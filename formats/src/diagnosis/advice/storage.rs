@@ -4,7 +4,7 @@
 use super::{Context, MAX_EXAMPLES, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age};
-use crate::snapshot::view::string;
+use crate::snapshot::view::str_or_empty;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Outcome, Wait};
 use kubeloupe_core::object::{Facts, Object};
@@ -16,29 +16,29 @@ pub(in crate::diagnosis) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protec
 
 /// Explains the claims that `pod` keeps in use. Each of `waits` is a terminating claim that waits for a pod that is not
 /// being deleted.
-pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: &[&Wait]) -> RootCause {
+pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, waits: &[&Wait]) -> RootCause {
     let claim_pod_pairs = || {
         waits
             .iter()
             .filter_map(|wait| Some((&wait.object, wait.target.as_ref()?)))
     };
-    let mounts = claim_pod_pairs().take(MAX_EXAMPLES).filter_map(|(claim, pod)| {
+    let mount_evidence = claim_pod_pairs().take(MAX_EXAMPLES).filter_map(|(claim, pod)| {
         let Facts::Pod(facts) = &pod.facts else {
             return None;
         };
         Some(message!(
             advice_evidence_mount,
-            pod = cx.name(pod),
-            claim = cx.name(claim),
+            pod = cx.display_name(pod),
+            claim = cx.display_name(claim),
             node = cx.view.text(facts.node),
             phase = format!("{:?}", facts.phase)
         ))
     });
-    let owner = controller_of(pod).map(|owner| {
+    let controller_evidence = controller_of(pod).map(|controller_evidence| {
         message!(
             advice_evidence_controller,
-            kind = cx.view.text(owner.kind),
-            name = cx.view.text(owner.name)
+            kind = cx.view.text(controller_evidence.kind),
+            name = cx.view.text(controller_evidence.name)
         )
     });
     let deletions: Map<_, _> = claim_pod_pairs()
@@ -51,8 +51,8 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
     );
     let title = message!(
         advice_cause_claim_in_use,
-        pod = cx.name(pod),
-        claim = cx.name(&waits[0].object)
+        pod = cx.display_name(pod),
+        claim = cx.display_name(&waits[0].object)
     );
     let cause = RootCause::stuck(
         "claim-in-use",
@@ -64,8 +64,8 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
         finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
         ..cause
     }
-    .with_evidence(mounts)
-    .with_evidence(owner)
+    .with_evidence(mount_evidence)
+    .with_evidence(controller_evidence)
     .with_remedy(stop_pods.map(|remedy| Remedy {
         must_remove: Some(waits[0].object.key()),
         ..remedy
@@ -73,7 +73,7 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
 }
 
 /// Explains terminating claims that keep their protection finalizer although no pod in the input uses them.
-pub(in crate::diagnosis) fn claim_users_unknown(cx: &Context<'_>, claims: &[Arc<Object>]) -> RootCause {
+pub(in crate::diagnosis) fn claim_users_unknown_cause(cx: &Context<'_>, claims: &[Arc<Object>]) -> RootCause {
     let title = message!(advice_cause_claim_users_unknown);
     let cause = RootCause::stuck(
         "claim-users-unknown",
@@ -90,18 +90,18 @@ pub(in crate::diagnosis) fn claim_users_unknown(cx: &Context<'_>, claims: &[Arc<
 }
 
 /// Explains terminating volumes that are still bound to a claim.
-pub(in crate::diagnosis) fn volume_bound(cx: &Context<'_>, volumes: &[Arc<Object>]) -> RootCause {
+pub(in crate::diagnosis) fn volume_bound_cause(cx: &Context<'_>, volumes: &[Arc<Object>]) -> RootCause {
     let evidence = volumes.iter().take(MAX_EXAMPLES).filter_map(|volume| {
         let spec = &cx.view.fields(volume)["spec"];
         let claim = format!(
             "{}/{}",
-            string(&spec["claimRef"]["namespace"]),
+            str_or_empty(&spec["claimRef"]["namespace"]),
             spec["claimRef"]["name"].as_str()?
         );
         let policy = spec["persistentVolumeReclaimPolicy"].as_str()?;
         Some(message!(
             advice_evidence_bound,
-            volume = cx.name(volume),
+            volume = cx.display_name(volume),
             claim = claim,
             policy = policy
         ))

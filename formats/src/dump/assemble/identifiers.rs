@@ -36,7 +36,7 @@ impl Assembly<'_> {
             return;
         }
         let mut used_uids: Set<Name> = self.objects.iter().map(|object| object.meta.uid).collect();
-        let mut conflicting: Set<ObjectKey> = Set::default();
+        let mut conflicting_keys: Set<ObjectKey> = Set::default();
         for object in &self.objects {
             for reference in object.meta.owner_references.iter() {
                 if used_uids.contains(&reference.uid) {
@@ -48,14 +48,14 @@ impl Assembly<'_> {
                 if let Some(uid) = candidates.get_mut(&key)
                     && *uid.get_or_insert(reference.uid) != reference.uid
                 {
-                    conflicting.insert(key);
+                    conflicting_keys.insert(key);
                 }
             }
         }
         for object in &mut self.objects {
             let key = object.key();
             let uid = candidates.get(&key).copied().flatten();
-            if let Some(uid) = uid.filter(|uid| !conflicting.contains(&key) && used_uids.insert(*uid)) {
+            if let Some(uid) = uid.filter(|uid| !conflicting_keys.contains(&key) && used_uids.insert(*uid)) {
                 object.meta.uid = uid;
                 self.noted_objects.uid_from_references.push(key);
             }
@@ -97,23 +97,28 @@ impl Assembly<'_> {
             }
             let namespace = meta.namespace;
             let mut references = meta.owner_references.to_vec();
-            let (mut guessed, mut generated) = (false, false);
+            let (mut any_uid_guessed, mut any_uid_generated) = (false, false);
             for reference in references
                 .iter_mut()
                 .filter(|reference| reference.uid == Name::EMPTY)
             {
                 let owner_key = self.owner_key(reference, namespace);
-                reference.uid = match owner_key.and_then(|key| self.indexes.get(&key)) {
+                reference.uid = match owner_key.and_then(|key| self.index_by_key.get(&key)) {
                     Some(&owner_index) => {
-                        guessed = true;
+                        any_uid_guessed = true;
                         let uid = self.objects[owner_index].meta.uid;
                         self.guessed_owners.push((self.objects[index].meta.uid, uid));
                         uid
                     }
                     None => {
-                        generated = true;
-                        let scope = owner_key.map_or(namespace, |key| key.namespace);
-                        let cache_key = (reference.api_version, reference.kind, scope, reference.name);
+                        any_uid_generated = true;
+                        let owner_namespace = owner_key.map_or(namespace, |key| key.namespace);
+                        let cache_key = (
+                            reference.api_version,
+                            reference.kind,
+                            owner_namespace,
+                            reference.name,
+                        );
                         match absent_owner_uids.get(&cache_key) {
                             Some(&uid) => uid,
                             None => {
@@ -127,10 +132,10 @@ impl Assembly<'_> {
             }
             let object = &mut self.objects[index];
             object.meta.owner_references = references.into();
-            if guessed {
+            if any_uid_guessed {
                 self.noted_objects.owner_guessed.push(object.key());
             }
-            if generated {
+            if any_uid_generated {
                 self.noted_objects.owner_without_uid.push(object.key());
             }
         }

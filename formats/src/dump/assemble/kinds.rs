@@ -1,7 +1,7 @@
 //! Resolves the kind of each parsed object ([`Draft`]), and registers the kinds that are not built in.
 
 use super::Assembly;
-use crate::dump::definition::{CustomKind, group_of, guess_plural, register_crd_kind};
+use crate::dump::custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
 use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::note::{Note, Skipped};
 use kubeloupe_core::object::{KindId, KindSource, Kinds, Name, Names, Scope, ServedVersion};
@@ -16,8 +16,8 @@ pub(super) fn register_crd_kinds(
     drafts
         .iter()
         .map(|draft| match &draft.facts {
-            DraftFacts::Definition(definition) if group_of(names, draft.api_version) == group => {
-                register_crd_kind(definition, names, kinds)
+            DraftFacts::Crd(crd) if group_of(names, draft.api_version) == group => {
+                register_crd_kind(crd, names, kinds)
             }
             _ => None,
         })
@@ -27,8 +27,8 @@ pub(super) fn register_crd_kinds(
 pub(super) fn crd_short_names(drafts: &[Draft], defined_kinds: &[Option<KindId>]) -> Vec<(Name, KindId)> {
     let mut short_names = Vec::new();
     for (draft, kind) in drafts.iter().zip(defined_kinds) {
-        if let (DraftFacts::Definition(definition), Some(kind)) = (&draft.facts, *kind) {
-            short_names.extend(definition.short_names.iter().map(|&name| (name, kind)));
+        if let (DraftFacts::Crd(crd), Some(kind)) = (&draft.facts, *kind) {
+            short_names.extend(crd.short_names.iter().map(|&name| (name, kind)));
         }
     }
     short_names
@@ -103,15 +103,15 @@ impl Assembly<'_> {
         }
         let group = group_of(self.names, api_version);
         if let Some(kind_id) = self.kinds.find_by_group(group, kind) {
-            let mut extended = self.kinds.get(kind_id).clone();
-            extended.versions.push(served_version);
+            let mut extended_kind = self.kinds.get(kind_id).clone();
+            extended_kind.versions.push(served_version);
             self.accumulator.notes.push(Note::VersionAssumed {
                 kind: kind_id,
                 api_version,
             });
-            return self.kinds.add(extended);
+            return self.kinds.add(extended_kind);
         }
-        let custom = CustomKind {
+        let custom_kind = CustomKind {
             group,
             kind,
             resource: guess_plural(self.names, kind),
@@ -119,7 +119,7 @@ impl Assembly<'_> {
             versions: vec![served_version],
             known_from: KindSource::Objects,
         };
-        let assumed_kind = self.kinds.add(custom.into_kind());
+        let assumed_kind = self.kinds.add(custom_kind.into_kind());
         self.accumulator.notes.push(Note::KindAssumed(assumed_kind));
         assumed_kind
     }

@@ -7,7 +7,7 @@ mod kinds;
 use self::kinds::{crd_short_names, register_crd_kinds};
 use crate::dump::accumulator::{Accumulator, Graph};
 use crate::dump::convert::{draft_to_object, intern_draft_fields};
-use crate::dump::definition::api_version;
+use crate::dump::custom_kinds::api_version;
 use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::leases::Leases;
 use crate::dump::note::Note;
@@ -74,9 +74,9 @@ pub(super) async fn assemble_in_slices(
         kind_cache: Map::default(),
         objects: Vec::with_capacity(drafts.len()),
         fields: Vec::with_capacity(drafts.len()),
-        indexes: Map::default(),
+        index_by_key: Map::default(),
         noted_objects: NotedObjects::default(),
-        failures: Vec::new(),
+        group_failures: Vec::new(),
         generated_uid_count: 0,
         leases: Leases::default(),
         guessed_owners: Vec::new(),
@@ -100,7 +100,7 @@ pub(super) async fn assemble_in_slices(
         )
         .await;
         if !notes.is_empty() {
-            assembly.indexes = assembly.objects.iter().map(Object::key).zip(0..).collect();
+            assembly.index_by_key = assembly.objects.iter().map(Object::key).zip(0..).collect();
             assembly.accumulator.notes.extend(notes);
         }
     }
@@ -122,7 +122,7 @@ pub(super) async fn assemble_in_slices(
         accumulator,
         objects,
         noted_objects,
-        mut failures,
+        group_failures: mut failures,
         leases,
         guessed_owners,
         ..
@@ -194,6 +194,7 @@ fn discovery_failure_from_namespaces(
     latest.map(|(_, namespace, failure)| (namespace, failure))
 }
 
+/// The working state of [`assemble`].
 struct Assembly<'a> {
     names: &'a mut Names,
     kinds: &'a mut Kinds,
@@ -205,10 +206,10 @@ struct Assembly<'a> {
     /// The allow-listed fields of each of `objects`.
     fields: Vec<Option<Name>>,
     /// The index of each object in `objects`.
-    indexes: Map<ObjectKey, usize>,
+    index_by_key: Map<ObjectKey, usize>,
     noted_objects: NotedObjects,
     /// The group versions whose APIServices are unavailable.
-    failures: Vec<GroupFailure>,
+    group_failures: Vec<GroupFailure>,
     generated_uid_count: u64,
     leases: Leases,
     guessed_owners: Vec<(Name, Name)>,
@@ -247,7 +248,7 @@ impl NotedObjects {
         notes
             .into_iter()
             .filter(|(keys, _)| !keys.is_empty())
-            .map(|(keys, note)| note(keys))
+            .map(|(keys, to_note)| to_note(keys))
     }
 }
 
@@ -257,7 +258,7 @@ impl Assembly<'_> {
         self.note_unavailable_api_service(&draft, kind);
         let renew_time = match &draft.facts {
             DraftFacts::Lease { renew_time, .. } => Some(*renew_time),
-            DraftFacts::Undecided(parts) => parts.renew_time,
+            DraftFacts::KindUnknown(body) => body.renew_time,
             _ => None,
         };
         let fields = intern_draft_fields(&draft, kind, self.names, self.kinds);
@@ -280,17 +281,17 @@ impl Assembly<'_> {
         }
         let key = object.key();
         let noted_objects = &mut self.noted_objects;
-        if let Some(&index) = self.indexes.get(&key) {
+        if let Some(&index) = self.index_by_key.get(&key) {
             let existing = &mut self.objects[index];
-            let (old, new) = (existing.meta.uid, object.meta.uid);
-            let same_uid = old == new || old == Name::EMPTY || new == Name::EMPTY;
-            let list = if same_uid {
+            let (old_uid, new_uid) = (existing.meta.uid, object.meta.uid);
+            let same_uid = old_uid == new_uid || old_uid == Name::EMPTY || new_uid == Name::EMPTY;
+            let noted_keys = if same_uid {
                 &mut noted_objects.duplicates
             } else {
                 &mut noted_objects.recreated
             };
-            if list.last() != Some(&key) {
-                list.push(key);
+            if noted_keys.last() != Some(&key) {
+                noted_keys.push(key);
             }
             if is_newer(&object, existing, same_uid) {
                 *existing = object;
@@ -298,16 +299,16 @@ impl Assembly<'_> {
             }
             return;
         }
-        for (applies, list) in [
+        for (applies, noted_keys) in [
             (namespace_assumed, &mut noted_objects.namespace_assumed),
             (namespace_dropped, &mut noted_objects.namespace_dropped),
             (lacks_api_version, &mut noted_objects.api_version_assumed),
         ] {
             if applies {
-                list.push(key);
+                noted_keys.push(key);
             }
         }
-        self.indexes.insert(key, self.objects.len());
+        self.index_by_key.insert(key, self.objects.len());
         self.objects.push(object);
         self.fields.push(fields);
     }
@@ -327,7 +328,7 @@ impl Assembly<'_> {
                 reason,
             });
             let group_version = api_version(self.names, group, version);
-            self.failures.push(GroupFailure {
+            self.group_failures.push(GroupFailure {
                 group_version,
                 error: GroupError::Stale,
             });

@@ -41,32 +41,33 @@ impl LiveReader {
             Reply::Answer { .. } => return Err(LiveError::NoApi),
         };
         let version: ServerVersion = serde_json::from_slice(&body).map_err(|_| LiveError::NoApi)?;
-        let minor = parse_minor(&format!("{}.{}", version.major, version.minor));
+        let server_minor = parse_minor(&format!("{}.{}", version.major, version.minor));
         // With `--emulated-version`, a server has the APIs and feature gates of an older minor.
-        let emulated = parse_minor(&format!(
+        let emulated_minor = parse_minor(&format!(
             "{}.{}",
             version.emulation_major, version.emulation_minor
         ));
-        let simulated = self
-            .chosen_minor
-            .or(emulated)
-            .or(minor)
+        let simulated_minor = self
+            .minor_override
+            .or(emulated_minor)
+            .or(server_minor)
             .unwrap_or(DEFAULT_MINOR)
             .clamp(*SUPPORTED_MINORS.start(), *SUPPORTED_MINORS.end());
-        if minor != Some(simulated) {
+        if server_minor != Some(simulated_minor) {
             self.notes.push(Note::OtherVersion {
                 server: version.git_version.clone(),
-                simulated,
+                simulated: simulated_minor,
             });
         }
-        self.minor = simulated;
-        self.version = version.git_version;
+        self.simulated_minor = simulated_minor;
+        self.server_version = version.git_version;
         self.queued
             .extend([Task::DiscoveryRoot(0), Task::DiscoveryRoot(1)].map(Attempt::first));
         Ok(())
     }
 
-    pub(super) fn handle_root(&mut self, root: usize, reply: Reply) -> Result<(), LiveError> {
+    /// Handles the discovery response of `/api` (`root` is 0) or `/apis` (`root` is 1). Fails if both have failed.
+    pub(super) fn handle_discovery_root(&mut self, root: usize, reply: Reply) -> Result<(), LiveError> {
         let result = match reply {
             Reply::Answer {
                 status: 200, body, ..
@@ -76,7 +77,7 @@ impl LiveReader {
         };
         match result {
             Ok(RootDiscovery::Aggregated(group_versions)) => self.roots[root].group_versions = group_versions,
-            Ok(RootDiscovery::Names(names)) => {
+            Ok(RootDiscovery::Legacy(names)) => {
                 self.queued
                     .extend((0..names.len()).map(|index| Attempt::first(Task::GroupVersion { root, index })));
                 self.roots[root].group_versions = names
@@ -118,7 +119,7 @@ impl LiveReader {
     /// Queues the list requests once discovery is complete.
     pub(super) fn plan_lists(&mut self) -> Result<(), LiveError> {
         if self.lists_planned
-            || self.version.is_empty()
+            || self.server_version.is_empty()
             || !self.queued.is_empty()
             || !self.in_flight.is_empty()
         {

@@ -30,9 +30,10 @@ pub struct LiveSnapshot {
 impl LiveReader {
     /// Builds the result. Call it when [`Self::is_done`] returns `true`.
     pub fn finish(mut self) -> LiveSnapshot {
-        let mut kinds = builtin_kinds(&mut self.names, self.minor);
+        let mut kinds = builtin_kinds(&mut self.names, self.simulated_minor);
         let roots = &self.roots;
-        let is_complete = |group: &str| {
+        // Whether discovery of an API group succeeded. The core group is under `/api`, all others under `/apis`.
+        let is_fully_discovered = |group: &str| {
             let root = &roots[usize::from(!group.is_empty())];
             root.failure.is_none()
                 && root
@@ -40,7 +41,7 @@ impl LiveReader {
                     .iter()
                     .all(|version| version.group() != group || version.failure.is_none())
         };
-        let kind_ids = register_kinds(&self.resources, is_complete, &mut self.names, &mut kinds);
+        let kind_ids = register_kinds(&self.resources, is_fully_discovered, &mut self.names, &mut kinds);
         let failures = group_failures(roots, &mut self.names);
         let mut accumulator = Accumulator::default();
         let mut listed_kinds = Vec::new();
@@ -80,28 +81,28 @@ impl LiveReader {
             accumulator,
             self.options.now.max(newest_epoch),
         );
-        let mut metadata_only_pods = 0;
+        let mut metadata_only_pod_count = 0;
         let placeholder_node = self.names.intern(NODE_NOT_READ);
         for object in &mut objects {
             match &mut object.facts {
                 Facts::Crd(facts) => *facts = crd_facts(&self.names, &mut kinds, object.meta.name),
                 Facts::Pod(facts) if !self.options.facts => {
-                    metadata_only_pods += 1;
+                    metadata_only_pod_count += 1;
                     facts.node = placeholder_node;
                     facts.phase = PodPhase::Running;
                 }
                 _ => {}
             }
         }
-        if metadata_only_pods > 0 {
-            notes.push(Note::PodsTakenAsRunning(metadata_only_pods));
+        if metadata_only_pod_count > 0 {
+            notes.push(Note::PodsTakenAsRunning(metadata_only_pod_count));
         }
         let discovery_failure = DiscoveryFailure::from_groups(&self.names, failures);
         LiveSnapshot {
             cluster: Cluster {
                 names: Arc::new(self.names),
                 kinds: Arc::new(kinds),
-                minor: self.minor,
+                minor: self.simulated_minor,
                 discovery_failure,
                 ..Cluster::default()
             },
@@ -115,14 +116,14 @@ impl LiveReader {
                 guessed_owners,
             },
             listed: listed_kinds,
-            version: self.version,
+            version: self.server_version,
         }
     }
 }
 
 /// Finds the discovered kind that a CustomResourceDefinition defines, using only its name, which is `plural.group`.
-fn crd_facts(names: &Names, kinds: &mut Kinds, definition: Name) -> CrdFacts {
-    let (plural, group) = names.text(definition).split_once('.').unwrap_or_default();
+fn crd_facts(names: &Names, kinds: &mut Kinds, crd_name: Name) -> CrdFacts {
+    let (plural, group) = names.text(crd_name).split_once('.').unwrap_or_default();
     let defined_kind = kinds.ids().find(|&id| {
         let kind = kinds.get(id);
         kind.known_from != KindSource::BuiltIn

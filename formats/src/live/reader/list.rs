@@ -28,6 +28,7 @@ impl LiveReader {
         resource.is_readable && in_scope && !skipped
     }
 
+    /// Whether the resource at `index` is listed with `spec` and `status`, instead of only its metadata.
     pub(super) fn requests_whole_objects(&self, index: usize) -> bool {
         let resource = &self.resources[index];
         let (group, _) = resource.group_version.split_once('/').unwrap_or_default();
@@ -38,21 +39,21 @@ impl LiveReader {
     }
 
     pub(super) fn handle_list(&mut self, index: usize, reply: Reply) -> Result<(), LiveError> {
-        let before = self.listings[index].drafts.len();
-        let next = match self.listings[index].handle_reply(reply) {
+        let previous_count = self.listings[index].drafts.len();
+        let next_action = match self.listings[index].handle_reply(reply) {
             NextAction::ParsePage(body) => match self.read_page(index, &body) {
                 Ok(drafts) => self.listings[index].add_page(&body, drafts),
                 Err(NotListed::Unreadable) => self.listings[index].fail(NotListed::Unreadable),
                 Err(reason) => self.listings[index].fail(reason),
             },
-            next => next,
+            next_action => next_action,
         };
-        self.object_count = self.object_count + self.listings[index].drafts.len() - before;
-        let max = self.options.limits.get(Limit::Objects);
-        if self.object_count as u64 > max {
-            return Err(LiveError::Limit(Limit::Objects, max));
+        self.object_count = self.object_count + self.listings[index].drafts.len() - previous_count;
+        let max_objects = self.options.limits.get(Limit::Objects);
+        if self.object_count as u64 > max_objects {
+            return Err(LiveError::Limit(Limit::Objects, max_objects));
         }
-        match next {
+        match next_action {
             // Request the next page first, before its continue token expires.
             NextAction::RequestPage => self.queued.push_front(Attempt::first(Task::List(index))),
             NextAction::ParsePage(_) | NextAction::Done => {}
@@ -93,7 +94,7 @@ impl LiveReader {
             draft.api_version = api_version;
             draft.kind = kind;
             if matches!(draft.facts, DraftFacts::None) {
-                draft.facts = DraftFacts::Undecided(Box::default());
+                draft.facts = DraftFacts::KindUnknown(Box::default());
             }
         }
         self.newest_timestamp = self.newest_timestamp.max(accumulator.newest_timestamp);

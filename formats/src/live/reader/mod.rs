@@ -43,10 +43,12 @@ pub struct LiveReader {
     /// The namespace to list when listing all namespaces is forbidden.
     fallback_namespace: Option<Namespace>,
     skip_secrets: bool,
-    chosen_minor: Option<u32>,
+    /// The minor version to simulate instead of the server's.
+    minor_override: Option<u32>,
     names: Names,
-    version: String,
-    minor: u32,
+    /// The server's `gitVersion`. Empty until the version response has arrived.
+    server_version: String,
+    simulated_minor: u32,
     queued: VecDeque<Attempt>,
     in_flight: Vec<(RequestId, Attempt)>,
     next_id: u32,
@@ -55,7 +57,7 @@ pub struct LiveReader {
     /// Discovery is complete, and the list requests have been queued.
     lists_planned: bool,
     resources: Vec<Resource>,
-    /// One for each resource.
+    /// The state of each resource's list, at the same index as in `resources`.
     listings: Vec<Listing>,
     object_count: usize,
     bytes_received: u64,
@@ -70,6 +72,8 @@ enum Task {
     Version,
     /// `/api` (0) or `/apis` (1).
     DiscoveryRoot(usize),
+    /// The resources of one group version, for a server without aggregated discovery. The fields index
+    /// `LiveReader::roots` and that root's group versions.
     GroupVersion {
         root: usize,
         index: usize,
@@ -78,6 +82,7 @@ enum Task {
     List(usize),
 }
 
+/// A task that is queued or in flight, with its retry state.
 #[derive(Clone, Copy)]
 struct Attempt {
     task: Task,
@@ -95,6 +100,7 @@ impl Attempt {
     }
 }
 
+/// The discovery result of `/api` or `/apis`.
 #[derive(Default)]
 struct DiscoveryRoot {
     group_versions: Vec<GroupVersion>,
@@ -106,10 +112,10 @@ const METADATA_PAGE_SIZE: u32 = 500;
 /// The page size when whole objects are requested. It is smaller, because they are several times as large as metadata.
 const WHOLE_OBJECT_PAGE_SIZE: u32 = 200;
 
-const PLAIN_JSON: &str = "application/json";
+const ACCEPT_JSON: &str = "application/json";
 /// The Accept header for metadata. It has no fallback type, so that a server without support for it returns 406 instead
 /// of whole objects.
-const METADATA_ONLY: &str = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
+const ACCEPT_METADATA_ONLY: &str = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
 impl LiveReader {
     /// Creates a reader. Its first request is for the server's version.
@@ -118,10 +124,10 @@ impl LiveReader {
             options,
             fallback_namespace: None,
             skip_secrets: false,
-            chosen_minor: None,
+            minor_override: None,
             names: Names::default(),
-            version: String::new(),
-            minor: DEFAULT_MINOR,
+            server_version: String::new(),
+            simulated_minor: DEFAULT_MINOR,
             queued: VecDeque::from([Attempt::first(Task::Version)]),
             in_flight: Vec::new(),
             next_id: 0,
@@ -146,7 +152,7 @@ impl LiveReader {
     /// Simulates this minor instead of the server's.
     #[must_use]
     pub fn with_minor(mut self, minor: u32) -> Self {
-        self.chosen_minor = Some(minor);
+        self.minor_override = Some(minor);
         self
     }
 
@@ -187,12 +193,12 @@ impl LiveReader {
         self.in_flight.push((request_id, attempt));
         let base = &self.options.base;
         let (path, accept) = match attempt.task {
-            Task::Version => (base.version_path(), PLAIN_JSON),
+            Task::Version => (base.version_path(), ACCEPT_JSON),
             Task::DiscoveryRoot(0) => (base.core_path(), discovery::ACCEPT),
             Task::DiscoveryRoot(_) => (base.groups_path(), discovery::ACCEPT),
             Task::GroupVersion { root, index } => (
                 base.group_version_path(&self.roots[root].group_versions[index].name),
-                PLAIN_JSON,
+                ACCEPT_JSON,
             ),
             Task::List(index) => {
                 let Resource {
@@ -202,9 +208,9 @@ impl LiveReader {
                 } = &self.resources[index];
                 let token = self.listings[index].continue_token.as_deref();
                 let (limit, accept) = if self.requests_whole_objects(index) {
-                    (WHOLE_OBJECT_PAGE_SIZE, PLAIN_JSON)
+                    (WHOLE_OBJECT_PAGE_SIZE, ACCEPT_JSON)
                 } else {
-                    (METADATA_PAGE_SIZE, METADATA_ONLY)
+                    (METADATA_PAGE_SIZE, ACCEPT_METADATA_ONLY)
                 };
                 let fallback = self
                     .fallback_namespace
@@ -237,7 +243,11 @@ impl LiveReader {
                 .count(),
             resources: self.listings.len(),
             objects: self.object_count,
-            remaining: self.listings.iter().map(|listing| listing.remaining).sum(),
+            remaining: self
+                .listings
+                .iter()
+                .map(|listing| listing.remaining_item_count)
+                .sum(),
         }
     }
 
@@ -249,9 +259,9 @@ impl LiveReader {
         let (_, Attempt { task, retries, .. }) = self.in_flight.swap_remove(index);
         if let Reply::Answer { body, .. } = &reply {
             self.bytes_received += body.len() as u64;
-            let max = self.options.limits.get(Limit::InputBytes);
-            if self.bytes_received > max {
-                return Err(LiveError::Limit(Limit::InputBytes, max));
+            let max_bytes = self.options.limits.get(Limit::InputBytes);
+            if self.bytes_received > max_bytes {
+                return Err(LiveError::Limit(Limit::InputBytes, max_bytes));
             }
         }
         if let Some(delay_ms) = retry_delay_ms(&reply, retries) {
@@ -264,7 +274,7 @@ impl LiveReader {
         }
         match task {
             Task::Version => self.handle_version(reply),
-            Task::DiscoveryRoot(root) => self.handle_root(root, reply),
+            Task::DiscoveryRoot(root) => self.handle_discovery_root(root, reply),
             Task::GroupVersion { root, index } => {
                 self.handle_group_version(root, index, reply);
                 Ok(())

@@ -18,24 +18,24 @@ fn run_reader(
     mut serve: impl FnMut(&str, &'static str) -> Reply,
 ) -> Result<LiveSnapshot, LiveError> {
     let mut reader = LiveReader::new(options);
-    let mut count = 0;
+    let mut request_count = 0;
     while let Some(request) = reader.request() {
-        count += 1;
-        assert!(count < 1_000, "the reader does not finish");
+        request_count += 1;
+        assert!(request_count < 1_000, "the reader does not finish");
         reader.handle_reply(request.ticket, serve(&request.path, request.accept))?;
     }
     assert!(reader.is_done());
     Ok(reader.finish())
 }
 
-const VERSION: &str = r#"{"major":"1","minor":"33+","gitVersion":"v1.33.2-gke.1"}"#;
-const CORE: &str = r#"{"kind":"APIGroupDiscoveryList","items":[{"metadata":{},"versions":[{"version":"v1","freshness":"Current","resources":[
+const VERSION_BODY: &str = r#"{"major":"1","minor":"33+","gitVersion":"v1.33.2-gke.1"}"#;
+const CORE_DISCOVERY_BODY: &str = r#"{"kind":"APIGroupDiscoveryList","items":[{"metadata":{},"versions":[{"version":"v1","freshness":"Current","resources":[
     {"resource":"configmaps","responseKind":{"kind":"ConfigMap"},"scope":"Namespaced","verbs":["delete","list","watch"]},
     {"resource":"pods","responseKind":{"kind":"Pod"},"scope":"Namespaced","verbs":["delete","list","watch"]},
     {"resource":"secrets","responseKind":{"kind":"Secret"},"scope":"Namespaced","verbs":["delete","list","watch"]},
     {"resource":"events","responseKind":{"kind":"Event"},"scope":"Namespaced","verbs":["delete","list","watch"]},
     {"resource":"bindings","responseKind":{"kind":"Binding"},"scope":"Namespaced","verbs":["create"]}]}]}]}"#;
-const GROUPS: &str = r#"{"kind":"APIGroupDiscoveryList","items":[
+const GROUPS_DISCOVERY_BODY: &str = r#"{"kind":"APIGroupDiscoveryList","items":[
     {"metadata":{"name":"example.com"},"versions":[{"version":"v2","freshness":"Current","resources":[
         {"resource":"things","responseKind":{"kind":"Thing"},"scope":"Cluster","verbs":["delete","list","watch"]}]},
         {"version":"v1","freshness":"Current","resources":[
@@ -44,20 +44,20 @@ const GROUPS: &str = r#"{"kind":"APIGroupDiscoveryList","items":[
         {"resource":"customresourcedefinitions","responseKind":{"kind":"CustomResourceDefinition"},"scope":"Cluster","verbs":["delete","list","watch"]}]}]},
     {"metadata":{"name":"broken.example.com"},"versions":[{"version":"v1","freshness":"Stale"}]}]}"#;
 
-fn list_response(items: &str, token: &str) -> Reply {
+fn list_response(items: &str, continue_token: &str) -> Reply {
     response(
         200,
         &format!(
-            r#"{{"kind":"PartialObjectMetadataList","apiVersion":"meta.k8s.io/v1","metadata":{{"continue":"{token}"}},"items":[{items}]}}"#
+            r#"{{"kind":"PartialObjectMetadataList","apiVersion":"meta.k8s.io/v1","metadata":{{"continue":"{continue_token}"}},"items":[{items}]}}"#
         ),
     )
 }
 
 fn serve(path: &str) -> Reply {
     match path {
-        "/version" => response(200, VERSION),
-        "/api" => response(200, CORE),
-        "/apis" => response(200, GROUPS),
+        "/version" => response(200, VERSION_BODY),
+        "/api" => response(200, CORE_DISCOVERY_BODY),
+        "/apis" => response(200, GROUPS_DISCOVERY_BODY),
         "/api/v1/configmaps?limit=500" => list_response(
             r#"{"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/v1","metadata":{"name":"a","namespace":"n","uid":"1","resourceVersion":"5"}}"#,
             "next",
@@ -87,7 +87,11 @@ fn lists_every_deletable_resource_after_discovery() {
         serve(path)
     })
     .unwrap();
-    assert!(accept_headers.iter().all(|accept| *accept == METADATA_ONLY));
+    assert!(
+        accept_headers
+            .iter()
+            .all(|accept| *accept == ACCEPT_METADATA_ONLY)
+    );
     let cluster = &snapshot.cluster;
     assert_eq!((cluster.minor, snapshot.version.as_str()), (33, "v1.33.2-gke.1"));
     let text = |name| cluster.names.text(name);
@@ -120,22 +124,29 @@ fn lists_every_deletable_resource_after_discovery() {
     assert_eq!((text(pod.node), pod.phase), (NODE_NOT_READ, PodPhase::Running));
     // The kind and its scope come from discovery, and its CRD is matched by name.
     let Facts::Crd(CrdFacts {
-        defines: Some(custom),
+        defines: Some(custom_kind_id),
     }) = snapshot.dump.objects[3].facts
     else {
         panic!("the CRD is not linked to its kind");
     };
-    let custom = cluster.kinds.get(custom);
+    let custom_kind = cluster.kinds.get(custom_kind_id);
     assert_eq!(
-        (custom.scope, custom.known_from, custom.versions.len()),
+        (
+            custom_kind.scope,
+            custom_kind.known_from,
+            custom_kind.versions.len()
+        ),
         (Scope::Cluster, KindSource::Crd, 2)
     );
-    let listed: Vec<&str> = snapshot
+    let listed_kinds: Vec<&str> = snapshot
         .listed
         .iter()
         .map(|&id| text(cluster.kinds.get(id).kind))
         .collect();
-    assert_eq!(listed, ["ConfigMap", "Pod", "Thing", "CustomResourceDefinition"]);
+    assert_eq!(
+        listed_kinds,
+        ["ConfigMap", "Pod", "Thing", "CustomResourceDefinition"]
+    );
     let notes: Vec<String> = snapshot
         .dump
         .notes
@@ -206,7 +217,7 @@ fn whole_objects_are_requested_only_for_kinds_that_controllers_read() {
         ..LiveOptions::default()
     };
     let snapshot = run_reader(options, |path, accept| {
-        if accept == PLAIN_JSON && path.contains("limit=") {
+        if accept == ACCEPT_JSON && path.contains("limit=") {
             whole_object_paths.push(path.to_owned());
             return response(
                 200,
@@ -231,13 +242,16 @@ fn whole_objects_are_requested_only_for_kinds_that_controllers_read() {
 
 #[test]
 fn version_and_discovery_failures_are_classified() {
-    let error = |reply: Reply| run_reader(LiveOptions::default(), |_, _| reply.clone()).err();
-    assert_eq!(error(response(200, "<!doctype html>")), Some(LiveError::NoApi));
-    assert_eq!(error(response(404, "")), Some(LiveError::NoApi));
-    assert_eq!(error(response(401, "")), Some(LiveError::Refused(401)));
-    assert_eq!(error(Reply::Unreachable), Some(LiveError::Unreachable));
+    let error_for_reply = |reply: Reply| run_reader(LiveOptions::default(), |_, _| reply.clone()).err();
+    assert_eq!(
+        error_for_reply(response(200, "<!doctype html>")),
+        Some(LiveError::NoApi)
+    );
+    assert_eq!(error_for_reply(response(404, "")), Some(LiveError::NoApi));
+    assert_eq!(error_for_reply(response(401, "")), Some(LiveError::Refused(401)));
+    assert_eq!(error_for_reply(Reply::Unreachable), Some(LiveError::Unreachable));
     let forbidden = run_reader(LiveOptions::default(), |path, _| match path {
-        "/version" => response(200, VERSION),
+        "/version" => response(200, VERSION_BODY),
         _ => response(403, ""),
     });
     assert_eq!(forbidden.err(), Some(LiveError::Refused(403)));
@@ -315,6 +329,6 @@ fn exceeding_the_object_limit_is_an_error() {
         limits: Limits::default().with(Limit::Objects, 2),
         ..LiveOptions::default()
     };
-    let error = run_reader(options, |path, _| serve(path));
-    assert_eq!(error.err(), Some(LiveError::Limit(Limit::Objects, 2)));
+    let result = run_reader(options, |path, _| serve(path));
+    assert_eq!(result.err(), Some(LiveError::Limit(Limit::Objects, 2)));
 }

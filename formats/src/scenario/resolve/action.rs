@@ -21,14 +21,14 @@ impl Resolver<'_> {
         let DraftVerb::Create(draft) = &action.verb else {
             return None;
         };
-        let DraftFacts::Definition(definition) = &draft.facts else {
+        let DraftFacts::Crd(crd) = &draft.facts else {
             return None;
         };
-        let existing_kind = self.kinds.find_by_group(definition.group, definition.kind);
+        let existing_kind = self.kinds.find_by_group(crd.group, crd.kind);
         if existing_kind.is_some() {
             return existing_kind;
         }
-        let defined_kind = register_crd_kind(definition, self.names, self.kinds)?;
+        let defined_kind = register_crd_kind(crd, self.names, self.kinds)?;
         for version in &mut self.kinds.get_mut(defined_kind).versions {
             version.served = false;
         }
@@ -118,7 +118,7 @@ impl Resolver<'_> {
         };
         let mut template_labels = List::EMPTY;
         let mut draft = draft;
-        if let DraftFacts::Template(labels) = &mut draft.facts {
+        if let DraftFacts::TemplateLabels(labels) = &mut draft.facts {
             template_labels = std::mem::take(labels).into();
         }
         // Real admission replaces an empty `tolerations` list with the default tolerations. Do so here, because the
@@ -136,8 +136,8 @@ impl Resolver<'_> {
         self.note_unavailable_api(field, &draft);
         let fields = intern_draft_fields(&draft, kind, self.names, self.kinds);
         let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
-        let json = self.names.text(fields.unwrap_or_default()).to_owned();
-        self.note_unapplied_body(field, &object.facts, &json, is_update);
+        let fields_json = self.names.text(fields.unwrap_or_default()).to_owned();
+        self.note_unapplied_body(field, &object.facts, &fields_json, is_update);
         // An update whose body has no allow-listed fields clears the stored ones.
         if self.runs_reconcilers
             && let Some(fields) = fields.or_else(|| is_update.then(|| self.names.intern("{}")))
@@ -177,8 +177,8 @@ impl Resolver<'_> {
             namespace,
             name,
         } = draft;
-        let id = self.resolve_kind(field, api_version, kind)?;
-        let kind_info = self.kinds.get(id);
+        let kind_id = self.resolve_kind(field, api_version, kind)?;
+        let kind_info = self.kinds.get(kind_id);
         let kind_name = || self.names.text(kind).to_owned();
         if kind_info.is_namespaced() && namespace == Name::EMPTY {
             return Err(self.error_at(field, Problem::NamespaceMissing { kind: kind_name() }));
@@ -192,7 +192,7 @@ impl Resolver<'_> {
             api_version
         };
         Ok(Target {
-            kind: id,
+            kind: kind_id,
             api_version,
             namespace,
             name,
@@ -263,12 +263,12 @@ impl Resolver<'_> {
             let mut keys = status.as_object().into_iter().flatten();
             return keys.all(|(key, _)| key == "phase");
         }
-        // A patch changes only the stored JSON fields. These kinds keep some or all of their status in `Facts` instead,
-        // where the patch cannot reach it.
-        let is_typed = matches!(group, "apps" | "apiregistration.k8s.io" | "apiextensions.k8s.io")
+        // A patch changes only the stored JSON fields. These kinds keep some or all of their status in the typed fields of
+        // `Facts` instead, which the patch cannot change.
+        let has_typed_status = matches!(group, "apps" | "apiregistration.k8s.io" | "apiextensions.k8s.io")
             || matches!((group, kind), ("", "Node" | "Namespace"));
-        let merges_list = patch.form == PatchForm::Strategic && !status["conditions"].is_null();
-        if is_typed || merges_list || !self.runs_reconcilers {
+        let merges_conditions = patch.form == PatchForm::Strategic && !status["conditions"].is_null();
+        if has_typed_status || merges_conditions || !self.runs_reconcilers {
             return false;
         }
         let fields = allowed_fields(group, kind, &json!({ "status": status }));

@@ -113,9 +113,9 @@ impl Resolver<'_> {
         zone: &str,
         nodes: impl Iterator<Item = &'o Object>,
     ) -> Result<Vec<NodeFault>, LoadError> {
-        let key = self.parse_zone(zone);
+        let zone_key = self.parse_zone(zone);
         let mut nodes: Vec<Name> = nodes
-            .filter(|node| ZoneKey::of(node) == key)
+            .filter(|node| ZoneKey::of(node) == zone_key)
             .map(|node| node.meta.name)
             .collect();
         if nodes.is_empty() {
@@ -127,7 +127,7 @@ impl Resolver<'_> {
             ));
         }
         kubeloupe_core::sorted::sort_by(&mut nodes, |left, right| self.names.compare(*left, *right));
-        let fault = match draft.fault {
+        let fault_name = match draft.fault {
             "zoneOutage" => "nodeOutage",
             "zoneRecovers" => "nodeRecovers",
             other => other,
@@ -137,7 +137,7 @@ impl Resolver<'_> {
             .map(|node| {
                 self.resolve_node_fault(
                     field,
-                    fault,
+                    fault_name,
                     &DraftNodeFault {
                         node,
                         zone: None,

@@ -11,7 +11,7 @@ use crate::error::{LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 use crate::scenario::action::{DraftAction, DraftVerb};
 use crate::scenario::fault::DraftFault;
-use crate::scenario::file::File;
+use crate::scenario::file::ScenarioFile;
 use crate::scenario::schema::DeclaredKind;
 use crate::scenario::{Scenario, TimedAction, Until};
 use crate::snapshot::NodeSnapshot;
@@ -26,11 +26,11 @@ use kubeloupe_core::sorted::sort_by_key;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-const DEFAULT_STEPS: u64 = 1_000_000;
+const DEFAULT_MAX_STEPS: u64 = 1_000_000;
 
 /// Builds a [`Scenario`] from a parsed file.
 pub(super) fn resolve(
-    mut file: File,
+    mut file: ScenarioFile,
     mut names: Names,
     place: Place,
     limits: Limits,
@@ -48,11 +48,11 @@ pub(super) fn resolve(
         if config.is_snapshot() {
             draft.full_json = None;
         }
-        trim_draft(draft, &config, &names);
+        trim_full_json(draft, &config, &names);
     }
     for action in &mut file.actions {
         if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut action.verb {
-            trim_draft(draft, &config, &names);
+            trim_full_json(draft, &config, &names);
         }
     }
     config.nodes.flags = NodeFlags::defaults_for(config.switches());
@@ -105,8 +105,8 @@ pub(super) fn resolve(
         runs_reconcilers: config.runs_reconcilers(),
         notes: file.version_choice.notes(),
     };
-    let drafts = file.actions;
-    let defined_kinds: Vec<Option<KindId>> = drafts
+    let draft_actions = file.actions;
+    let defined_kinds: Vec<Option<KindId>> = draft_actions
         .iter()
         .map(|draft| resolver.define_future_kind(draft))
         .collect();
@@ -116,8 +116,8 @@ pub(super) fn resolve(
             .unsynced_monitors
             .push(resolver.resolve_kind(&field, monitor.api_version, monitor.kind)?);
     }
-    let mut actions = Vec::with_capacity(drafts.len());
-    for (index, (draft, defined_kind)) in drafts.into_iter().zip(defined_kinds).enumerate() {
+    let mut actions = Vec::with_capacity(draft_actions.len());
+    for (index, (draft, defined_kind)) in draft_actions.into_iter().zip(defined_kinds).enumerate() {
         let at = draft.at;
         if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
             && let Some(zone) = fault.zone_to_expand()
@@ -166,7 +166,7 @@ pub(super) fn resolve(
         namespaces_assumed,
         actions,
         until: file.until.unwrap_or(Until::Quiescent),
-        max_steps: file.max_steps.unwrap_or(DEFAULT_STEPS),
+        max_steps: file.max_steps.unwrap_or(DEFAULT_MAX_STEPS),
         expectations: file.expectations,
         notes: all_notes,
         epoch,
@@ -182,7 +182,7 @@ pub(super) fn resolve_action(
     place: Place,
 ) -> Result<Action, LoadError> {
     if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut draft.verb {
-        trim_draft(draft, world.config(), &world.cluster().names);
+        trim_full_json(draft, world.config(), &world.cluster().names);
     }
     let nodes = world.config().nodes.is_on().then(|| {
         let node_kind = world.cluster().kinds.find_by_group(Name::EMPTY, Name::NODE);
@@ -210,16 +210,16 @@ pub(super) fn resolve_action(
 
 /// Drops a parsed object's full JSON unless an enabled controller reads it. If the JSON is kept, the simulated minor
 /// version is added to it, because the hash of a pod template depends on the version.
-fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
+fn trim_full_json(draft: &mut Draft, config: &Config, names: &Names) {
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
-    let is_read = if revisioned_kinds.any(|kind| names.find(kind) == Some(draft.kind)) {
+    let is_read_by_controller = if revisioned_kinds.any(|kind| names.find(kind) == Some(draft.kind)) {
         config.manages_revisions()
     } else {
         config.runs_workloads()
     };
     match &mut draft.full_json {
-        Some(full_json) if is_read || (config.nodes.is_on() && is_pod) => {
+        Some(full_json) if is_read_by_controller || (config.nodes.is_on() && is_pod) => {
             full_json[MINOR_KEY] = config.minor.into()
         }
         full_json => *full_json = None,

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 /// The keys of a patch's `metadata` that need no note, because either the simulation applies them, or a real API server
 /// would ignore them too.
-const PATCHED_METADATA: [&str; 11] = [
+const METADATA_KEYS_WITHOUT_NOTE: [&str; 11] = [
     "creationTimestamp",
     "deletionTimestamp",
     "finalizers",
@@ -27,19 +27,26 @@ const PATCHED_METADATA: [&str; 11] = [
 const MAX_NOTES: usize = 100;
 
 impl Resolver<'_> {
-    /// Adds a note that `action` does not apply `field`, unless an earlier action has one for that field.
-    pub(super) fn note_unapplied(&mut self, action: &str, field: &str) {
-        let error = self.error_at(action, Issue::NotApplied(field.to_owned()).into());
-        let is_same =
+    /// Adds a note that the action at `action_path` does not apply `field`, unless an earlier action has a note for that
+    /// field.
+    pub(super) fn note_unapplied(&mut self, action_path: &str, field: &str) {
+        let error = self.error_at(action_path, Issue::NotApplied(field.to_owned()).into());
+        let is_same_note =
             |note: &Note| matches!(note, Note::FileSkipped(other) if other.problem == error.problem);
-        if self.notes.len() < MAX_NOTES && !self.notes.iter().any(is_same) {
+        if self.notes.len() < MAX_NOTES && !self.notes.iter().any(is_same_note) {
             self.notes.push(Note::FileSkipped(error));
         }
     }
 
     /// Reports the parts of a `create` or `update` body that are not applied. `facts` has the body's typed fields, and
     /// `fields` has the other fields that controllers read, as JSON.
-    pub(super) fn note_unapplied_body(&mut self, action: &str, facts: &Facts, fields: &str, is_update: bool) {
+    pub(super) fn note_unapplied_body(
+        &mut self,
+        action_path: &str,
+        facts: &Facts,
+        fields: &str,
+        is_update: bool,
+    ) {
         let has_status = match facts {
             Facts::Pod(pod) => {
                 let has_details = pod.detail.as_deref().is_some_and(|detail| {
@@ -58,7 +65,7 @@ impl Resolver<'_> {
         };
         let fields: Value = serde_json::from_str(fields).unwrap_or_default();
         if has_status || is_update && has_content(&fields["status"]) {
-            self.note_unapplied(action, "status");
+            self.note_unapplied(action_path, "status");
         }
         let immutable_field = match facts {
             Facts::Namespace(namespace) if !namespace.spec_finalizers.is_empty() => "spec.finalizers",
@@ -67,34 +74,37 @@ impl Resolver<'_> {
             _ => return,
         };
         if is_update {
-            self.note_unapplied(action, immutable_field);
+            self.note_unapplied(action_path, immutable_field);
         }
     }
 
     /// Reports the `status` of an unavailable APIService as not applied. Such a status makes discovery fail only if the
     /// APIService is among the scenario's initial objects.
-    pub(super) fn note_unavailable_api(&mut self, action: &str, draft: &Draft) {
+    pub(super) fn note_unavailable_api(&mut self, action_path: &str, draft: &Draft) {
         if matches!(draft.facts, DraftFacts::UnavailableApiService { .. }) {
-            self.note_unapplied(action, "status");
+            self.note_unapplied(action_path, "status");
         }
     }
 
     /// Reports the keys of a patch's `metadata` that are not applied. Annotations are reported only if a controller
     /// reads one of them.
-    pub(super) fn note_unapplied_metadata(&mut self, action: &str, metadata: &Value) {
+    pub(super) fn note_unapplied_metadata(&mut self, action_path: &str, metadata: &Value) {
         for (key, value) in metadata.as_object().into_iter().flatten() {
             if key != "annotations" {
-                if !PATCHED_METADATA.contains(&key.as_str()) {
-                    self.note_unapplied(action, &format!("metadata.{key}"));
+                if !METADATA_KEYS_WITHOUT_NOTE.contains(&key.as_str()) {
+                    self.note_unapplied(action_path, &format!("metadata.{key}"));
                 }
                 continue;
             }
-            let is_read = |key: &String| {
+            let is_read_by_controller = |key: &String| {
                 annotations_read().any(|known_key| known_key == key)
                     || crate::wire::is_workload_annotation(key)
             };
-            if value.as_object().is_none_or(|keys| keys.keys().any(is_read)) {
-                self.note_unapplied(action, "metadata.annotations");
+            if value
+                .as_object()
+                .is_none_or(|keys| keys.keys().any(is_read_by_controller))
+            {
+                self.note_unapplied(action_path, "metadata.annotations");
             }
         }
     }

@@ -87,18 +87,18 @@ impl Replay {
             return Ok(());
         };
         let simulated: Vec<NodeId> = simulated.queued().collect();
-        let group = |node: &NodeId| unordered_groups.iter().position(|group| group.contains(node));
+        let group_index = |node: &NodeId| unordered_groups.iter().position(|group| group.contains(node));
         let mut remaining: Vec<NodeId> = simulated.clone();
         let mut order = Vec::new();
         for (index, name) in recorded.iter().enumerate() {
-            let expected_group = simulated.get(index).and_then(group);
-            let found = remaining
+            let expected_group = simulated.get(index).and_then(group_index);
+            let position = remaining
                 .iter()
-                .position(|node| self.format_node(*node) == *name && group(node) == expected_group);
-            let Some(found) = found else {
+                .position(|node| self.format_node(*node) == *name && group_index(node) == expected_group);
+            let Some(position) = position else {
                 return check_eq("list", self.queued_items(queue), recorded.to_vec());
             };
-            order.push(remaining.remove(found));
+            order.push(remaining.remove(position));
         }
         if order != simulated && !self.world.gc_mut().reorder(queue, &order) {
             return check_eq("list", self.queued_items(queue), recorded.to_vec());
@@ -149,14 +149,18 @@ impl Replay {
             }
             current.insert(self.uid_symbol(node.identity().uid), rendered);
         }
-        let mut changed = Map::new();
+        let mut changed_nodes = Map::new();
         for (uid, rendered) in &current {
-            if self.graph.get(uid) != Some(rendered) {
-                changed.insert(uid.clone(), rendered.clone());
+            if self.previous_graph.get(uid) != Some(rendered) {
+                changed_nodes.insert(uid.clone(), rendered.clone());
             }
         }
-        for uid in self.graph.keys().filter(|uid| !current.contains_key(*uid)) {
-            changed.insert(uid.clone(), Value::Null);
+        for uid in self
+            .previous_graph
+            .keys()
+            .filter(|uid| !current.contains_key(*uid))
+        {
+            changed_nodes.insert(uid.clone(), Value::Null);
         }
         let mut recorded = step["graph"].as_object().cloned().unwrap_or_default();
         for node in recorded.values_mut() {
@@ -164,8 +168,8 @@ impl Replay {
                 dependents.sort_by_key(Value::to_string);
             }
         }
-        self.graph = current;
-        check_eq("graph", Value::Object(changed), Value::Object(recorded))
+        self.previous_graph = current;
+        check_eq("graph", Value::Object(changed_nodes), Value::Object(recorded))
     }
 
     pub(super) fn compare_absent_owners(&mut self, step: &Value) -> Result<(), String> {
@@ -174,27 +178,28 @@ impl Replay {
         let current: Vec<String> = owners
             .map(|owner| format!("{}#{}", owner.describe(names), self.uid_symbol(owner.uid)))
             .collect();
-        let changed = (current != self.absent_owners).then(|| current.clone());
-        self.absent_owners = current;
+        let changed_owners = (current != self.previous_absent_owners).then(|| current.clone());
+        self.previous_absent_owners = current;
         let recorded = step.get("absentOwnerCache").map(strings);
-        check_eq("absentOwnerCache", changed, recorded)
+        check_eq("absentOwnerCache", changed_owners, recorded)
     }
 
+    /// Compares the final objects, and whether the collector ends quiet, that is, with no work left.
     pub(super) fn compare_end(&mut self, recording: &Value) -> Result<(), String> {
         let gc = self.world.gc();
         let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan];
-        let quiet = gc.graph_changes_len() == 0
+        let is_quiet = gc.graph_changes_len() == 0
             && gc.delayed_items().next().is_none()
             && queues.iter().all(|queue| !gc.can_take(*queue));
         // Ignore a recorded `quiet: true` if the last step still shows a queued item; see docs/recordings.md.
-        let last = recording["steps"].as_array().and_then(|steps| steps.last());
-        let has_queued_item = last.is_some_and(|step| {
+        let last_step = recording["steps"].as_array().and_then(|steps| steps.last());
+        let has_queued_item = last_step.is_some_and(|step| {
             ["attemptToDelete", "attemptToOrphan"]
                 .iter()
                 .any(|queue| step.get(queue).is_some())
         });
         let recorded = recording["quiet"].as_bool().map(|flag| flag && !has_queued_item);
-        check_eq("quiet", Some(quiet), recorded)?;
+        check_eq("quiet", Some(is_quiet), recorded)?;
         let cluster = self.world.cluster();
         let sorted = |mut list: Vec<Value>| {
             list.sort_by_key(|object| {

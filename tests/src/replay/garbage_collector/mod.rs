@@ -26,7 +26,7 @@ pub fn replay_garbage_collector(recording: &Value) -> Result<usize, String> {
     let mut replay = Replay::new(recording)?;
     for (number, step) in steps.iter().enumerate() {
         replay
-            .step(step)
+            .replay_step(step)
             .map_err(|difference| format!("step {number}, {} {}: {difference}", step["do"], step["item"]))?;
     }
     replay.compare_end(recording)?;
@@ -36,17 +36,18 @@ pub fn replay_garbage_collector(recording: &Value) -> Result<usize, String> {
 struct Replay {
     world: World,
     symbols: SymbolTable,
-    /// The rendered graph after the previous step, keyed by UID symbol.
-    graph: BTreeMap<String, Value>,
+    /// The rendered graph after the previous step, keyed by the recording's symbol for each UID, such as `u1`.
+    previous_graph: BTreeMap<String, Value>,
     /// The rendered absent owner cache after the previous step.
-    absent_owners: Vec<String>,
+    previous_absent_owners: Vec<String>,
 }
 
 /// The effects of one step, grouped by type.
 #[derive(Default)]
 struct StepEffects {
     calls: Vec<Call>,
-    watch: Vec<WatchEvent>,
+    watch_events: Vec<WatchEvent>,
+    /// The Kubernetes Events that the collector emitted.
     events: Vec<EventRecord>,
     /// Groups of items that were enqueued together, in an order that upstream does not define.
     unordered_groups: Vec<BTreeSet<NodeId>>,
@@ -84,8 +85,8 @@ impl Replay {
         let mut replay = Replay {
             world,
             symbols: SymbolTable::default(),
-            graph: BTreeMap::new(),
-            absent_owners: Vec::new(),
+            previous_graph: BTreeMap::new(),
+            previous_absent_owners: Vec::new(),
         };
         for name in ["a", "b"] {
             let metadata = json!({ "name": name });
@@ -95,14 +96,14 @@ impl Replay {
         Ok(replay)
     }
 
-    fn step(&mut self, step: &Value) -> Result<(), String> {
+    fn replay_step(&mut self, step: &Value) -> Result<(), String> {
         let effects = match text(&step["do"]) {
             "client" => self.client_request(&step["request"])?,
             "deliver" => self.deliver(step)?,
-            "drop" => self.drop_next(step)?,
+            "drop" => self.drop_next_event(step)?,
             "graph" => self.apply(&Action::Graph)?,
-            "attemptToDelete" => self.attempt(QueueName::AttemptToDelete, step)?,
-            "attemptToOrphan" => self.attempt(QueueName::AttemptToOrphan, step)?,
+            "attemptToDelete" => self.replay_attempt(QueueName::AttemptToDelete, step)?,
+            "attemptToOrphan" => self.replay_attempt(QueueName::AttemptToOrphan, step)?,
             "advance" => {
                 let effects = self.apply(&Action::Advance)?;
                 check_eq("time", milliseconds(self.world.now().0), step["toMs"].clone())?;
@@ -138,7 +139,7 @@ impl Replay {
             match effect {
                 Effect::Call(call) => effects.calls.push(*call),
                 Effect::Written { change, after, .. } => {
-                    effects.watch.push(WatchEvent {
+                    effects.watch_events.push(WatchEvent {
                         change,
                         object: after,
                         at,
@@ -158,8 +159,8 @@ impl Replay {
                     if previous_group != Some((reason, rule)) {
                         effects.unordered_groups.push(BTreeSet::new());
                     }
-                    if let Some(last) = effects.unordered_groups.last_mut() {
-                        last.insert(node);
+                    if let Some(last_group) = effects.unordered_groups.last_mut() {
+                        last_group.insert(node);
                     }
                     current_group = Some((reason, rule));
                 }
@@ -185,13 +186,13 @@ impl Replay {
     fn client_request(&mut self, recorded: &Value) -> Result<StepEffects, String> {
         let mut effects = self.send(recorded)?;
         let call = effects.calls.pop().ok_or("no call")?;
-        let watch = std::mem::take(&mut effects.watch);
+        let watch_events = std::mem::take(&mut effects.watch_events);
         compare_exchange(
             &mut self.symbols,
             self.world.cluster(),
             recorded,
             &call.response,
-            &watch,
+            &watch_events,
         )?;
         Ok(effects)
     }
@@ -207,7 +208,7 @@ impl Replay {
     }
 
     /// Drops the next watch event. Recordings contain only the type of a dropped event.
-    fn drop_next(&mut self, step: &Value) -> Result<StepEffects, String> {
+    fn drop_next_event(&mut self, step: &Value) -> Result<StepEffects, String> {
         let (informer, event) = self.next_event(&step["kind"])?;
         let change = event.map(|event| recorded_event(self.world.cluster(), event)["type"].clone());
         check_eq("event", change.unwrap_or_default(), step["event"].clone())?;
@@ -218,7 +219,7 @@ impl Replay {
     fn next_event(&self, kind: &Value) -> Result<(InformerId, Option<&WatchEvent>), String> {
         let kind_name = text(kind);
         let cluster = self.world.cluster();
-        let (kind, _) = wire::resolve(cluster, None, |names, kind| names.text(kind.kind) == kind_name)
+        let (kind, _) = wire::resolve_kind(cluster, None, |names, kind| names.text(kind.kind) == kind_name)
             .ok_or_else(|| format!("unknown kind {kind_name}"))?;
         let informer = InformerId {
             watcher: Watcher::GarbageCollector,
@@ -234,7 +235,7 @@ impl Replay {
 
     /// Runs one `attemptToDelete` or `attemptToOrphan`, call by call, with the recorded faults and `interrupts` (client
     /// requests between two calls). Dependents are orphaned in the recorded order.
-    fn attempt(&mut self, queue: QueueName, step: &Value) -> Result<StepEffects, String> {
+    fn replay_attempt(&mut self, queue: QueueName, step: &Value) -> Result<StepEffects, String> {
         let worker = WorkerId { queue, number: 0 };
         let head = self.world.gc().head(queue);
         let head = head.map_or(Value::Null, |item| self.format_item(&item).into());
@@ -253,13 +254,13 @@ impl Replay {
             {
                 self.client_request(&interrupt["request"])?;
             }
-            let injected = self.injected_fault(&request, calls.len(), queue, recorded);
+            let injected_error = self.injected_fault(&request, calls.len(), queue, recorded);
             let mut call_effects = self.apply(&Action::Call {
                 worker,
-                answer: injected,
+                answer: injected_error,
             })?;
             calls.append(&mut call_effects.calls);
-            effects.watch.append(&mut call_effects.watch);
+            effects.watch_events.append(&mut call_effects.watch_events);
             effects.events.append(&mut call_effects.events);
             effects
                 .unordered_groups
@@ -267,7 +268,7 @@ impl Replay {
             effects.outcome = call_effects.outcome.or(effects.outcome);
         }
         self.compare_calls(queue, recorded, &calls)?;
-        self.compare_watch(step, &effects.watch)?;
+        self.compare_watch(step, &effects.watch_events)?;
         check_eq("outcome", effects.outcome, step["outcome"].as_str())?;
         Ok(effects)
     }
@@ -305,9 +306,9 @@ impl Replay {
     fn apply_recorded_patch_order(&mut self, worker: WorkerId, step: &Value) -> Result<(), String> {
         let cluster = self.world.cluster().clone();
         let names = &cluster.names;
-        let watch = step["watch"].as_array().map_or(&[][..], Vec::as_slice);
+        let watch_events = step["watch"].as_array().map_or(&[][..], Vec::as_slice);
         let position = |dependent: &Identity| {
-            watch.iter().position(|event| {
+            watch_events.iter().position(|event| {
                 let metadata = &event["metadata"];
                 text(&event["kind"]) == names.text(dependent.kind)
                     && text(&metadata["namespace"]) == names.text(dependent.namespace)

@@ -1,6 +1,6 @@
 //! Replays recordings of how serializing an object changes its template hash.
 
-use super::{check_eq, template_of};
+use super::{check_eq, template_from_json};
 use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::{Form, prepare};
 use serde_json::{Value, json};
@@ -24,7 +24,7 @@ pub fn replay_encoding(recording: &Value) -> Result<usize, String> {
         }
         other => return Err(format!("unknown location {other}")),
     }
-    let template = template_of(&template).map_err(|error| format!("{error:?}"))?;
+    let template = template_from_json(&template).map_err(|error| format!("{error:?}"))?;
     let prepared =
         prepare(&template, Form::Manifest, RECORDED_MINOR).map_err(|error| format!("{error:?}"))?;
     let (before, after) = (prepared.hash(None), prepared.hash_after_encoding(None));

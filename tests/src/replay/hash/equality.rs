@@ -1,6 +1,6 @@
 //! Replays recordings of `EqualIgnoreHash`.
 
-use super::{check_eq, template_of};
+use super::{check_eq, template_from_json};
 use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::analyse::field_changes;
 use kubeloupe_core::hash::{Form, LocalTimeZone, prepare};
@@ -8,7 +8,7 @@ use serde_json::Value;
 
 /// Compares the hashes and the equality of two templates, both as decoded and as stored.
 pub fn replay_equality(recording: &Value) -> Result<usize, String> {
-    let template = |field: &str| template_of(&recording[field]).map_err(|error| format!("{error:?}"));
+    let template = |field: &str| template_from_json(&recording[field]).map_err(|error| format!("{error:?}"));
     let (a, b) = (template("a")?, template("b")?);
     for (field, form) in [("stored", Form::Manifest), ("direct", Form::Decoded)] {
         let prepare =

@@ -19,7 +19,7 @@ pub use revisions::{replay_collision, replay_revision};
 pub(super) use stored::attach_stored_templates;
 pub use stored::replay_stored;
 pub use template::replay_template;
-pub use value::{template_of, value_of};
+pub use value::{template_from_json, value_from_json};
 
 use super::{check_eq, minor_of};
 use serde_json::Value;

@@ -39,20 +39,24 @@ pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
     )?;
     let mut stringified = quantity.clone();
     stringified.cache_string();
-    let after = recording["afterString"]
+    let stringified_state = recording["afterString"]
         .as_str()
         .unwrap_or(string_field(recording, "parsed"));
-    check_eq("after String()", dump_state(&stringified).as_str(), after)?;
+    check_eq(
+        "after String()",
+        dump_state(&stringified).as_str(),
+        stringified_state,
+    )?;
     let stored = parse(&quantity.canonical())?;
     check_eq(
         "stored",
         dump_state(&stored).as_str(),
         string_field(recording, "stored"),
     )?;
-    let restored = recording["restored"]
+    let stored_canonical = recording["restored"]
         .as_str()
         .unwrap_or(string_field(recording, "canonical"));
-    check_eq("restored", stored.canonical().as_str(), restored)?;
+    check_eq("restored", stored.canonical().as_str(), stored_canonical)?;
     check_eq(
         "value",
         quantity.value().to_string().as_str(),

@@ -1,20 +1,20 @@
 //! Replays recordings of ControllerRevision hashes and of name collisions.
 
-use super::{as_i32, check_eq, template_of};
+use super::{as_i32, check_eq, template_from_json};
 use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::{
-    DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, Form, Integers, Prepared,
+    DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, Form, Integers, PreparedTemplate,
     StatefulSetCollision, controller_revision_name, daemon_set_collision, deployment_collision, prepare,
     replica_set_name, revision_data, revision_hash, stateful_set_collision,
 };
 use serde_json::Value;
 
-fn prepared_template(recording: &Value) -> Result<Prepared, String> {
+fn prepared_template(recording: &Value) -> Result<PreparedTemplate, String> {
     let minor = match recording.get("kubernetes") {
         Some(_) => super::minor_of(recording)?,
         None => RECORDED_MINOR,
     };
-    let template = template_of(&recording["rawTemplate"]).map_err(|error| format!("{error:?}"))?;
+    let template = template_from_json(&recording["rawTemplate"]).map_err(|error| format!("{error:?}"))?;
     prepare(&template, Form::Manifest, minor).map_err(|error| format!("{error:?}"))
 }
 
@@ -77,25 +77,25 @@ pub fn replay_collision(recording: &Value) -> Result<usize, String> {
     }
 }
 
-fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, String> {
+fn replay_deployment(recording: &Value, template: &PreparedTemplate) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     // The ReplicaSets that occupy a name. They accumulate from one step to the next.
-    let mut occupied: Vec<(String, ExistingReplicaSet)> = Vec::new();
+    let mut occupants: Vec<(String, ExistingReplicaSet)> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let count_before = as_i32(&step["collisionCountBefore"]);
         let hash = template.hash(count_before).encoded();
         let name = replica_set_name(string_field(recording, "parent"), &hash, true);
         let occupant = match string_field(step, "occupied") {
-            "free" => occupied
+            "free" => occupants
                 .iter()
-                .find(|(occupied, _)| *occupied == name)
+                .find(|(occupied_name, _)| *occupied_name == name)
                 .map(|(_, occupant)| *occupant),
             "ownedSame" => Some(ExistingReplicaSet::OwnAndEqual),
             "notCached" => Some(ExistingReplicaSet::NotCached),
             "foreign" | "ownedOther" => Some(ExistingReplicaSet::Other),
             other => return Err(format!("unknown occupant {other}")),
         };
-        occupied.extend(occupant.map(|occupant| (name.clone(), occupant)));
+        occupants.extend(occupant.map(|occupant| (name.clone(), occupant)));
         let (count_after, error, used_name) =
             match occupant.map(|occupant| deployment_collision(count_before, occupant)) {
                 None | Some(DeploymentCollision::Use) => (count_before, None, Some(name.clone())),
@@ -123,21 +123,21 @@ fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, St
     Ok(steps.len())
 }
 
-fn replay_stateful_set(recording: &Value, template: &Prepared) -> Result<usize, String> {
+fn replay_stateful_set(recording: &Value, template: &PreparedTemplate) -> Result<usize, String> {
     let data = revision_data(template, Integers::Float64);
     let parent = string_field(recording, "parent");
     let mut count = as_i32(&recording["collisionCountBefore"]).unwrap_or(0);
-    let name = |count| controller_revision_name(parent, &revision_hash(&data, Some(count)));
-    let label = revision_hash(&data, Some(count));
+    let revision_name = |count| controller_revision_name(parent, &revision_hash(&data, Some(count)));
+    let hash_label = revision_hash(&data, Some(count));
     check_eq(
         "name before the create",
-        name(count).as_str(),
+        revision_name(count).as_str(),
         string_field(recording, "nameBeforeCreate"),
     )?;
     let mut reused = false;
-    let occupied = recording["occupied"].as_array().ok_or("no occupied names")?;
-    for (index, occupant) in occupied.iter().enumerate() {
-        let tried_name = name(count);
+    let occupants = recording["occupied"].as_array().ok_or("no occupied names")?;
+    for (index, occupant) in occupants.iter().enumerate() {
+        let tried_name = revision_name(count);
         let recorded = recording["occupiedNames"][index].as_str().unwrap_or_default();
         check_eq(&format!("occupied name {index}"), tried_name.as_str(), recorded)?;
         match stateful_set_collision(count, occupant == "same") {
@@ -149,18 +149,22 @@ fn replay_stateful_set(recording: &Value, template: &Prepared) -> Result<usize, 
         }
     }
     check_eq("count", Some(count), as_i32(&recording["collisionCountAfter"]))?;
-    check_eq("result", name(count).as_str(), string_field(recording, "result"))?;
+    check_eq(
+        "result",
+        revision_name(count).as_str(),
+        string_field(recording, "result"),
+    )?;
     if !reused {
         check_eq(
             "label",
-            label.as_str(),
+            hash_label.as_str(),
             string_field(recording, "resultHashLabel"),
         )?;
     }
-    Ok(occupied.len() + 1)
+    Ok(occupants.len() + 1)
 }
 
-fn replay_daemon_set(recording: &Value, template: &Prepared) -> Result<usize, String> {
+fn replay_daemon_set(recording: &Value, template: &PreparedTemplate) -> Result<usize, String> {
     let cached_count = as_i32(&recording["collisionCountCached"]);
     let live_count = as_i32(&recording["collisionCountLive"]);
     let name = format!(

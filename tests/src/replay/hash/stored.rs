@@ -1,6 +1,6 @@
 //! Replays recordings of stored pod templates, and looks them up for the recordings that refer to them.
 
-use super::{check_eq, template_of, value_of};
+use super::{check_eq, template_from_json, value_from_json};
 use crate::replay::hash::RECORDED_MINOR;
 use crate::replay::read_recordings;
 use kubeloupe_core::hash::{Form, prepare};
@@ -12,9 +12,9 @@ use std::path::{Path, PathBuf};
 /// versions have.
 pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     let recorded = &recording["storedTemplate"];
-    let template = template_of(recorded).map_err(|error| format!("{error:?}"))?;
+    let template = template_from_json(recorded).map_err(|error| format!("{error:?}"))?;
     let prepared = prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))?;
-    let mut expected = value_of(recorded);
+    let mut expected = value_from_json(recorded);
     for field in &prepared.unknown {
         remove_field(&mut expected, field);
     }
@@ -60,21 +60,21 @@ pub(in crate::replay) fn attach_stored_templates(recordings: &mut [Value], path:
     if !recordings.iter().any(lacks_template) {
         return Ok(());
     }
-    let bundled = Path::new(env!("CARGO_MANIFEST_DIR")).join("recordings/hash");
-    let folders = [path.parent().unwrap_or(Path::new(".")).to_owned(), bundled];
-    let mut stored = Vec::new();
+    let bundled_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("recordings/hash");
+    let folders = [path.parent().unwrap_or(Path::new(".")).to_owned(), bundled_folder];
+    let mut stored_templates = Vec::new();
     for folder in folders {
         let files = ["stored-templates.jsonl", "stored-templates.jsonl.gz"].map(|name| folder.join(name));
         let found: Vec<PathBuf> = files.into_iter().filter(|file| file.exists()).collect();
         for file in found {
-            stored.extend(read_recordings(&file)?);
+            stored_templates.extend(read_recordings(&file)?);
         }
     }
     for recording in recordings
         .iter_mut()
         .filter(|recording| lacks_template(recording))
     {
-        if let Some(row) = stored.iter().find(|row| row["id"] == recording["id"]) {
+        if let Some(row) = stored_templates.iter().find(|row| row["id"] == recording["id"]) {
             recording["storedTemplate"] = row["storedTemplate"].clone();
         }
     }

@@ -1,54 +1,59 @@
 //! Replays recordings of `ComputeHash`, each for one pod template in one Kubernetes version.
 
-use super::{as_i32, check_eq, minor_of, template_of, value_of};
-use kubeloupe_core::hash::{Form, HashError, Prepared, form_of, prepare};
+use super::{as_i32, check_eq, minor_of, template_from_json, value_from_json};
+use kubeloupe_core::hash::{Form, HashError, PreparedTemplate, form_of, prepare};
 use serde_json::Value;
 
 /// Compares a template's stored form, the go-spew output that is hashed, and the hashes. Returns the number of
 /// comparisons, or the first difference.
 pub fn replay_template(recording: &Value) -> Result<usize, String> {
     let minor = minor_of(recording)?;
-    let mut compared = 0;
+    let mut comparisons = 0;
     if let Some(raw) = recording.get("rawTemplate") {
-        let template = template_of(raw).map_err(|error| format!("{error:?}"))?;
+        let template = template_from_json(raw).map_err(|error| format!("{error:?}"))?;
         let prepared = prepare(&template, Form::Manifest, minor);
         if recording["decodes"] == false {
             return compare_decode_error(prepared, recording);
         }
         let prepared = prepared.map_err(|error| format!("decoding failed: {error:?}"))?;
-        let mut unknown = prepared.unknown.clone();
-        unknown.sort();
+        let mut unknown_fields = prepared.unknown.clone();
+        unknown_fields.sort();
         let mut recorded = strings(&recording["unknownFields"]);
         recorded.sort();
         let relative_to_template =
             |field: &String| field.strip_prefix("spec.template.").unwrap_or(field).to_owned();
         check_eq(
             "unknown fields",
-            unknown,
+            unknown_fields,
             recorded.iter().map(relative_to_template).collect(),
         )?;
         check_eq(
             "stored template",
             prepared.encoded(),
-            value_of(&recording["storedTemplate"]),
+            value_from_json(&recording["storedTemplate"]),
         )?;
-        compared += 2 + compare_hashes(&prepared, recording)?;
+        comparisons += 2 + compare_hashes(&prepared, recording)?;
     }
     if recording["environmentDependent"] == true && recording.get("rawTemplate").is_some() {
         // Skip the stored template, whose JSON cannot distinguish a pointer to the zero time from nil (SP-12).
-        return Ok(compared);
+        return Ok(comparisons);
     }
     // The stored template must give the same hashes without being defaulted again.
-    let stored = template_of(&recording["storedTemplate"]).map_err(|error| format!("stored: {error:?}"))?;
+    let stored =
+        template_from_json(&recording["storedTemplate"]).map_err(|error| format!("stored: {error:?}"))?;
     let prepared = prepare(&stored, Form::Stored, minor).map_err(|error| format!("stored: {error:?}"))?;
-    compared += compare_hashes(&prepared, recording).map_err(|difference| format!("stored: {difference}"))?;
+    comparisons +=
+        compare_hashes(&prepared, recording).map_err(|difference| format!("stored: {difference}"))?;
     if recording.get("rawTemplate").is_some() {
         check_eq("form of the stored template", form_of(&stored), Form::Stored)?;
     }
-    Ok(compared)
+    Ok(comparisons)
 }
 
-fn compare_decode_error(prepared: Result<Prepared, HashError>, recording: &Value) -> Result<usize, String> {
+fn compare_decode_error(
+    prepared: Result<PreparedTemplate, HashError>,
+    recording: &Value,
+) -> Result<usize, String> {
     let field = match prepared {
         Err(
             HashError::WrongType { field, .. }
@@ -67,18 +72,18 @@ fn compare_decode_error(prepared: Result<Prepared, HashError>, recording: &Value
     let error = recording["decodeError"].as_str().unwrap_or_default();
     // Check that the recorded error names the field, except for errors from types with their own `UnmarshalJSON`, which
     // never name it.
-    let last = field.rsplit(['.', '[']).next().unwrap_or_default();
+    let last_segment = field.rsplit(['.', '[']).next().unwrap_or_default();
     if error.contains("Go struct field")
-        && last.parse::<u32>().is_err()
-        && !last.ends_with(']')
-        && !error.contains(last)
+        && last_segment.parse::<u32>().is_err()
+        && !last_segment.ends_with(']')
+        && !error.contains(last_segment)
     {
         return Err(format!("the error {error} does not mention {field}"));
     }
     Ok(1)
 }
 
-fn compare_hashes(prepared: &Prepared, recording: &Value) -> Result<usize, String> {
+fn compare_hashes(prepared: &PreparedTemplate, recording: &Value) -> Result<usize, String> {
     let dump = prepared.dump();
     if let Some(recorded) = recording["dump"].as_str()
         && dump != recorded

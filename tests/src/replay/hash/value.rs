@@ -4,7 +4,7 @@ use kubeloupe_core::hash::{HashError, Template, Value};
 use kubeloupe_formats::template::go_float;
 
 /// Converts a JSON value to a [`Value`].
-pub fn value_of(value: &serde_json::Value) -> Value {
+pub fn value_from_json(value: &serde_json::Value) -> Value {
     match value {
         serde_json::Value::Null => Value::Null,
         serde_json::Value::Bool(value) => Value::Bool(*value),
@@ -14,17 +14,17 @@ pub fn value_of(value: &serde_json::Value) -> Value {
             None => Value::Number(go_float(number.as_f64().unwrap_or_default()).into()),
         },
         serde_json::Value::String(text) => Value::text(text),
-        serde_json::Value::Array(elements) => Value::List(elements.iter().map(value_of).collect()),
+        serde_json::Value::Array(elements) => Value::List(elements.iter().map(value_from_json).collect()),
         serde_json::Value::Object(fields) => {
             let fields = fields
                 .iter()
-                .map(|(name, value)| (name.as_str().into(), value_of(value)));
+                .map(|(name, value)| (name.as_str().into(), value_from_json(value)));
             Value::from(fields.collect::<Vec<_>>())
         }
     }
 }
 
 /// Converts a recorded pod template to a [`Template`].
-pub fn template_of(value: &serde_json::Value) -> Result<Template, HashError> {
-    Template::new(value_of(value))
+pub fn template_from_json(value: &serde_json::Value) -> Result<Template, HashError> {
+    Template::new(value_from_json(value))
 }

@@ -6,7 +6,7 @@ use kubeloupe_core::apiserver::{ApiServer, Cluster, Patch, Reason, Request, Resp
 use kubeloupe_core::nodes::NodeClient;
 use kubeloupe_core::object::{Facts, Name, Names, Object, PodCondition, Taint, Time, format_api_time};
 use kubeloupe_core::sim::{Actor, Effects};
-use serde_json::{Map as Json, Value, json};
+use serde_json::{Map, Value, json};
 
 /// The Unix time that corresponds to virtual time 0 in the recordings.
 const EPOCH_S: i64 = 1_767_225_600;
@@ -57,7 +57,7 @@ impl ModelCluster {
 }
 
 impl NodeClient for Client<'_> {
-    fn ask(&mut self, request: Request, cached: bool, fx: &mut Effects) -> Response {
+    fn ask(&mut self, request: Request, allow_cached: bool, fx: &mut Effects) -> Response {
         let names = &self.cluster.names;
         let target = request.target;
         let resource = names.text(self.cluster.kinds.get(target.kind).resource);
@@ -77,13 +77,13 @@ impl NodeClient for Client<'_> {
         if is_status {
             call["sub"] = json!("status");
         }
-        if cached {
+        if allow_cached {
             call["cached"] = json!(true);
         }
         if let Verb::Patch(patch) = &request.verb {
             call["body"] = patch_body(names, patch, self.api.get(&target.key()).map(|stored| &**stored));
         }
-        let fault = self.faults.iter_mut().position(|fault| {
+        let fault_index = self.faults.iter_mut().position(|fault| {
             let matches = fault.verb == verb
                 && fault.resource == resource
                 && (fault.subresource == "status") == is_status
@@ -94,7 +94,7 @@ impl NodeClient for Client<'_> {
             }
             matches
         });
-        let response = match fault {
+        let response = match fault_index {
             Some(index) => {
                 let reason = self.faults[index].reason;
                 self.faults[index].times -= 1;
@@ -125,7 +125,7 @@ fn resource_of(call: &Value) -> &str {
 
 /// Renders the body of a patch.
 fn patch_body(names: &Names, patch: &Patch, stored: Option<&Object>) -> Value {
-    let (mut body, mut meta) = (Json::new(), Json::new());
+    let (mut body, mut meta) = (Map::new(), Map::new());
     if let Some(uid) = patch.uid {
         meta.insert("uid".to_owned(), json!(names.text(uid)));
     }
@@ -176,10 +176,10 @@ fn conditions_body(names: &Names, condition: &PodCondition, stored: Option<&Obje
         _ => None,
     };
     let mut body = condition_body(names, condition);
-    let kinds: Vec<Name> = stored.map_or(Vec::new(), |stored| {
+    let condition_types: Vec<Name> = stored.map_or(Vec::new(), |stored| {
         stored.conditions.iter().map(|condition| condition.kind).collect()
     });
-    if kinds.is_empty() {
+    if condition_types.is_empty() {
         return json!({ "conditions": [body] });
     }
     if let Some(old) = stored.and_then(|stored| stored.condition(condition.kind)) {
@@ -191,10 +191,10 @@ fn conditions_body(names: &Names, condition: &PodCondition, stored: Option<&Obje
             });
         }
     }
-    let new_kind = (!kinds.contains(&condition.kind)).then_some(condition.kind);
-    let order: Vec<Value> = kinds
+    let new_type = (!condition_types.contains(&condition.kind)).then_some(condition.kind);
+    let order: Vec<Value> = condition_types
         .into_iter()
-        .chain(new_kind)
+        .chain(new_type)
         .map(|kind| json!({ "type": names.text(kind) }))
         .collect();
     json!({ "$setElementOrder/conditions": order, "conditions": [body] })

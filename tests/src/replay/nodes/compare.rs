@@ -65,14 +65,16 @@ pub(super) fn check_limiter(
         return Err(format!("qps: simulated {}, recorded {qps}", limiter.qps()));
     }
     if let Limiter::Bucket { bucket, .. } = limiter {
-        let (tokens, last) = bucket.last_taken();
+        let (tokens, last_taken_at) = bucket.last_taken();
         check_tokens(tokens, &recorded["tokens"])?;
         let recorded_last = match &recorded["last"] {
             Value::Null => None,
             last => Some(parse_time(last)?),
         };
-        if last != recorded_last {
-            return Err(format!("last: simulated {last:?}, recorded {recorded_last:?}"));
+        if last_taken_at != recorded_last {
+            return Err(format!(
+                "last: simulated {last_taken_at:?}, recorded {recorded_last:?}"
+            ));
         }
     }
     Ok(())

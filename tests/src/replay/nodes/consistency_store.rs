@@ -1,4 +1,5 @@
-//! Replays recordings of the consistency store (CB-3, CB-4).
+//! Replays recordings of the consistency store, which tells a controller whether its caches have caught up with its
+//! own writes (CB-3, CB-4).
 
 use super::compare::{check_eq, text};
 use kubeloupe_core::nodes::{ConsistencyStore, Owner};
@@ -9,12 +10,12 @@ use serde_json::{Map, Value, json};
 pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
     let mut names = Names::default();
     let mut store = ConsistencyStore::default();
-    let mut last_sync: Vec<(Name, String)> = Vec::new();
+    let mut last_sync_versions: Vec<(Name, String)> = Vec::new();
     for entry in recording["stores"].as_array().into_iter().flatten() {
-        last_sync.push((names.intern(text(entry, "store")?), String::new()));
+        last_sync_versions.push((names.intern(text(entry, "store")?), String::new()));
     }
     let steps = recording["steps"].as_array().ok_or("no steps")?;
-    for (number, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         let mut intern_field = |field: &str| names.intern(step[field].as_str().unwrap_or_default());
         let (uid, resource) = (intern_field("uid"), intern_field("resource"));
         let (namespace, owner_name) = step["owner"]
@@ -32,7 +33,7 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
             "clear" => store.clear(owner, uid),
             "ensureReady" => {
                 let synced_version = |resource: Name| {
-                    let found = last_sync
+                    let found = last_sync_versions
                         .iter()
                         .find(|(store_resource, _)| *store_resource == resource);
                     found.map(|(_, version)| version.clone())
@@ -40,7 +41,7 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
                 ready = json!(store.ensure_ready(owner, synced_version));
             }
             "lastSync" => {
-                for (store_resource, synced_version) in &mut last_sync {
+                for (store_resource, synced_version) in &mut last_sync_versions {
                     if resource == Name::EMPTY || *store_resource == resource {
                         *synced_version = version.to_owned();
                     }
@@ -48,7 +49,7 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
             }
             other => return Err(format!("unknown operation {other}")),
         }
-        let with_context = |difference: String| format!("step {number}, {}: {difference}", step["op"]);
+        let with_context = |difference: String| format!("step {index}, {}: {difference}", step["op"]);
         check_eq("ready", &ready, &step["ready"]).map_err(with_context)?;
         let format_owner =
             |owner: Owner| format!("{}/{}", names.text(owner.namespace), names.text(owner.name));

@@ -13,14 +13,16 @@ use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+/// The node lifecycle controller under test, with its cluster and the progress of the replay.
 pub(super) struct Replay<'r> {
     pub(super) model: ModelCluster,
     pub(super) controller: NodeLifecycle,
     pub(super) config: Config,
     /// The recorded runs that have not been compared yet.
-    runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
+    recorded_runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
     pub(super) expected: ExpectedOutputs,
     pub(super) frozen: FrozenCaches,
+    /// The lease watch events that have not reached the cache yet.
     pub(super) lease_events: VecDeque<(Change, Arc<Object>)>,
     /// The lease cache was cleared, and is relisted at its next sync.
     pub(super) leases_need_relist: bool,
@@ -35,8 +37,10 @@ pub(super) struct Replay<'r> {
     expect_steps_only: bool,
 }
 
+/// The `config` field of a recording.
 pub(super) struct Config {
     flags: NodeFlags,
+    /// The behaviors that depend on the Kubernetes version or on a feature gate.
     switches: NodeSwitches,
     zone_order: ZoneOrder,
     /// The order in which a pass evaluates nodes: `name`, `reverse` or `shuffle`.
@@ -73,13 +77,13 @@ enum ScheduleEntry {
 pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let config = Config::read(&recording["config"])?;
-    let runs: Vec<&Value> = steps.iter().filter(|step| step["run"].is_string()).collect();
+    let recorded_runs: Vec<&Value> = steps.iter().filter(|step| step["run"].is_string()).collect();
     let mut replay = Replay {
         model: ModelCluster::new(),
-        controller: config.controller(),
+        controller: config.new_controller(),
         expected: ExpectedOutputs::default(),
         config,
-        runs: runs.into_iter().peekable(),
+        recorded_runs: recorded_runs.into_iter().peekable(),
         frozen: FrozenCaches::default(),
         lease_events: VecDeque::new(),
         leases_need_relist: false,
@@ -103,9 +107,9 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
                 replay.settle()?;
             }
             ScheduleEntry::Tick => {
-                let before = replay.model.api.last_version();
+                let version_before = replay.model.api.last_version();
                 replay.run_taint_tick()?;
-                if replay.model.api.last_version() != before {
+                if replay.model.api.last_version() != version_before {
                     replay.settle()?;
                 }
             }
@@ -115,7 +119,7 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
             break;
         }
     }
-    match replay.runs.next() {
+    match replay.recorded_runs.next() {
         Some(run) => Err(format!("recorded but not simulated: {run}")),
         None => Ok(replay.compared_runs),
     }
@@ -128,10 +132,10 @@ fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, ScheduleEnt
     let mut from = 0;
     while from < steps.len() {
         let time = &steps[from]["t"];
-        let same_instant = |step: &Value| step["in"].is_string() && step["t"] == *time;
+        let is_simultaneous_input = |step: &Value| step["in"].is_string() && step["t"] == *time;
         let mut to = from + 1;
         if steps[from]["in"].is_string() {
-            while to < steps.len() && same_instant(&steps[to]) {
+            while to < steps.len() && is_simultaneous_input(&steps[to]) {
                 to += 1;
             }
             schedule.push((parse_micros(time)?, ScheduleEntry::Inputs(from, to)));
@@ -150,7 +154,7 @@ fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, ScheduleEnt
             if interval <= Time::START {
                 return Ok(Vec::new());
             }
-            let times = (0..).map(|number| Time(first.0 + number * interval.0));
+            let times = (0..).map(|index| Time(first.0 + index * interval.0));
             Ok(times.take_while(|time| *time <= until).collect())
         };
     let ticks = read_times("tickTimes", "tickFirst", "tickEvery")?;
@@ -163,9 +167,9 @@ fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, ScheduleEnt
 
 impl Config {
     fn read(config: &Value) -> Result<Self, String> {
-        let period =
+        let duration_field =
             |field: &str| -> Result<Duration, String> { Ok(parse_micros(&config[field])? - Time::START) };
-        let rate = |field: &str| Rate::new(config[field].as_f64().unwrap_or(f64::NAN) as f32);
+        let rate_field = |field: &str| Rate::new(config[field].as_f64().unwrap_or(f64::NAN) as f32);
         let threshold = config["largeClusterSizeThreshold"]
             .as_i64()
             .ok_or("no threshold")?;
@@ -174,13 +178,13 @@ impl Config {
         Ok(Config {
             flags: NodeFlags {
                 monitor_period: Duration::from_secs(5),
-                monitor_grace_period: period("nodeMonitorGracePeriod")?,
-                startup_grace_period: period("nodeStartupGracePeriod")?,
-                eviction_rate: rate("nodeEvictionRate"),
-                secondary_eviction_rate: rate("secondaryNodeEvictionRate"),
+                monitor_grace_period: duration_field("nodeMonitorGracePeriod")?,
+                startup_grace_period: duration_field("nodeStartupGracePeriod")?,
+                eviction_rate: rate_field("nodeEvictionRate"),
+                secondary_eviction_rate: rate_field("secondaryNodeEvictionRate"),
                 large_cluster_size_threshold: i32::try_from(threshold)
                     .map_err(|_| "the threshold does not fit in an i32")?,
-                unhealthy_zone_threshold: rate("unhealthyZoneThreshold"),
+                unhealthy_zone_threshold: rate_field("unhealthyZoneThreshold"),
             },
             switches: NodeSwitches {
                 lease_circuit_breaker: config["breaker"] == true,
@@ -193,7 +197,7 @@ impl Config {
                 _ => ZoneOrder::AbsentFirst,
             },
             node_order: config["nodeOrder"].as_str().unwrap_or("name").to_owned(),
-            time_per_node: period("evalStep")?,
+            time_per_node: duration_field("evalStep")?,
             ticks_in_pass: ticks
                 .map(|tick| (to_index(&tick[0]), to_index(&tick[1])))
                 .collect(),
@@ -202,7 +206,7 @@ impl Config {
         })
     }
 
-    pub(super) fn controller(&self) -> NodeLifecycle {
+    pub(super) fn new_controller(&self) -> NodeLifecycle {
         NodeLifecycle::new(self.flags, self.switches, self.zone_order).strict()
     }
 }
@@ -211,22 +215,23 @@ impl Replay<'_> {
     /// Syncs the caches and processes the work queues until both queues are empty.
     fn settle(&mut self) -> Result<(), String> {
         loop {
-            self.sync();
+            self.sync_caches();
             self.controller.sort_node_queue(&self.model.cluster.names);
-            let (nodes, pods) = (self.controller.node_queue().len(), self.controller.pods_waiting());
-            if nodes + pods == 0 {
+            let (node_count, pod_count) =
+                (self.controller.node_queue().len(), self.controller.pods_waiting());
+            if node_count + pod_count == 0 {
                 return Ok(());
             }
-            for _ in 0..nodes {
+            for _ in 0..node_count {
                 self.process_node()?;
             }
-            for _ in 0..pods {
+            for _ in 0..pod_count {
                 self.process_pod()?;
             }
         }
     }
 
-    pub(super) fn sync(&mut self) {
+    pub(super) fn sync_caches(&mut self) {
         let controller = &mut self.controller;
         if !self.frozen.nodes {
             self.model
@@ -243,7 +248,10 @@ impl Replay<'_> {
 
     fn process_node(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let Some((node, succeeded)) = self.model.run(|cx| self.controller.work_on_next_node(cx)) else {
+        let Some((node, succeeded)) = self
+            .model
+            .with_node_context(|cx| self.controller.work_on_next_node(cx))
+        else {
             return Ok(());
         };
         let mut run = json!({ "run": "node", "node": self.model.cluster.names.text(node) });
@@ -256,12 +264,15 @@ impl Replay<'_> {
 
     fn process_pod(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let Some(pod) = self.model.run(|cx| self.controller.work_on_next_pod(cx)) else {
+        let Some(pod) = self
+            .model
+            .with_node_context(|cx| self.controller.work_on_next_pod(cx))
+        else {
             return Ok(());
         };
         let names = &self.model.cluster.names;
-        let text = format!("{}/{}", names.text(pod.namespace), names.text(pod.name));
-        let mut run = json!({ "run": "pod", "pod": text });
+        let pod_key = format!("{}/{}", names.text(pod.namespace), names.text(pod.name));
+        let mut run = json!({ "run": "pod", "pod": pod_key });
         let failures = self.controller.pod_failures(pod);
         if failures > 0 {
             run["requeues"] = json!(failures);
@@ -271,10 +282,10 @@ impl Replay<'_> {
 
     fn run_taint_tick(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        self.model.run(|cx| self.controller.taint_tick(cx));
+        self.model.with_node_context(|cx| self.controller.taint_tick(cx));
         // Only ticks with an effect are recorded. The comparison fails if an unrecorded tick had one.
         let is_recorded = self
-            .runs
+            .recorded_runs
             .peek()
             .is_some_and(|run| run["run"] == "tick" && run["t"] == render_time(start));
         self.compare_run(json!({ "run": "tick" }), start, is_recorded)
@@ -284,9 +295,13 @@ impl Replay<'_> {
         let start = self.model.now;
         let order = self.next_pass_order();
         self.model
-            .run(|cx| self.controller.begin_pass(cx, order.as_deref()));
+            .with_node_context(|cx| self.controller.begin_pass(cx, order.as_deref()));
         let mut index = 0;
-        while !self.crashed() && self.model.run(|cx| self.controller.evaluate_next(cx)) {
+        while !self.crashed()
+            && self
+                .model
+                .with_node_context(|cx| self.controller.evaluate_next(cx))
+        {
             if self.crashed() {
                 break;
             }
@@ -295,17 +310,20 @@ impl Replay<'_> {
                 let controller = &mut self.controller;
                 self.model
                     .sync_nodes(|cluster, change, _, node| controller.observe_node(cluster, change, node));
-                self.model.run(|cx| self.controller.taint_tick(cx));
+                self.model.with_node_context(|cx| self.controller.taint_tick(cx));
             }
             index += 1;
         }
         let mut run = json!({ "run": "pass" });
         if !self.crashed() {
-            self.model.run(|cx| self.controller.end_pass(cx));
+            self.model.with_node_context(|cx| self.controller.end_pass(cx));
         }
         self.pass_index += 1;
         if self.crashed() {
-            let recorded_panic = self.runs.peek().map_or(Value::Null, |run| run["panic"].clone());
+            let recorded_panic = self
+                .recorded_runs
+                .peek()
+                .map_or(Value::Null, |run| run["panic"].clone());
             if recorded_panic.is_null() {
                 return Err(format!("pass at {start}: {:?}", self.controller.crash()));
             }
@@ -339,7 +357,7 @@ impl Replay<'_> {
         match self.config.node_order.as_str() {
             "reverse" => Some(self.controller.node_names().iter().rev().copied().collect()),
             "shuffle" => {
-                let run = self.runs.peek()?;
+                let run = self.recorded_runs.peek()?;
                 let order = run["order"].as_array()?;
                 let names = &self.model.cluster.names;
                 Some(
@@ -363,7 +381,7 @@ impl Replay<'_> {
         let context = format!("{} at {start}", run["run"]);
         let recorded = if is_recorded {
             self.compared_runs += 1;
-            self.runs.next().unwrap_or(&Value::Null)
+            self.recorded_runs.next().unwrap_or(&Value::Null)
         } else {
             &Value::Null
         };

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 impl Replay<'_> {
     /// Compares the fields of an `expect` step. Calls and Events are counted from the previous `expect`.
     pub(super) fn check_expect_step(&mut self, expect: &Value) -> Result<(), String> {
-        let calls = count_occurrences(std::mem::take(&mut self.model.calls).iter().map(|call| {
+        let call_counts = count_occurrences(std::mem::take(&mut self.model.calls).iter().map(|call| {
             let string_field = |field: &str| call[field].as_str().unwrap_or_default();
             let separator = if string_field("sub").is_empty() { "" } else { "/" };
             format!(
@@ -22,26 +22,27 @@ impl Replay<'_> {
                 string_field("sub")
             )
         }));
-        let events = count_occurrences(
-            self.model
-                .fx
-                .take()
-                .into_iter()
-                .filter_map(|effect| match effect {
-                    Effect::EventRecorded(record) => Some(event_reason_name(record.reason).to_owned()),
-                    _ => None,
-                }),
-        );
+        let event_counts =
+            count_occurrences(
+                self.model
+                    .effects
+                    .take()
+                    .into_iter()
+                    .filter_map(|effect| match effect {
+                        Effect::EventRecorded(record) => Some(event_reason_name(record.reason).to_owned()),
+                        _ => None,
+                    }),
+            );
         for (field, expected) in expect.as_object().into_iter().flatten() {
             let simulated = match field.as_str() {
                 "in" | "t" => continue,
                 "calls" => {
                     let expected_calls = expected.as_object().into_iter().flatten();
-                    let simulated =
-                        expected_calls.map(|(call, _)| (call.clone(), json!(calls.get(call).unwrap_or(&0))));
+                    let simulated = expected_calls
+                        .map(|(call, _)| (call.clone(), json!(call_counts.get(call).unwrap_or(&0))));
                     Value::Object(simulated.collect())
                 }
-                "events" => json!(events),
+                "events" => json!(event_counts),
                 "ready" | "taints" | "conditions" => self.node_values(field, expected),
                 _ => self.zone_values(field),
             };

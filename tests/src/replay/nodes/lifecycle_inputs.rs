@@ -12,31 +12,31 @@ use serde_json::Value;
 use std::sync::Arc;
 
 impl Replay<'_> {
-    pub(super) fn apply_input(&mut self, step: &Value) -> Result<(), String> {
-        match text(&step["in"], "in")? {
+    pub(super) fn apply_input(&mut self, input: &Value) -> Result<(), String> {
+        match text(&input["in"], "in")? {
             "node-add" => {
-                for node in step["add"].as_array().into_iter().flatten() {
+                for node in input["add"].as_array().into_iter().flatten() {
                     self.add_node(node)?;
                 }
             }
             "node-delete" => {
-                for name in node_names(step) {
+                for name in node_names(input) {
                     let key = self.node_key(name);
                     self.model.remove(key);
                 }
             }
             "labels" => {
-                let labels = self.parse_labels(&step["labels"]);
-                let (key, now) = (self.node_key(text(&step["node"], "node")?), self.model.now);
+                let labels = self.parse_labels(&input["labels"]);
+                let (key, now) = (self.node_key(text(&input["node"], "node")?), self.model.now);
                 self.model
-                    .put(key, Name::EMPTY, now, |node| node.meta.labels = labels);
+                    .create_or_update(key, Name::EMPTY, now, |node| node.meta.labels = labels);
             }
             "unschedulable" => {
-                let value = step["value"] == true;
-                self.change_node(text(&step["node"], "node")?, |facts| facts.unschedulable = value);
+                let value = input["value"] == true;
+                self.change_node(text(&input["node"], "node")?, |facts| facts.unschedulable = value);
             }
             "taints" => {
-                let taints: Vec<_> = step["taints"]
+                let taints: Vec<_> = input["taints"]
                     .as_array()
                     .into_iter()
                     .flatten()
@@ -52,62 +52,62 @@ impl Replay<'_> {
                     .iter()
                     .map(|(taint, time_added)| parse_taint(&mut self.model, taint, *time_added))
                     .collect();
-                self.change_node(text(&step["node"], "node")?, |facts| facts.taints = taints);
+                self.change_node(text(&input["node"], "node")?, |facts| facts.taints = taints);
             }
             "heartbeat" => {
-                let ready = ConditionStatus::parse(step["ready"].as_str().unwrap_or("True"));
-                for name in node_names(step) {
+                let ready = ConditionStatus::parse(input["ready"].as_str().unwrap_or("True"));
+                for name in node_names(input) {
                     self.heartbeat(name, ready);
                 }
             }
             "conditions" => {
-                let conditions = self.parse_conditions(&step["cond"])?;
-                self.change_node(text(&step["node"], "node")?, |facts| {
+                let conditions = self.parse_conditions(&input["cond"])?;
+                self.change_node(text(&input["node"], "node")?, |facts| {
                     facts.conditions = conditions
                 });
             }
             "renew" => {
                 let now = self.model.now;
-                for name in node_names(step) {
+                for name in node_names(input) {
                     self.write_lease(name, |_| Some(now));
                 }
             }
             "lease-touch" => {
-                let clear = step["clearRenewTime"] == true;
-                for name in node_names(step) {
+                let clear = input["clearRenewTime"] == true;
+                for name in node_names(input) {
                     self.write_lease(name, |renew_time| renew_time.filter(|_| !clear));
                 }
             }
             "lease-delete" => {
-                for name in node_names(step) {
+                for name in node_names(input) {
                     let name = self.model.intern(name);
                     let key = self.model.lease_key(name);
                     self.model.remove(key);
                     self.collect_lease_events();
                 }
             }
-            "pod-add" => self.add_pod(step)?,
+            "pod-add" => self.add_pod(input)?,
             "pod-bind" => {
-                let node = self.model.intern(text(&step["node"], "node")?);
-                self.change_pod(step, |facts| facts.node = node)?;
+                let node = self.model.intern(text(&input["node"], "node")?);
+                self.change_pod(input, |facts| facts.node = node)?;
             }
             "pod-ready" => {
-                let ready = self.ready_condition(&step["ready"]);
-                self.change_pod(step, |facts| {
+                let ready = self.ready_condition(&input["ready"]);
+                self.change_pod(input, |facts| {
                     Arc::make_mut(facts.detail.get_or_insert_default()).conditions = ready;
                 })?;
             }
             "pod-delete" => {
-                let key = self.pod_key(step)?;
+                let key = self.pod_key(input)?;
                 self.model.remove(key);
             }
             "pod-requeue" => {
-                let pod = self.model.parse_pod_id(text(&step["pod"], "pod")?);
+                let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
                 self.controller.requeue_pod(pod);
             }
             "freeze" | "thaw" => {
-                let frozen = step["in"] == "freeze";
-                match text(&step["res"], "res")? {
+                let frozen = input["in"] == "freeze";
+                match text(&input["res"], "res")? {
                     "nodes" => self.frozen.nodes = frozen,
                     "leases" => self.frozen.leases = frozen,
                     "pods" => self.frozen.pods = frozen,
@@ -115,27 +115,27 @@ impl Replay<'_> {
                 }
             }
             "deliver" => {
-                let count = step["count"]
+                let count = input["count"]
                     .as_u64()
                     .and_then(|count| usize::try_from(count).ok());
                 self.sync_leases(count.unwrap_or(1));
             }
-            "last-sync" => self.model.caches.last_sync_version = text(&step["rv"], "rv")?.to_owned(),
-            "last-sync-empty" => self.last_sync_empty = step["value"] == true,
-            "fail" => self.model.add_fault(step)?,
+            "last-sync" => self.model.caches.last_sync_version = text(&input["rv"], "rv")?.to_owned(),
+            "last-sync-empty" => self.last_sync_empty = input["value"] == true,
+            "fail" => self.model.add_fault(input)?,
             "pod-list-fail" | "node-lister-fail" => {
-                let node = self.model.intern(text(&step["node"], "node")?);
-                let times = step["times"].as_u64().unwrap_or(1);
+                let node = self.model.intern(text(&input["node"], "node")?);
+                let times = input["times"].as_u64().unwrap_or(1);
                 let caches = &mut self.model.caches;
-                let list = if step["in"] == "pod-list-fail" {
+                let faults = if input["in"] == "pod-list-fail" {
                     &mut caches.pod_list_faults
                 } else {
                     &mut caches.node_read_faults
                 };
-                list.push((node, times));
+                faults.push((node, times));
             }
             "restart" => self.restart(),
-            "expect" => self.check_expect_step(step)?,
+            "expect" => self.check_expect_step(input)?,
             other => return Err(format!("unknown input {other}")),
         }
         self.model.caches.last_sync_reads_empty = self.last_sync_empty;
@@ -144,7 +144,7 @@ impl Replay<'_> {
     }
 
     fn restart(&mut self) {
-        self.controller = self.config.controller();
+        self.controller = self.config.new_controller();
         self.expected.record_restart();
         let caches = &mut self.model.caches;
         caches.nodes.clear();
@@ -184,7 +184,7 @@ impl Replay<'_> {
             self.model.intern(&format!("uid-lease-{name}")),
         );
         let (key, now) = (self.model.lease_key(name), self.model.now);
-        self.model.put(key, uid, now, |lease| {
+        self.model.create_or_update(key, uid, now, |lease| {
             let renew_time = match lease.facts {
                 Facts::Lease(facts) => facts.renew_time,
                 _ => None,
@@ -229,9 +229,9 @@ impl Replay<'_> {
             ..NodeFacts::default()
         };
         // `std` abbreviates a kubelet's four standard conditions as `[Ready status, time]`.
-        if let Some(standard) = node["std"].as_array() {
-            let status = ConditionStatus::parse(standard[0].as_str().unwrap_or_default());
-            let time = parse_micros(&standard[1])?;
+        if let Some(standard_conditions) = node["std"].as_array() {
+            let status = ConditionStatus::parse(standard_conditions[0].as_str().unwrap_or_default());
+            let time = parse_micros(&standard_conditions[1])?;
             facts.conditions = self.kubelet_conditions(status, time, |_, _| time);
         } else if node["cond"].is_array() {
             facts.conditions = self.parse_conditions(&node["cond"])?;
@@ -253,20 +253,20 @@ impl Replay<'_> {
             .map(|(taint, time_added)| parse_taint(&mut self.model, taint, *time_added))
             .collect();
         let key = self.node_key(name);
-        self.model.put(key, uid, created_at, |node| {
+        self.model.create_or_update(key, uid, created_at, |node| {
             node.meta.labels = labels;
             node.facts = Facts::Node(Arc::new(facts));
         });
         Ok(())
     }
 
-    /// Returns the four conditions that a kubelet reports. `transition` gives the `lastTransitionTime` for a type and
-    /// status.
+    /// Returns the four conditions that a kubelet reports. `transition_time` returns the `lastTransitionTime` for a type
+    /// and status.
     fn kubelet_conditions(
         &mut self,
         ready: ConditionStatus,
         heartbeat_time: Time,
-        transition: impl Fn(Name, ConditionStatus) -> Time,
+        transition_time: impl Fn(Name, ConditionStatus) -> Time,
     ) -> List<NodeCondition> {
         let reason = match ready {
             ConditionStatus::True => "KubeletReady",
@@ -289,7 +289,7 @@ impl Replay<'_> {
                 status,
                 reason: self.model.intern(reason),
                 last_heartbeat: Some(heartbeat_time.as_stored()),
-                last_transition: Some(transition(kind, status)),
+                last_transition: Some(transition_time(kind, status)),
             })
             .collect()
     }
@@ -299,12 +299,14 @@ impl Replay<'_> {
         let Some(stored) = self.model.api.get(&key).cloned() else {
             return;
         };
-        let old = match &stored.facts {
+        let old_conditions = match &stored.facts {
             Facts::Node(facts) => facts.conditions.clone(),
             _ => List::EMPTY,
         };
         let last_transition = |kind: Name, status: ConditionStatus| {
-            let old = old.iter().find(|old| old.kind == kind && old.status == status);
+            let old = old_conditions
+                .iter()
+                .find(|old| old.kind == kind && old.status == status);
             old.and_then(|old| old.last_transition).unwrap_or(now)
         };
         let conditions = self.kubelet_conditions(ready, now, last_transition);
@@ -344,7 +346,7 @@ impl Replay<'_> {
         if self.model.api.get(&key).is_none() {
             return;
         }
-        self.model.put(key, Name::EMPTY, now, |node| {
+        self.model.create_or_update(key, Name::EMPTY, now, |node| {
             if let Facts::Node(facts) = &mut node.facts {
                 change(Arc::make_mut(facts));
             }
@@ -369,7 +371,8 @@ impl Replay<'_> {
                 ..PodDetail::default()
             })),
         };
-        self.model.put(key, uid, now, |pod| pod.facts = Facts::Pod(facts));
+        self.model
+            .create_or_update(key, uid, now, |pod| pod.facts = Facts::Pod(facts));
         Ok(())
     }
 
@@ -387,7 +390,7 @@ impl Replay<'_> {
 
     fn change_pod(&mut self, input: &Value, change: impl FnOnce(&mut PodFacts)) -> Result<(), String> {
         let (key, now) = (self.pod_key(input)?, self.model.now);
-        self.model.put(key, Name::EMPTY, now, |pod| {
+        self.model.create_or_update(key, Name::EMPTY, now, |pod| {
             if let Facts::Pod(facts) = &mut pod.facts {
                 change(facts);
             }

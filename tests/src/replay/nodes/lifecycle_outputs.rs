@@ -61,7 +61,7 @@ impl Replay<'_> {
             };
         }
         let nodes = stored_nodes(&self.model);
-        let changed = changes(&self.expected.nodes, &nodes);
+        let changed = changed_node_fields(&self.expected.nodes, &nodes);
         self.expected.nodes = nodes;
         let empty = json!({});
         let recorded_field = |field: &str| recorded.get(field).unwrap_or(&empty).clone();
@@ -132,7 +132,7 @@ impl Replay<'_> {
     fn compare_events(&mut self, recorded: &Value) -> Result<(), String> {
         let names = &self.model.cluster.names;
         let mut events = Vec::new();
-        for effect in self.model.fx.take() {
+        for effect in self.model.effects.take() {
             let Effect::EventRecorded(record) = effect else {
                 continue;
             };
@@ -174,9 +174,9 @@ impl Replay<'_> {
             // The wording of Event messages is not compared.
             event.as_object_mut().map(|event| event.remove("message"));
         }
-        let by_text = |event: &Value| event.to_string();
-        events.sort_by_key(by_text);
-        recorded_events.sort_by_key(by_text);
+        let sort_key = |event: &Value| event.to_string();
+        events.sort_by_key(sort_key);
+        recorded_events.sort_by_key(sort_key);
         check_eq("events", &Value::from(events), &Value::from(recorded_events))
     }
 
@@ -213,13 +213,13 @@ impl Replay<'_> {
                         Value::from(row)
                     })
                     .collect();
-                let mut set_only: Vec<&str> = queue
+                let mut processed_names: Vec<&str> = queue
                     .queue()
                     .processed_values()
                     .map(|name| names.text(name))
                     .collect();
-                set_only.sort_unstable();
-                let simulated = json!({ "heap": heap, "setOnly": set_only });
+                processed_names.sort_unstable();
+                let simulated = json!({ "heap": heap, "setOnly": processed_names });
                 let empty = json!({ "heap": [], "setOnly": [] });
                 check_eq(
                     &format!("queue of {key:?}"),
@@ -272,21 +272,21 @@ impl Replay<'_> {
 
     fn compare_controller_state(&self) -> Result<(), String> {
         let names = &self.model.cluster.names;
-        let mut retry: Vec<&str> = self
+        let mut nodes_to_retry: Vec<&str> = self
             .controller
             .nodes_to_retry()
             .map(|name| names.text(name))
             .collect();
-        retry.sort_unstable();
+        nodes_to_retry.sort_unstable();
         let recorded = if self.expected.nodes_to_retry.is_null() {
             json!([])
         } else {
             self.expected.nodes_to_retry.clone()
         };
-        check_eq("retry", &json!(retry), &recorded)?;
-        let store = self.controller.consistency().records().next();
-        let store = store.map_or(Value::Null, |(_, _, _, version)| json!(version));
-        check_eq("store", &store, &self.expected.stored_lease_version)?;
+        check_eq("retry", &json!(nodes_to_retry), &recorded)?;
+        let record = self.controller.consistency().records().next();
+        let lease_version = record.map_or(Value::Null, |(_, _, _, version)| json!(version));
+        check_eq("store", &lease_version, &self.expected.stored_lease_version)?;
         if !self.config.health_recorded {
             return Ok(());
         }
@@ -351,7 +351,7 @@ fn render_node(model: &ModelCluster, node: &Object) -> Value {
 }
 
 /// Returns the changed fields of each node.
-fn changes(before: &BTreeMap<String, Value>, after: &BTreeMap<String, Value>) -> JsonObject {
+fn changed_node_fields(before: &BTreeMap<String, Value>, after: &BTreeMap<String, Value>) -> JsonObject {
     let mut changed = JsonObject::new();
     for (name, new) in after {
         let old = before.get(name);

@@ -19,9 +19,10 @@ pub(super) struct ModelCluster {
     pub(super) api: ApiServer,
     pub(super) caches: Caches,
     pub(super) faults: Vec<Fault>,
+    /// The API calls that have not been compared yet, in the format of the recordings.
     pub(super) calls: Vec<Value>,
     pub(super) now: Time,
-    pub(super) fx: Effects,
+    pub(super) effects: Effects,
 }
 
 /// The informer caches.
@@ -60,12 +61,12 @@ impl ModelCluster {
             faults: Vec::new(),
             calls: Vec::new(),
             now: Time::START,
-            fx: Effects::default(),
+            effects: Effects::default(),
         }
     }
 
-    /// Calls `run` with the context that a controller needs.
-    pub(super) fn run<T>(&mut self, run: impl FnOnce(&mut NodeContext<'_>) -> T) -> T {
+    /// Calls `operation` with the context that a controller needs.
+    pub(super) fn with_node_context<T>(&mut self, operation: impl FnOnce(&mut NodeContext<'_>) -> T) -> T {
         let cluster = self.cluster.clone();
         let mut client = Client {
             cluster: &mut self.cluster,
@@ -74,13 +75,13 @@ impl ModelCluster {
             calls: &mut self.calls,
             now: self.now,
         };
-        run(&mut NodeContext {
+        operation(&mut NodeContext {
             cluster: &cluster,
             kinds: self.kinds,
             now: self.now,
             stores: &mut self.caches,
             client: &mut client,
-            fx: &mut self.fx,
+            fx: &mut self.effects,
         })
     }
 
@@ -120,7 +121,7 @@ impl ModelCluster {
     }
 
     /// Creates or changes an object as another client would. The resourceVersion advances only if the object changes.
-    pub(super) fn put(
+    pub(super) fn create_or_update(
         &mut self,
         key: ObjectKey,
         uid: Name,
@@ -221,10 +222,10 @@ fn sync_cache<K: Copy + Ord + std::hash::Hash>(
     handler: &mut impl FnMut(&Cluster, Change, Option<&Object>, &Object),
 ) -> bool {
     let mut changed = false;
-    let mut deleted: Vec<K> = cache.keys().copied().collect();
-    deleted.retain(|key| stored.iter().all(|(other, _)| other != key));
-    deleted.sort_unstable();
-    for key in deleted {
+    let mut deleted_keys: Vec<K> = cache.keys().copied().collect();
+    deleted_keys.retain(|key| stored.iter().all(|(other, _)| other != key));
+    deleted_keys.sort_unstable();
+    for key in deleted_keys {
         if let Some(old) = cache.remove(&key) {
             handler(cluster, Change::Deleted, Some(&old), &old);
             changed = true;
@@ -270,15 +271,16 @@ impl NodeStores for Caches {
     }
 
     fn node_read_fails(&mut self, name: Name) -> bool {
-        consume_failure(&mut self.node_read_faults, name)
+        consume_fault(&mut self.node_read_faults, name)
     }
 
     fn pod_list_fails(&mut self, node: Name) -> bool {
-        consume_failure(&mut self.pod_list_faults, node)
+        consume_fault(&mut self.pod_list_faults, node)
     }
 }
 
-fn consume_failure(faults: &mut Vec<(Name, u64)>, name: Name) -> bool {
+/// Returns whether a failure is injected for the node `name`, and if so decrements its remaining count.
+fn consume_fault(faults: &mut Vec<(Name, u64)>, name: Name) -> bool {
     let Some(index) = faults.iter().position(|&(other, _)| other == name) else {
         return false;
     };
@@ -291,8 +293,8 @@ fn consume_failure(faults: &mut Vec<(Name, u64)>, name: Name) -> bool {
 
 /// Parses a taint written as `key[=value]:Effect`.
 pub(super) fn parse_taint(model: &mut ModelCluster, text: &str, time_added: Option<Time>) -> Taint {
-    let (pair, effect) = text.rsplit_once(':').unwrap_or((text, ""));
-    let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+    let (key_and_value, effect) = text.rsplit_once(':').unwrap_or((text, ""));
+    let (key, value) = key_and_value.split_once('=').unwrap_or((key_and_value, ""));
     Taint {
         key: model.intern(key),
         value: model.intern(value),

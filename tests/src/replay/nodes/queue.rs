@@ -17,7 +17,7 @@ struct Replay {
 pub fn replay_node_queue(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     if recording["group"] == "unique" {
-        return replay_unique(steps);
+        return replay_unique_queue(steps);
     }
     let limiter = match recording["limiter0"]["kind"].as_str() {
         Some("always") => Limiter::Always,
@@ -36,10 +36,10 @@ pub fn replay_node_queue(recording: &Value) -> Result<usize, String> {
         }),
         clock_step_per_read: Duration(recording["clockStepPerRead"].as_i64().ok_or("no clock step")?),
     };
-    for (number, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         replay
             .step(step)
-            .map_err(|difference| format!("step {number}, {}: {difference}", step["op"]))?;
+            .map_err(|difference| format!("step {index}, {}: {difference}", step["op"]))?;
     }
     Ok(steps.len())
 }
@@ -62,10 +62,10 @@ impl Replay {
             "swapLimiter" => {
                 let qps = step["qps"].as_f64().ok_or("no qps")? as f32;
                 self.queue.swap_limiter(qps, self.now);
-                let reads = step["reads"].as_f64().ok_or("no reads")? as f32;
-                if reads != self.queue.limiter().qps() {
+                let recorded_qps = step["reads"].as_f64().ok_or("no reads")? as f32;
+                if recorded_qps != self.queue.limiter().qps() {
                     return Err(format!(
-                        "reads: simulated {}, recorded {reads}",
+                        "reads: simulated {}, recorded {recorded_qps}",
                         self.queue.limiter().qps()
                     ));
                 }
@@ -137,10 +137,10 @@ impl Replay {
     }
 }
 
-fn replay_unique(steps: &[Value]) -> Result<usize, String> {
+fn replay_unique_queue(steps: &[Value]) -> Result<usize, String> {
     let mut names = Names::default();
     let mut queue = UniqueQueue::default();
-    for (number, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         let value = names.intern(step["value"].as_str().unwrap_or_default());
         let entry = QueueEntry {
             value,
@@ -176,7 +176,7 @@ fn replay_unique(steps: &[Value]) -> Result<usize, String> {
         };
         comparison
             .and_then(|()| check_queue(&names, &queue, step))
-            .map_err(|difference| format!("step {number}, {}: {difference}", step["op"]))?;
+            .map_err(|difference| format!("step {index}, {}: {difference}", step["op"]))?;
     }
     Ok(steps.len())
 }
@@ -188,7 +188,7 @@ fn check_queue(names: &Names, queue: &UniqueQueue, step: &Value) -> Result<(), S
         .map(|entry| json!([names.text(entry.value), entry.process_at.0, entry.added_at.0]))
         .collect();
     check_eq("heap", &Value::from(heap), &step["heap"])?;
-    let mut set_only: Vec<&str> = queue.processed_values().map(|value| names.text(value)).collect();
-    set_only.sort_unstable();
-    check_eq("setOnly", &json!(set_only), &step["setOnly"])
+    let mut processed_names: Vec<&str> = queue.processed_values().map(|value| names.text(value)).collect();
+    processed_names.sort_unstable();
+    check_eq("setOnly", &json!(processed_names), &step["setOnly"])
 }

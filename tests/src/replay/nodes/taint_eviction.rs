@@ -23,7 +23,7 @@ struct Replay<'r> {
     model: ModelCluster,
     controller: TaintEviction,
     /// The recorded runs that have not been compared yet.
-    runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
+    recorded_runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
     /// The rendered timers after the previous run. A run records them only if they changed.
     timers: Value,
     /// The rendered tainted nodes after the previous run, also recorded only if they changed.
@@ -33,7 +33,7 @@ struct Replay<'r> {
     /// Deletions run after all queued work items, instead of after each one.
     deletions_last: bool,
     /// No work items are processed.
-    items_paused: bool,
+    work_items_paused: bool,
     deletions_paused: bool,
     /// The pod cache receives no updates.
     pods_frozen: bool,
@@ -42,6 +42,7 @@ struct Replay<'r> {
 
 /// Replays a taint eviction recording. Returns the number of runs compared, or the first difference.
 pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
+    // Some recordings only list the worker that each node name hashes to.
     if let Some(shards) = recording["shards"].as_object() {
         for (node, shard) in shards {
             check_eq(node, &json!(TaintEviction::worker_of(node)), shard)?;
@@ -49,19 +50,19 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         return Ok(shards.len());
     }
     if !recording["cases"].is_null() {
-        return replay_min_times(&recording["cases"]);
+        return replay_min_toleration_times(&recording["cases"]);
     }
     let steps = recording["steps"].as_array().ok_or("no steps")?;
-    let runs: Vec<&Value> = steps.iter().filter(|step| step["run"].is_string()).collect();
+    let recorded_runs: Vec<&Value> = steps.iter().filter(|step| step["run"].is_string()).collect();
     let mut replay = Replay {
         model: ModelCluster::new(),
         controller: TaintEviction::new(NodeSwitches::of_minor(37)),
-        runs: runs.into_iter().peekable(),
+        recorded_runs: recorded_runs.into_iter().peekable(),
         timers: json!({}),
         tainted_nodes: json!({}),
         pods_first: recording["order"] == "podsFirst",
         deletions_last: recording["deletions"] == "afterAll",
-        items_paused: false,
+        work_items_paused: false,
         deletions_paused: false,
         pods_frozen: false,
         compared_runs: 0,
@@ -75,10 +76,10 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
             continue;
         }
         let time = parse_micros(&group[0]["t"])?;
-        replay.fire_until(time, false)?;
+        replay.fire_timers_until(time, false)?;
         replay.model.now = replay.model.now.max(time);
-        for (number, input) in group.iter().enumerate() {
-            if number + 1 == group.len() && recording["id"] == LATE_INPUT_RECORDING {
+        for (index, input) in group.iter().enumerate() {
+            if index + 1 == group.len() && recording["id"] == LATE_INPUT_RECORDING {
                 // In this recording, the last input reached the caches only after the controller had processed the pod,
                 // so process the earlier inputs first.
                 replay.settle()?;
@@ -89,8 +90,8 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         }
         replay.settle()?;
     }
-    replay.fire_until(until, true)?;
-    if let Some(run) = replay.runs.next() {
+    replay.fire_timers_until(until, true)?;
+    if let Some(run) = replay.recorded_runs.next() {
         return Err(format!("recorded but not simulated: {run}"));
     }
     let pods = replay.model.stored_objects(replay.model.kinds.pod);
@@ -101,50 +102,50 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
 }
 
 /// Compares `getMinTolerationTime` for lists of `tolerationSeconds`. Results are in nanoseconds; -1 means forever.
-fn replay_min_times(cases: &Value) -> Result<usize, String> {
+fn replay_min_toleration_times(cases: &Value) -> Result<usize, String> {
     let cases: Vec<(Value, Value)> = match cases {
         Value::Object(cases) => cases
             .iter()
-            .map(|(seconds, ns)| (serde_json::from_str(seconds).unwrap_or_default(), ns.clone()))
+            .map(|(seconds, nanos)| (serde_json::from_str(seconds).unwrap_or_default(), nanos.clone()))
             .collect(),
         cases => {
-            let parts = |case: &Value| match case {
+            let case_values = |case: &Value| match case {
                 Value::Object(fields) => fields.values().cloned().collect(),
                 case => case.as_array().cloned().unwrap_or_default(),
             };
-            let cases = cases.as_array().into_iter().flatten().map(parts);
+            let cases = cases.as_array().into_iter().flatten().map(case_values);
             cases
-                .map(|parts: Vec<Value>| {
-                    let list = parts.iter().find(|part| part.is_array()).cloned();
-                    let number = parts.iter().find(|part| part.is_number()).cloned();
-                    (list.unwrap_or_default(), number.unwrap_or_default())
+                .map(|values: Vec<Value>| {
+                    let seconds = values.iter().find(|part| part.is_array()).cloned();
+                    let nanos = values.iter().find(|part| part.is_number()).cloned();
+                    (seconds.unwrap_or_default(), nanos.unwrap_or_default())
                 })
                 .collect()
         }
     };
     for (seconds, recorded) in &cases {
-        let list: Vec<Option<i64>> = seconds
+        let toleration_seconds: Vec<Option<i64>> = seconds
             .as_array()
             .into_iter()
             .flatten()
             .map(Value::as_i64)
             .collect();
-        let time = min_toleration_time(&list).0;
-        check_eq(&seconds.to_string(), &json!(time), recorded)?;
+        let min_time_ns = min_toleration_time(&toleration_seconds).0;
+        check_eq(&seconds.to_string(), &json!(min_time_ns), recorded)?;
     }
     Ok(cases.len())
 }
 
 impl Replay<'_> {
     /// Fires the eviction timers that are due before `until`, and also those due at `until` if `inclusive` is true.
-    fn fire_until(&mut self, until: Time, inclusive: bool) -> Result<(), String> {
+    fn fire_timers_until(&mut self, until: Time, inclusive: bool) -> Result<(), String> {
         while let Some(due) = self.controller.next_due() {
             if due > until || due == until && !inclusive {
                 break;
             }
             self.model.now = self.model.now.max(due);
             let start = self.model.now;
-            let fired = self.model.run(|cx| self.controller.fire_next(cx));
+            let fired = self.model.with_node_context(|cx| self.controller.fire_next(cx));
             if let Some((_, elapsed)) = fired {
                 self.model.now = start + elapsed;
             }
@@ -157,16 +158,16 @@ impl Replay<'_> {
     /// Syncs the caches and processes the work queues until both queues are empty.
     fn settle(&mut self) -> Result<(), String> {
         loop {
-            self.sync();
-            if self.items_paused {
+            self.sync_caches();
+            if self.work_items_paused {
                 return Ok(());
             }
             self.controller.sort_items(&self.model.cluster.names);
-            let (nodes, pods) = (
+            let (node_count, pod_count) = (
                 self.controller.node_items().len(),
                 self.controller.pod_items().len(),
             );
-            if nodes + pods == 0 {
+            if node_count + pod_count == 0 {
                 return Ok(());
             }
             let queue_order = if self.pods_first {
@@ -174,9 +175,9 @@ impl Replay<'_> {
             } else {
                 [true, false]
             };
-            for is_node in queue_order {
-                for _ in 0..if is_node { nodes } else { pods } {
-                    if is_node {
+            for is_node_queue in queue_order {
+                for _ in 0..if is_node_queue { node_count } else { pod_count } {
+                    if is_node_queue {
                         self.process_node()?;
                     } else {
                         self.process_pod()?;
@@ -191,7 +192,9 @@ impl Replay<'_> {
 
     fn process_node(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let work_item = self.model.run(|cx| self.controller.work_on_next_node(cx));
+        let work_item = self
+            .model
+            .with_node_context(|cx| self.controller.work_on_next_node(cx));
         let Some(node) = work_item else { return Ok(()) };
         let run = json!({ "run": "node", "node": self.model.cluster.names.text(node) });
         self.finish_work_item(run, start)
@@ -199,7 +202,9 @@ impl Replay<'_> {
 
     fn process_pod(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let work_item = self.model.run(|cx| self.controller.work_on_next_pod(cx));
+        let work_item = self
+            .model
+            .with_node_context(|cx| self.controller.work_on_next_pod(cx));
         let Some((pod, node)) = work_item else {
             return Ok(());
         };
@@ -217,7 +222,7 @@ impl Replay<'_> {
 
     fn run_started_deletions(&mut self) -> usize {
         let mut count = 0;
-        while let Some((_, elapsed)) = self.model.run(|cx| self.controller.run_started(cx)) {
+        while let Some((_, elapsed)) = self.model.with_node_context(|cx| self.controller.run_started(cx)) {
             self.model.now = self.model.now + elapsed;
             count += 1;
         }
@@ -234,7 +239,7 @@ impl Replay<'_> {
         self.compare_run(json!({ "run": "deletions", "count": count }), start)
     }
 
-    fn sync(&mut self) {
+    fn sync_caches(&mut self) {
         let controller = &mut self.controller;
         self.model
             .sync_nodes(|_, change, old, node| controller.observe_node(change, old, node));
@@ -244,16 +249,16 @@ impl Replay<'_> {
         }
     }
 
-    fn apply_input(&mut self, step: &Value) -> Result<(), String> {
+    fn apply_input(&mut self, input: &Value) -> Result<(), String> {
         let now = self.model.now;
-        match text(&step["in"], "in")? {
+        match text(&input["in"], "in")? {
             "node-add" | "node-taints" => {
-                let name = text(&step["node"], "node")?;
-                let time_added = match &step["timeAdded"] {
+                let name = text(&input["node"], "node")?;
+                let time_added = match &input["timeAdded"] {
                     Value::Null => None,
                     time => Some(parse_micros(time)?),
                 };
-                let taints: Vec<Taint> = step["taints"]
+                let taints: Vec<Taint> = input["taints"]
                     .as_array()
                     .into_iter()
                     .flatten()
@@ -262,7 +267,7 @@ impl Replay<'_> {
                     .collect();
                 let (node, uid) = (self.model.intern(name), self.model.intern(&format!("uid-{name}")));
                 let key = self.model.node_key(node);
-                self.model.put(key, uid, now, |node| {
+                self.model.create_or_update(key, uid, now, |node| {
                     node.facts = Facts::Node(Arc::new(NodeFacts {
                         taints: taints.into(),
                         ..NodeFacts::default()
@@ -270,37 +275,37 @@ impl Replay<'_> {
                 });
             }
             "node-touch" => {
-                let key = self.node_key(step)?;
+                let key = self.node_key(input)?;
                 self.touch(key);
             }
             "node-delete" => {
-                let key = self.node_key(step)?;
+                let key = self.node_key(input)?;
                 self.model.remove(key);
             }
-            "pod-add" => self.add_pod(step)?,
+            "pod-add" => self.add_pod(input)?,
             "pod-bind" => {
-                let node = self.model.intern(text(&step["node"], "node")?);
-                self.change_pod(step, |facts| facts.node = node)?;
+                let node = self.model.intern(text(&input["node"], "node")?);
+                self.change_pod(input, |facts| facts.node = node)?;
             }
             "pod-tolerations" => {
-                let tolerations = self.parse_tolerations(&step["tolerations"])?;
-                self.change_pod(step, |facts| {
+                let tolerations = self.parse_tolerations(&input["tolerations"])?;
+                self.change_pod(input, |facts| {
                     Arc::make_mut(facts.detail.get_or_insert_default()).tolerations = tolerations.into();
                 })?;
             }
             "pod-touch" => {
-                let key = self.pod_key(step)?;
+                let key = self.pod_key(input)?;
                 self.touch(key);
             }
             "pod-terminate" => {
-                let key = self.pod_key(step)?;
-                self.model.put(key, Name::EMPTY, now, |pod| {
+                let key = self.pod_key(input)?;
+                self.model.create_or_update(key, Name::EMPTY, now, |pod| {
                     pod.meta.deletion_timestamp = Some(now.as_stored());
                     pod.meta.deletion_grace_period_s = Some(30);
                 });
             }
             "pod-gone" => {
-                let key = self.pod_key(step)?;
+                let key = self.pod_key(input)?;
                 self.model.remove(key);
             }
             "restart" => {
@@ -308,11 +313,11 @@ impl Replay<'_> {
                 self.model.caches.nodes.clear();
                 self.model.caches.pods.clear();
             }
-            "fail" => self.model.add_fault(step)?,
-            "hold-items" => self.items_paused = step["value"] == true,
-            "freeze-pods" => self.pods_frozen = step["value"] == true,
+            "fail" => self.model.add_fault(input)?,
+            "hold-items" => self.work_items_paused = input["value"] == true,
+            "freeze-pods" => self.pods_frozen = input["value"] == true,
             "hold-deletions" => {
-                self.deletions_paused = step["value"] == true;
+                self.deletions_paused = input["value"] == true;
                 if !self.deletions_paused {
                     self.run_deletions()?;
                 }
@@ -367,13 +372,14 @@ impl Replay<'_> {
             })),
         };
         let (key, now) = (self.model.pod_key(pod), self.model.now);
-        self.model.put(key, uid, now, |pod| pod.facts = Facts::Pod(facts));
+        self.model
+            .create_or_update(key, uid, now, |pod| pod.facts = Facts::Pod(facts));
         Ok(())
     }
 
     fn change_pod(&mut self, input: &Value, change: impl FnOnce(&mut PodFacts)) -> Result<(), String> {
         let (key, now) = (self.pod_key(input)?, self.model.now);
-        self.model.put(key, Name::EMPTY, now, |pod| {
+        self.model.create_or_update(key, Name::EMPTY, now, |pod| {
             if let Facts::Pod(facts) = &mut pod.facts {
                 change(facts);
             }
@@ -385,17 +391,17 @@ impl Replay<'_> {
     fn touch(&mut self, key: kubeloupe_core::object::ObjectKey) {
         let now = self.model.now;
         self.model
-            .put(key, Name::EMPTY, now, |object| object.meta.generation += 1);
+            .create_or_update(key, Name::EMPTY, now, |object| object.meta.generation += 1);
     }
 
     fn parse_tolerations(&mut self, list: &Value) -> Result<Vec<Toleration>, String> {
         let mut tolerations = Vec::new();
         for entry in list.as_array().into_iter().flatten() {
-            let mut name = |field: &str| self.model.intern(entry[field].as_str().unwrap_or_default());
+            let mut intern_field = |field: &str| self.model.intern(entry[field].as_str().unwrap_or_default());
             tolerations.push(Toleration {
-                key: name("key"),
-                value: name("value"),
-                effect: name("effect"),
+                key: intern_field("key"),
+                value: intern_field("value"),
+                effect: intern_field("effect"),
                 operator: TolerationOperator::parse(entry["operator"].as_str().unwrap_or_default()),
                 seconds: entry["tolerationSeconds"].as_i64(),
             });
@@ -436,14 +442,14 @@ impl Replay<'_> {
             run["tainted"] = tainted_nodes.clone();
             self.tainted_nodes = tainted_nodes;
         }
-        let recorded = self.runs.next().unwrap_or(&Value::Null);
+        let recorded = self.recorded_runs.next().unwrap_or(&Value::Null);
         self.compared_runs += 1;
         check_eq(&format!("run {}", self.compared_runs), &run, recorded)
     }
 
     fn take_events(&mut self) -> Vec<Value> {
         let mut events = Vec::new();
-        for effect in self.model.fx.take() {
+        for effect in self.model.effects.take() {
             let Effect::EventRecorded(record) = effect else {
                 continue;
             };

@@ -20,13 +20,16 @@ pub fn replay_token_bucket(recording: &Value) -> Result<usize, String> {
     let mut now = Time::START;
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     // A step is `[nanoseconds to advance, whether a token was taken, tokens, time of the last take]`.
-    for (number, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         now = now + Duration(step[0].as_i64().ok_or("no advance")?);
-        let taken = bucket.try_take(now);
+        let took_token = bucket.try_take(now);
         let (tokens, last_take_time) = bucket.last_taken();
-        let with_context = |label: &str| format!("step {number} at {now}: {label}");
-        if Some(taken) != step[1].as_bool() {
-            return Err(with_context(&format!("simulated {taken}, recorded {}", step[1])));
+        let with_context = |label: &str| format!("step {index} at {now}: {label}");
+        if Some(took_token) != step[1].as_bool() {
+            return Err(with_context(&format!(
+                "simulated {took_token}, recorded {}",
+                step[1]
+            )));
         }
         check_tokens(tokens, &step[2]).map_err(|difference| with_context(&difference))?;
         if last_take_time.map(|last| last.0) != step[3].as_i64() {

@@ -1,7 +1,7 @@
 //! Replays recordings of the controller ref managers, which adopt and release dependents (CR-1 to CR-9).
 
 use super::codec::{Codec, EPOCH};
-use super::faults::fault_error;
+use super::faults::error_response;
 use super::request_bodies::format_patch;
 use super::{check_eq, strings};
 use kubeloupe_core::apiserver::{Response, Verb};
@@ -58,7 +58,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         let position = objects.iter().position(|other| other.meta.uid == object.meta.uid);
         position.is_none_or(|position| recording["objects"][position]["filterAccepts"] != false)
     };
-    let (mut response_batches, mut calls, mut rechecks) = (Vec::new(), Vec::new(), 0);
+    let (mut response_batches, mut calls, mut recheck_count) = (Vec::new(), Vec::new(), 0);
     let claim_result = loop {
         let mut context: SyncContext<'_, ()> =
             SyncContext::new(&mut codec.cluster, Time::START, &response_batches);
@@ -78,7 +78,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
                 let error = recording["objects"][position.unwrap_or(0)]["patchError"].as_str();
                 let response = match error {
                     None => Response::object(200, object.clone()),
-                    Some(error) => fault_error(&mut codec, error, kind, request.target.name),
+                    Some(error) => error_response(&mut codec, error, kind, request.target.name),
                 };
                 calls.push(json!({
                     "code": response.code,
@@ -90,7 +90,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
                 }));
                 response
             } else {
-                rechecks += 1;
+                recheck_count += 1;
                 live_response(&mut codec, &recording["live"], &controller)
             };
             responses.push(response);
@@ -100,16 +100,20 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
             at: Time::START,
         });
     };
-    let out = &recording["out"];
+    let recorded_output = &recording["out"];
     let empty = json!([]);
-    check_eq("calls", &calls.into(), out.get("calls").unwrap_or(&empty))?;
+    check_eq(
+        "calls",
+        &calls.into(),
+        recorded_output.get("calls").unwrap_or(&empty),
+    )?;
     let owned: Vec<&str> = claim_result
         .owned
         .iter()
         .map(|object| codec.text(object.meta.name))
         .collect();
-    check_eq("claimed", &owned.into(), &out["claimed"])?;
-    check_eq("rechecks", &rechecks.into(), &out["rechecks"])?;
+    check_eq("claimed", &owned.into(), &recorded_output["claimed"])?;
+    check_eq("rechecks", &recheck_count.into(), &recorded_output["rechecks"])?;
     let qualified_prefix = format!(
         "original {} {}/",
         recording["controller"]["kind"].as_str().unwrap_or_default(),
@@ -121,8 +125,8 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         // Remove the kind and namespace from this message: real controllers include them, but the recorder did not.
         .map(|error| sync_error(&codec.cluster, EPOCH, error).replace(&qualified_prefix, "original "))
         .collect();
-    check_eq("errors", &errors.into(), &out["errors"])?;
-    Ok(out["calls"].as_array().map_or(0, Vec::len))
+    check_eq("errors", &errors.into(), &recorded_output["errors"])?;
+    Ok(recorded_output["calls"].as_array().map_or(0, Vec::len))
 }
 
 fn read_controller(codec: &mut Codec, recorded: &Value) -> Result<(Arc<Object>, OwnerReference), String> {
@@ -157,7 +161,7 @@ fn live_response(codec: &mut Codec, live: &Value, controller: &Arc<Object>) -> R
         other => {
             // The recorder's errors always name a ReplicaSet, whatever the controller's kind.
             let kind = codec.replica_sets;
-            return fault_error(codec, other.unwrap_or_default(), kind, controller.meta.name);
+            return error_response(codec, other.unwrap_or_default(), kind, controller.meta.name);
         }
     }
     Response::object(200, Arc::new(object))

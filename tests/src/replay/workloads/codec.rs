@@ -38,13 +38,13 @@ impl Codec {
         };
         let names = Arc::make_mut(&mut cluster.names);
         // The recordings break ties by name and the simulation by interning order, so intern the names in sorted order.
-        let mut sorted = BTreeSet::new();
-        collect_names(recording, &mut sorted);
-        for name in sorted {
+        let mut sorted_names = BTreeSet::new();
+        collect_names(recording, &mut sorted_names);
+        for name in sorted_names {
             names.intern(name);
         }
         cluster.kinds = Arc::new(builtin_kinds(names, 37));
-        let find = |group: &str, kind: &str| {
+        let find_kind = |group: &str, kind: &str| {
             let (group, kind) = (cluster.names.find(group), cluster.names.find(kind));
             let found = group
                 .zip(kind)
@@ -52,9 +52,9 @@ impl Codec {
             found.expect("a built-in kind")
         };
         Codec {
-            pods: find("", "Pod"),
-            replica_sets: find("apps", "ReplicaSet"),
-            deployments: find("apps", "Deployment"),
+            pods: find_kind("", "Pod"),
+            replica_sets: find_kind("apps", "ReplicaSet"),
+            deployments: find_kind("apps", "Deployment"),
             cluster,
             templates: BTreeMap::new(),
             non_numeric_versions: Vec::new(),
@@ -83,8 +83,8 @@ impl Codec {
             if let Some(labels) = without_hash_label["metadata"]["labels"].as_object_mut() {
                 labels.remove("pod-template-hash");
             }
-            let content = hash_recorded_template(&without_hash_label).content;
-            self.templates.entry(content).or_insert_with(|| template.clone());
+            let digest = hash_recorded_template(&without_hash_label).content;
+            self.templates.entry(digest).or_insert_with(|| template.clone());
         }
         let mut reader = WorkloadReader {
             names: Arc::make_mut(&mut self.cluster.names),
@@ -106,7 +106,7 @@ impl Codec {
     }
 
     fn parse_meta(&mut self, recorded: &Value) -> Result<ObjectMeta, String> {
-        let time = |text: &Value| match text.as_str() {
+        let parse_time = |text: &Value| match text.as_str() {
             None => Ok(None),
             Some(text) => match Epoch::parse(text) {
                 Some(parsed) => Ok(Some(Time::from_secs(parsed.unix_s - EPOCH.unix_s))),
@@ -114,8 +114,8 @@ impl Codec {
             },
         };
         let (creation_timestamp, deletion_timestamp) = (
-            time(&recorded["creationTimestamp"])?,
-            time(&recorded["deletionTimestamp"])?,
+            parse_time(&recorded["creationTimestamp"])?,
+            parse_time(&recorded["deletionTimestamp"])?,
         );
         let references = recorded["ownerReferences"]
             .as_array()
@@ -150,15 +150,15 @@ impl Codec {
     }
 
     fn parse_owner_reference(&mut self, recorded: &Value) -> OwnerReference {
-        let mut name = |field: &str| {
+        let mut intern_field = |field: &str| {
             let text = recorded[field].as_str().unwrap_or_default();
             Arc::make_mut(&mut self.cluster.names).intern(text)
         };
         OwnerReference {
-            api_version: name("apiVersion"),
-            kind: name("kind"),
-            name: name("name"),
-            uid: name("uid"),
+            api_version: intern_field("apiVersion"),
+            kind: intern_field("kind"),
+            name: intern_field("name"),
+            uid: intern_field("uid"),
             controller: recorded["controller"].as_bool(),
             block_owner_deletion: recorded["blockOwnerDeletion"].as_bool(),
         }
@@ -201,14 +201,14 @@ impl Codec {
             .cloned()
             .unwrap_or_else(|| json!({}));
         if !pod_template.labels.is_empty() {
-            rendered["metadata"]["labels"] = self.string_map(&pod_template.labels);
+            rendered["metadata"]["labels"] = self.render_string_map(&pod_template.labels);
         } else if let Some(meta) = rendered.get_mut("metadata").and_then(Value::as_object_mut) {
             meta.remove("labels");
         }
         rendered
     }
 
-    pub(super) fn string_map(&self, pairs: &[(Name, Name)]) -> Value {
+    pub(super) fn render_string_map(&self, pairs: &[(Name, Name)]) -> Value {
         let pairs = pairs
             .iter()
             .map(|&(key, value)| (self.text(key).to_owned(), Value::from(self.text(value))));
@@ -233,10 +233,13 @@ fn collect_names<'r>(value: &'r Value, names: &mut BTreeSet<&'r str>) {
 fn hash_recorded_template(template: &Value) -> HashedTemplate {
     hash_template(template, 37, Some(Form::Stored)).unwrap_or_else(|| {
         let text = template.to_string();
-        let content = text.bytes().fold(0_u128, |sum, byte| {
-            sum.wrapping_mul(0x0100_0000_01b3)
+        let digest = text.bytes().fold(0_u128, |hash, byte| {
+            hash.wrapping_mul(0x0100_0000_01b3)
                 .wrapping_add(u128::from(byte) + 1)
         });
-        HashedTemplate { state: 0, content }
+        HashedTemplate {
+            state: 0,
+            content: digest,
+        }
     })
 }

@@ -3,7 +3,7 @@
 use super::codec::{Codec, EPOCH};
 use super::memory_api::MemoryApi;
 use super::normalize::{compare_logged_errors, merge_duplicates, sorted};
-use super::{check_eq, op, strings};
+use super::{check_eq, operation_name, strings};
 use kubeloupe_core::object::{Duration, Facts, KindId, Object, ReplicaSetFacts, Time};
 use kubeloupe_core::queue::QueueConfig;
 use kubeloupe_core::workloads::Payload;
@@ -19,14 +19,16 @@ use std::sync::Arc;
 pub fn replay_deployments(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut simulation = Simulation::new(recording)?;
-    let mut calls = 0;
-    for (number, step) in steps.iter().enumerate() {
-        let with_context = |difference| format!("step {number}, {}: {difference}", op(&step["in"]));
-        calls += simulation.step(step).map_err(with_context)?;
+    let mut call_count = 0;
+    for (index, step) in steps.iter().enumerate() {
+        let with_context =
+            |difference| format!("step {index}, {}: {difference}", operation_name(&step["in"]));
+        call_count += simulation.step(step).map_err(with_context)?;
     }
-    Ok(calls)
+    Ok(call_count)
 }
 
+/// The controller under test, with its caches and the in-memory API.
 struct Simulation {
     codec: Codec,
     api: MemoryApi,
@@ -41,13 +43,13 @@ struct Simulation {
 impl Simulation {
     fn new(recording: &Value) -> Result<Simulation, String> {
         let codec = Codec::new(recording);
-        let gate = |name: &str| recording["gates"][name] != false;
+        let is_gate_enabled = |name: &str| recording["gates"][name] != false;
         let config = DeploymentConfig {
             deployments: codec.deployments,
             replica_sets: codec.replica_sets,
             pods: codec.pods,
             cut_names: true,
-            terminating_replicas: gate("DeploymentReplicaSetTerminatingReplicas"),
+            terminating_replicas: is_gate_enabled("DeploymentReplicaSetTerminatingReplicas"),
             pod_deletion_enqueues: true,
         };
         let mut simulation = Simulation {
@@ -67,7 +69,7 @@ impl Simulation {
             meta["namespace"].as_str().unwrap_or("ns"),
             meta["name"].as_str().unwrap_or("web")
         );
-        let (pods, sets, deployments) = (
+        let (pods, replica_sets, deployments) = (
             simulation.codec.pods,
             simulation.codec.replica_sets,
             simulation.codec.deployments,
@@ -75,12 +77,12 @@ impl Simulation {
         let deployment: Value = cache.get("deployment").cloned().into_iter().collect();
         for (list, kind) in [
             (&cache["pods"], pods),
-            (&cache["replicasets"], sets),
+            (&cache["replicasets"], replica_sets),
             (&deployment, deployments),
         ] {
             for recorded in list.as_array().into_iter().flatten() {
                 let object = simulation.codec.parse_object(kind, recorded)?;
-                simulation.store(object.clone());
+                simulation.insert_into_cache(object.clone());
                 if recording["live"].is_null() {
                     simulation.api.put(object);
                 }
@@ -88,14 +90,14 @@ impl Simulation {
         }
         for recorded in cache["otherDeployments"].as_array().into_iter().flatten() {
             let object = simulation.codec.parse_object(deployments, recorded)?;
-            simulation.store(object);
+            simulation.insert_into_cache(object);
         }
         for recorded in recording["live"].as_array().into_iter().flatten() {
             let is_deployment = recorded["spec"].get("strategy").is_some();
             let has_template = recorded["spec"].get("template").is_some();
             let kind = match (is_deployment, has_template) {
                 (true, _) => deployments,
-                (_, true) => sets,
+                (_, true) => replica_sets,
                 _ => pods,
             };
             let object = simulation.codec.parse_object(kind, recorded)?;
@@ -104,7 +106,7 @@ impl Simulation {
         Ok(simulation)
     }
 
-    fn store(&mut self, object: Arc<Object>) {
+    fn insert_into_cache(&mut self, object: Arc<Object>) {
         let store = if object.kind == self.codec.pods {
             &mut self.cache.pods
         } else if object.kind == self.codec.replica_sets {
@@ -115,7 +117,7 @@ impl Simulation {
         store.insert(object);
     }
 
-    fn remove(&mut self, object: &Object) {
+    fn remove_from_cache(&mut self, object: &Object) {
         let meta = &object.meta;
         let store = if object.kind == self.codec.pods {
             &mut self.cache.pods
@@ -127,12 +129,13 @@ impl Simulation {
         store.remove(meta.namespace, meta.name, meta.resource_version);
     }
 
+    /// Serves the controller's requests until the sync ends. Returns the sync's error, if any.
     fn run_sync(&mut self, new_events: Vec<ControllerEvent>) -> Option<SyncError> {
         let mut new_events = new_events;
         loop {
             for event in new_events {
                 match event {
-                    ControllerEvent::Did(_, SyncAction::Ends(sync_result)) => return sync_result,
+                    ControllerEvent::Did(_, SyncAction::Ends(sync_error)) => return sync_error,
                     other => self.controller_events.push(other),
                 }
             }
@@ -149,19 +152,19 @@ impl Simulation {
     }
 
     fn step(&mut self, step: &Value) -> Result<usize, String> {
-        let (input, out) = (&step["in"], &step["out"]);
+        let (input, recorded_output) = (&step["in"], &step["out"]);
         self.controller_events.clear();
         self.api.calls.clear();
         let key = input["key"].as_str().unwrap_or(&self.key).to_owned();
-        let mut sync_result = None;
-        let mut idle = false;
-        match op(input) {
+        let mut sync_error = None;
+        let mut was_queue_empty = false;
+        match operation_name(input) {
             "sync" => {
                 let key = self.codec.intern(&key);
                 let new_events =
                     self.controller
                         .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
-                sync_result = self.run_sync(new_events);
+                sync_error = self.run_sync(new_events);
                 self.controller.abandon(0);
             }
             "enqueue" => {
@@ -173,7 +176,7 @@ impl Simulation {
                 .controller
                 .take(&mut self.codec.cluster, &self.cache, 0, self.now)
             {
-                None => idle = true,
+                None => was_queue_empty = true,
                 Some((key, new_events)) => {
                     let error = self.run_sync(new_events);
                     let finish_events = self.controller.finish_sync(0, key, error, self.now);
@@ -191,8 +194,8 @@ impl Simulation {
             }
             event => self.handle_event(event, input)?,
         }
-        self.compare(step, sync_result, idle)?;
-        Ok(out["calls"].as_array().map_or(0, Vec::len))
+        self.compare(step, sync_error, was_queue_empty)?;
+        Ok(recorded_output["calls"].as_array().map_or(0, Vec::len))
     }
 
     /// Sets the status of ReplicaSets directly, because no ReplicaSet controller or kubelet runs in these recordings.
@@ -230,11 +233,11 @@ impl Simulation {
         self.cache = WorkloadCache::default();
         for deployment in cached_deployments {
             if !self.api.objects.contains_key(&deployment.key()) {
-                self.store(deployment);
+                self.insert_into_cache(deployment);
             }
         }
         for object in self.api.objects.values().cloned().collect::<Vec<_>>() {
-            self.store(object);
+            self.insert_into_cache(object);
         }
     }
 
@@ -257,9 +260,9 @@ impl Simulation {
             && let Some(object) = self.parse_optional_object(kind, &input[field])?
         {
             if event.starts_with("delete") {
-                self.remove(&object);
+                self.remove_from_cache(&object);
             } else {
-                self.store(object);
+                self.insert_into_cache(object);
             }
         }
         let (cluster, cache, controller) = (&mut self.codec.cluster, &self.cache, &mut self.controller);
@@ -269,9 +272,11 @@ impl Simulation {
                 controller.deployment_changed(cluster, deployment)
             }
             ("deleteDeployment", payload, _) => controller.deployment_deleted(cluster, payload),
-            ("addRS", Payload::Object(set), _) => controller.replica_set_added(cluster, cache, set),
-            ("updateRS", Payload::Object(set), Some(old)) => {
-                controller.replica_set_updated(cluster, cache, &old, set)
+            ("addRS", Payload::Object(replica_set), _) => {
+                controller.replica_set_added(cluster, cache, replica_set)
+            }
+            ("updateRS", Payload::Object(replica_set), Some(old)) => {
+                controller.replica_set_updated(cluster, cache, &old, replica_set)
             }
             ("deleteRS", payload, _) => controller.replica_set_deleted(cluster, cache, payload),
             ("deletePod", payload, _) => controller.pod_deleted(cluster, cache, payload),
@@ -296,83 +301,102 @@ impl Simulation {
         sync_error(&self.codec.cluster, EPOCH, error)
     }
 
-    fn compare(&mut self, step: &Value, sync_result: Option<SyncError>, idle: bool) -> Result<(), String> {
-        let out = &step["out"];
+    fn compare(
+        &mut self,
+        step: &Value,
+        sync_error: Option<SyncError>,
+        was_queue_empty: bool,
+    ) -> Result<(), String> {
+        let recorded_output = &step["out"];
         let empty = json!([]);
         let calls: Value = std::mem::take(&mut self.api.calls).into();
-        check_eq("calls", &calls, out.get("calls").unwrap_or(&empty))?;
+        check_eq("calls", &calls, recorded_output.get("calls").unwrap_or(&empty))?;
         check_eq(
             "queueLen",
             &self.controller.queue().len().into(),
-            &out["queueLen"],
+            &recorded_output["queueLen"],
         )?;
-        check_eq("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
-        let mut operations = Vec::new();
+        check_eq(
+            "idle",
+            &was_queue_empty.into(),
+            recorded_output.get("idle").unwrap_or(&false.into()),
+        )?;
+        let mut queue_operations = Vec::new();
         let mut events = Vec::new();
         let mut logged_errors = Vec::new();
-        if op(&step["in"]) == "work" && !idle {
+        if operation_name(&step["in"]) == "work" && !was_queue_empty {
             let key = self.controller_events.iter().rev().find_map(|event| match event {
                 ControllerEvent::Forgot(key) | ControllerEvent::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
-            operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
+            queue_operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
         }
         for event in &self.controller_events {
             let text = |key| self.codec.text(key);
             match event {
-                ControllerEvent::Added(key) => operations.push(json!({ "op": "add", "key": text(*key) })),
+                ControllerEvent::Added(key) => {
+                    queue_operations.push(json!({ "op": "add", "key": text(*key) }))
+                }
                 ControllerEvent::Did(key, SyncAction::EnqueuesAfter(delay)) => {
-                    operations.push(json!({ "op": "addAfter", "key": text(*key), "ns": delay.0 }));
+                    queue_operations.push(json!({ "op": "addAfter", "key": text(*key), "ns": delay.0 }));
                 }
                 ControllerEvent::Did(key, SyncAction::EnqueuesRateLimited) => {
-                    operations.push(json!({ "op": "addRateLimited", "key": text(*key) }));
+                    queue_operations.push(json!({ "op": "addRateLimited", "key": text(*key) }));
                 }
                 ControllerEvent::AddedRateLimited { key, .. } => {
-                    operations.push(json!({ "op": "addRateLimited", "key": text(*key) }));
-                    operations.push(json!({ "op": "done", "key": text(*key) }));
+                    queue_operations.push(json!({ "op": "addRateLimited", "key": text(*key) }));
+                    queue_operations.push(json!({ "op": "done", "key": text(*key) }));
                 }
                 ControllerEvent::Forgot(key) => {
-                    operations.push(json!({ "op": "forget", "key": text(*key) }));
-                    operations.push(json!({ "op": "done", "key": text(*key) }));
+                    queue_operations.push(json!({ "op": "forget", "key": text(*key) }));
+                    queue_operations.push(json!({ "op": "done", "key": text(*key) }));
                 }
                 ControllerEvent::Reported(error) => logged_errors.push(self.error_text(error)),
                 ControllerEvent::Did(_, SyncAction::Records(event)) => events.push(self.render_event(event)),
                 ControllerEvent::Failed(..) | ControllerEvent::Did(..) => {}
             }
         }
-        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&empty))?;
+        check_eq(
+            "queue",
+            &queue_operations.into(),
+            recorded_output.get("queue").unwrap_or(&empty),
+        )?;
         check_eq(
             "events",
             &merge_duplicates(events),
-            &sorted(out.get("events").unwrap_or(&empty)),
+            &sorted(recorded_output.get("events").unwrap_or(&empty)),
         )?;
-        compare_logged_errors(&logged_errors, &strings(out.get("reported").unwrap_or(&empty)))?;
-        if matches!(op(&step["in"]), "sync" | "enqueue" | "work") {
+        compare_logged_errors(
+            &logged_errors,
+            &strings(recorded_output.get("reported").unwrap_or(&empty)),
+        )?;
+        if matches!(operation_name(&step["in"]), "sync" | "enqueue" | "work") {
             check_eq(
                 "liveCollisionCount",
                 &self.live_collision_count(),
-                out.get("liveCollisionCount").unwrap_or(&Value::Null),
+                recorded_output.get("liveCollisionCount").unwrap_or(&Value::Null),
             )?;
         }
-        if op(&step["in"]) == "sync" {
-            return self.compare_sync_error(&out["error"], sync_result);
+        if operation_name(&step["in"]) == "sync" {
+            return self.compare_sync_error(&recorded_output["error"], sync_error);
         }
         Ok(())
     }
 
-    fn compare_sync_error(&self, recorded: &Value, sync_result: Option<SyncError>) -> Result<(), String> {
+    fn compare_sync_error(&self, recorded: &Value, sync_error: Option<SyncError>) -> Result<(), String> {
         if recorded["aggregate"].is_array() {
-            let Some(SyncError::Claim(errors)) = &sync_result else {
-                return Err(format!("error: simulated {sync_result:?}, recorded {recorded}"));
+            let Some(SyncError::Claim(errors)) = &sync_error else {
+                return Err(format!("error: simulated {sync_error:?}, recorded {recorded}"));
             };
             let mut messages: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
             messages.sort();
             return check_eq("error", &messages.into(), &sorted(&recorded["aggregate"]));
         }
-        let simulated = sync_result.as_ref().map(|error| self.error_text(error));
+        let simulated = sync_error.as_ref().map(|error| self.error_text(error));
         check_eq("error", &simulated.into(), recorded)
     }
 
+    /// Returns the `status.collisionCount` of the Deployment as the API stores it, or `null`.
     fn live_collision_count(&self) -> Value {
         let (namespace, name) = self.key.split_once('/').unwrap_or_default();
         let has_key = |object: &&Arc<Object>| {
@@ -394,22 +418,26 @@ impl Simulation {
 
     fn render_event(&self, event: &DeploymentEvent) -> Value {
         let name = self.key.split_once('/').map_or("", |(_, name)| name);
-        let (kind, reason, message) = match event {
-            DeploymentEvent::Scaled { set, from, to } => (
+        let (event_type, reason, message) = match event {
+            DeploymentEvent::Scaled {
+                set: replica_set,
+                from,
+                to,
+            } => (
                 "Normal",
                 "ScalingReplicaSet",
                 format!(
                     "Scaled {} replica set {} from {from} to {to}",
                     if from < to { "up" } else { "down" },
-                    self.codec.text(*set)
+                    self.codec.text(*replica_set)
                 ),
             ),
-            DeploymentEvent::CreateFailed(set, error) => (
+            DeploymentEvent::CreateFailed(replica_set, error) => (
                 "Warning",
                 "ReplicaSetCreateError",
                 format!(
                     "Failed to create new replica set \"{}\": {}",
-                    self.codec.text(*set),
+                    self.codec.text(*replica_set),
                     self.error_text(error)
                 ),
             ),
@@ -439,6 +467,6 @@ impl Simulation {
                 "Unable to find the revision to rollback to.".to_owned(),
             ),
         };
-        json!({ "type": kind, "reason": reason, "message": message })
+        json!({ "type": event_type, "reason": reason, "message": message })
     }
 }

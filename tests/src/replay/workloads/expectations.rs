@@ -1,6 +1,6 @@
 //! Replays recordings of `ControllerExpectations` and `UIDTrackingControllerExpectations` (EX-1 to EX-12).
 
-use super::{check_eq, op, strings};
+use super::{check_eq, operation_name, strings};
 use kubeloupe_core::object::{Duration, Name, Names, Time};
 use kubeloupe_core::workloads::{Expectations, PodKey, TrackingExpectations};
 use serde_json::{Map, Value, json};
@@ -18,8 +18,8 @@ pub fn replay_expectations(recording: &Value) -> Result<usize, String> {
         keys: strings(&recording["controllers"]),
         now: Time::START,
     };
-    for (number, step) in steps.iter().enumerate() {
-        let with_context = |difference| format!("step {number}, {}: {difference}", step["do"]);
+    for (index, step) in steps.iter().enumerate() {
+        let with_context = |difference| format!("step {index}, {}: {difference}", step["do"]);
         replay.step(step).map_err(with_context)?;
     }
     Ok(steps.len())
@@ -40,7 +40,7 @@ struct Replay {
 impl Replay {
     fn step(&mut self, step: &Value) -> Result<(), String> {
         let input = &step["do"];
-        let number = |field: &str| input[field].as_i64().unwrap_or(0);
+        let integer_field = |field: &str| input[field].as_i64().unwrap_or(0);
         let key = self.names.intern(input["key"].as_str().unwrap_or_default());
         let mut parse_pod_key = |text: &str| {
             let (namespace, name) = text.split_once('/').unwrap_or(("", text));
@@ -52,7 +52,7 @@ impl Replay {
         let now = self.now;
         let counters = match &mut self.store {
             Store::Counters(counters) => counters,
-            Store::Tracking(tracking) => match op(input) {
+            Store::Tracking(tracking) => match operation_name(input) {
                 "expectDeletions" => {
                     let pods: Vec<PodKey> = strings(&input["keys"])
                         .iter()
@@ -72,16 +72,16 @@ impl Replay {
                 _ => tracking.counters_mut(),
             },
         };
-        match op(input) {
-            "expectCreations" => counters.expect_creations(key, number("n"), now),
-            "expectDeletions" => counters.expect_deletions(key, number("n"), now),
-            "set" => counters.set(key, number("add"), number("del"), now),
-            "raise" => drop(counters.raise(key, number("add"), number("del"))),
-            "lower" => drop(counters.lower(key, number("add"), number("del"))),
+        match operation_name(input) {
+            "expectCreations" => counters.expect_creations(key, integer_field("n"), now),
+            "expectDeletions" => counters.expect_deletions(key, integer_field("n"), now),
+            "set" => counters.set(key, integer_field("add"), integer_field("del"), now),
+            "raise" => drop(counters.raise(key, integer_field("add"), integer_field("del"))),
+            "lower" => drop(counters.lower(key, integer_field("add"), integer_field("del"))),
             "creationObserved" => drop(counters.creation_observed(key)),
             "deletionObserved" => drop(counters.deletion_observed(key)),
             "delete" => drop(counters.delete(key)),
-            "advance" => self.now = now + Duration(number("ns")),
+            "advance" => self.now = now + Duration(integer_field("ns")),
             other => return Err(format!("unknown operation {other}")),
         }
         self.compare(step)
@@ -89,19 +89,19 @@ impl Replay {
 
     /// Compares the state of the step's key, or of all keys after `advance`.
     fn compare(&mut self, step: &Value) -> Result<(), String> {
-        let keys = if op(&step["do"]) == "advance" {
+        let keys = if operation_name(&step["do"]) == "advance" {
             self.keys.clone()
         } else {
             vec![step["do"]["key"].as_str().unwrap_or_default().to_owned()]
         };
         let states: Map<String, Value> = keys
             .into_iter()
-            .map(|key| (key.clone(), self.state(&key)))
+            .map(|key| (key.clone(), self.render_state(&key)))
             .collect();
         check_eq("after", &Value::Object(states), &step["after"])
     }
 
-    fn state(&mut self, key: &str) -> Value {
+    fn render_state(&mut self, key: &str) -> Value {
         let key = self.names.intern(key);
         let (counters, keys) = match &self.store {
             Store::Counters(counters) => (counters, None),
@@ -113,14 +113,16 @@ impl Replay {
         let mut state =
             json!({ "record": record, "satisfied": counters.verdict(key, self.now).is_satisfied() });
         if let Some(keys) = keys {
-            state["keys"] = keys.map_or(Value::Null, |keys| pod_keys(&self.names, keys.iter().copied()));
+            state["keys"] = keys.map_or(Value::Null, |keys| {
+                render_pod_keys(&self.names, keys.iter().copied())
+            });
         }
         state
     }
 }
 
 /// Renders pod keys as a sorted list of `namespace/name`.
-pub(super) fn pod_keys(names: &Names, keys: impl Iterator<Item = PodKey>) -> Value {
+pub(super) fn render_pod_keys(names: &Names, keys: impl Iterator<Item = PodKey>) -> Value {
     let text = |name: Name| names.text(name);
     let mut items: Vec<String> = keys
         .map(|key| format!("{}/{}", text(key.namespace), text(key.name)))

@@ -36,9 +36,9 @@ impl Fault {
     }
 
     /// Returns a fault that fails the calls with these numbers.
-    pub(super) fn failing_calls(verb: &str, resource: &str, error: &str, listed: Vec<u64>) -> Fault {
+    pub(super) fn for_calls(verb: &str, resource: &str, error: &str, call_numbers: Vec<u64>) -> Fault {
         Fault {
-            failing_calls: listed,
+            failing_calls: call_numbers,
             ..Fault::new(verb, resource, error, 1, None)
         }
     }
@@ -81,7 +81,7 @@ impl Fault {
 }
 
 /// Returns the error response for a fault, with the message that the recorder used.
-pub(super) fn fault_error(codec: &mut Codec, error: &str, kind: KindId, name: Name) -> Response {
+pub(super) fn error_response(codec: &mut Codec, error: &str, kind: KindId, name: Name) -> Response {
     let kind_info = codec.cluster.kinds.get(kind);
     let resource = match codec.text(kind_info.group) {
         "" => codec.text(kind_info.resource).to_owned(),
@@ -91,7 +91,7 @@ pub(super) fn fault_error(codec: &mut Codec, error: &str, kind: KindId, name: Na
     // Pod calls run concurrently, so the recorder's messages say `any` instead of the pod's name.
     let name_in_message = if resource == "pods" { "any" } else { &object_name };
     let mut causes = Vec::new();
-    let (reason, text) = match error {
+    let (reason, message) = match error {
         "NotFound" => (
             Some(Reason::NotFound),
             format!("{resource} {object_name:?} not found"),
@@ -143,7 +143,7 @@ pub(super) fn fault_error(codec: &mut Codec, error: &str, kind: KindId, name: Na
         code: reason.map_or(0, Reason::code),
         reason,
         causes,
-        message: codec.intern(&text),
+        message: codec.intern(&message),
         ..Status::default()
     };
     Response {

@@ -2,7 +2,7 @@
 //! API server, so the simulated `ApiServer` would not reproduce its responses.
 
 use super::codec::Codec;
-use super::faults::{Fault, fault_error};
+use super::faults::{Fault, error_response};
 use super::request_bodies::{format_patch, render_create_body, render_status_body, render_update_body};
 use kubeloupe_core::apiserver::{OwnerDirective, OwnerPatch, Request, Response, Verb};
 use kubeloupe_core::object::{
@@ -18,7 +18,7 @@ pub(super) struct MemoryApi {
     pub(super) faults: Vec<Fault>,
     pub(super) calls: Vec<Value>,
     /// The number of calls for each verb and resource.
-    counts: BTreeMap<(String, String), u64>,
+    call_counts: BTreeMap<(String, String), u64>,
     /// The latest resourceVersion.
     pub(super) version: u64,
     /// The number of objects created, from which new UIDs are derived.
@@ -33,7 +33,7 @@ impl MemoryApi {
             objects: BTreeMap::new(),
             faults: faults.collect(),
             calls: Vec::new(),
-            counts: BTreeMap::new(),
+            call_counts: BTreeMap::new(),
             version: 1000,
             created_count: 0,
             generated_name_count: 0,
@@ -44,8 +44,8 @@ impl MemoryApi {
         self.objects.insert(object.key(), object);
     }
 
-    pub(super) fn count(&self, verb: &str, resource: &str) -> u64 {
-        self.counts
+    pub(super) fn call_count(&self, verb: &str, resource: &str) -> u64 {
+        self.call_counts
             .get(&(verb.to_owned(), resource.to_owned()))
             .copied()
             .unwrap_or(0)
@@ -78,21 +78,21 @@ impl MemoryApi {
             other => panic!("never sent by these controllers: {other:?}"),
         };
         *self
-            .counts
+            .call_counts
             .entry((verb.to_owned(), resource.clone()))
             .or_default() += 1;
         let name = match &request.verb {
             Verb::Create(create) => create.object.meta.name,
             _ => target.name,
         };
-        let fault = self.faults.iter_mut().find_map(|fault| {
+        let injected_error = self.faults.iter_mut().find_map(|injected_error| {
             let name = codec.cluster.names.text(name);
-            fault
+            injected_error
                 .should_fail(verb, &resource, subresource, name)
-                .then(|| fault.error.clone())
+                .then(|| injected_error.error.clone())
         });
-        let response = match fault {
-            Some(error) => fault_error(codec, &error, target.kind, name),
+        let response = match injected_error {
+            Some(error) => error_response(codec, &error, target.kind, name),
             None => self.apply(codec, now, request),
         };
         let mut call = json!({ "verb": verb, "resource": resource, "code": response.code });
@@ -161,7 +161,7 @@ impl MemoryApi {
                 object.meta.name = codec.intern(&format!("{prefix}{:05}", self.generated_name_count));
             }
             if self.objects.contains_key(&object.key()) {
-                return fault_error(codec, "AlreadyExists", target.kind, name);
+                return error_response(codec, "AlreadyExists", target.kind, name);
             }
             object.meta.generation = 1;
             self.created_count += 1;
@@ -173,7 +173,7 @@ impl MemoryApi {
             return Response::object(201, object);
         }
         let Some(stored) = self.objects.get(&key).cloned() else {
-            return fault_error(codec, "NotFound", target.kind, target.name);
+            return error_response(codec, "NotFound", target.kind, target.name);
         };
         let mut object = Object::clone(&stored);
         match &request.verb {
@@ -190,7 +190,7 @@ impl MemoryApi {
             }
             Verb::Patch(patch) => {
                 if patch.uid.is_some_and(|uid| uid != stored.meta.uid) {
-                    return fault_error(codec, "Invalid", target.kind, target.name);
+                    return error_response(codec, "Invalid", target.kind, target.name);
                 }
                 if let Some(OwnerPatch::Merge(directives)) = &patch.owner_references {
                     let mut references: Vec<OwnerReference> = object.meta.owner_references.to_vec();
@@ -206,9 +206,9 @@ impl MemoryApi {
                 }
             }
             Verb::Update(submitted_object) | Verb::UpdateStatus(submitted_object) => {
-                let stale = submitted_object.meta.resource_version != stored.meta.resource_version;
-                if stale || submitted_object.meta.uid != stored.meta.uid {
-                    return fault_error(codec, "Conflict", target.kind, target.name);
+                let is_stale = submitted_object.meta.resource_version != stored.meta.resource_version;
+                if is_stale || submitted_object.meta.uid != stored.meta.uid {
+                    return error_response(codec, "Conflict", target.kind, target.name);
                 }
                 let is_spec_update = matches!(request.verb, Verb::Update(_));
                 if is_spec_update {

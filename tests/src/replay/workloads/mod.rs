@@ -27,31 +27,32 @@ fn strings(list: &Value) -> Vec<String> {
     items.map(str::to_owned).collect()
 }
 
-fn op(step: &Value) -> &str {
-    step["op"].as_str().unwrap_or_default()
+/// Returns the name of the operation in a step's input.
+fn operation_name(input: &Value) -> &str {
+    input["op"].as_str().unwrap_or_default()
 }
 
 /// Predicates that detect the format of a recording.
 pub(super) mod detect {
-    use super::{Value, op};
+    use super::{Value, operation_name};
 
-    pub(crate) fn expectations(recording: &Value) -> bool {
+    pub(crate) fn is_expectations(recording: &Value) -> bool {
         recording["tracked"].is_boolean()
     }
-    pub(crate) fn slow_start(recording: &Value) -> bool {
+    pub(crate) fn is_slow_start(recording: &Value) -> bool {
         recording["batches"].is_array()
     }
-    pub(crate) fn ranking(recording: &Value) -> bool {
+    pub(crate) fn is_ranking(recording: &Value) -> bool {
         recording["pairs"].is_array()
     }
-    pub(crate) fn claim(recording: &Value) -> bool {
+    pub(crate) fn is_claim(recording: &Value) -> bool {
         recording["manager"].is_string()
     }
-    pub(crate) fn deployments(recording: &Value) -> bool {
+    pub(crate) fn is_deployment(recording: &Value) -> bool {
         let cache = &recording["cache"];
-        cache["deployment"].is_object() || (cache["replicasets"].is_array() && !replica_sets(recording))
+        cache["deployment"].is_object() || (cache["replicasets"].is_array() && !is_replica_set(recording))
     }
-    pub(crate) fn replica_sets(recording: &Value) -> bool {
-        recording["burst"].is_u64() && !op(&recording["steps"][0]["in"]).is_empty()
+    pub(crate) fn is_replica_set(recording: &Value) -> bool {
+        recording["burst"].is_u64() && !operation_name(&recording["steps"][0]["in"]).is_empty()
     }
 }

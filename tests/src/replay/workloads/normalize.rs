@@ -65,14 +65,17 @@ pub(super) fn sorted(list: &Value) -> Value {
 /// Rearranges calls as the recordings do. The leading calls that adopt or release pods are sorted by name, with GETs
 /// before patches. Consecutive deletions are sorted by name, and equal pod creations are merged.
 pub(super) fn normalize_calls(calls: Vec<Value>) -> Value {
-    let mut rendered: Vec<Value> = Vec::new();
+    let mut normalized: Vec<Value> = Vec::new();
     let mut deletions: Vec<Value> = Vec::new();
-    let flush = |deletions: &mut Vec<Value>, rendered: &mut Vec<Value>| {
+    let flush_deletions = |deletions: &mut Vec<Value>, normalized: &mut Vec<Value>| {
         deletions.sort_by_key(|call| call["name"].as_str().unwrap_or_default().to_owned());
-        rendered.append(deletions);
+        normalized.append(deletions);
     };
-    let is_claim = |call: &Value| call["verb"] == "patch" || call["verb"] == "get";
-    let claim_count = calls.iter().take_while(|call| is_claim(call)).count();
+    let is_adoption_or_release = |call: &Value| call["verb"] == "patch" || call["verb"] == "get";
+    let claim_count = calls
+        .iter()
+        .take_while(|call| is_adoption_or_release(call))
+        .count();
     let mut calls = calls;
     let rest = calls.split_off(claim_count);
     calls.sort_by_key(|call| {
@@ -84,14 +87,14 @@ pub(super) fn normalize_calls(calls: Vec<Value>) -> Value {
             deletions.push(call);
             continue;
         }
-        flush(&mut deletions, &mut rendered);
+        flush_deletions(&mut deletions, &mut normalized);
         if call["verb"] == "create" && call["resource"] == "pods" {
             let is_same_call = |last: &Value| {
                 ["verb", "resource", "code", "error", "body"]
                     .iter()
                     .all(|field| last[field] == call[field])
             };
-            if let Some(last) = rendered.last_mut()
+            if let Some(last) = normalized.last_mut()
                 && is_same_call(last)
             {
                 last["times"] = (last["times"].as_u64().unwrap_or(0) + 1).into();
@@ -102,8 +105,8 @@ pub(super) fn normalize_calls(calls: Vec<Value>) -> Value {
             }
             call["times"] = 1.into();
         }
-        rendered.push(call);
+        normalized.push(call);
     }
-    flush(&mut deletions, &mut rendered);
-    rendered.into()
+    flush_deletions(&mut deletions, &mut normalized);
+    normalized.into()
 }

@@ -23,13 +23,13 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
         let computed = ranks(&pods, pods.iter().chain(&related));
         check_eq("ranks", &Value::from(computed), &recording["ranks"])?;
     }
-    let ready = codec.intern("Ready");
+    let ready_condition_type = codec.intern("Ready");
     let ranking = Ranking {
         names: &codec.cluster.names,
         now: recording["reference"].is_string().then_some(Time::START),
         deletion_cost: recording["gates"]["PodDeletionCost"] != false,
         sidecar_restarts: true,
-        ready,
+        ready: ready_condition_type,
     };
     let to_ranked_pod = |(pod, &rank): (&Arc<Object>, &u32)| RankedPod {
         pod: pod.clone(),
@@ -41,13 +41,13 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
         Ordering::Greater => '>',
         Ordering::Equal => '=',
     };
-    let row = |left: &RankedPod| {
+    let comparison_row = |left: &RankedPod| {
         ranked_pods
             .iter()
             .map(|right| ordering_symbol(left, right))
             .collect::<String>()
     };
-    let pairs: Vec<String> = ranked_pods.iter().map(row).collect();
+    let pairs: Vec<String> = ranked_pods.iter().map(comparison_row).collect();
     check_eq("pairs", &Value::from(pairs), &recording["pairs"])?;
     let pair_count = ranked_pods.len() * ranked_pods.len();
     if let Some(groups) = recording["order"].as_array() {
@@ -66,13 +66,13 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
     Ok(pair_count)
 }
 
-fn read_pods(codec: &mut Codec, recording: &Value, list: &str) -> Result<Vec<Arc<Object>>, String> {
+fn read_pods(codec: &mut Codec, recording: &Value, field: &str) -> Result<Vec<Arc<Object>>, String> {
     let kind = codec.pods;
     let mut pods = Vec::new();
-    for (number, recorded) in recording[list].as_array().into_iter().flatten().enumerate() {
+    for (index, recorded) in recording[field].as_array().into_iter().flatten().enumerate() {
         let mut pod = Object::clone(&*codec.parse_object(kind, recorded)?);
-        if list == "pods" {
-            set_exact_ages(codec, &mut pod, &recording["ages"][number]);
+        if field == "pods" {
+            set_exact_ages(codec, &mut pod, &recording["ages"][index]);
         }
         pods.push(Arc::new(pod));
     }
@@ -81,23 +81,23 @@ fn read_pods(codec: &mut Codec, recording: &Value, list: &str) -> Result<Vec<Arc
 
 /// Sets a pod's times from the recorded ages in nanoseconds, because the recorded timestamps have only whole seconds.
 fn set_exact_ages(codec: &mut Codec, pod: &mut Object, ages: &Value) {
-    let time = |field: &str| ages[field].as_i64().map(|age| Time(-age));
-    pod.meta.creation_timestamp = time("createdNs");
-    let ready = codec.intern("Ready");
+    let time_from_age = |field: &str| ages[field].as_i64().map(|age| Time(-age));
+    pod.meta.creation_timestamp = time_from_age("createdNs");
+    let ready_condition_type = codec.intern("Ready");
     if let Facts::Pod(facts) = &mut pod.facts
         && let Some(detail) = &mut facts.detail
     {
         let detail = Arc::make_mut(detail);
-        let mut first = true;
+        let mut is_first_match = true;
         detail.conditions = detail
             .conditions
             .iter()
             .map(|condition| {
                 let mut condition = *condition;
                 let is_true = condition.status == kubeloupe_core::object::ConditionStatus::True;
-                if condition.kind == ready && is_true && first {
-                    condition.last_transition = time("readyNs");
-                    first = false;
+                if condition.kind == ready_condition_type && is_true && is_first_match {
+                    condition.last_transition = time_from_age("readyNs");
+                    is_first_match = false;
                 }
                 condition
             })

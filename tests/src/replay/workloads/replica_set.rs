@@ -1,10 +1,10 @@
 //! Replays recordings of the ReplicaSet controller's event handlers, syncs and worker (RS-1 to RS-32).
 
 use super::codec::{Codec, EPOCH};
-use super::expectations::pod_keys;
+use super::expectations::render_pod_keys;
 use super::memory_api::MemoryApi;
 use super::normalize::{compare_logged_errors, merge_duplicates, normalize_calls, sorted, sorted_strings};
-use super::{check_eq, op, strings};
+use super::{check_eq, operation_name, strings};
 use kubeloupe_core::object::{Duration, KindId, Object, Time};
 use kubeloupe_core::queue::QueueConfig;
 use kubeloupe_core::workloads::replica_set::{
@@ -19,12 +19,12 @@ use std::sync::Arc;
 pub fn replay_replica_sets(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut simulation = Simulation::new(recording)?;
-    let mut calls = 0;
-    for (number, step) in steps.iter().enumerate() {
-        let with_context = |difference| format!("step {number}, {}: {difference}", abbreviate(&step["in"]));
-        calls += simulation.step(step).map_err(with_context)?;
+    let mut call_count = 0;
+    for (index, step) in steps.iter().enumerate() {
+        let with_context = |difference| format!("step {index}, {}: {difference}", abbreviate(&step["in"]));
+        call_count += simulation.step(step).map_err(with_context)?;
     }
-    Ok(calls)
+    Ok(call_count)
 }
 
 fn abbreviate(step: &Value) -> String {
@@ -41,13 +41,13 @@ pub(super) struct Simulation {
     now: Time,
     controller_events: Vec<ControllerEvent>,
     /// The size of each slow-start batch of pod creations.
-    pub(super) batches: Vec<u32>,
+    pub(super) batch_sizes: Vec<u32>,
 }
 
 impl Simulation {
     pub(super) fn new(recording: &Value) -> Result<Simulation, String> {
         let mut codec = Codec::new(recording);
-        let gate = |name: &str| recording["gates"][name] != false;
+        let is_gate_enabled = |name: &str| recording["gates"][name] != false;
         let config = ReplicaSetConfig {
             pods: codec.pods,
             replica_sets: codec.replica_sets,
@@ -57,8 +57,8 @@ impl Simulation {
                 .and_then(|burst| burst.try_into().ok())
                 .unwrap_or(500),
             expectations: true,
-            consistency: gate("StaleControllerConsistencyReplicaSet"),
-            terminating_replicas: gate("DeploymentReplicaSetTerminatingReplicas"),
+            consistency: is_gate_enabled("StaleControllerConsistencyReplicaSet"),
+            terminating_replicas: is_gate_enabled("DeploymentReplicaSetTerminatingReplicas"),
             deletion_cost: true,
             sidecar_restarts: true,
             exact_availability: true,
@@ -71,20 +71,20 @@ impl Simulation {
             controller: ReplicaSetController::new(config, QueueConfig::CONTROLLER),
             now: Time::START,
             controller_events: Vec::new(),
-            batches: Vec::new(),
+            batch_sizes: Vec::new(),
             codec,
         };
-        let (pods, sets) = (simulation.codec.pods, simulation.codec.replica_sets);
-        for (list, kind) in [("pods", pods), ("replicasets", sets)] {
-            for recorded in recording["cache"][list].as_array().into_iter().flatten() {
+        let (pods, replica_sets) = (simulation.codec.pods, simulation.codec.replica_sets);
+        for (field, kind) in [("pods", pods), ("replicasets", replica_sets)] {
+            for recorded in recording["cache"][field].as_array().into_iter().flatten() {
                 let object = simulation.codec.parse_object(kind, recorded)?;
-                simulation.store(object);
+                simulation.insert_into_cache(object);
             }
         }
         if let Some(live) = recording["live"].as_array() {
             for recorded in live {
                 let kind = if recorded["spec"].get("template").is_some() {
-                    sets
+                    replica_sets
                 } else {
                     pods
                 };
@@ -106,7 +106,7 @@ impl Simulation {
         Ok(simulation)
     }
 
-    fn store(&mut self, object: Arc<Object>) {
+    fn insert_into_cache(&mut self, object: Arc<Object>) {
         if object.kind == self.codec.pods {
             self.cache.pods.insert(object);
         } else {
@@ -114,7 +114,7 @@ impl Simulation {
         }
     }
 
-    fn remove(&mut self, object: &Object) {
+    fn remove_from_cache(&mut self, object: &Object) {
         let meta = &object.meta;
         let store = if object.kind == self.codec.pods {
             &mut self.cache.pods
@@ -130,9 +130,9 @@ impl Simulation {
         let new_events = self
             .controller
             .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
-        let sync_result = self.run_sync(new_events);
+        let sync_error = self.run_sync(new_events);
         self.controller.abandon(0);
-        sync_result.map(|error| self.error_text(&error))
+        sync_error.map(|error| self.error_text(&error))
     }
 
     /// Serves the controller's requests until the sync ends.
@@ -141,8 +141,10 @@ impl Simulation {
         loop {
             for event in new_events {
                 match event {
-                    ControllerEvent::Did(_, SyncAction::Ends(sync_result)) => return sync_result,
-                    ControllerEvent::Did(_, SyncAction::StartsBatch { size, .. }) => self.batches.push(size),
+                    ControllerEvent::Did(_, SyncAction::Ends(sync_error)) => return sync_error,
+                    ControllerEvent::Did(_, SyncAction::StartsBatch { size, .. }) => {
+                        self.batch_sizes.push(size)
+                    }
                     other => self.controller_events.push(other),
                 }
             }
@@ -151,10 +153,13 @@ impl Simulation {
                 .request(0)
                 .cloned()
                 .expect("an unfinished sync has a pending request");
-            let sets: Vec<Arc<Object>> = self.cache.replica_sets.iter().cloned().collect();
+            let replica_sets: Vec<Arc<Object>> = self.cache.replica_sets.iter().cloned().collect();
             let controller_of = |pod: &Object| {
                 let uid = pod.meta.owner_references.first()?.uid;
-                sets.iter().find(|set| set.meta.uid == uid).cloned()
+                replica_sets
+                    .iter()
+                    .find(|replica_set| replica_set.meta.uid == uid)
+                    .cloned()
             };
             let response = self
                 .api
@@ -166,29 +171,29 @@ impl Simulation {
     }
 
     fn step(&mut self, step: &Value) -> Result<usize, String> {
-        let (input, out) = (&step["in"], &step["out"]);
+        let (input, recorded_output) = (&step["in"], &step["out"]);
         self.controller_events.clear();
         self.api.calls.clear();
         let expectations_before = self.render_expectations();
-        let mut sync_result: Option<SyncError> = None;
-        let mut idle = false;
-        match op(input) {
+        let mut sync_error: Option<SyncError> = None;
+        let mut was_queue_empty = false;
+        match operation_name(input) {
             "sync" => {
                 let key = self.codec.intern(input["key"].as_str().unwrap_or_default());
                 let new_events =
                     self.controller
                         .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
-                sync_result = self.run_sync(new_events);
+                sync_error = self.run_sync(new_events);
                 self.controller.abandon(0);
             }
             "work" => match self
                 .controller
                 .take(&mut self.codec.cluster, &self.cache, 0, self.now)
             {
-                None => idle = true,
+                None => was_queue_empty = true,
                 Some((key, new_events)) => {
-                    sync_result = self.run_sync(new_events);
-                    let finish_events = self.controller.finish_sync(0, key, sync_result.clone(), self.now);
+                    sync_error = self.run_sync(new_events);
+                    let finish_events = self.controller.finish_sync(0, key, sync_error.clone(), self.now);
                     self.controller_events.extend(finish_events);
                 }
             },
@@ -198,11 +203,11 @@ impl Simulation {
             }
             "expectCreations" => {
                 let key = self.codec.intern(input["key"].as_str().unwrap_or_default());
-                let number = input["n"].as_i64().unwrap_or(0);
+                let count = input["n"].as_i64().unwrap_or(0);
                 self.controller
                     .expectations_mut()
                     .counters_mut()
-                    .expect_creations(key, number, self.now);
+                    .expect_creations(key, count, self.now);
             }
             "expectDeletions" => {
                 let key = self.codec.intern(input["key"].as_str().unwrap_or_default());
@@ -222,24 +227,24 @@ impl Simulation {
                 }
             }
             "liveDeleteRS" => {
-                let web = self.codec.intern("web");
-                let sets = self.codec.replica_sets;
+                let replica_set_name = self.codec.intern("web");
+                let replica_set_kind = self.codec.replica_sets;
                 self.api
                     .objects
-                    .retain(|key, _| key.kind != sets || key.name != web);
+                    .retain(|key, _| key.kind != replica_set_kind || key.name != replica_set_name);
             }
             "cacheFromApi" => self.rebuild_cache_from_api(),
             event => self.handle_event(event, input)?,
         }
-        self.compare(step, &expectations_before, sync_result, idle)?;
-        Ok(out["calls"].as_array().map_or(0, Vec::len))
+        self.compare(step, &expectations_before, sync_error, was_queue_empty)?;
+        Ok(recorded_output["calls"].as_array().map_or(0, Vec::len))
     }
 
     fn rebuild_cache_from_api(&mut self) {
         let mut cache = WorkloadCache::default();
         std::mem::swap(&mut self.cache, &mut cache);
         for object in self.api.objects.values().cloned().collect::<Vec<_>>() {
-            self.store(object);
+            self.insert_into_cache(object);
         }
         self.cache.pods.set_last_seen_version(self.api.version);
         self.cache.replica_sets.set_last_seen_version(self.api.version);
@@ -265,9 +270,9 @@ impl Simulation {
             && let Some(object) = self.parse_optional_object(kind, &input[field])?
         {
             if is_deletion {
-                self.remove(&object);
+                self.remove_from_cache(&object);
             } else {
-                self.store(object);
+                self.insert_into_cache(object);
             }
         }
         let (cluster, cache) = (&mut self.codec.cluster, &self.cache);
@@ -278,9 +283,9 @@ impl Simulation {
                 controller.pod_updated(cluster, cache, &old, pod, self.now)
             }
             ("deletePod", payload, _) => controller.pod_deleted(cluster, cache, payload),
-            ("addRS", Payload::Object(set), _) => controller.replica_set_added(cluster, set),
-            ("updateRS", Payload::Object(set), Some(old)) => {
-                controller.replica_set_updated(cluster, &old, set)
+            ("addRS", Payload::Object(replica_set), _) => controller.replica_set_added(cluster, replica_set),
+            ("updateRS", Payload::Object(replica_set), Some(old)) => {
+                controller.replica_set_updated(cluster, &old, replica_set)
             }
             ("deleteRS", payload, _) => controller.replica_set_deleted(cluster, payload),
             (other, ..) => return Err(format!("unknown operation {other}")),
@@ -313,7 +318,7 @@ impl Simulation {
     }
 
     /// Renders the expectation counters of a key, or `null` if it has none.
-    pub(super) fn counters(&mut self, key: &str) -> Value {
+    pub(super) fn render_counters(&mut self, key: &str) -> Value {
         let key = self.codec.intern(key);
         let record = self.controller.expectations().counters().get(key);
         record.map_or(
@@ -323,16 +328,16 @@ impl Simulation {
     }
 
     fn render_expectations(&self) -> Value {
-        let store = self.controller.expectations();
-        let records = store.counters().records().map(|(key, record)| {
+        let expectations = self.controller.expectations();
+        let records = expectations.counters().records().map(|(key, record)| {
             let mut rendered = json!({
                 "add": record.add,
                 "del": record.del,
                 "ageNs": (self.now - record.set_at).0,
-                "satisfied": store.counters().verdict(key, self.now).is_satisfied(),
+                "satisfied": expectations.counters().verdict(key, self.now).is_satisfied(),
             });
-            if let Some(tracked_pods) = store.tracked(key) {
-                rendered["keys"] = pod_keys(&self.codec.cluster.names, tracked_pods.iter().copied());
+            if let Some(tracked_pods) = expectations.tracked(key) {
+                rendered["keys"] = render_pod_keys(&self.codec.cluster.names, tracked_pods.iter().copied());
             }
             (self.codec.text(key).to_owned(), rendered)
         });
@@ -343,37 +348,45 @@ impl Simulation {
         &mut self,
         step: &Value,
         expectations_before: &Value,
-        sync_result: Option<SyncError>,
-        idle: bool,
+        sync_error: Option<SyncError>,
+        was_queue_empty: bool,
     ) -> Result<(), String> {
-        let out = &step["out"];
+        let recorded_output = &step["out"];
         let empty = json!([]);
         let calls = normalize_calls(std::mem::take(&mut self.api.calls));
-        check_eq("calls", &calls, out.get("calls").unwrap_or(&empty))?;
-        check_eq("expectations", &self.render_expectations(), &out["expectations"])?;
-        if let Some(recorded) = out.get("expectationsBefore") {
+        check_eq("calls", &calls, recorded_output.get("calls").unwrap_or(&empty))?;
+        check_eq(
+            "expectations",
+            &self.render_expectations(),
+            &recorded_output["expectations"],
+        )?;
+        if let Some(recorded) = recorded_output.get("expectationsBefore") {
             check_eq("expectationsBefore", expectations_before, recorded)?;
         }
         check_eq(
             "queueLen",
             &self.controller.queue().len().into(),
-            &out["queueLen"],
+            &recorded_output["queueLen"],
         )?;
-        check_eq("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
-        let mut operations = Vec::new();
+        check_eq(
+            "idle",
+            &was_queue_empty.into(),
+            recorded_output.get("idle").unwrap_or(&false.into()),
+        )?;
+        let mut queue_operations = Vec::new();
         let mut events: Vec<Value> = Vec::new();
         let mut logged_errors = Vec::new();
-        if op(&step["in"]) == "work" && !idle {
+        if operation_name(&step["in"]) == "work" && !was_queue_empty {
             let key = self.controller_events.iter().rev().find_map(|event| match event {
                 ControllerEvent::Forgot(key) | ControllerEvent::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
-            operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
+            queue_operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
         }
         for event in &self.controller_events {
             match event {
                 ControllerEvent::Added(key) => {
-                    operations.push(json!({ "op": "add", "key": self.codec.text(*key) }))
+                    queue_operations.push(json!({ "op": "add", "key": self.codec.text(*key) }))
                 }
                 ControllerEvent::AddedAfter(key, delay)
                 | ControllerEvent::Did(key, SyncAction::EnqueuesAfter(delay)) => {
@@ -382,21 +395,21 @@ impl Simulation {
                     if delay.0 == 0 {
                         operation.as_object_mut().expect("an object").remove("ns");
                     }
-                    operations.push(operation);
+                    queue_operations.push(operation);
                 }
                 ControllerEvent::AddedRateLimited { key, .. } => {
-                    operations.push(json!({ "op": "addRateLimited", "key": self.codec.text(*key) }));
-                    operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
+                    queue_operations.push(json!({ "op": "addRateLimited", "key": self.codec.text(*key) }));
+                    queue_operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
                 }
                 ControllerEvent::Forgot(key) => {
-                    operations.push(json!({ "op": "forget", "key": self.codec.text(*key) }));
-                    operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
+                    queue_operations.push(json!({ "op": "forget", "key": self.codec.text(*key) }));
+                    queue_operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
                 }
                 ControllerEvent::Did(_, SyncAction::Reports(error)) | ControllerEvent::Reported(error) => {
                     logged_errors.push(self.error_text(error));
                 }
                 ControllerEvent::Failed(key, error) => {
-                    let error = if out.get("errorAnyOf").is_some() {
+                    let error = if recorded_output.get("errorAnyOf").is_some() {
                         "<one of errorAnyOf>".to_owned()
                     } else {
                         self.error_text(error)
@@ -407,20 +420,27 @@ impl Simulation {
                 _ => {}
             }
         }
-        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&empty))?;
+        check_eq(
+            "queue",
+            &queue_operations.into(),
+            recorded_output.get("queue").unwrap_or(&empty),
+        )?;
         check_eq(
             "events",
             &merge_duplicates(events),
-            &sorted(out.get("events").unwrap_or(&empty)),
+            &sorted(recorded_output.get("events").unwrap_or(&empty)),
         )?;
-        compare_logged_errors(&logged_errors, &strings(out.get("reported").unwrap_or(&empty)))?;
-        self.compare_sync_error(step, sync_result)
+        compare_logged_errors(
+            &logged_errors,
+            &strings(recorded_output.get("reported").unwrap_or(&empty)),
+        )?;
+        self.compare_sync_error(step, sync_error)
     }
 
-    fn compare_sync_error(&self, step: &Value, sync_result: Option<SyncError>) -> Result<(), String> {
-        let out = &step["out"];
-        let simulated = sync_result.as_ref().map(|error| self.error_text(error));
-        if let Some(allowed_errors) = out["errorAnyOf"].as_array() {
+    fn compare_sync_error(&self, step: &Value, sync_error: Option<SyncError>) -> Result<(), String> {
+        let recorded_output = &step["out"];
+        let simulated = sync_error.as_ref().map(|error| self.error_text(error));
+        if let Some(allowed_errors) = recorded_output["errorAnyOf"].as_array() {
             let is_listed = simulated
                 .as_ref()
                 .is_some_and(|simulated| allowed_errors.iter().any(|text| text == simulated));
@@ -430,29 +450,31 @@ impl Simulation {
                 Err(format!("error {simulated:?} is not one of {allowed_errors:?}"))
             };
         }
-        if op(&step["in"]) != "sync" {
+        if operation_name(&step["in"]) != "sync" {
             return Ok(());
         }
-        if let Some(list) = out["error"]["aggregate"].as_array() {
-            let Some(SyncError::Claim(errors)) = &sync_result else {
-                return Err(format!("error: simulated {simulated:?}, recorded {list:?}"));
+        if let Some(recorded_errors) = recorded_output["error"]["aggregate"].as_array() {
+            let Some(SyncError::Claim(errors)) = &sync_error else {
+                return Err(format!(
+                    "error: simulated {simulated:?}, recorded {recorded_errors:?}"
+                ));
             };
             let messages: Vec<String> = errors.iter().map(|error| self.error_text(error)).collect();
             return check_eq(
                 "error",
                 &sorted_strings(messages),
-                &sorted(&out["error"]["aggregate"]),
+                &sorted(&recorded_output["error"]["aggregate"]),
             );
         }
         check_eq(
             "error",
             &simulated.into(),
-            out.get("error").unwrap_or(&Value::Null),
+            recorded_output.get("error").unwrap_or(&Value::Null),
         )
     }
 
     fn render_event(&self, event: &PodEvent) -> Value {
-        let (kind, reason, message) = match event {
+        let (event_type, reason, message) = match event {
             PodEvent::Created(_) => ("Normal", "SuccessfulCreate", "Created pod: <name>".to_owned()),
             PodEvent::Deleted(name) => (
                 "Normal",
@@ -470,6 +492,6 @@ impl Simulation {
                 format!("Error deleting: {}", self.error_text(error)),
             ),
         };
-        json!({ "type": kind, "reason": reason, "message": message })
+        json!({ "type": event_type, "reason": reason, "message": message })
     }
 }

@@ -14,39 +14,41 @@ pub(super) fn render_create_body(
     controller_of: impl Fn(&Object) -> Option<Arc<Object>>,
 ) -> Value {
     let mut meta = Map::new();
-    let mut set = |key: &str, value: Value| drop(meta.insert(key.to_owned(), value));
+    let mut set_metadata_field = |key: &str, value: Value| drop(meta.insert(key.to_owned(), value));
     if generate_name != Name::EMPTY {
-        set("generateName", codec.text(generate_name).into());
+        set_metadata_field("generateName", codec.text(generate_name).into());
     }
     if object.meta.name != Name::EMPTY {
-        set("name", codec.text(object.meta.name).into());
-        set("namespace", codec.text(object.meta.namespace).into());
+        set_metadata_field("name", codec.text(object.meta.name).into());
+        set_metadata_field("namespace", codec.text(object.meta.namespace).into());
     }
     if !object.meta.labels.is_empty() {
-        set("labels", codec.string_map(&object.meta.labels));
+        set_metadata_field("labels", codec.render_string_map(&object.meta.labels));
     }
     if !object.meta.finalizers.is_empty() {
-        set("finalizers", render_names(codec, &object.meta.finalizers));
+        set_metadata_field("finalizers", render_names(codec, &object.meta.finalizers));
     }
     if !object.meta.owner_references.is_empty() {
         let references = object.meta.owner_references.iter();
         let rendered = references.map(|reference| wire::owner_reference(&codec.cluster.names, reference));
-        set("ownerReferences", rendered.collect());
+        set_metadata_field("ownerReferences", rendered.collect());
     }
     let mut body = json!({});
     match &object.facts {
         Facts::ReplicaSet(facts) => {
             if !facts.annotations.is_empty() {
-                set("annotations", codec.string_map(&facts.annotations));
+                set_metadata_field("annotations", codec.render_string_map(&facts.annotations));
             }
-            body["spec"] = replica_set_spec(codec, facts, true);
+            body["spec"] = render_replica_set_spec(codec, facts, true);
         }
         _ => {
             let controller = controller_of(object);
-            if let Some(Facts::ReplicaSet(facts)) = controller.as_deref().map(|set| &set.facts) {
+            if let Some(Facts::ReplicaSet(facts)) =
+                controller.as_deref().map(|replica_set| &replica_set.facts)
+            {
                 let template = codec.render_template(&facts.spec.template);
                 if let Some(annotations) = template["metadata"].get("annotations") {
-                    set("annotations", annotations.clone());
+                    set_metadata_field("annotations", annotations.clone());
                 }
                 body["spec"] = template["spec"].clone();
             }
@@ -61,18 +63,18 @@ fn render_names(codec: &Codec, list: &[Name]) -> Value {
 }
 
 /// Renders the UID, resourceVersion and annotations in the body of an update.
-fn body_meta(codec: &Codec, object: &Object, annotations: &List<(Name, Name)>) -> Value {
+fn render_update_metadata(codec: &Codec, object: &Object, annotations: &List<(Name, Name)>) -> Value {
     let mut meta = json!({ "uid": codec.text(object.meta.uid) });
     if object.meta.resource_version != 0 {
         meta["resourceVersion"] = codec.format_version(object.meta.resource_version).into();
     }
     if !annotations.is_empty() {
-        meta["annotations"] = codec.string_map(annotations);
+        meta["annotations"] = codec.render_string_map(annotations);
     }
     meta
 }
 
-fn replica_set_spec(codec: &Codec, facts: &ReplicaSetFacts, with_template: bool) -> Value {
+fn render_replica_set_spec(codec: &Codec, facts: &ReplicaSetFacts, with_template: bool) -> Value {
     let mut spec = json!({ "replicas": facts.spec.replicas });
     if facts.spec.min_ready_seconds != 0 {
         spec["minReadySeconds"] = facts.spec.min_ready_seconds.into();
@@ -88,7 +90,7 @@ fn replica_set_spec(codec: &Codec, facts: &ReplicaSetFacts, with_template: bool)
 
 pub(super) fn render_update_body(codec: &Codec, object: &Object) -> Value {
     let (annotations, spec) = match &object.facts {
-        Facts::ReplicaSet(facts) => (&facts.annotations, replica_set_spec(codec, facts, false)),
+        Facts::ReplicaSet(facts) => (&facts.annotations, render_replica_set_spec(codec, facts, false)),
         Facts::Deployment(facts) => {
             let mut spec = json!({
                 "replicas": facts.spec.replicas,
@@ -101,9 +103,9 @@ pub(super) fn render_update_body(codec: &Codec, object: &Object) -> Value {
         }
         _ => (&List::EMPTY, Value::Null),
     };
-    let mut meta = body_meta(codec, object, annotations);
+    let mut meta = render_update_metadata(codec, object, annotations);
     if !object.meta.labels.is_empty() {
-        meta["labels"] = codec.string_map(&object.meta.labels);
+        meta["labels"] = codec.render_string_map(&object.meta.labels);
     }
     if !object.meta.owner_references.is_empty() {
         let references = object.meta.owner_references.iter();
@@ -116,35 +118,38 @@ pub(super) fn render_update_body(codec: &Codec, object: &Object) -> Value {
 
 pub(super) fn render_status_body(codec: &Codec, object: &Object) -> Value {
     let mut status = Map::new();
-    let mut set = |key: &str, value: i64| {
+    let mut set_if_nonzero = |key: &str, value: i64| {
         if value != 0 {
             status.insert(key.to_owned(), value.into());
         }
     };
     let (annotations, conditions) = match &object.facts {
         Facts::ReplicaSet(facts) => {
-            let set_status = &facts.status;
-            set("fullyLabeledReplicas", set_status.fully_labeled_replicas.into());
-            set("readyReplicas", set_status.ready_replicas.into());
-            set("availableReplicas", set_status.available_replicas.into());
-            set("observedGeneration", set_status.observed_generation);
-            status.insert("replicas".to_owned(), set_status.replicas.into());
-            if let Some(terminating) = set_status.terminating_replicas {
+            let replica_set_status = &facts.status;
+            set_if_nonzero(
+                "fullyLabeledReplicas",
+                replica_set_status.fully_labeled_replicas.into(),
+            );
+            set_if_nonzero("readyReplicas", replica_set_status.ready_replicas.into());
+            set_if_nonzero("availableReplicas", replica_set_status.available_replicas.into());
+            set_if_nonzero("observedGeneration", replica_set_status.observed_generation);
+            status.insert("replicas".to_owned(), replica_set_status.replicas.into());
+            if let Some(terminating) = replica_set_status.terminating_replicas {
                 status.insert("terminatingReplicas".to_owned(), terminating.into());
             }
-            (&facts.annotations, &set_status.conditions)
+            (&facts.annotations, &replica_set_status.conditions)
         }
         Facts::Deployment(facts) => {
             let deployment_status = &facts.status;
-            set("replicas", deployment_status.replicas.into());
-            set("updatedReplicas", deployment_status.updated_replicas.into());
-            set("readyReplicas", deployment_status.ready_replicas.into());
-            set("availableReplicas", deployment_status.available_replicas.into());
-            set(
+            set_if_nonzero("replicas", deployment_status.replicas.into());
+            set_if_nonzero("updatedReplicas", deployment_status.updated_replicas.into());
+            set_if_nonzero("readyReplicas", deployment_status.ready_replicas.into());
+            set_if_nonzero("availableReplicas", deployment_status.available_replicas.into());
+            set_if_nonzero(
                 "unavailableReplicas",
                 deployment_status.unavailable_replicas.into(),
             );
-            set("observedGeneration", deployment_status.observed_generation);
+            set_if_nonzero("observedGeneration", deployment_status.observed_generation);
             for (key, value) in [
                 ("terminatingReplicas", deployment_status.terminating_replicas),
                 ("collisionCount", deployment_status.collision_count),
@@ -163,15 +168,15 @@ pub(super) fn render_status_body(codec: &Codec, object: &Object) -> Value {
             wire::conditions(&codec.cluster, EPOCH, conditions),
         );
     }
-    json!({ "metadata": body_meta(codec, object, annotations), "status": status })
+    json!({ "metadata": render_update_metadata(codec, object, annotations), "status": status })
 }
 
 /// Formats an owner reference patch byte for byte as the real controllers send it.
 pub(super) fn format_patch(codec: &Codec, patch: &Patch) -> String {
-    let text = |name: Name| go_json_string(codec.text(name));
-    let uid = patch.uid.map_or(String::new(), text);
-    let list = |finalizers: &[Name]| {
-        let quoted: Vec<String> = finalizers.iter().map(|&finalizer| text(finalizer)).collect();
+    let quote = |name: Name| go_json_string(codec.text(name));
+    let uid = patch.uid.map_or(String::new(), quote);
+    let format_list = |finalizers: &[Name]| {
+        let quoted: Vec<String> = finalizers.iter().map(|&finalizer| quote(finalizer)).collect();
         format!("[{}]", quoted.join(","))
     };
     match &patch.owner_references {
@@ -181,14 +186,14 @@ pub(super) fn format_patch(codec: &Codec, patch: &Patch) -> String {
             };
             let mut fields = vec![format!(
                 "\"ownerReferences\":[{{\"apiVersion\":{},\"kind\":{},\"name\":{},\"uid\":{},\"controller\":true,\"blockOwnerDeletion\":true}}]",
-                text(reference.api_version),
-                text(reference.kind),
-                text(reference.name),
-                text(reference.uid)
+                quote(reference.api_version),
+                quote(reference.kind),
+                quote(reference.name),
+                quote(reference.uid)
             )];
             fields.push(format!("\"uid\":{uid}"));
             if let Some(finalizers) = &patch.finalizers {
-                fields.push(format!("\"finalizers\":{}", list(finalizers)));
+                fields.push(format!("\"finalizers\":{}", format_list(finalizers)));
             }
             format!("{{\"metadata\":{{{}}}}}", fields.join(","))
         }
@@ -199,7 +204,7 @@ pub(super) fn format_patch(codec: &Codec, patch: &Patch) -> String {
                         .iter()
                         .filter_map(|directive| match directive {
                             OwnerDirective::Delete(owner) => {
-                                Some(format!("{{\"$patch\":\"delete\",\"uid\":{}}}", text(*owner)))
+                                Some(format!("{{\"$patch\":\"delete\",\"uid\":{}}}", quote(*owner)))
                             }
                             OwnerDirective::Set(_) => None,
                         })
@@ -213,7 +218,7 @@ pub(super) fn format_patch(codec: &Codec, patch: &Patch) -> String {
             } else {
                 format!(
                     ",\"$deleteFromPrimitiveList/finalizers\":{}",
-                    list(&patch.removed_finalizers)
+                    format_list(&patch.removed_finalizers)
                 )
             };
             format!("{{\"metadata\":{{\"uid\":{uid},\"ownerReferences\":{owners}{finalizers}}}}}")

@@ -22,43 +22,43 @@ fn u32_field(recording: &Value, field: &str) -> u32 {
         .unwrap_or(0)
 }
 
-fn call_fails(fault: &Value, call: u64) -> bool {
+fn call_fails(fault: &Value, call_number: u64) -> bool {
     let is_listed = fault["failCalls"]
         .as_array()
         .into_iter()
         .flatten()
-        .any(|number| number == call);
-    is_listed || fault["failFrom"].as_u64().is_some_and(|from| call >= from)
+        .any(|number| number == call_number);
+    is_listed || fault["failFrom"].as_u64().is_some_and(|from| call_number >= from)
 }
 
 fn replay_direct_call(recording: &Value) -> Result<usize, String> {
     let fault = &recording["fault"];
-    let mut batches = SlowStart::new(u32_field(recording, "count"), u32_field(recording, "initial"));
-    let (mut sizes, mut calls, mut failed) = (Vec::new(), 0_u64, false);
-    while batches.batch() > 0 {
-        let size = batches.batch();
+    let mut slow_start = SlowStart::new(u32_field(recording, "count"), u32_field(recording, "initial"));
+    let (mut sizes, mut call_count, mut failed) = (Vec::new(), 0_u64, false);
+    while slow_start.batch() > 0 {
+        let size = slow_start.batch();
         sizes.push(size);
         let failures = (0..size).filter(|_| {
-            calls += 1;
-            call_fails(fault, calls)
+            call_count += 1;
+            call_fails(fault, call_count)
         });
         let failures = u32::try_from(failures.count()).unwrap_or(u32::MAX);
         failed |= failures > 0;
-        batches.batch_done(failures);
+        slow_start.batch_done(failures);
     }
     let simulated = json!({
-        "batches": sizes, "calls": calls, "failed": failed, "successes": batches.successes(),
+        "batches": sizes, "calls": call_count, "failed": failed, "successes": slow_start.successes(),
     });
     let recorded = json!({
         "batches": recording["batches"], "calls": recording["calls"], "failed": recording["failed"],
         "successes": recording["successes"],
     });
     check_eq("slow start", &simulated, &recorded)?;
-    Ok(usize::try_from(calls).unwrap_or(usize::MAX))
+    Ok(usize::try_from(call_count).unwrap_or(usize::MAX))
 }
 
 fn replay_manage_replicas(recording: &Value) -> Result<usize, String> {
-    let set = json!({
+    let replica_set = json!({
         "metadata": { "name": "web", "namespace": "ns", "uid": "uid-web", "resourceVersion": "10", "generation": 1 },
         "spec": {
             "replicas": recording["count"],
@@ -79,18 +79,18 @@ fn replay_manage_replicas(recording: &Value) -> Result<usize, String> {
         .filter_map(Value::as_u64)
         .collect();
     if !failing_calls.is_empty() {
-        faults.push(Fault::failing_calls("create", "pods", error, failing_calls));
+        faults.push(Fault::for_calls("create", "pods", error, failing_calls));
     }
-    let setup = json!({ "cache": { "replicasets": [set] }, "burst": 500 });
+    let setup = json!({ "cache": { "replicasets": [replica_set] }, "burst": 500 });
     let mut simulation = Simulation::new(&setup)?;
     simulation.api.faults = faults;
     let sync_error = simulation.sync("ns/web");
     let simulated = json!({
-        "batches": simulation.batches,
-        "calls": simulation.api.count("create", "pods"),
+        "batches": simulation.batch_sizes,
+        "calls": simulation.api.call_count("create", "pods"),
         "failed": sync_error.is_some(),
         "error": sync_error,
-        "expectations": simulation.counters("ns/web"),
+        "expectations": simulation.render_counters("ns/web"),
     });
     let recorded = json!({
         "batches": recording["batches"], "calls": recording["calls"], "failed": recording["failed"],

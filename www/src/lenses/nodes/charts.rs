@@ -4,7 +4,7 @@ use crate::ui::chart::{ChartData, Charts, Plot, Series, Unit};
 use crate::ui::use_lang;
 use kubeloupe_core::nodes::ZoneState;
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::nodes::{ZoneSample, zone_state};
+use kubeloupe_engine::nodes::{ZoneSample, zone_state_label};
 use kubeloupe_engine::text::format_time;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -79,7 +79,7 @@ pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
     };
     let states = Unit::States(
         STATES
-            .map(|(state, colour)| (zone_state(lang, state), colour))
+            .map(|(state, colour)| (zone_state_label(lang, state), colour))
             .into(),
     );
     let mut plots = vec![
@@ -90,7 +90,7 @@ pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
             STATES.iter().position(|state| state.0 == zone.state).unwrap_or(0) as f64
         }),
         plot("queued", tr!(lang, nodes_chart_queued), Unit::Count, |zone| {
-            zone.queued as f64
+            zone.queue_length as f64
         }),
         plot("tainted", tr!(lang, nodes_chart_tainted), Unit::Count, |zone| {
             zone.tainted as f64

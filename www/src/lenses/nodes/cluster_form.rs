@@ -69,7 +69,7 @@ pub fn ClusterForm(StateProps { state, send }: &StateProps) -> Html {
                 if let Some(problem) = problem.as_ref().or(state.error.as_ref()) {
                     <span class="invalid">{problem}</span>
                 } else if let Some(roster) = state.loaded.as_ref().map(|loaded| &loaded.roster) {
-                    {tr!(lang, nodes_size, zones = roster.zones.len(), nodes = roster.nodes.len(), pods = roster.pods)}
+                    {tr!(lang, nodes_size, zones = roster.zones.len(), nodes = roster.nodes.len(), pods = roster.pod_count)}
                 }
             </p>
             if let Some(snapshot) = state.loaded.as_ref().and_then(|loaded| loaded.snapshot.as_ref()) {

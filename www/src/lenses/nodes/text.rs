@@ -69,7 +69,7 @@ pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> 
 
 /// The caption of the shown time. For the open cluster, the last one says why evicted Pods are not replaced.
 pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
-    let count: usize = report.history.totals().map(|zone| zone.evicted).sum();
+    let count: usize = report.history.last_zone_samples().map(|zone| zone.evicted).sum();
     let is_end = report.is_complete && state.cursor() >= state.until();
     match is_end && count > 0 && state.source == LensSource::Cluster {
         true => tr!(
@@ -85,7 +85,13 @@ pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
 /// Which zones lost Pods, and which had nodes that were not ready but lost none.
 pub fn outcome(lang: Lang, history: &NodeHistory) -> String {
     let (mut evicted, mut spared, mut count) = (Vec::new(), Vec::new(), 0);
-    for ((index, zone), total) in history.roster.zones.iter().enumerate().zip(history.totals()) {
+    for ((index, zone), total) in history
+        .roster
+        .zones
+        .iter()
+        .enumerate()
+        .zip(history.last_zone_samples())
+    {
         count += total.evicted;
         if total.evicted > 0 {
             evicted.push(zone.name(lang));

@@ -77,7 +77,7 @@ fn side_labels(lang: Lang, state: &NodesState) -> Vec<Segment> {
 fn outcome(lang: Lang, state: &NodesState, side: usize) -> Html {
     let history = state.report(side).map(|report| &report.history);
     let total = |count: fn(&ZoneSample) -> usize| {
-        history.map(|history| history.totals().map(count).sum::<usize>().to_string())
+        history.map(|history| history.last_zone_samples().map(count).sum::<usize>().to_string())
     };
     html! {
         <span

@@ -23,7 +23,7 @@ impl Workspace {
             .collect();
         let mut world = self.start.world().clone();
         // As in a forecast, the client's rate limit has recovered from warm-up when the deletion starts.
-        let refill = world.throttle().fills_in(world.now());
+        let refill = world.throttle().time_until_full(world.now());
         if refill > Duration::ZERO && !targets.is_empty() {
             let full = Action::Fault(Fault::Sleep(world.now() + refill));
             // Sleeping is never rejected.

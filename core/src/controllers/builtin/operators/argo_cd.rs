@@ -35,11 +35,11 @@ pub(super) const READS: &[&str] = &[
 
 /// The objects whose removal can let Argo CD finish deleting `object`.
 pub(super) fn awaited_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
-    let objects = inventory(cx, object).map(|inventory| {
-        let exempt = inventory.exemptions.into_iter().flat_map(|(_, objects)| objects);
-        exempt.chain(inventory.objects).map(Object::key).collect()
+    let keys = inventory(cx, object).map(|inventory| {
+        let exempt_objects = inventory.exemptions.into_iter().flat_map(|(_, objects)| objects);
+        exempt_objects.chain(inventory.objects).map(Object::key).collect()
     });
-    objects.unwrap_or_default()
+    keys.unwrap_or_default()
 }
 
 /// What Argo CD deletes when it finalizes `object`, or `None` if the object does not have Argo CD's finalizer.
@@ -49,13 +49,13 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
         "/background" => Policy::Background,
         _ => Policy::Foreground,
     };
-    if cx.is(object.kind, APPLICATION) {
+    if cx.is_kind(object.kind, APPLICATION) {
         return Some(application_inventory(cx, object, policy));
     }
     let mut inventory = Inventory::empty(policy, false);
     inventory.objects.extend(cx.list(APPLICATION, None));
     let fields = cx.fields(object);
-    if cx.is(object.kind, PROJECT) {
+    if cx.is_kind(object.kind, PROJECT) {
         inventory.exempt(Exemption::ProjectInUse, &mut |application| {
             cx.fields(application)["spec"]["project"] == cx.text(object.meta.name)
         });
@@ -97,35 +97,35 @@ fn application_inventory<'a>(
     };
 
     let options = items(&spec["syncPolicy"]["syncOptions"]).iter().map(text);
-    let mut default_option = delete_option(options);
-    let supports_default_option = default_option.and_then(|_| supports_application_delete_option(cx));
-    default_option = default_option.filter(|_| supports_default_option != Some(false));
+    let mut application_option = delete_option(options);
+    let supports_application_option = application_option.and_then(|_| supports_application_delete_option(cx));
+    application_option = application_option.filter(|_| supports_application_option != Some(false));
     let mut needs_approval = false;
-    let mut kept_by_default_option = Vec::new();
+    let mut kept_by_application_option = Vec::new();
     inventory.objects.retain(|&object| {
         let annotations = &cx.fields(object)["metadata"]["annotations"];
         let object_option = delete_option(text(&annotations[SYNC_OPTIONS]).split(','));
-        let mut policies = text(&annotations[HELM_POLICY]).split(',');
+        let mut helm_policies = text(&annotations[HELM_POLICY]).split(',');
         if object_option == Some("false")
-            || cx.is(object.kind, CRD)
-            || policies.any(|helm_policy| helm_policy.trim() == "keep")
+            || cx.is_kind(object.kind, CRD)
+            || helm_policies.any(|helm_policy| helm_policy.trim() == "keep")
         {
             return false;
         }
-        let option = object_option.or(default_option);
+        let option = object_option.or(application_option);
         needs_approval |= option == Some("confirm") && !object.meta.is_deleting();
-        kept_by_default_option.extend((option == Some("false")).then_some(object));
+        kept_by_application_option.extend((option == Some("false")).then_some(object));
         option != Some("false")
     });
-    if supports_default_option.is_none() && !kept_by_default_option.is_empty() {
+    if supports_application_option.is_none() && !kept_by_application_option.is_empty() {
         inventory
             .exemptions
-            .push((Exemption::ApplicationOption, kept_by_default_option));
+            .push((Exemption::ApplicationOption, kept_by_application_option));
     }
 
     for resource in items(&fields["status"]["resources"]) {
         if resource["requiresDeletionConfirmation"] == true {
-            let key = key_of(cx, resource);
+            let key = resource_key(cx, resource);
             needs_approval |= !is_local || inventory.objects.iter().any(|object| Some(object.key()) == key);
         }
     }
@@ -154,18 +154,18 @@ fn managed_objects<'a>(
     policy: Policy,
 ) -> Inventory<'a> {
     let resources = items(&fields["status"]["resources"]).iter();
-    let mut entries: Vec<_> = resources.map(|resource| key_of(cx, resource)).collect();
+    let mut entries: Vec<_> = resources.map(|resource| resource_key(cx, resource)).collect();
     let has_no_resource_list = entries.is_empty();
 
     // The `tracking-id` annotation includes the Application's namespace only if Argo CD runs in a different namespace.
     let (namespace, name) = (application.meta.namespace, application.meta.name);
-    let qualified_name = cx.name(&format!("{}_{}", cx.text(namespace), cx.text(name)));
+    let qualified_name = cx.intern(&format!("{}_{}", cx.text(namespace), cx.text(name)));
     let is_outside_argo_namespace = fields["status"]["controllerNamespace"]
         .as_str()
         .is_some_and(|argo_namespace| argo_namespace != cx.text(namespace));
-    let ids = &[qualified_name, name][..2 - usize::from(is_outside_argo_namespace)];
+    let application_ids = &[qualified_name, name][..2 - usize::from(is_outside_argo_namespace)];
     let listed_keys: crate::Set<ObjectKey> = entries.iter().flatten().copied().collect();
-    for id in ids {
+    for id in application_ids {
         let tracked = tracked_objects(cx).get(id).into_iter().flatten();
         entries.extend(
             tracked
@@ -178,7 +178,7 @@ fn managed_objects<'a>(
     inventory.incomplete |= has_no_resource_list;
     inventory.objects.retain(|object| {
         object.meta.owner_references.is_empty()
-            && tracking_application(cx, object).is_none_or(|id| ids.contains(&id))
+            && tracking_application(cx, object).is_none_or(|id| application_ids.contains(&id))
     });
     inventory
 }
@@ -190,9 +190,10 @@ fn tracking_application(cx: &mut ReconcileContext<'_>, object: &Object) -> Optio
     json.contains(TRACKING_ID).then_some(())?;
     let fields = cx.fields(object);
     let (application, _) = text(&fields["metadata"]["annotations"][TRACKING_ID]).split_once(':')?;
-    Some(cx.name(application))
+    Some(cx.intern(application))
 }
 
+/// For each Application, the keys of the objects whose `tracking-id` annotation names it. The result is cached in `cx`.
 fn tracked_objects<'s>(cx: &'s mut ReconcileContext<'_>) -> &'s Map<Name, Vec<ObjectKey>> {
     if cx.argo_tracked_objects.is_none() {
         let mut tracked: Map<Name, Vec<ObjectKey>> = Map::default();
@@ -206,10 +207,11 @@ fn tracked_objects<'s>(cx: &'s mut ReconcileContext<'_>) -> &'s Map<Name, Vec<Ob
     cx.argo_tracked_objects.get_or_insert_default()
 }
 
-fn key_of(cx: &mut ReconcileContext<'_>, resource: &Value) -> Option<ObjectKey> {
+fn resource_key(cx: &mut ReconcileContext<'_>, resource: &Value) -> Option<ObjectKey> {
     cx.referenced_key((text(&resource["group"]), text(&resource["kind"])), resource)
 }
 
+/// The value of the `Delete=` sync option, if `options` has one.
 fn delete_option<'t>(mut options: impl Iterator<Item = &'t str>) -> Option<&'t str> {
     options.find_map(|option| option.trim().strip_prefix("Delete="))
 }

@@ -42,19 +42,19 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
         .map(|entry| parse_entry_id(cx, text(&entry["id"])))
         .collect();
     let mut inventory = Inventory::from_entries(cx, object, policy, &entries);
-    if cx.is(object.kind, HELM_RELEASE) {
+    if cx.is_kind(object.kind, HELM_RELEASE) {
         if entries.is_empty() {
             // Without an inventory, the labels that helm-controller adds identify the release's objects.
-            inventory.objects.extend(cx.objects().filter(|managed| {
-                managed.meta.owner_references.is_empty()
-                    && owner_labels_match(cx, managed, object) == Some(true)
-                    && cx.is_from_snapshot(managed)
+            inventory.objects.extend(cx.objects().filter(|managed_object| {
+                managed_object.meta.owner_references.is_empty()
+                    && owner_labels_match(cx, managed_object, object) == Some(true)
+                    && cx.is_from_snapshot(managed_object)
             }));
         }
         exempt_from_uninstall(cx, &mut inventory);
     } else {
-        inventory.objects.retain(|managed| {
-            !is_excluded(cx, managed) && owner_labels_match(cx, managed, object) != Some(false)
+        inventory.objects.retain(|managed_object| {
+            !is_excluded(cx, managed_object) && owner_labels_match(cx, managed_object, object) != Some(false)
         });
     }
     if let Some(exemption) = missing_account_exemption(cx, object, text(&spec["serviceAccountName"])) {
@@ -68,7 +68,7 @@ fn propagation_policy(cx: &ReconcileContext<'_>, object: &Object, spec: &Value) 
     if spec["suspend"] == true {
         return None;
     }
-    if cx.is(object.kind, HELM_RELEASE) {
+    if cx.is_kind(object.kind, HELM_RELEASE) {
         return Some(match text(&spec["uninstall"]["deletionPropagation"]) {
             "orphan" => Policy::Orphan,
             "foreground" => Policy::Foreground,
@@ -79,7 +79,7 @@ fn propagation_policy(cx: &ReconcileContext<'_>, object: &Object, spec: &Value) 
         "" | "MirrorPrune" => spec["prune"] == true || spec.is_null(),
         policy => policy != "Orphan",
     };
-    (prunes && cx.is(object.kind, KUSTOMIZATION)).then_some(Policy::Background)
+    (prunes && cx.is_kind(object.kind, KUSTOMIZATION)).then_some(Policy::Background)
 }
 
 /// Parses the id of an inventory entry: `namespace_name_group_kind`, with `__` for a colon in the name.
@@ -87,29 +87,30 @@ fn parse_entry_id(cx: &mut ReconcileContext<'_>, id: &str) -> Option<ObjectKey> 
     let (namespace, rest) = id.split_once('_')?;
     let (rest, kind) = rest.rsplit_once('_')?;
     let (name, group) = rest.rsplit_once('_')?;
-    let namespace = cx.name(namespace);
+    let namespace = cx.intern(namespace);
     cx.key_named((group, kind), namespace, &name.replace("__", ":"))
 }
 
 /// Removes from `inventory` the objects that Helm leaves in place when it uninstalls a release.
 fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventory<'_>) {
     // The CRDs of a chart's `crds` directory are not part of the release, so they lack Helm's label.
-    inventory.objects.retain(|managed| {
-        !cx.is(managed.kind, CRD) || cx.label(managed, "app.kubernetes.io/managed-by") == Some("Helm")
+    inventory.objects.retain(|managed_object| {
+        !cx.is_kind(managed_object.kind, CRD)
+            || cx.label(managed_object, "app.kubernetes.io/managed-by") == Some("Helm")
     });
     // When a dump is loaded, `managedFields` is reduced to the managers that own the resource policy annotation. If
     // none of them can be Helm, the chart did not set the annotation.
-    inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |managed| {
-        let fields = cx.fields(managed);
-        let owners = items(&fields["metadata"]["managedFields"]);
-        let may_be_helm = |owner: &Value| {
-            text(&owner["manager"]).contains("helm") || owner["manager"] == "before-first-apply"
+    inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |managed_object| {
+        let fields = cx.fields(managed_object);
+        let managed_fields = items(&fields["metadata"]["managedFields"]);
+        let may_be_helm = |entry: &Value| {
+            text(&entry["manager"]).contains("helm") || entry["manager"] == "before-first-apply"
         };
-        !owners.is_empty() && !owners.iter().any(may_be_helm)
+        !managed_fields.is_empty() && !managed_fields.iter().any(may_be_helm)
     });
     // Helm keeps every object that has the annotation, whatever its value (`filterManifestsToKeep`).
-    inventory.exempt(Exemption::HelmPolicy, &mut |managed| {
-        cx.fields(managed)["metadata"]["annotations"][HELM_POLICY].is_string()
+    inventory.exempt(Exemption::HelmPolicy, &mut |managed_object| {
+        cx.fields(managed_object)["metadata"]["annotations"][HELM_POLICY].is_string()
     });
 }
 
@@ -135,10 +136,10 @@ fn missing_account_exemption(
         .then_some(Exemption::AccountMissing)
 }
 
-/// Whether the name and namespace labels that Flux set on `managed` identify `owner`. Returns `None` if `managed` lacks
-/// those labels.
-fn owner_labels_match(cx: &ReconcileContext<'_>, managed: &Object, owner: &Object) -> Option<bool> {
-    let [name, namespace] = if cx.is(owner.kind, HELM_RELEASE) {
+/// Whether the name and namespace labels that Flux set on `managed_object` identify `owner`. Returns `None` if
+/// `managed_object` lacks those labels.
+fn owner_labels_match(cx: &ReconcileContext<'_>, managed_object: &Object, owner: &Object) -> Option<bool> {
+    let [name_label, namespace_label] = if cx.is_kind(owner.kind, HELM_RELEASE) {
         ["helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace"]
     } else {
         [
@@ -147,15 +148,15 @@ fn owner_labels_match(cx: &ReconcileContext<'_>, managed: &Object, owner: &Objec
         ]
     };
     Some(
-        cx.label(managed, name)? == cx.text(owner.meta.name)
-            && cx.label(managed, namespace)? == cx.text(owner.meta.namespace),
+        cx.label(managed_object, name_label)? == cx.text(owner.meta.name)
+            && cx.label(managed_object, namespace_label)? == cx.text(owner.meta.namespace),
     )
 }
 
-fn is_excluded(cx: &mut ReconcileContext<'_>, managed: &Object) -> bool {
-    let annotations = &cx.fields(managed)["metadata"]["annotations"];
+fn is_excluded(cx: &mut ReconcileContext<'_>, managed_object: &Object) -> bool {
+    let annotations = &cx.fields(managed_object)["metadata"]["annotations"];
     EXCLUSIONS.iter().any(|(key, value)| {
-        [annotations[key].as_str(), cx.label(managed, key)]
+        [annotations[key].as_str(), cx.label(managed_object, key)]
             .iter()
             .flatten()
             .any(|actual| actual.eq_ignore_ascii_case(value))

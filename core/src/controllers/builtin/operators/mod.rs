@@ -144,14 +144,14 @@ impl<'a> Inventory<'a> {
 
     /// Moves the matching objects out of `objects`, and records why.
     fn exempt(&mut self, exemption: Exemption, matches: &mut dyn FnMut(&Object) -> bool) {
-        let mut exempt = Vec::new();
+        let mut exempt_objects = Vec::new();
         self.objects.retain(|&object| {
             let is_exempt = matches(object);
-            exempt.extend(is_exempt.then_some(object));
+            exempt_objects.extend(is_exempt.then_some(object));
             !is_exempt
         });
-        if !exempt.is_empty() {
-            self.exemptions.push((exemption, exempt));
+        if !exempt_objects.is_empty() {
+            self.exemptions.push((exemption, exempt_objects));
         }
     }
 }
@@ -167,7 +167,7 @@ pub fn is_operator_finalizer(finalizer: &str) -> bool {
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let object = cx
         .get(key)
-        .filter(|object| object.meta.is_deleting() && !cx.abandoned.contains(&object.meta.uid))?;
+        .filter(|object| object.meta.is_deleting() && !cx.abandoned_uids.contains(&object.meta.uid))?;
     if let Some(inventory) = inventory(cx, object) {
         for (exemption, objects) in &inventory.exemptions {
             if exemption.blocks() {
@@ -177,14 +177,14 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
                 argo_cd::orphan_applications(cx, objects);
             }
         }
-        for managed in inventory
+        for managed_object in inventory
             .objects
             .iter()
             .filter(|object| !object.meta.is_deleting())
         {
             cx.delete_with(
                 Rule("CTL-25"),
-                managed,
+                managed_object,
                 DeleteOptions {
                     policy: Some(inventory.policy),
                     ..DeleteOptions::default()
@@ -192,7 +192,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             );
         }
         // Argo CD keeps its finalizer until the resources are gone.
-        if cx.is(key.kind, APPLICATION) && !inventory.objects.is_empty() {
+        if cx.is_kind(key.kind, APPLICATION) && !inventory.objects.is_empty() {
             return None;
         }
     }

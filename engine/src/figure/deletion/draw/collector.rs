@@ -38,7 +38,7 @@ impl Scene<'_> {
 
     pub(super) fn draw_collector(&self, state: &State, drawing: &mut Drawing, foreground: &mut Drawing) {
         let layout = &self.layout.collector;
-        if layout.tracks.is_empty() {
+        if layout.lane_layouts.is_empty() {
             return;
         }
         let group = drawing.group("collector", layout.panel.x, layout.panel.y);
@@ -55,21 +55,27 @@ impl Scene<'_> {
                 position.y,
                 Ink::Text,
             );
-            group.text(title.size(layout.font + 2.0).bold());
+            group.text(title.size(layout.font_size + 2.0).bold());
         }
-        for track in &layout.tracks {
+        for lane_layout in &layout.lane_layouts {
             let name = Line::new(
-                track.lane.name(),
-                track.name_position.x,
-                track.name_position.y,
+                lane_layout.lane.name(),
+                lane_layout.name_position.x,
+                lane_layout.name_position.y,
                 Ink::Kind,
             );
-            group.text(name.size(layout.font).mono());
+            group.text(name.size(layout.font_size).mono());
         }
         self.draw_builder(state, drawing);
         self.draw_worker(state, drawing);
-        for track in &layout.tracks {
-            self.draw_lane(track.lane, self.in_panel(track.rect), state, drawing, foreground);
+        for lane_layout in &layout.lane_layouts {
+            self.draw_lane(
+                lane_layout.lane,
+                self.in_panel(lane_layout.rect),
+                state,
+                drawing,
+                foreground,
+            );
         }
         self.draw_current_items(state, foreground);
     }
@@ -93,27 +99,29 @@ impl Scene<'_> {
             builder.bottom(),
             is_builder_active,
         );
-        for track in layout
-            .tracks
+        for lane_layout in layout
+            .lane_layouts
             .iter()
-            .filter(|track| matches!(track.lane, Lane::Delete | Lane::Orphan))
+            .filter(|lane_layout| matches!(lane_layout.lane, Lane::AttemptToDelete | Lane::AttemptToOrphan))
         {
             draw_arrow(
-                track.rect.x + 18.0,
-                track.rect.bottom(),
+                lane_layout.rect.x + 18.0,
+                lane_layout.rect.bottom(),
                 worker.y,
-                active_lane == Some(track.lane),
+                active_lane == Some(lane_layout.lane),
             );
         }
         let ink = if is_builder_active { Ink::Accent } else { Ink::Kind };
-        let y = baseline(builder.centre().y + 1.0, layout.font);
-        group.text(Line::new(tr!(self.lang, deletion_builder), builder.x + 32.0, y, ink).size(layout.font));
+        let y = baseline(builder.centre().y + 1.0, layout.font_size);
+        group.text(
+            Line::new(tr!(self.lang, deletion_builder), builder.x + 32.0, y, ink).size(layout.font_size),
+        );
     }
 
     fn draw_lane(
         &self,
         lane: Lane,
-        track: Rect,
+        lane_rect: Rect,
         state: &State,
         drawing: &mut Drawing,
         foreground: &mut Drawing,
@@ -128,52 +136,58 @@ impl Scene<'_> {
             count = items.len(),
             items = names
         );
-        let lane_group = drawing.group(lane.name(), track.x, track.y).describe("", label);
+        let lane_group = drawing
+            .group(lane.name(), lane_rect.x, lane_rect.y)
+            .describe("", label);
         lane_group.rect(
-            at_origin(track),
+            at_origin(lane_rect),
             7.0,
             Some(Ink::Panel),
             Some(Stroke::new(Ink::Line, 1.0)),
         );
 
-        let pitch = layout.item_height + 3.0;
-        let rows = ((track.height / pitch) as usize).max(1);
-        let inset = ((track.height + 3.0 - rows as f64 * pitch) / 2.0).floor();
-        // The last row leaves room for a label such as `+3`, which counts the items that do not fit.
-        let count_width = text_width(&format!("+{}", items.len()), layout.font);
+        let row_pitch = layout.item_height + 3.0;
+        let row_count = ((lane_rect.height / row_pitch) as usize).max(1);
+        let inset = ((lane_rect.height + 3.0 - row_count as f64 * row_pitch) / 2.0).floor();
+        // The last row leaves space for a label such as `+3`, which counts the items that do not fit.
+        let count_width = text_width(&format!("+{}", items.len()), layout.font_size);
         let (mut x, mut row) = (inset, 0);
         for (index, item) in items.iter().enumerate() {
-            let row_end = |row: usize| match row + 1 == rows && index + 1 < items.len() {
-                true => track.width - 8.0 - count_width,
-                false => track.width - inset,
+            let row_end = |row: usize| match row + 1 == row_count && index + 1 < items.len() {
+                true => lane_rect.width - 8.0 - count_width,
+                false => lane_rect.width - inset,
             };
             if x > inset
-                && row + 1 < rows
-                && x + self.chip(item, state.time, track.width).width > row_end(row)
+                && row + 1 < row_count
+                && x + self.chip(item, state.time, lane_rect.width).width > row_end(row)
             {
                 (x, row) = (inset, row + 1);
             }
             let chip = self.chip(item, state.time, row_end(row) - inset);
-            let y = inset + row as f64 * pitch;
+            let y = inset + row as f64 * row_pitch;
             if x > inset && x + chip.width > row_end(row) {
                 let (overflow_label, y) = (format!("+{}", items.len() - index), y + layout.item_height / 2.0);
                 let line = Line::new(
                     &overflow_label,
-                    track.width - 4.0,
-                    baseline(y, layout.font),
+                    lane_rect.width - 4.0,
+                    baseline(y, layout.font_size),
                     Ink::Heading,
                 );
-                lane_group.text(line.size(layout.font).right());
+                lane_group.text(line.size(layout.font_size).right());
                 break;
             }
             let ordinal = items[..index]
                 .iter()
                 .filter(|other| other.uid == item.uid)
                 .count();
-            let chip_group = foreground.group(item_key(lane, item.uid, ordinal), track.x + x, track.y + y);
+            let chip_group = foreground.group(
+                item_key(lane, item.uid, ordinal),
+                lane_rect.x + x,
+                lane_rect.y + y,
+            );
             chip_group.enter_from(self.animation_source(item, lane, state));
             let colours = match (lane, item.due) {
-                (Lane::Cache, _) => (Ink::Deleted, Stroke::new(Ink::Deleted, 1.0), Ink::Panel),
+                (Lane::AbsentOwnerCache, _) => (Ink::Deleted, Stroke::new(Ink::Deleted, 1.0), Ink::Panel),
                 (_, Some(_)) => (Ink::Heading, Stroke::new(Ink::Kind, 1.0).dashed(3.0), Ink::Panel),
                 _ => (Ink::Text, Stroke::new(Ink::Kind, 1.0), Ink::Panel),
             };
@@ -184,14 +198,15 @@ impl Scene<'_> {
 
     /// The key of the [`Group`] at whose position a newly queued item starts its animation.
     fn animation_source(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
-        let is_watch_event = lane == Lane::Changes && item.change != Some(GraphChangeKind::VirtualDelete);
+        let is_watch_event =
+            lane == Lane::GraphChanges && item.change != Some(GraphChangeKind::VirtualDelete);
         match (self.model.find(item.uid), &state.activity.graph_change) {
             (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
             _ if is_watch_event => String::new(),
             (_, Some(event)) if self.layout.collector.is_column => {
-                item_key(Lane::Changes, event.uid, IN_PROGRESS)
+                item_key(Lane::GraphChanges, event.uid, IN_PROGRESS)
             }
-            (_, Some(_)) => Lane::Changes.name().to_owned(),
+            (_, Some(_)) => Lane::GraphChanges.name().to_owned(),
             _ => "worker".to_owned(),
         }
     }
@@ -200,7 +215,7 @@ impl Scene<'_> {
     fn draw_current_items(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
         let mut draw_item = |item: &QueueItem, lane: Lane, space: Rect, title: &str| {
-            let x = space.x + text_width(title, layout.font) + 10.0;
+            let x = space.x + text_width(title, layout.font_size) + 10.0;
             let chip = self.chip(item, state.time, space.right() - x);
             let y = space.centre().y - layout.item_height / 2.0;
             let group = drawing.group(item_key(lane, item.uid, IN_PROGRESS), x, y);
@@ -220,7 +235,7 @@ impl Scene<'_> {
             );
             draw_item(
                 event,
-                Lane::Changes,
+                Lane::GraphChanges,
                 self.in_panel(space),
                 tr!(self.lang, deletion_builder),
             );
@@ -236,7 +251,7 @@ impl Scene<'_> {
     }
 
     fn chip(&self, item: &QueueItem, now: Time, max_width: f64) -> Chip {
-        let (font, lang) = (self.layout.collector.font, self.lang);
+        let (font_size, lang) = (self.layout.collector.font_size, self.lang);
         let padding = self.layout.collector.item_height * 0.7;
         let mut suffix = match (item.change, item.due) {
             (Some(GraphChangeKind::Add), _) => tr!(lang, deletion_event_added).to_owned(),
@@ -256,24 +271,25 @@ impl Scene<'_> {
             if suffix.is_empty() {
                 0.0
             } else {
-                text_width(suffix, font) + 7.0
+                text_width(suffix, font_size) + 7.0
             }
         };
-        if item.change.is_some() && text_width(&item.name, font) + suffix_width(&suffix) + padding > max_width
+        if item.change.is_some()
+            && text_width(&item.name, font_size) + suffix_width(&suffix) + padding > max_width
         {
             suffix.clear();
         }
-        let name = fit(&item.name, font, max_width - padding - suffix_width(&suffix));
+        let name = fit(&item.name, font_size, max_width - padding - suffix_width(&suffix));
         Chip {
-            width: (text_width(&name, font) + suffix_width(&suffix) + padding).floor(),
+            width: (text_width(&name, font_size) + suffix_width(&suffix) + padding).floor(),
             name,
             suffix,
         }
     }
 
     fn draw_chip(&self, chip: &Chip, (ink, border, fill): (Ink, Stroke, Ink), group: &mut Group) {
-        let (font, height) = (self.layout.collector.font, self.layout.collector.item_height);
-        let y = baseline(height / 2.0, font);
+        let (font_size, height) = (self.layout.collector.font_size, self.layout.collector.item_height);
+        let y = baseline(height / 2.0, font_size);
         group.rect(
             Rect::new(0.0, 0.0, chip.width, height),
             height / 2.0,
@@ -283,14 +299,14 @@ impl Scene<'_> {
         if chip.suffix.is_empty() {
             return group.text(
                 Line::new(&chip.name, chip.width / 2.0, y, ink)
-                    .size(font)
+                    .size(font_size)
                     .centred(),
             );
         }
-        group.text(Line::new(&chip.name, 0.35 * height, y, ink).size(font));
+        group.text(Line::new(&chip.name, 0.35 * height, y, ink).size(font_size));
         group.text(
             Line::new(&chip.suffix, chip.width - 0.35 * height, y, Ink::Kind)
-                .size(font)
+                .size(font_size)
                 .right(),
         );
     }

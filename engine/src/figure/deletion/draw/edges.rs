@@ -4,7 +4,7 @@ use super::links::{Link, route};
 use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
-use crate::events::{Check, EdgeState};
+use crate::events::{EdgeState, Operation};
 use crate::figure::deletion::model::{Edge, Relation};
 use crate::figure::deletion::state::{Presence, State};
 use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, text_width};
@@ -33,7 +33,7 @@ pub(super) fn reference_stroke(ink: Ink, blocks: bool) -> Stroke {
 }
 
 impl Scene<'_> {
-    pub(super) fn edges(&self, state: &State, boxes: &[Option<ObjectBox>]) -> Vec<RoutedEdge> {
+    pub(super) fn route_edges(&self, state: &State, boxes: &[Option<ObjectBox>]) -> Vec<RoutedEdge> {
         let graph = &self.layout.graph;
         let outline = |entity: usize| {
             let place = graph.places[entity];
@@ -129,7 +129,7 @@ impl Scene<'_> {
         let reference = dependent.owners.iter().find(|reference| reference.0 == owner_uid);
         // A classification is shown only while it is still true.
         let is_stored = owner.presence == Presence::Stored;
-        let class = match state.classes[index] {
+        let class_label = match state.edge_states[index] {
             EdgeState::Solid if is_stored && !owner.waits_for_dependents => {
                 Some((tr!(lang, picture_solid), Ink::Kept))
             }
@@ -144,25 +144,25 @@ impl Scene<'_> {
             .attempt
             .as_ref()
             .filter(|attempt| attempt.item.uid == dependent_uid);
-        let checks = attempt.map_or(&[][..], |attempt| &attempt.checks);
-        let classified_at = checks
-            .iter()
-            .rposition(|(check, _)| matches!(check, Check::Classified(owner, ..) if owner.uid == owner_uid));
+        let operations = attempt.map_or(&[][..], |attempt| &attempt.operations);
+        let classified_at = operations.iter().rposition(
+            |(operation, _)| matches!(operation, Operation::Classified(owner, ..) if owner.uid == owner_uid),
+        );
         let is_just_classified =
             classified_at.is_some() && classified_at >= attempt.and_then(|attempt| attempt.resumed_at);
         // During the attempt that removes a reference or its dependent, keep showing the reference's classification,
         // because it is the reason for the removal.
         let label = match (reference, dependent.presence) {
-            (Some(_), _) if class.is_none() && dependent.controller == Some(owner_uid) => {
+            (Some(_), _) if class_label.is_none() && dependent.controller == Some(owner_uid) => {
                 Some(("controller", Ink::Kind))
             }
-            (Some(_), _) => class,
-            (None, Presence::Stored) if is_just_classified => class,
+            (Some(_), _) => class_label,
+            (None, Presence::Stored) if is_just_classified => class_label,
             (None, Presence::Stored) if edge.first_position == state.position && state.activity.in_flight => {
                 return None;
             }
             (None, Presence::Stored) => Some((tr!(lang, picture_removed), Ink::Orphaned)),
-            (None, _) => class.filter(|_| classified_at.is_some()),
+            (None, _) => class_label.filter(|_| classified_at.is_some()),
         };
         let ink = label.map(|(_, ink)| ink);
         Some(Style {
@@ -200,7 +200,7 @@ impl Scene<'_> {
 
     pub(super) fn draw_edges(&self, edges: &[RoutedEdge], drawing: &mut Drawing) {
         for RoutedEdge { edge, style, route } in edges {
-            let [from, to] = [edge.from, edge.to].map(|entity| &self.model.entities[entity].reference);
+            let [from, to] = [edge.from, edge.to].map(|entity| &self.model.entities[entity].object_ref);
             let relation = format!("{from} {} {to}", self.relation_label(edge.relation));
             let parts = [
                 (!style.is_removed || style.label.is_some()).then_some(&*relation),
@@ -219,14 +219,14 @@ impl Scene<'_> {
 
     /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges.
     pub(super) fn draw_labels(&self, edges: &[RoutedEdge], mut occupied: Vec<Rect>, drawing: &mut Drawing) {
-        let font = self.font_size();
-        let page = self.layout.area.expanded(3.0);
+        let font_size = self.font_size();
+        let bounds = self.layout.area.expanded(3.0);
         for (index, RoutedEdge { edge, style, route }) in edges.iter().enumerate() {
             let is_reference = edge.relation == Relation::Owns;
             let Some(text) = style.label.filter(|_| is_reference || !self.layout.graph.is_list) else {
                 continue;
             };
-            let (width, height) = ((text_width(text, font * 1.05) + 4.0).ceil(), font + 2.0);
+            let (width, height) = ((text_width(text, font_size * 1.05) + 4.0).ceil(), font_size + 2.0);
             let side_offset = width / 2.0 + 6.0;
             let shifts = [
                 (-side_offset, 0.0),
@@ -240,10 +240,12 @@ impl Scene<'_> {
             let candidates = [0.42, 0.28, 0.6, 0.14, 0.78].into_iter().flat_map(|t| {
                 let anchor = route.point(is_reference, t);
                 shifts.map(|(x, y)| {
-                    let left = (anchor.x + x - width / 2.0).min(page.right() - width).max(page.x);
+                    let left = (anchor.x + x - width / 2.0)
+                        .min(bounds.right() - width)
+                        .max(bounds.x);
                     let top = (anchor.y + y - height / 2.0)
-                        .min(page.bottom() - height - 3.0)
-                        .max(page.y);
+                        .min(bounds.bottom() - height - 3.0)
+                        .max(bounds.y);
                     Rect::new(left, top, width, height)
                 })
             });
@@ -263,10 +265,15 @@ impl Scene<'_> {
             occupied.push(rect);
             let group = drawing.group(self.edge_key("label", *edge), rect.x, rect.y);
             group.rect(Rect::new(0.0, 0.0, width, height), 4.0, Some(Ink::Panel), None);
-            let line = Line::new(text, width / 2.0, baseline(height / 2.0, font), style.stroke.ink);
+            let line = Line::new(
+                text,
+                width / 2.0,
+                baseline(height / 2.0, font_size),
+                style.stroke.ink,
+            );
             group.text(Line {
                 bold: is_reference,
-                ..line.size(font).centred()
+                ..line.size(font_size).centred()
             });
         }
     }

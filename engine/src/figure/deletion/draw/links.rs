@@ -63,14 +63,18 @@ pub(super) fn route(
         ends: [from, to],
         ..
     } = links[index];
-    let (start, end) = (attachment_x(links, index, 0), attachment_x(links, index, 1));
-    let end = if (end - start).abs() <= 4.0 { start } else { end };
+    let (start_x, end_x) = (attachment_x(links, index, 0), attachment_x(links, index, 1));
+    let end_x = if (end_x - start_x).abs() <= 4.0 {
+        start_x
+    } else {
+        end_x
+    };
     let is_reference = edge.relation == Relation::Owns;
     if from.y < to.y {
         let top = to.y - if is_reference { 0.0 } else { badge_overhang };
         return Route::downwards(
-            Point::new(start, from.bottom()),
-            Point::new(end, top),
+            Point::new(start_x, from.bottom()),
+            Point::new(end_x, top),
             obstacles,
             area,
         );
@@ -78,8 +82,8 @@ pub(super) fn route(
     if to.y < from.y {
         let top = from.y - if is_reference { badge_overhang } else { 0.0 };
         return Route::downwards(
-            Point::new(end, to.bottom()),
-            Point::new(start, top),
+            Point::new(end_x, to.bottom()),
+            Point::new(start_x, top),
             obstacles,
             area,
         )
@@ -104,6 +108,7 @@ pub(super) fn route(
             Point::new(0.0, detour_y.min(area.bottom() + 8.0) - rect.bottom()),
         )
     };
-    let ((start, start_offset), (end, end_offset)) = (exit_downwards(start, from), exit_downwards(end, to));
+    let ((start, start_offset), (end, end_offset)) =
+        (exit_downwards(start_x, from), exit_downwards(end_x, to));
     Route::bent(start, start_offset, end, end_offset)
 }

@@ -47,7 +47,7 @@ impl Scene<'_> {
         }
         self.draw_frames(drawing);
         let boxes = self.boxes(state);
-        let edges = self.edges(state, &boxes);
+        let edges = self.route_edges(state, &boxes);
         let mut occupied_rects = self.draw_requests(state, &boxes, drawing, foreground);
         // The list layout has no gaps for edges, so draw them in front of the objects.
         if self.layout.graph.is_list {
@@ -64,12 +64,12 @@ impl Scene<'_> {
 
     /// The font size of all text in the graph except the objects' names.
     fn font_size(&self) -> f64 {
-        self.layout.graph.metrics.font
+        self.layout.graph.metrics.font_size
     }
 
     /// Draws the clock, and a legend for the thickness of arrows.
     fn draw_header(&self, state: &State, drawing: &mut Drawing) {
-        let font = self.layout.collector.font;
+        let font_size = self.layout.collector.font_size;
         if self.model.has_reference_by_blocking.contains(&true) {
             let group = drawing.group("legend", self.layout.area.x, 0.0);
             let (mut x, lang) = (0.0, self.lang);
@@ -85,20 +85,25 @@ impl Scene<'_> {
                 };
                 let route = Route::straight(Point::new(x, 9.0), Point::new(x + 22.0, 9.0));
                 route.draw(edges::reference_stroke(Ink::Kind, blocks), true, group);
-                group.text(Line::new(text, x + 27.0, 13.0, Ink::Kind).size(font));
-                x += text_width(text, font) + 40.0;
+                group.text(Line::new(text, x + 27.0, 13.0, Ink::Kind).size(font_size));
+                x += text_width(text, font_size) + 40.0;
             }
         }
         let time = format_time(self.lang, state.time);
         drawing
             .group("clock", drawing.width - self.layout.area.x, 13.0)
             .describe("", tr!(self.lang, figure_time, time = time))
-            .text(Line::new(&time, 0.0, 0.0, Ink::Heading).size(font).bold().right());
+            .text(
+                Line::new(&time, 0.0, 0.0, Ink::Heading)
+                    .size(font_size)
+                    .bold()
+                    .right(),
+            );
     }
 
     /// Draws the border around a Namespace's contents, and the frames around grouped siblings.
     fn draw_frames(&self, drawing: &mut Drawing) {
-        let (graph, font) = (&self.layout.graph, self.font_size());
+        let (graph, font_size) = (&self.layout.graph, self.font_size());
         if let Some((_, border)) = graph.namespace {
             let stroke = Stroke::new(Ink::Border, 1.2);
             drawing
@@ -122,10 +127,10 @@ impl Scene<'_> {
                 .map_or_else(String::new, |count| format!(" ×{count}"));
             let kind = fit_kind(
                 &frame.kind,
-                font,
-                frame.rect.width - 2.0 * inset - text_width(&count, font),
+                font_size,
+                frame.rect.width - 2.0 * inset - text_width(&count, font_size),
             );
-            group.text(Line::new(&(kind + &count), inset, 18.0, Ink::Kind).size(font));
+            group.text(Line::new(&(kind + &count), inset, 18.0, Ink::Kind).size(font_size));
         }
     }
 }
@@ -135,25 +140,25 @@ fn at_origin(rect: Rect) -> Rect {
 }
 
 /// The baseline that centres text of this size on `y`.
-fn baseline(y: f64, font: f64) -> f64 {
-    y + 0.35 * font
+fn baseline(y: f64, font_size: f64) -> f64 {
+    y + 0.35 * font_size
 }
 
 /// The name of a kind, or its short name if the full name is wider than `width`.
-fn fit_kind(kind: &str, font: f64, width: f64) -> String {
-    if text_width(kind, font) <= width {
+fn fit_kind(kind: &str, font_size: f64, width: f64) -> String {
+    if text_width(kind, font_size) <= width {
         kind.to_owned()
     } else {
-        fit(&short_kind(kind), font, width)
+        fit(&short_kind(kind), font_size, width)
     }
 }
 
 /// Draws centred text on a rounded background.
-fn draw_badge(group: &mut Group, rect: Rect, text: &str, font: f64, ink: Ink, fill: Ink) {
+fn draw_badge(group: &mut Group, rect: Rect, text: &str, font_size: f64, ink: Ink, fill: Ink) {
     group.rect(rect, 5.0, Some(fill), None);
     group.text(
-        Line::new(text, rect.centre().x, baseline(rect.centre().y, font), ink)
-            .size(font)
+        Line::new(text, rect.centre().x, baseline(rect.centre().y, font_size), ink)
+            .size(font_size)
             .centred(),
     );
 }

@@ -125,7 +125,7 @@ impl Scene<'_> {
         for (index, (entity, object)) in self.model.entities.iter().zip(boxes).enumerate() {
             let Some(object) = object else { continue };
             let group = drawing.group(&entity.id, object.rect.x, object.rect.y);
-            let subject = entity.reference.to_string();
+            let subject = entity.object_ref.to_string();
             group.describe(
                 &subject,
                 self.describe(&subject, state.objects[index].status, object),
@@ -169,6 +169,7 @@ impl Scene<'_> {
         }
     }
 
+    /// The object's accessible description.
     fn describe(&self, subject: &str, status: Option<&str>, object: &ObjectBox) -> String {
         let deleted_label = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
         let badge = object
@@ -198,24 +199,24 @@ impl Scene<'_> {
     }
 
     /// Shortens an object's name to `width`. A prefix that repeats the owner's name is dropped first.
-    pub(super) fn fit_name(&self, index: usize, font: f64, width: f64) -> String {
-        let name = &self.model.entities[index].reference.name;
-        if text_width(name, font) <= width + 0.01 {
+    pub(super) fn fit_name(&self, index: usize, font_size: f64, width: f64) -> String {
+        let name = &self.model.entities[index].object_ref.name;
+        if text_width(name, font_size) <= width + 0.01 {
             return name.clone();
         }
         // Keep the prefix in the list layout, which does not show the owner next to the object.
         let owner = self.model.owner(index).filter(|_| !self.layout.graph.is_list);
-        let owner = owner.map(|owner| self.model.entities[owner].reference.name.as_str());
-        fit(&Label::relative_name(name, owner), font, width)
+        let owner = owner.map(|owner| self.model.entities[owner].object_ref.name.as_str());
+        fit(&Label::relative_name(name, owner), font_size, width)
     }
 
     fn draw_box(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
         let metrics = self.layout.graph.metrics;
-        let (font, padding) = (metrics.font, metrics.padding());
-        let (width, header) = (object.rect.width - 2.0 * padding, metrics.height(0));
-        let kind = fit_kind(&self.model.entities[index].reference.kind, font, width);
-        group.text(Line::new(&kind, padding, (0.42 * header).round(), Ink::Kind).size(font));
-        let name = self.fit_name(index, metrics.name_font * 1.1, width);
+        let (font_size, padding) = (metrics.font_size, metrics.padding());
+        let (width, header_height) = (object.rect.width - 2.0 * padding, metrics.height(0));
+        let kind = fit_kind(&self.model.entities[index].object_ref.kind, font_size, width);
+        group.text(Line::new(&kind, padding, (0.42 * header_height).round(), Ink::Kind).size(font_size));
+        let name = self.fit_name(index, metrics.name_font_size * 1.1, width);
         let is_struck_through = object.tone == Tone::Gone;
         let ink = if matches!(object.tone, Tone::Gone | Tone::Virtual) {
             Ink::Kind
@@ -225,7 +226,7 @@ impl Scene<'_> {
         group.text(Line {
             struck: is_struck_through,
             bold: !is_struck_through,
-            ..Line::new(&name, padding, (0.79 * header).round(), ink).size(metrics.name_font)
+            ..Line::new(&name, padding, (0.79 * header_height).round(), ink).size(metrics.name_font_size)
         });
         for (row_index, row) in object.visible_rows.iter().enumerate() {
             let y = metrics.height(row_index) - 4.0;
@@ -233,50 +234,52 @@ impl Scene<'_> {
             match row {
                 Row::Note(text) | Row::Condition(text) => {
                     let text = match text.split_once(": ") {
-                        Some((_, value)) if text_width(text, font) > width + 0.01 => value,
+                        Some((_, value)) if text_width(text, font_size) > width + 0.01 => value,
                         _ => text,
                     };
-                    let y = baseline(rect.centre().y, font);
-                    group.text(Line::new(&fit(text, font, width), padding, y, Ink::Heading).size(font));
+                    let y = baseline(rect.centre().y, font_size);
+                    group.text(
+                        Line::new(&fit(text, font_size, width), padding, y, Ink::Heading).size(font_size),
+                    );
                 }
                 Row::Finalizer(name) => {
                     let text = match name.split_once('/') {
-                        Some((_, rest)) if text_width(name, font) > width + 0.01 => format!("…/{rest}"),
+                        Some((_, rest)) if text_width(name, font_size) > width + 0.01 => format!("…/{rest}"),
                         _ => name.clone(),
                     };
                     draw_badge(
                         group,
                         rect,
-                        &fit(&text, font, width),
-                        font,
+                        &fit(&text, font_size, width),
+                        font_size,
                         Ink::OnAccent,
                         Ink::Heading,
                     );
                 }
                 Row::DataLoss => {
-                    let text = fit(self.data_loss_label(object), font, rect.width);
-                    draw_badge(group, rect, &text, font, Ink::OnAccent, Ink::Deleted);
+                    let text = fit(self.data_loss_label(object), font_size, rect.width);
+                    draw_badge(group, rect, &text, font_size, Ink::OnAccent, Ink::Deleted);
                 }
                 Row::DataKept => {
                     draw_badge(
                         group,
                         rect,
                         tr!(self.lang, deletion_data_kept),
-                        font,
+                        font_size,
                         Ink::Kept,
                         Ink::KeptBg,
                     );
                 }
                 Row::Warning(warning) => {
                     let mut text = tr!(self.lang, deletion_warning, warning = *warning);
-                    if *warning == "reference" && text_width(&text, font) > rect.width {
+                    if *warning == "reference" && text_width(&text, font_size) > rect.width {
                         text = tr!(self.lang, deletion_warning, warning = "event");
                     }
                     draw_badge(
                         group,
                         rect,
-                        &fit(&text, font, rect.width),
-                        font,
+                        &fit(&text, font_size, rect.width),
+                        font_size,
                         Ink::OnAccent,
                         Ink::Stuck,
                     );
@@ -285,14 +288,14 @@ impl Scene<'_> {
             }
         }
         if let Some((text, ink, fill)) = object.badge {
-            let text = fit(text, font, object.rect.width);
-            let width = (text_width(&text, font) + 8.0).ceil();
+            let text = fit(text, font_size, object.rect.width);
+            let width = (text_width(&text, font_size) + 8.0).ceil();
             let x = (object.rect.width - width - 6.0).max((object.rect.width - width) / 2.0);
             draw_badge(
                 group,
-                Rect::new(x, -BADGE_OVERHANG, width, font + 5.0),
+                Rect::new(x, -BADGE_OVERHANG, width, font_size + 5.0),
                 &text,
-                font,
+                font_size,
                 ink,
                 fill,
             );
@@ -301,7 +304,7 @@ impl Scene<'_> {
 
     /// Draws a bar that shrinks as time passes, labelled with the remaining seconds.
     fn draw_countdown(&self, countdown: &Countdown, now: Time, rect: Rect, tone: Tone, group: &mut Group) {
-        let (font, lang) = (self.font_size(), self.lang);
+        let (font_size, lang) = (self.font_size(), self.lang);
         group.rect(rect, 5.0, Some(Ink::Panel), None);
         if let Some(fraction) = countdown.fraction_left(now) {
             group.opacity(0.28);
@@ -313,15 +316,15 @@ impl Scene<'_> {
             |purpose: &str, seconds: i64| tr!(lang, deletion_countdown, purpose = purpose, seconds = seconds);
         // Measure the text with a fixed number of seconds. Otherwise the label (such as "grace period") could start to
         // fit, and so appear, partway through the countdown.
-        let purpose_fits = text_width(&label(countdown.purpose, 30), font) <= rect.width;
+        let purpose_fits = text_width(&label(countdown.purpose, 30), font_size) <= rect.width;
         let text = label(
             if purpose_fits { countdown.purpose } else { "" },
             Countdown::seconds_left(countdown.end, now),
         );
         let centre = rect.centre();
         group.text(
-            Line::new(&text, centre.x, baseline(centre.y, font), Ink::Text)
-                .size(font)
+            Line::new(&text, centre.x, baseline(centre.y, font_size), Ink::Text)
+                .size(font_size)
                 .centred(),
         );
     }

@@ -25,7 +25,7 @@ impl Scene<'_> {
         drawing: &mut Drawing,
         foreground: &mut Drawing,
     ) -> Vec<Rect> {
-        let (font, in_flight) = (self.layout.collector.font, state.activity.in_flight);
+        let (font_size, in_flight) = (self.layout.collector.font_size, state.activity.in_flight);
         let mut pills = Vec::new();
         for request in state.activity.requests.iter().take(MAX_PILLS) {
             let is_from_worker =
@@ -36,8 +36,8 @@ impl Scene<'_> {
             } else {
                 request.verb.to_owned()
             };
-            let name = self.sender_name(request);
-            let (verb_width, height) = ((text_width(&verb, font) + 16.0).ceil(), font + 8.0);
+            let sender_name = self.sender_name(request);
+            let (verb_width, height) = ((text_width(&verb, font_size) + 16.0).ceil(), font_size + 8.0);
             let target = self.layout.graph.places[request.target].rect;
             let candidate_rects = |width: f64| {
                 let centre = target.centre();
@@ -48,16 +48,16 @@ impl Scene<'_> {
                     self.find_free_rect(request.target, rect_on_target, boxes, &pills),
                 )
             };
-            let name_width = (text_width(&name, font) + 14.0).ceil();
+            let name_width = (text_width(&sender_name, font_size) + 14.0).ceil();
             // Omit the sender's name from a request drawn above its object, where it would cover the edges
             // and their labels.
             let is_above = candidate_rects(name_width + verb_width)
                 .1
                 .is_some_and(|free_rect| free_rect.y < target.y);
-            let (sender, sender_width) = if is_from_worker || is_above || !pills.is_empty() {
+            let (sender_label, sender_width) = if is_from_worker || is_above || !pills.is_empty() {
                 ("", 0.0)
             } else {
-                (name.as_str(), name_width)
+                (sender_name.as_str(), name_width)
             };
             let width = sender_width + verb_width;
             let (rect_on_target, free_rect) = candidate_rects(width);
@@ -70,7 +70,7 @@ impl Scene<'_> {
             let key = format!("{}:{}:{}", state.position, request.target, request.verb);
             let (start, end) = (self.sender_position(request, rect, boxes), rect.centre());
             let bend = 0.18 * (end.x - start.x).abs().min(300.0);
-            let control = Point::new(
+            let control_point = Point::new(
                 f64::midpoint(start.x, end.x),
                 f64::midpoint(start.y, end.y) + bend,
             );
@@ -81,24 +81,24 @@ impl Scene<'_> {
             let trail = drawing.group(format!("trail:{key}"), start.x, start.y);
             if is_from_worker {
                 let relative = |point: Point| Point::new(point.x - start.x, point.y - start.y);
-                let route = Route::quadratic(Point::default(), relative(control), relative(end));
+                let route = Route::quadratic(Point::default(), relative(control_point), relative(end));
                 route.draw(Stroke::new(ink, 1.3).dashed(3.0), false, trail);
             }
             let group = foreground.group(format!("request:{key}"), rect.x, rect.y);
-            group.enter_from(format!("trail:{key}")).via(control);
-            let object = self.model.entities[request.target].reference.to_string();
+            group.enter_from(format!("trail:{key}")).via(control_point);
+            let object = self.model.entities[request.target].object_ref.to_string();
             group.describe(
                 "",
                 tr!(
                     self.lang,
                     deletion_request,
-                    sender = name,
+                    sender = sender_name,
                     verb = verb,
                     object = object
                 ),
             );
-            let y = baseline(height / 2.0, font);
-            if !sender.is_empty() {
+            let y = baseline(height / 2.0, font_size);
+            if !sender_label.is_empty() {
                 group.rect(
                     Rect::new(0.0, 0.0, width, height),
                     height / 2.0,
@@ -106,8 +106,8 @@ impl Scene<'_> {
                     Some(Stroke::new(ink, 1.2)),
                 );
                 group.text(
-                    Line::new(sender, sender_width / 2.0 + 2.0, y, ink)
-                        .size(font)
+                    Line::new(sender_label, sender_width / 2.0 + 2.0, y, ink)
+                        .size(font_size)
                         .centred(),
                 );
             }
@@ -119,7 +119,7 @@ impl Scene<'_> {
             );
             group.text(
                 Line::new(verb, sender_width + verb_width / 2.0, y, Ink::OnAccent)
-                    .size(font)
+                    .size(font_size)
                     .bold()
                     .centred(),
             );
@@ -143,10 +143,10 @@ impl Scene<'_> {
     ) -> Option<Rect> {
         let (graph, Rect { width, height, .. }) = (&self.layout.graph, pill);
         let outline = |index: usize| {
-            let reserved = graph.places[index].rect;
-            let rect_with_badge = reserved.union(&Rect {
-                y: reserved.y - BADGE_OVERHANG,
-                ..reserved
+            let reserved_rect = graph.places[index].rect;
+            let rect_with_badge = reserved_rect.union(&Rect {
+                y: reserved_rect.y - BADGE_OVERHANG,
+                ..reserved_rect
             });
             boxes[index]
                 .as_ref()
@@ -159,43 +159,43 @@ impl Scene<'_> {
             .chain(frames)
             .chain(pills.iter().copied())
             .collect();
-        let reserved = outline(entity);
+        let reserved_rect = outline(entity);
         let beside_y = graph.places[entity].rect.y + (graph.metrics.height(0) - height) / 2.0;
         let bottom = boxes[entity]
             .as_ref()
-            .map_or(reserved.bottom(), |object| object.rect.bottom());
+            .map_or(reserved_rect.bottom(), |object| object.rect.bottom());
         // Off-centre places leave the edges visible.
-        let offset = (0.22 * reserved.width).min(32.0);
+        let offset = (0.22 * reserved_rect.width).min(32.0);
         let left_edges = [
-            reserved.centre().x + offset,
-            reserved.centre().x - offset - width,
+            reserved_rect.centre().x + offset,
+            reserved_rect.centre().x - offset - width,
             pill.x,
         ];
         let rects_below = left_edges.map(|x| self.clamp_to_area(x, bottom - OVERLAP, width, height));
         let rect_beside = |x: f64| [Rect::new(x, beside_y, width, height)];
         let candidates = [
-            &rect_beside(reserved.right() - OVERLAP)[..],
+            &rect_beside(reserved_rect.right() - OVERLAP)[..],
             &rects_below,
-            &rect_beside(reserved.x + OVERLAP - width),
+            &rect_beside(reserved_rect.x + OVERLAP - width),
             // A pill above the box does not touch it, so it is centred to show which box it belongs to.
             &[Rect {
-                y: reserved.y - height - 1.0,
+                y: reserved_rect.y - height - 1.0,
                 ..pill
             }],
         ];
-        let page = Rect {
+        let bounds = Rect {
             height: self.layout.height - self.layout.area.y,
             ..self.layout.area
         };
         candidates.concat().into_iter().find(|&rect| {
             // A pill below a box moves down as the box grows, so its whole path must be free.
             let lowest_y = if rect.y > beside_y {
-                reserved.bottom() - OVERLAP
+                reserved_rect.bottom() - OVERLAP
             } else {
                 rect.y
             };
             let path = rect.union(&Rect { y: lowest_y, ..rect });
-            page.covers(&path) && occupied.iter().all(|other| !other.intersects(&path))
+            bounds.covers(&path) && occupied.iter().all(|other| !other.intersects(&path))
         })
     }
 

@@ -111,13 +111,13 @@ impl Route {
 
     pub(super) fn draw(&self, stroke: Stroke, has_arrowhead: bool, pen: &mut dyn Pen) {
         let mut curves = self.0.clone();
-        let mut head = Vec::new();
+        let mut arrowhead = Vec::new();
         if let Some([_, _, control, tip]) = curves.last_mut().filter(|_| has_arrowhead) {
             let size = 5.5 + 2.0 * stroke.width;
             let length = (tip.x - control.x).hypot(tip.y - control.y).max(0.01);
             let base = lerp(*tip, *control, size / length);
             let (x, y) = ((tip.y - base.y) * 0.45, (base.x - tip.x) * 0.45);
-            head = vec![
+            arrowhead = vec![
                 PathSegment::Move(*tip),
                 PathSegment::Line(Point::new(base.x + x, base.y + y)),
                 PathSegment::Line(Point::new(base.x - x, base.y - y)),
@@ -133,7 +133,7 @@ impl Route {
                 .map(|&[_, first, second, end]| PathSegment::Curve(first, second, end)),
         );
         pen.path(&segments, None, Some(stroke));
-        pen.path(&head, Some(stroke.ink), None);
+        pen.path(&arrowhead, Some(stroke.ink), None);
     }
 }
 

@@ -10,21 +10,21 @@ use kubeloupe_core::object::Time;
 impl Scene<'_> {
     /// Draws the name if it fits, and a symbol or a countdown ring for the object's state.
     pub(super) fn draw_tile(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
-        let (font, Rect { width, height, .. }) = (self.font_size(), object.rect);
-        let (shows_name, y) = (width > 2.0 * height, baseline(height / 2.0, font));
+        let (font_size, Rect { width, height, .. }) = (self.font_size(), object.rect);
+        let (shows_name, y) = (width > 2.0 * height, baseline(height / 2.0, font_size));
         let is_deleted = object.tone == Tone::Gone;
         let warning = object
             .rows
             .contains(&Row::DataLoss)
             .then(|| self.data_loss_label(object));
         let warning = warning.map(|text| {
-            if text_width(text, font) + 70.0 <= width {
+            if text_width(text, font_size) + 70.0 <= width {
                 text
             } else {
                 "!"
             }
         });
-        let mark_width = warning.map_or(16.0, |text| (text_width(text, font) + 8.0).ceil().max(16.0));
+        let mark_width = warning.map_or(16.0, |text| (text_width(text, font_size) + 8.0).ceil().max(16.0));
         if shows_name {
             let ink = if is_deleted || object.tone == Tone::Virtual {
                 Ink::Kind
@@ -34,17 +34,17 @@ impl Scene<'_> {
             group.text(Line {
                 struck: is_deleted,
                 ..Line::new(
-                    &self.fit_name(index, font, width - mark_width - 12.0),
+                    &self.fit_name(index, font_size, width - mark_width - 12.0),
                     6.0,
                     y,
                     ink,
                 )
-                .size(font)
+                .size(font_size)
             });
         }
         if let Some(text) = warning {
             let rect = Rect::new(width - mark_width - 3.0, 3.0, mark_width, height - 6.0);
-            return draw_badge(group, rect, text, font, Ink::OnAccent, Ink::Deleted);
+            return draw_badge(group, rect, text, font_size, Ink::OnAccent, Ink::Deleted);
         }
         let centre = Point::new(width - height / 2.0, height / 2.0);
         let remaining_fraction = object.rows.iter().find_map(|row| match row {
@@ -68,6 +68,11 @@ impl Scene<'_> {
             .badge
             .filter(|_| object.forecast.is_some())
             .map_or(object.tone.colours().1, |badge| badge.1);
-        group.text(Line::new(symbol, centre.x, y, ink).size(font).bold().centred());
+        group.text(
+            Line::new(symbol, centre.x, y, ink)
+                .size(font_size)
+                .bold()
+                .centred(),
+        );
     }
 }

@@ -1,16 +1,16 @@
-//! Draws a garbage collector worker, with one line for each *check*: a request, a classification or a decision that
-//! it makes for its current item.
+//! Draws a garbage collector worker, with one line for each operation on its current item: a request, a classification
+//! or a decision.
 
 use super::{Scene, at_origin, baseline};
-use crate::events::Check;
+use crate::events::Operation;
 use crate::figure::deletion::activity::Attempt;
 use crate::figure::deletion::state::State;
 use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, fit, text_width};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{ClassReason, Decision, QueueReason, ReferenceClass};
 
-/// The text of one check.
-struct CheckLine {
+/// The text of one operation.
+struct OperationLine {
     /// The HTTP method, or empty.
     verb: &'static str,
     text: String,
@@ -27,7 +27,7 @@ impl Scene<'_> {
         let layout = &self.layout.collector;
         let worker = self.in_panel(layout.worker?);
         let inset = (layout.line_height / 2.0 - 3.0).floor();
-        let height = worker.height - self.line_count() as f64 * layout.line_height - inset / 2.0;
+        let height = worker.height - self.max_visible_lines() as f64 * layout.line_height - inset / 2.0;
         Some(Rect::new(
             worker.x + inset + 2.0,
             worker.y + 1.0,
@@ -36,7 +36,7 @@ impl Scene<'_> {
         ))
     }
 
-    fn line_count(&self) -> usize {
+    fn max_visible_lines(&self) -> usize {
         let layout = &self.layout.collector;
         layout.worker.map_or(0, |worker| {
             ((worker.height - layout.item_height) / layout.line_height) as usize
@@ -48,13 +48,13 @@ impl Scene<'_> {
         let (Some(worker), Some(header)) = (layout.worker, self.worker_header()) else {
             return;
         };
-        let (worker, font, attempt) = (
+        let (worker, font_size, attempt) = (
             self.in_panel(worker),
-            layout.font,
+            layout.font_size,
             state.activity.attempt.as_ref(),
         );
         let lines = attempt.map_or_else(Vec::new, |attempt| {
-            self.check_lines(attempt, state.activity.in_flight)
+            self.operation_lines(attempt, state.activity.in_flight)
         });
         let descriptions = lines.iter().map(|line| {
             let parts = [line.verb, &line.text, &line.detail, &line.result];
@@ -64,7 +64,7 @@ impl Scene<'_> {
                 .collect::<Vec<_>>()
                 .join(" ")
         });
-        let checks: Vec<String> = attempt
+        let label_parts: Vec<String> = attempt
             .map(|attempt| attempt.item.name.clone())
             .into_iter()
             .chain(descriptions)
@@ -72,8 +72,8 @@ impl Scene<'_> {
         let label = tr!(
             lang,
             deletion_worker_label,
-            count = checks.len(),
-            checks = checks.join(lang.comma())
+            count = label_parts.len(),
+            checks = label_parts.join(lang.comma())
         );
         let group = drawing.group("worker", worker.x, worker.y).describe("", label);
         let border = if attempt.is_some() {
@@ -82,29 +82,33 @@ impl Scene<'_> {
             Stroke::new(Ink::Line, 1.0)
         };
         group.rect(at_origin(worker), 9.0, Some(Ink::Panel), Some(border));
-        let y = baseline(header.centre().y - worker.y, font);
-        group.text(Line::new(tr!(lang, deletion_worker), header.x - worker.x, y, Ink::Kind).size(font));
+        let y = baseline(header.centre().y - worker.y, font_size);
+        group.text(Line::new(tr!(lang, deletion_worker), header.x - worker.x, y, Ink::Kind).size(font_size));
         if attempt.is_none() {
             let idle_label = Line::new(tr!(lang, deletion_idle), header.right() - worker.x, y, Ink::Kind);
-            group.text(idle_label.size(font).right());
+            group.text(idle_label.size(font_size).right());
         }
 
-        let first_visible = lines.len().saturating_sub(self.line_count());
+        let first_visible = lines.len().saturating_sub(self.max_visible_lines());
         for (index, line) in lines.iter().enumerate().skip(first_visible) {
             let top = header.bottom() - 1.0 + (index - first_visible) as f64 * layout.line_height;
             let group = drawing.group(format!("check:{index}"), header.x, top);
-            let (is_latest, y) = (index + 1 == lines.len(), baseline(layout.line_height / 2.0, font));
+            let (is_latest, y) = (
+                index + 1 == lines.len(),
+                baseline(layout.line_height / 2.0, font_size),
+            );
             let highlight = Rect::new(-4.0, 0.0, header.width + 8.0, layout.line_height);
             group.rect(highlight, 5.0, is_latest.then_some(Ink::AccentBg), None);
             let ink = if is_latest { Ink::Accent } else { Ink::Text };
             let indent = if line.verb.is_empty() {
                 0.0
             } else {
-                (line.verb.len() as f64 * 0.61 + 0.5) * font
+                (line.verb.len() as f64 * 0.61 + 0.5) * font_size
             };
-            let available_width = |result: &str| header.width - indent - text_width(result, font) - 8.0;
-            // A long name is shortened to make room for the detail.
-            let fits = |result: &&String| text_width(&line.text, font).min(90.0) <= available_width(result);
+            let available_width = |result: &str| header.width - indent - text_width(result, font_size) - 8.0;
+            // A long name is shortened so that the detail fits.
+            let fits =
+                |result: &&String| text_width(&line.text, font_size).min(90.0) <= available_width(result);
             let detail_and_result = [&*line.detail, &line.result]
                 .into_iter()
                 .filter(|part| !part.is_empty());
@@ -116,39 +120,51 @@ impl Scene<'_> {
             ];
             let result = results.into_iter().find(fits).unwrap_or(&line.result);
             if !line.verb.is_empty() {
-                group.text(Line::new(line.verb, 0.0, y, ink).size(font).mono().bold());
+                group.text(Line::new(line.verb, 0.0, y, ink).size(font_size).mono().bold());
             }
-            group.text(Line::new(&fit(&line.text, font, available_width(result)), indent, y, ink).size(font));
+            group.text(
+                Line::new(
+                    &fit(&line.text, font_size, available_width(result)),
+                    indent,
+                    y,
+                    ink,
+                )
+                .size(font_size),
+            );
             if !result.is_empty() {
-                group.text(Line::new(result, header.width, y, line.ink).size(font).right());
+                group.text(
+                    Line::new(result, header.width, y, line.ink)
+                        .size(font_size)
+                        .right(),
+                );
             }
         }
     }
 
-    /// Formats an attempt's checks. The GET of an owner and its classification share a line. A request that is
+    /// Formats an attempt's operations. The GET of an owner and its classification share a line. A request that is
     /// `in_flight` has no response yet.
-    fn check_lines(&self, attempt: &Attempt, in_flight: bool) -> Vec<CheckLine> {
+    fn operation_lines(&self, attempt: &Attempt, in_flight: bool) -> Vec<OperationLine> {
         let lang = self.lang;
-        let mut lines: Vec<CheckLine> = Vec::new();
-        for (index, (check, name)) in attempt.checks.iter().enumerate() {
-            let mut line = CheckLine {
+        let mut lines: Vec<OperationLine> = Vec::new();
+        for (index, (operation, name)) in attempt.operations.iter().enumerate() {
+            let mut line = OperationLine {
                 verb: "",
                 text: name.clone(),
                 result: String::new(),
                 detail: String::new(),
                 ink: Ink::Kind,
             };
-            match check {
-                &Check::Request {
+            match operation {
+                &Operation::Request {
                     verb, detail, code, ..
                 } => {
                     (line.verb, line.detail) = (verb, detail.to_owned());
-                    if !in_flight || index + 1 < attempt.checks.len() {
+                    if !in_flight || index + 1 < attempt.operations.len() {
                         line.result = code.to_string();
                         line.ink = if code < 300 { Ink::Kind } else { Ink::Deleted };
                     }
                 }
-                Check::Classified(_, class, reason) => {
+                Operation::Classified(_, class, reason) => {
                     if *reason == ClassReason::CachedAbsent {
                         line.text = tr!(lang, deletion_owner, owner = name);
                         line.detail = tr!(lang, deletion_cached).to_owned();
@@ -168,7 +184,7 @@ impl Scene<'_> {
                     (line.result, line.ink) = (class_label.to_owned(), ink);
                 }
                 _ => {
-                    let (outcome, count) = outcome(check);
+                    let (outcome, count) = outcome_arguments(operation);
                     line.text = tr!(lang, deletion_outcome, outcome = outcome, count = count);
                 }
             }
@@ -179,9 +195,9 @@ impl Scene<'_> {
 }
 
 /// The `outcome` and `count` arguments of the Fluent message `deletion_outcome`.
-fn outcome(check: &Check) -> (&'static str, u32) {
-    let outcome = match check {
-        Check::Decided(decision) => match *decision {
+fn outcome_arguments(operation: &Operation) -> (&'static str, u32) {
+    let outcome = match operation {
+        Operation::Decided(decision) => match *decision {
             Decision::WaitForDependents { blocking } => return ("blocked", blocking),
             Decision::OrphanDependents { dependents } => return ("orphan", dependents),
             Decision::Keep | Decision::StripReferences { .. } => "keep",
@@ -194,9 +210,9 @@ fn outcome(check: &Check) -> (&'static str, u32) {
             Decision::ScopeMismatch { .. } => "scope",
             Decision::RetryWithUidOnly | Decision::Namespace(_) => "conflict",
         },
-        Check::Skipped(QueueReason::AlreadyDeleting) => "terminating",
-        Check::Skipped(QueueReason::Gone) => "gone",
-        Check::Skipped(_) => "stale",
+        Operation::Skipped(QueueReason::AlreadyDeleting) => "terminating",
+        Operation::Skipped(QueueReason::Gone) => "gone",
+        Operation::Skipped(_) => "stale",
         _ => "requeued",
     };
     (outcome, 0)

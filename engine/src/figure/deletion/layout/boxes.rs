@@ -22,7 +22,7 @@ const LOOP_HEIGHT: f64 = 34.0;
 
 /// One candidate for the sizes of the boxes.
 #[derive(Clone, Copy)]
-struct Variant {
+struct Sizing {
     metrics: Metrics,
     max_width: f64,
     max_rows: usize,
@@ -32,26 +32,28 @@ struct Variant {
 
 /// The width of a box that shows all its text.
 pub(super) fn natural_width(entity: &Entity, metrics: Metrics) -> f64 {
-    let name_width = text_width(&entity.reference.name, metrics.name_font * 1.1);
-    let kind_width = text_width(&entity.reference.kind, metrics.font);
-    let content_width = name_width.max(kind_width).max(entity.row_width * metrics.font);
+    let name_width = text_width(&entity.object_ref.name, metrics.name_font_size * 1.1);
+    let kind_width = text_width(&entity.object_ref.kind, metrics.font_size);
+    let content_width = name_width
+        .max(kind_width)
+        .max(entity.row_width * metrics.font_size);
     (content_width + 2.0 * metrics.padding())
         .ceil()
         .max(metrics.min_width)
 }
 
-/// Uses the first [`Variant`] that fits the area, or else the one that needs the least height.
+/// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height.
 pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
     let scales = match viewport.height {
         None => &[Metrics::FIGURE][..],
         Some(_) => &Metrics::SCALES[usize::from(viewport.interactive)..],
     };
     let smallest = scales[scales.len() - 1];
-    let variant = |mut metrics: Metrics, max_width: f64, max_rows, tile_width| {
+    let new_sizing = |mut metrics: Metrics, max_width: f64, max_rows, tile_width| {
         if viewport.interactive {
             metrics.min_width = metrics.min_width.max(FORECAST_WIDTH);
         }
-        Variant {
+        Sizing {
             metrics,
             max_width: max_width
                 .max(metrics.min_width)
@@ -61,12 +63,13 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         }
     };
     let full_row_count = if viewport.interactive { 3 } else { 4 };
-    let mut variants: Vec<_> = scales
+    let mut candidates: Vec<_> = scales
         .iter()
-        .map(|&metrics| variant(metrics, 300.0, full_row_count, None))
+        .map(|&metrics| new_sizing(metrics, 300.0, full_row_count, None))
         .collect();
     let column_width = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
     let widths = [190.0, column_width(2.0).min(160.0), column_width(3.0).min(124.0)];
+    // Increasingly compact pairs of `max_rows` and `tile_width`.
     let fixed_height_reductions = [
         (full_row_count, None),
         (2, None),
@@ -81,11 +84,11 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         &[(full_row_count, None), (full_row_count, Some(130.0))]
     };
     for &(max_rows, tile_width) in reductions {
-        variants.extend(widths.map(|width| variant(smallest, width, max_rows, tile_width)));
+        candidates.extend(widths.map(|width| new_sizing(smallest, width, max_rows, tile_width)));
     }
     let mut shortest: Option<GraphLayout> = None;
-    for (index, variant) in variants.into_iter().enumerate() {
-        let Some((layout, wraps)) = variant.place(model, area, viewport) else {
+    for (index, sizing) in candidates.into_iter().enumerate() {
+        let Some((layout, wraps)) = sizing.place(model, area, viewport) else {
             continue;
         };
         if layout.bottom <= area.bottom() + 0.5 && (!wraps || index + 1 >= scales.len()) {
@@ -108,7 +111,7 @@ fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
     if !groups_siblings {
         return (0..model.entities.len()).map(|entity| vec![entity]).collect();
     }
-    let signatures: Vec<_> = (model.entities.iter().enumerate())
+    let group_keys: Vec<_> = (model.entities.iter().enumerate())
         .map(|(index, entity)| {
             let sources: Vec<usize> = model
                 .edges
@@ -117,12 +120,12 @@ fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
                 .map(|edge| edge.from)
                 .collect();
             let is_leaf = model.edges.iter().all(|edge| edge.from != index) && !entity.is_volume;
-            is_leaf.then_some((&entity.reference.kind, sources))
+            is_leaf.then_some((&entity.object_ref.kind, sources))
         })
         .collect();
-    for (entity, signature) in signatures.iter().enumerate() {
-        let is_similar = |&other: &usize| signature.is_some() && signatures[other] == *signature;
-        let siblings: Vec<usize> = (0..signatures.len()).filter(is_similar).collect();
+    for (entity, group_key) in group_keys.iter().enumerate() {
+        let is_similar = |&other: &usize| group_key.is_some() && group_keys[other] == *group_key;
+        let siblings: Vec<usize> = (0..group_keys.len()).filter(is_similar).collect();
         if siblings.len() < MIN_GROUP_SIZE {
             blocks.push(vec![entity]);
         } else if siblings[0] == entity {
@@ -132,7 +135,7 @@ fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
     blocks
 }
 
-impl Variant {
+impl Sizing {
     /// Returns the layout, and whether a level of the graph had to wrap onto further rows. `None` if there are too
     /// many blocks.
     fn place(self, model: &Model, area: Rect, viewport: Viewport) -> Option<(GraphLayout, bool)> {
@@ -265,7 +268,7 @@ impl Variant {
             }
             layout.frames.push(Frame {
                 rect,
-                kind: first_entity(block).reference.kind.clone(),
+                kind: first_entity(block).object_ref.kind.clone(),
                 count: Some(block_entities.len()),
             });
         }

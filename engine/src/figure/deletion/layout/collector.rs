@@ -26,7 +26,7 @@ impl CollectorParts {
     };
 
     pub(in crate::figure::deletion) fn has_worker(self) -> bool {
-        self.lanes[Lane::Changes as usize]
+        self.lanes[Lane::GraphChanges as usize]
     }
 
     /// Removes the queue items and graph builder activity of the hidden parts from `state`.
@@ -53,9 +53,9 @@ impl CollectorParts {
     }
 }
 
-/// The place of a queue or of the cache.
+/// The position of a queue or of the absent-owner cache.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::figure::deletion) struct Track {
+pub(in crate::figure::deletion) struct LaneLayout {
     pub lane: Lane,
     /// The left end of the baseline on which the lane's name is drawn.
     pub name_position: Point,
@@ -68,13 +68,13 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     pub parts: CollectorParts,
     pub panel: Rect,
     pub is_column: bool,
-    pub font: f64,
+    pub font_size: f64,
     pub item_height: f64,
     /// The height of a line of text in the worker's box.
     pub line_height: f64,
     /// The position of the title, if it fits.
     pub title_position: Option<Point>,
-    pub tracks: Vec<Track>,
+    pub lane_layouts: Vec<LaneLayout>,
     /// The graph builder's place, between `graphChanges` and the other queues. Only the column layout has it.
     pub builder: Option<Rect>,
     pub worker: Option<Rect>,
@@ -86,7 +86,7 @@ impl CollectorLayout {
         let (has_height, mut area) = (viewport.height.is_some(), content);
         let mut layout = CollectorLayout {
             parts,
-            font: if has_height { 13.0 } else { 12.0 },
+            font_size: if has_height { 13.0 } else { 12.0 },
             ..CollectorLayout::default()
         };
         if !parts.lanes.contains(&true) {
@@ -118,7 +118,7 @@ impl CollectorLayout {
 
     /// Moves the panel below the graph, unless the panel is a column. Call this once the graph's height is known.
     pub(super) fn move_below(&mut self, graph: Rect) {
-        if !self.is_column && !self.tracks.is_empty() {
+        if !self.is_column && !self.lane_layouts.is_empty() {
             self.panel.y = graph.bottom() + 6.0;
         }
     }
@@ -126,20 +126,25 @@ impl CollectorLayout {
     fn place_rows(&mut self, content: Rect) {
         let is_spacious = content.height >= 560.0 || self.parts.collector_only;
         let padding = if content.height > 0.0 { 7.0 } else { 4.0 };
-        (self.item_height, self.line_height) = (self.font + 6.0, self.font + 5.0);
+        (self.item_height, self.line_height) = (self.font_size + 6.0, self.font_size + 5.0);
         let (width, indent) = (
             content.width - 2.0 * padding,
-            (16.0 * MONO_WIDTH * self.font + 4.0).ceil(),
+            (16.0 * MONO_WIDTH * self.font_size + 4.0).ceil(),
         );
         let mut y = padding;
-        for lane in [Lane::Changes, Lane::Delete, Lane::Orphan, Lane::Cache] {
-            if lane == Lane::Cache && self.parts.has_worker() {
-                let lines = if is_spacious { 4.0 } else { 2.0 };
+        for lane in [
+            Lane::GraphChanges,
+            Lane::AttemptToDelete,
+            Lane::AttemptToOrphan,
+            Lane::AbsentOwnerCache,
+        ] {
+            if lane == Lane::AbsentOwnerCache && self.parts.has_worker() {
+                let line_count = if is_spacious { 4.0 } else { 2.0 };
                 let worker = Rect::new(
                     padding,
                     y,
                     width,
-                    self.item_height + 6.0 + lines * self.line_height,
+                    self.item_height + 6.0 + line_count * self.line_height,
                 );
                 y = worker.bottom() + 2.0;
                 self.worker = Some(worker);
@@ -147,7 +152,7 @@ impl CollectorLayout {
             if self.parts.lanes[lane as usize] {
                 let rect = Rect::new(padding + indent, y, width - indent, self.item_height + 4.0);
                 let name_position = Point::new(padding, rect.centre().y + 4.0);
-                self.tracks.push(Track {
+                self.lane_layouts.push(LaneLayout {
                     lane,
                     name_position,
                     rect,
@@ -177,25 +182,27 @@ impl CollectorLayout {
     /// `spacing` is 0 for the most compact column, and 1 for the most spacious.
     fn place_column_with_spacing(&mut self, space: Rect, spacing: f64) {
         let interpolate = |compact: f64, spacious: f64| (compact + (spacious - compact) * spacing).round();
-        let (padding, name_height) = (interpolate(7.0, 18.0), self.font + interpolate(5.0, 10.0));
+        let (padding, name_height) = (interpolate(7.0, 18.0), self.font_size + interpolate(5.0, 10.0));
         (self.item_height, self.line_height) = (
-            self.font + interpolate(6.0, 14.0),
-            self.font + interpolate(5.0, 16.0),
+            self.font_size + interpolate(6.0, 14.0),
+            self.font_size + interpolate(5.0, 16.0),
         );
         let width = space.width - 2.0 * padding;
         let (parts, item_height) = (self.parts, self.item_height);
-        let mut tracks = Vec::new();
-        let mut add_tracks = |lanes: &[Lane], top: f64, item_rows: f64| {
+        let mut lane_layouts = Vec::new();
+        let mut add_lanes = |lanes: &[Lane], top: f64, item_rows: f64| {
             let lanes = parts.visible_lanes(lanes);
             let height = item_rows * (item_height + 3.0) + interpolate(3.0, 9.0);
-            let orphan_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font).ceil();
+            let orphan_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font_size).ceil();
             for &lane in &lanes {
                 let (x, width) = match lane {
-                    Lane::Delete if lanes.len() > 1 => (padding, width - orphan_width - 8.0),
-                    Lane::Orphan if lanes.len() > 1 => (padding + width - orphan_width, orphan_width),
+                    Lane::AttemptToDelete if lanes.len() > 1 => (padding, width - orphan_width - 8.0),
+                    Lane::AttemptToOrphan if lanes.len() > 1 => {
+                        (padding + width - orphan_width, orphan_width)
+                    }
                     _ => (padding, width),
                 };
-                tracks.push(Track {
+                lane_layouts.push(LaneLayout {
                     lane,
                     name_position: Point::new(x, top + name_height - 6.0),
                     rect: Rect::new(x, top + name_height, width, height),
@@ -207,16 +214,24 @@ impl CollectorLayout {
                 top + name_height + height
             }
         };
-        let mut y = padding + self.font;
+        let mut y = padding + self.font_size;
         self.title_position = Some(Point::new(padding, y - 1.0));
-        y = add_tracks(&[Lane::Changes], y + interpolate(2.0, 10.0), 1.0);
+        y = add_lanes(&[Lane::GraphChanges], y + interpolate(2.0, 10.0), 1.0);
         let builder = Rect::new(padding, y, width, item_height + interpolate(4.0, 12.0));
-        y = add_tracks(&[Lane::Delete, Lane::Orphan], builder.bottom() - 2.0, 2.0);
+        y = add_lanes(
+            &[Lane::AttemptToDelete, Lane::AttemptToOrphan],
+            builder.bottom() - 2.0,
+            2.0,
+        );
         let height = item_height + interpolate(8.0, 20.0) + 4.0 * self.line_height;
         let worker = Rect::new(padding, y + interpolate(14.0, 34.0), width, height);
-        y = add_tracks(&[Lane::Cache], worker.bottom() + interpolate(0.0, 8.0), 1.0);
-        (self.tracks, self.builder, self.worker, self.is_column) =
-            (tracks, Some(builder), Some(worker), true);
+        y = add_lanes(
+            &[Lane::AbsentOwnerCache],
+            worker.bottom() + interpolate(0.0, 8.0),
+            1.0,
+        );
+        (self.lane_layouts, self.builder, self.worker, self.is_column) =
+            (lane_layouts, Some(builder), Some(worker), true);
         self.panel = Rect {
             height: y + padding,
             ..space

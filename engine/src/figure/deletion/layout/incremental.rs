@@ -6,7 +6,7 @@ use super::{GraphLayout, Layout, Place};
 use crate::figure::deletion::model::{Entity, Model};
 use crate::picture::Rect;
 
-/// The distances to try between a new box and its neighbours. The first leaves room for an edge with a label.
+/// The distances to try between a new box and its neighbours. The first leaves space for an edge with a label.
 const CLEARANCES: [f64; 2] = [48.0, GAP];
 const MAX_WIDTH: f64 = 240.0;
 
@@ -30,7 +30,7 @@ pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<Gra
                 if by_uid {
                     old.id == entity.id
                 } else {
-                    old.reference == entity.reference
+                    old.object_ref == entity.object_ref
                 }
             };
             *place = unmatched_places

@@ -25,14 +25,15 @@ pub(super) struct Arrangement {
 impl Graph<'_> {
     pub(super) fn arrange(&self, width: f64) -> Arrangement {
         let count = self.widths.len();
-        let (levels, order) = self.levels();
+        let (levels, preorder) = self.levels();
+        // Find the connected components with a union-find forest.
         let mut parents: Vec<usize> = (0..count).collect();
         for &(from, to) in self.edges {
             let (a, b) = (find_root(&mut parents, from), find_root(&mut parents, to));
             parents[a.max(b)] = a.min(b);
         }
         let mut components = vec![Vec::new(); count];
-        for node in order {
+        for node in preorder {
             components[find_root(&mut parents, node)].push(node);
         }
         let (connected, isolated): (Vec<_>, Vec<_>) =
@@ -76,24 +77,24 @@ impl Graph<'_> {
     fn levels(&self) -> (Vec<usize>, Vec<usize>) {
         let count = self.widths.len();
         let is_root = |&node: &usize| self.edges.iter().all(|&(from, to)| to != node || from == node);
-        let (mut order, mut finished) = (Vec::new(), Vec::new());
+        let (mut preorder, mut postorder) = (Vec::new(), Vec::new());
         for node in (0..count).filter(is_root).chain(0..count) {
-            self.visit(node, &mut order, &mut finished);
+            self.visit(node, &mut preorder, &mut postorder);
         }
-        let mut ranks = vec![0; count];
-        for (rank, &node) in finished.iter().enumerate() {
-            ranks[node] = rank;
+        let mut postorder_ranks = vec![0; count];
+        for (rank, &node) in postorder.iter().enumerate() {
+            postorder_ranks[node] = rank;
         }
-        let ranks = &ranks;
+        let postorder_ranks = &postorder_ranks;
         let children = |node: usize| {
             let edges = self
                 .edges
                 .iter()
-                .filter(move |&&(from, to)| from == node && ranks[to] < ranks[from]);
+                .filter(move |&&(from, to)| from == node && postorder_ranks[to] < postorder_ranks[from]);
             edges.map(|&(_, to)| to)
         };
         let mut levels = vec![0; count];
-        for &node in finished.iter().rev() {
+        for &node in postorder.iter().rev() {
             for child in children(node) {
                 levels[child] = levels[child].max(levels[node] + 1);
             }
@@ -104,16 +105,16 @@ impl Graph<'_> {
         for node in (0..count).filter(|&node| self.sinks[node]) {
             levels[node] = count;
         }
-        (levels, order)
+        (levels, preorder)
     }
 
-    fn visit(&self, node: usize, order: &mut Vec<usize>, finished: &mut Vec<usize>) {
-        if !order.contains(&node) {
-            order.push(node);
+    fn visit(&self, node: usize, preorder: &mut Vec<usize>, postorder: &mut Vec<usize>) {
+        if !preorder.contains(&node) {
+            preorder.push(node);
             for &(_, child) in self.edges.iter().filter(|edge| edge.0 == node) {
-                self.visit(child, order, finished);
+                self.visit(child, preorder, postorder);
             }
-            finished.push(node);
+            postorder.push(node);
         }
     }
 

@@ -24,8 +24,8 @@ pub(super) const BADGE_OVERHANG: f64 = 11.0;
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Metrics {
     /// The font size of everything but the name.
-    pub font: f64,
-    pub name_font: f64,
+    pub font_size: f64,
+    pub name_font_size: f64,
     pub min_width: f64,
 }
 
@@ -39,25 +39,25 @@ impl Metrics {
         Self::new(13.0, 14.0, 96.0),
     ];
 
-    const fn new(font: f64, name_font: f64, min_width: f64) -> Self {
+    const fn new(font_size: f64, name_font_size: f64, min_width: f64) -> Self {
         Metrics {
-            font,
-            name_font,
+            font_size,
+            name_font_size,
             min_width,
         }
     }
 
     pub(super) fn padding(self) -> f64 {
-        self.name_font - 5.0
+        self.name_font_size - 5.0
     }
 
     pub(super) fn row_height(self) -> f64 {
-        self.font + self.name_font - 6.0
+        self.font_size + self.name_font_size - 6.0
     }
 
     /// The height of a box with this many rows below its name.
     pub(super) fn height(self, rows: usize) -> f64 {
-        (self.font + 2.5 * self.name_font).floor() + rows as f64 * self.row_height()
+        (self.font_size + 2.5 * self.name_font_size).floor() + rows as f64 * self.row_height()
     }
 }
 

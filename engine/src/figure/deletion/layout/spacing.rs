@@ -6,7 +6,7 @@ use crate::figure::Viewport;
 use crate::picture::Rect;
 
 const MAX_ROW_GAP: f64 = 110.0;
-/// An interactive picture leaves room for this many rows, so that the user can add dependents.
+/// An interactive picture leaves space for this many rows, so that the user can add dependents.
 const MIN_INTERACTIVE_ROWS: usize = 3;
 
 /// Distributes rows of boxes vertically. Returns the top of each row with the number of text rows that its boxes can
@@ -19,7 +19,8 @@ pub(super) fn spread_rows(
     area: Rect,
     viewport: Viewport,
 ) -> (Vec<(f64, usize)>, f64) {
-    let min_gap = (3.0 * metrics.name_font - 10.0).max(if viewport.height.is_some() { 32.0 } else { 34.0 });
+    let min_gap =
+        (3.0 * metrics.name_font_size - 10.0).max(if viewport.height.is_some() { 32.0 } else { 34.0 });
     let gap_after = |row: usize| {
         if needs_gap_below.get(row) == Some(&false) {
             BADGE_OVERHANG + 5.0

@@ -13,7 +13,7 @@ const GRID_PADDING: f64 = 7.0;
 const COLUMN_GAP: f64 = 10.0;
 const MIN_COLUMN_WIDTH: f64 = 104.0;
 /// Tiles can shrink to squares without names only in a group of at least this many siblings.
-const MIN_SQUARES: usize = 20;
+const MIN_SIBLINGS_FOR_SQUARES: usize = 20;
 const METRICS: Metrics = Metrics::SCALES[3];
 
 /// A grid of sibling objects under one heading.
@@ -34,8 +34,8 @@ impl Grid {
     ) -> Self {
         let name_widths = entities
             .iter()
-            .map(|&entity| text_width(&model.entities[entity].reference.name, metrics.font));
-        let max_tile_width = if entities.len() < MIN_SQUARES {
+            .map(|&entity| text_width(&model.entities[entity].object_ref.name, metrics.font_size));
+        let max_tile_width = if entities.len() < MIN_SIBLINGS_FOR_SQUARES {
             max_tile_width.max(MIN_COLUMN_WIDTH)
         } else {
             max_tile_width
@@ -73,32 +73,34 @@ pub(super) fn list(model: &Model, area: Rect) -> GraphLayout {
         as usize)
         .max(1);
     let min_columns = ((area.width / 230.0) as usize).clamp(1, max_columns);
-    let mut variants = [usize::MAX, 40, 16, 8]
-        .into_iter()
-        .flat_map(|max_named| (min_columns..=max_columns).map(move |columns| (columns, max_named)));
-    match variants.find_map(|(columns, max_named)| {
-        let spare_height = area.bottom() - List::place(model, area, columns, max_named).bottom;
-        (spare_height >= 0.0).then_some((columns, max_named, area.y + (spare_height / 2.0).floor()))
+    let mut candidates = [usize::MAX, 40, 16, 8].into_iter().flat_map(|max_named_tiles| {
+        (min_columns..=max_columns).map(move |columns| (columns, max_named_tiles))
+    });
+    match candidates.find_map(|(columns, max_named_tiles)| {
+        let spare_height = area.bottom() - ListBuilder::place(model, area, columns, max_named_tiles).bottom;
+        (spare_height >= 0.0).then_some((columns, max_named_tiles, area.y + (spare_height / 2.0).floor()))
     }) {
-        Some((columns, max_named, y)) => List::place(model, Rect { y, ..area }, columns, max_named),
-        None => List::place(model, area, max_columns, 8),
+        Some((columns, max_named_tiles, y)) => {
+            ListBuilder::place(model, Rect { y, ..area }, columns, max_named_tiles)
+        }
+        None => ListBuilder::place(model, area, max_columns, 8),
     }
 }
 
-struct List<'a> {
+struct ListBuilder<'a> {
     model: &'a Model,
     layout: GraphLayout,
     left: f64,
     columns: usize,
     column_width: f64,
     /// Kinds with more objects than this are drawn as squares.
-    max_named: usize,
+    max_named_tiles: usize,
 }
 
-impl List<'_> {
-    fn place(model: &Model, area: Rect, columns: usize, max_named: usize) -> GraphLayout {
+impl ListBuilder<'_> {
+    fn place(model: &Model, area: Rect, columns: usize, max_named_tiles: usize) -> GraphLayout {
         let count = model.entities.len();
-        let mut list = List {
+        let mut list = ListBuilder {
             model,
             layout: GraphLayout {
                 metrics: METRICS,
@@ -113,7 +115,7 @@ impl List<'_> {
             columns,
             column_width: ((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / columns as f64 - COLUMN_GAP)
                 .floor(),
-            max_named,
+            max_named_tiles,
         };
         let namespaces: Vec<usize> = (0..count)
             .filter(|&entity| model.entities[entity].is_namespace)
@@ -166,28 +168,34 @@ impl List<'_> {
         rect.bottom()
     }
 
-    /// Lists objects by kind in columns of similar height. The first column starts `indent` lower. Returns the
-    /// bottom.
-    fn add_section(&mut self, entities: &[usize], top: f64, indent: f64) -> f64 {
+    /// Lists objects by kind in columns of similar height. The first column starts `first_column_offset` below `top`.
+    /// Returns the bottom.
+    fn add_section(&mut self, entities: &[usize], top: f64, first_column_offset: f64) -> f64 {
         let kinds = group_by_kind(self.model, entities);
         let initial_frame_count = self.layout.frames.len();
-        let mut height = indent.max(HEADING_HEIGHT + TILE_HEIGHT);
-        while !self.fill_columns(&kinds, top, indent, height) {
+        let mut height = first_column_offset.max(HEADING_HEIGHT + TILE_HEIGHT);
+        while !self.fill_columns(&kinds, top, first_column_offset, height) {
             self.layout.frames.truncate(initial_frame_count);
             height += 12.0;
         }
         let bottoms = entities
             .iter()
             .map(|&entity| self.layout.places[entity].rect.bottom());
-        bottoms.fold(top + indent, f64::max)
+        bottoms.fold(top + first_column_offset, f64::max)
     }
 
     /// Returns whether everything fits in columns of this height.
-    fn fill_columns(&mut self, kinds: &[Vec<usize>], top: f64, indent: f64, height: f64) -> bool {
-        let (mut column, mut y) = (0, indent);
+    fn fill_columns(
+        &mut self,
+        kinds: &[Vec<usize>],
+        top: f64,
+        first_column_offset: f64,
+        height: f64,
+    ) -> bool {
+        let (mut column, mut y) = (0, first_column_offset);
         for entities in kinds {
             let squares_per_line = (((self.column_width + GAP) / (TILE_HEIGHT + GAP)) as usize).max(1);
-            let (per_line, width) = match entities.len() > self.max_named {
+            let (per_line, width) = match entities.len() > self.max_named_tiles {
                 true => (squares_per_line, TILE_HEIGHT),
                 false => (1, self.column_width),
             };
@@ -204,7 +212,7 @@ impl List<'_> {
                 if index == 0 || starts_column {
                     self.layout.frames.push(Frame {
                         rect: Rect::new(x, top + y, self.column_width, HEADING_HEIGHT),
-                        kind: self.model.entities[entities[0]].reference.kind.clone(),
+                        kind: self.model.entities[entities[0]].object_ref.kind.clone(),
                         count: (index == 0).then_some(entities.len()),
                     });
                     y += HEADING_HEIGHT;
@@ -233,7 +241,7 @@ fn group_by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
         "PersistentVolumeClaim",
         "PersistentVolume",
     ];
-    let kind = |entity: usize| model.entities[entity].reference.kind.as_str();
+    let kind = |entity: usize| model.entities[entity].object_ref.kind.as_str();
     let mut kinds: Vec<&str> = LEADING_KINDS.to_vec();
     for &entity in entities {
         if !kinds.contains(&kind(entity)) {

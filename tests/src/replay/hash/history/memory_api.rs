@@ -14,7 +14,7 @@ impl Replay {
     /// Serves a call as the recorder's in-memory API does, and appends it to the call log.
     pub(super) fn serve(&mut self, call: &HistoryCall) -> HistoryResponse {
         let set_resource = format!("{}s", self.kind.to_lowercase());
-        let set_name = text(&self.set["metadata"]["name"]);
+        let set_name = text(&self.cached_set["metadata"]["name"]);
         let (verb, resource, subresource, name) = match call {
             HistoryCall::GetParent => ("get", set_resource.as_str(), None, &set_name),
             HistoryCall::WriteCount(_) | HistoryCall::WriteStatus { .. } => {
@@ -35,7 +35,7 @@ impl Replay {
         }
         match call {
             HistoryCall::Adopt { uid, .. } => {
-                let (kind, set_uid) = (&self.kind, text(&self.set["metadata"]["uid"]));
+                let (kind, set_uid) = (&self.kind, text(&self.cached_set["metadata"]["uid"]));
                 log_entry["patch"] = format!(
                     r#"{{"metadata":{{"ownerReferences":[{{"apiVersion":"apps/v1","kind":"{kind}","name":"{set_name}","uid":"{set_uid}","controller":true,"blockOwnerDeletion":true}}],"uid":"{uid}"}}}}"#
                 )
@@ -43,7 +43,7 @@ impl Replay {
                 log_entry["patchType"] = "strategic".into();
             }
             HistoryCall::Release { uid, .. } => {
-                let set_uid = text(&self.set["metadata"]["uid"]);
+                let set_uid = text(&self.cached_set["metadata"]["uid"]);
                 log_entry["patch"] = format!(
                     r#"{{"metadata":{{"uid":"{uid}","ownerReferences":[{{"$patch":"delete","uid":"{set_uid}"}}]}}}}"#
                 )
@@ -57,17 +57,17 @@ impl Replay {
             }
             HistoryCall::Create(revision) => log_entry["body"] = self.created_body(revision),
             HistoryCall::Update(revision) => log_entry["body"] = self.updated_body(revision),
-            HistoryCall::WriteCount(count) => {
+            HistoryCall::WriteCount(collision_count) => {
                 let mut status = self.live_set["status"].clone();
-                status["collisionCount"] = (*count).into();
+                status["collisionCount"] = (*collision_count).into();
                 let meta = &self.live_set["metadata"];
                 let meta = json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
                 log_entry["body"] = json!({ "metadata": meta, "status": status });
             }
             _ => {}
         }
-        let fault = self.injected_fault(verb, resource, subresource, name);
-        let outcome = match fault {
+        let injected_error = self.injected_fault(verb, resource, subresource, name);
+        let outcome = match injected_error {
             Some(error) => Err(error),
             None => self.apply(call, &log_entry),
         };
@@ -97,7 +97,7 @@ impl Replay {
         subresource: Option<&str>,
         name: &str,
     ) -> Option<String> {
-        for (fault, count) in &mut self.faults {
+        for (fault, match_count) in &mut self.faults {
             let matches = fault["verb"] == verb
                 && fault["resource"] == resource
                 && fault["subresource"].as_str() == subresource
@@ -105,10 +105,10 @@ impl Replay {
             if !matches {
                 continue;
             }
-            *count += 1;
+            *match_count += 1;
             let from = fault["from"].as_u64().unwrap_or(1);
             let to = fault["to"].as_u64().unwrap_or(u64::MAX);
-            if (from..=to).contains(count) {
+            if (from..=to).contains(match_count) {
                 return fault["error"].as_str().map(str::to_owned);
             }
         }
@@ -126,7 +126,7 @@ impl Replay {
                 .position(|revision| revision["metadata"]["name"] == name)
                 .ok_or_else(|| "NotFound".to_owned())
         };
-        let get_result =
+        let result_of_get =
             |meta: &Value| json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
         match call {
             HistoryCall::GetParent => {
@@ -136,11 +136,11 @@ impl Replay {
                     deleted_s: sortable_time(&meta["deletionTimestamp"]),
                     collision_count: as_i32(&self.live_set["status"]["collisionCount"]),
                 };
-                Ok((200, Some(get_result(meta)), HistoryResponse::Parent(live)))
+                Ok((200, Some(result_of_get(meta)), HistoryResponse::Parent(live)))
             }
-            HistoryCall::WriteCount(count) => {
+            HistoryCall::WriteCount(collision_count) => {
                 let version = self.next_version();
-                self.live_set["status"]["collisionCount"] = (*count).into();
+                self.live_set["status"]["collisionCount"] = (*collision_count).into();
                 self.live_set["metadata"]["resourceVersion"] = version.clone().into();
                 Ok((
                     200,
@@ -152,7 +152,7 @@ impl Replay {
                 let index = find_index(&self.live_revisions, name)?;
                 let revision = &self.live_revisions[index];
                 let response = HistoryResponse::Revision(self.parse_revision(revision));
-                Ok((200, Some(get_result(&revision["metadata"])), response))
+                Ok((200, Some(result_of_get(&revision["metadata"])), response))
             }
             HistoryCall::Create(revision) => {
                 if find_index(&self.live_revisions, &revision.name).is_ok() {
@@ -241,7 +241,7 @@ impl Replay {
     fn created_body(&self, revision: &Revision) -> Value {
         let mut meta = json!({ "name": revision.name, "ownerReferences": [{
             "apiVersion": "apps/v1", "blockOwnerDeletion": true, "controller": true,
-            "kind": self.kind, "name": self.set["metadata"]["name"], "uid": self.set["metadata"]["uid"] }] });
+            "kind": self.kind, "name": self.cached_set["metadata"]["name"], "uid": self.cached_set["metadata"]["uid"] }] });
         if self.kind == "DaemonSet" {
             meta["namespace"] = "ns".into();
         }
@@ -272,17 +272,21 @@ impl Replay {
         body
     }
 
-    pub(super) fn write_stateful_set_status(&mut self, count: i32, (current, update): (&str, &str)) {
-        let mut status = self.set["status"].clone();
-        status["collisionCount"] = count.into();
+    pub(super) fn write_stateful_set_status(
+        &mut self,
+        collision_count: i32,
+        (current, update): (&str, &str),
+    ) {
+        let mut status = self.cached_set["status"].clone();
+        status["collisionCount"] = collision_count.into();
         status["currentRevision"] = current.into();
         status["updateRevision"] = update.into();
-        status["observedGeneration"] = self.set["metadata"]["generation"].clone();
-        if status == self.set["status"] {
+        status["observedGeneration"] = self.cached_set["metadata"]["generation"].clone();
+        if status == self.cached_set["status"] {
             return;
         }
         let version = self.next_version();
-        let meta = &self.set["metadata"];
+        let meta = &self.cached_set["metadata"];
         self.calls.push(json!({
             "verb": "update", "resource": "statefulsets", "subresource": "status", "name": meta["name"], "code": 200,
             "body": { "metadata": { "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] }, "status": status },

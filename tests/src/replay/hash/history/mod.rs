@@ -14,20 +14,20 @@ use serde_json::{Value, json};
 pub fn replay_history(recording: &Value) -> Result<usize, String> {
     let rounds = recording["out"].as_array().ok_or("no rounds")?;
     let mut replay = Replay::new(recording);
-    let mut calls = 0;
+    let mut call_count = 0;
     for (number, round) in rounds.iter().enumerate() {
         let add_context = |difference| format!("round {number}: {difference}");
-        calls += replay.replay_round(recording, round).map_err(add_context)?;
+        call_count += replay.replay_round(recording, round).map_err(add_context)?;
         replay.refresh();
     }
-    Ok(calls)
+    Ok(call_count)
 }
 
 /// The recorder's in-memory API, the controller's caches, and the calls made so far.
 struct Replay {
     kind: String,
     /// The StatefulSet or DaemonSet in the controller's cache.
-    set: Value,
+    cached_set: Value,
     /// The ControllerRevisions in the controller's cache.
     cached_revisions: Vec<Value>,
     /// The ControllerRevisions in the API.
@@ -57,7 +57,7 @@ impl Replay {
         };
         Replay {
             kind: recording["controller"].as_str().unwrap_or_default().to_owned(),
-            set: recording["set"].clone(),
+            cached_set: recording["set"].clone(),
             cached_revisions: cached,
             live_revisions: live,
             live_set: recording.get("liveSet").unwrap_or(&recording["set"]).clone(),
@@ -77,7 +77,7 @@ impl Replay {
     fn refresh(&mut self) {
         self.cached_revisions = self.live_revisions.clone();
         if self.kind == "DaemonSet" {
-            self.set = self.live_set.clone();
+            self.cached_set = self.live_set.clone();
         }
         self.calls.clear();
     }
@@ -93,7 +93,7 @@ impl Replay {
         if self.kind == "StatefulSet" {
             self.sync_stateful_set(recording, round, &parent)
         } else {
-            if self.calls.is_empty() && recording["set"] == self.set {
+            if self.calls.is_empty() && recording["set"] == self.cached_set {
                 check_eq(
                     "hash",
                     parent.template_hash.as_str(),
@@ -113,16 +113,17 @@ impl Replay {
         let revisions = list(parent, &self.revisions());
         let semantic_comparison = recording["gates"]["StatefulSetSemanticRevisionComparison"] != false;
         let pods = self.labelled_pods();
-        let full_sync = recording.get("through").is_some();
-        let choice_result = self.run_phase(|calls| {
-            if full_sync {
-                adopt_orphans(parent, &revisions, calls)?;
+        // A recording with a `through` field covers the whole sync, including adoption and the status update.
+        let is_full_sync = recording.get("through").is_some();
+        let choice_result = self.run_phase(|cx| {
+            if is_full_sync {
+                adopt_orphans(parent, &revisions, cx)?;
             }
-            select_revisions(parent, &revisions, semantic_comparison, calls)
+            select_revisions(parent, &revisions, semantic_comparison, cx)
         });
         let error = choice_result.as_ref().err().map(|error| self.error_text(error));
         let choice = choice_result.ok();
-        if full_sync {
+        if is_full_sync {
             if let Some(choice) = &choice {
                 self.write_stateful_set_status(choice.collision_count, completed_revision_names(choice));
             }
@@ -148,8 +149,8 @@ impl Replay {
         }
         let mut truncate_error = None;
         // A sync that fails to adopt or choose revisions returns before it truncates the history.
-        if !full_sync || choice.is_some() {
-            let outcome = self.run_phase(|calls| truncate(parent, &revisions, choice.as_ref(), &pods, calls));
+        if !is_full_sync || choice.is_some() {
+            let outcome = self.run_phase(|cx| truncate(parent, &revisions, choice.as_ref(), &pods, cx));
             truncate_error = outcome.err().map(|error| self.error_text(&error));
         }
         check_eq("error", error.as_deref(), round["error"].as_str())?;
@@ -164,14 +165,14 @@ impl Replay {
     fn sync_daemon_set(&mut self, round: &Value, parent: &Parent) -> Result<usize, String> {
         let cached = self.revisions();
         let pods = self.labelled_pods();
-        let history = self.run_phase(|calls| construct(parent, &cached, &pods, calls));
+        let history = self.run_phase(|cx| construct(parent, &cached, &pods, cx));
         self.compare_error(history.as_ref().err(), &round["error"])?;
-        let compared = compare_calls(&self.calls, &round["calls"], Some("controllerrevisions"))?;
+        let call_count = compare_calls(&self.calls, &round["calls"], Some("controllerrevisions"))?;
         let live_count = self.live_set["status"].get("collisionCount").cloned();
         check_eq("live count", live_count.as_ref(), round.get("liveCollisionCount"))?;
         let Ok(history) = history else {
             check_eq("current", &Value::Null, &round["current"])?;
-            return Ok(compared);
+            return Ok(call_count);
         };
         let current = json!({ "name": history.current.name, "revision": history.current.number });
         check_eq("current", &current, &round["current"])?;
@@ -181,18 +182,18 @@ impl Replay {
             hash.map(String::as_str),
             round["currentHashLabel"].as_str(),
         )?;
-        let mut old: Vec<&str> = history
+        let mut old_names: Vec<&str> = history
             .old
             .iter()
             .map(|revision| revision.name.as_str())
             .collect();
-        old.sort_unstable();
-        check_eq("old", json!(old), round["old"].clone())?;
+        old_names.sort_unstable();
+        check_eq("old", json!(old_names), round["old"].clone())?;
         self.calls.clear();
-        let outcome = self.run_phase(|calls| clean_up(parent, &history.old, &pods, calls));
+        let outcome = self.run_phase(|cx| clean_up(parent, &history.old, &pods, cx));
         let error = outcome.err().map(|error| self.error_text(&error));
         check_eq("cleanupError", error.as_deref(), round["cleanupError"].as_str())?;
-        Ok(compared + compare_calls(&self.calls, &round["cleanupCalls"], None)?)
+        Ok(call_count + compare_calls(&self.calls, &round["cleanupCalls"], None)?)
     }
 
     /// Runs one phase of a sync to completion, serving its API calls.
@@ -206,9 +207,9 @@ impl Replay {
             .for_each(|call| call["earlierPhase"] = true.into());
         let mut responses = Vec::new();
         loop {
-            let mut calls = HistoryContext::new(&responses);
-            let outcome = phase(&mut calls);
-            match calls.pending_call() {
+            let mut cx = HistoryContext::new(&responses);
+            let outcome = phase(&mut cx);
+            match cx.pending_call() {
                 Some(call) => responses.push(self.serve(&call)),
                 None => return outcome,
             }
@@ -252,7 +253,7 @@ impl Replay {
                 call["error"].as_str().unwrap_or_default().to_owned()
             })
         };
-        let (kind, meta) = (&self.kind, &self.set["metadata"]);
+        let (kind, meta) = (&self.kind, &self.cached_set["metadata"]);
         let name = meta["name"].as_str().unwrap_or_default();
         match error {
             HistoryError::Pending => "pending".to_owned(),

@@ -2,8 +2,8 @@
 
 use super::{Replay, array_or_empty, sortable_time, text};
 use crate::replay::hash::RECORDED_MINOR;
-use crate::replay::hash::{as_i32, template_of};
-use kubeloupe_core::hash::{Form, Integers, Prepared, Template, prepare, revision_data};
+use crate::replay::hash::{as_i32, template_from_json};
+use kubeloupe_core::hash::{Form, Integers, PreparedTemplate, Template, prepare, revision_data};
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{Controller, LabelledPod, Parent, Revision};
 use serde_json::{Map, Value, json};
@@ -13,13 +13,13 @@ use std::sync::Arc;
 impl Replay {
     /// Prepares the pod template of the StatefulSet or DaemonSet for hashing, and restores the empty `securityContext`
     /// that the recordings omit.
-    pub(super) fn template(&self) -> Result<Prepared, String> {
-        let mut template = self.set["spec"]["template"].clone();
+    pub(super) fn template(&self) -> Result<PreparedTemplate, String> {
+        let mut template = self.cached_set["spec"]["template"].clone();
         let spec = &mut template["spec"];
         if spec.get("securityContext").is_none() {
             spec["securityContext"] = json!({});
         }
-        let template = template_of(&template).map_err(|error| format!("{error:?}"))?;
+        let template = template_from_json(&template).map_err(|error| format!("{error:?}"))?;
         prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))
     }
 
@@ -31,9 +31,13 @@ impl Replay {
         }
     }
 
-    pub(super) fn parent(&self, template: &Prepared) -> Parent {
-        let (meta, spec, status) = (&self.set["metadata"], &self.set["spec"], &self.set["status"]);
-        let count = as_i32(&status["collisionCount"]);
+    pub(super) fn parent(&self, template: &PreparedTemplate) -> Parent {
+        let (meta, spec, status) = (
+            &self.cached_set["metadata"],
+            &self.cached_set["spec"],
+            &self.cached_set["status"],
+        );
+        let collision_count = as_i32(&status["collisionCount"]);
         Parent {
             reference: Controller {
                 kind: self.kind.clone(),
@@ -44,8 +48,8 @@ impl Replay {
             annotations: string_map(&meta["annotations"]),
             template_labels: string_map(&spec["template"]["metadata"]["labels"]),
             data: revision_data(template, self.integer_encoding()).into(),
-            template_hash: template.hash(count).encoded(),
-            collision_count: count,
+            template_hash: template.hash(collision_count).encoded(),
+            collision_count,
             current_revision: text(&status["currentRevision"]),
             history_limit: as_i32(&spec["revisionHistoryLimit"]).unwrap_or(10),
             is_deleting: meta.get("deletionTimestamp").is_some(),
@@ -91,15 +95,15 @@ impl Replay {
         if template.remove("$patch")? != "replace" {
             return None;
         }
-        let template: Template = template_of(&Value::Object(template)).ok()?;
+        let template: Template = template_from_json(&Value::Object(template)).ok()?;
         let prepared = prepare(&template, Form::Manifest, RECORDED_MINOR).ok()?;
         Some(revision_data(&prepared, self.integer_encoding()).into())
     }
 
     /// Returns the pods that the set owns and selects.
     pub(super) fn labelled_pods(&self) -> Vec<LabelledPod> {
-        let selector = string_map(&self.set["spec"]["selector"]["matchLabels"]);
-        let uid = &self.set["metadata"]["uid"];
+        let selector = string_map(&self.cached_set["spec"]["selector"]["matchLabels"]);
+        let uid = &self.cached_set["metadata"]["uid"];
         let is_owned = |pod: &&Value| {
             let labels = string_map(&pod["metadata"]["labels"]);
             let owners = array_or_empty(&pod["metadata"]["ownerReferences"]);

@@ -8,7 +8,7 @@ use crate::text::{format_time, outcome_name, policy_description, policy_name};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
 use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
 use kubeloupe_formats::forecast::{
-    Summary, assumptions, headline, outage_title, outages, stopped_objects, warnings,
+    Summary, assumptions, describe_outages, headline, outage_title, stopped_objects, warnings,
 };
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -148,7 +148,7 @@ fn ending(lang: Lang, outcomes: &Outcomes, totals: &Totals) -> String {
 fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
     let (impact, catalog) = (&outcomes.impact, &props.source.catalog);
     let (warnings, unrelated) = (warnings(impact, lang), Totals::of(outcomes).unrelated);
-    let (summary, outages) = (Summary::of(impact), outages(impact, lang));
+    let (summary, outages) = (Summary::of(impact), describe_outages(impact, lang));
     let has_released = [&summary.built_in, &summary.if_finalized]
         .iter()
         .any(|totals| !totals.volumes_released.is_empty());

@@ -5,7 +5,7 @@ use super::super::state::{
 use super::super::toolbar::WorkloadOptions;
 use super::{MAX_ROWS, more_rows, version_options};
 use crate::ui::Select;
-use kubeloupe_core::hash::analyse::{Difference, Sides};
+use kubeloupe_core::hash::analyse::{Difference, DumpedTexts};
 use kubeloupe_formats::template::RevisionComparison;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -64,9 +64,9 @@ fn text_table(
     }
     let difference_row = |difference: &Difference| {
         let values = match &difference.dumped {
-            Sides::First(text) => [Some(text), None],
-            Sides::Second(text) => [None, Some(text)],
-            Sides::Both(first, second) => [Some(first), Some(second)],
+            DumpedTexts::First(text) => [Some(text), None],
+            DumpedTexts::Second(text) => [None, Some(text)],
+            DumpedTexts::Both(first, second) => [Some(first), Some(second)],
         };
         let path = field_path(&difference.field, &difference.go);
         let part = first

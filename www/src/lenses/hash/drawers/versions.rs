@@ -1,7 +1,7 @@
 use super::super::state::{CompareWith, HashAction, HashState, VersionRange, field_path, version_ranges};
 use super::{more_rows, version_options};
 use crate::ui::Select;
-use kubeloupe_core::hash::analyse::{Difference, Sides};
+use kubeloupe_core::hash::analyse::{Difference, DumpedTexts};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -67,9 +67,9 @@ fn row(range: &VersionRange, current_minor: u32, send: &Callback<HashAction>, la
 
 fn change(difference: &Difference, lang: Lang) -> Html {
     let (sign, label) = match difference.dumped {
-        Sides::First(_) => ("− ", tr!(lang, hash_field_removed)),
-        Sides::Second(_) => ("+ ", tr!(lang, hash_field_added)),
-        Sides::Both(..) => ("≠ ", tr!(lang, hash_field_changed)),
+        DumpedTexts::First(_) => ("− ", tr!(lang, hash_field_removed)),
+        DumpedTexts::Second(_) => ("+ ", tr!(lang, hash_field_added)),
+        DumpedTexts::Both(..) => ("≠ ", tr!(lang, hash_field_changed)),
     };
     html! { <p><b role="img" aria-label={label}>{sign}</b>{field_path(&difference.field, &difference.go)}</p> }
 }

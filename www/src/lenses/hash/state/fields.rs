@@ -1,7 +1,7 @@
 //! Lists the fields of a hashed text.
 
 use kubeloupe_core::Set;
-use kubeloupe_core::hash::analyse::{Difference, Explained, Origin, Part};
+use kubeloupe_core::hash::analyse::{AnnotatedDump, Difference, Origin, Part};
 
 /// Further fields appear only in the text.
 const MAX_ROWS: usize = 600;
@@ -9,7 +9,11 @@ const MAX_ROWS: usize = 600;
 /// The indexes of the parts to list, and the number of those that exceed the limit.
 ///
 /// A part is listed if it has changed or is a leaf. Unset leaves are listed only with `include_unset`.
-pub fn field_rows(explained: &Explained, changed: &Set<usize>, include_unset: bool) -> (Vec<usize>, usize) {
+pub fn field_rows(
+    explained: &AnnotatedDump,
+    changed: &Set<usize>,
+    include_unset: bool,
+) -> (Vec<usize>, usize) {
     let mut listed = (0..explained.parts.len()).filter(|index| {
         let part = &explained.parts[*index];
         changed.contains(index) || (part.is_leaf && (include_unset || part.origin != Origin::Zero))
@@ -23,7 +27,7 @@ pub fn field_path<'p>(json: &'p str, go: &'p str) -> &'p str {
 }
 
 /// The indexes of the parts that differ.
-pub fn changed_parts(explained: &Explained, differences: &[Difference]) -> Set<usize> {
+pub fn changed_parts(explained: &AnnotatedDump, differences: &[Difference]) -> Set<usize> {
     let paths: Set<&str> = differences
         .iter()
         .map(|difference| difference.go.as_str())
@@ -34,7 +38,7 @@ pub fn changed_parts(explained: &Explained, differences: &[Difference]) -> Set<u
 }
 
 /// The text of a part, without its name and its Go type.
-pub fn part_value<'e>(explained: &'e Explained, part: &Part) -> &'e str {
+pub fn part_value<'e>(explained: &'e AnnotatedDump, part: &Part) -> &'e str {
     let text = &explained.text[part.start..part.end];
     let after_name = if part.go.ends_with(']') && !text.starts_with('(') {
         // A map entry starts with its key, and a list element has no name.

@@ -1,7 +1,7 @@
 use super::{Workload, revision_data};
-use kubeloupe_core::hash::analyse::{Explained, explain};
+use kubeloupe_core::hash::analyse::{AnnotatedDump, explain};
 use kubeloupe_core::hash::{
-    Certainty, HashError, Integers, Prepared, controller_revision_name, prepare, replica_set_name,
+    Certainty, HashError, Integers, PreparedTemplate, controller_revision_name, prepare, replica_set_name,
     revision_hash, safe_decode, truncates_replica_set_names,
 };
 use std::rc::Rc;
@@ -11,8 +11,8 @@ use std::rc::Rc;
 pub struct HashedTemplate {
     pub workload: Rc<Workload>,
     /// The template in the types of that version.
-    pub prepared: Prepared,
-    pub explained: Explained,
+    pub prepared: PreparedTemplate,
+    pub explained: AnnotatedDump,
     pub result: VersionHash,
 }
 
@@ -62,7 +62,7 @@ pub struct VersionHash {
 }
 
 impl VersionHash {
-    fn new(workload: &Workload, prepared: &Prepared, collision_count: Option<i32>) -> Self {
+    fn new(workload: &Workload, prepared: &PreparedTemplate, collision_count: Option<i32>) -> Self {
         let (object, minor) = (&workload.object, prepared.minor);
         let (hash, label, sum, name);
         if workload.hashes_revision_data() {

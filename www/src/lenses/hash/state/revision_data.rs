@@ -1,9 +1,9 @@
-use kubeloupe_core::hash::analyse::{Explained, Origin, Part};
-use kubeloupe_core::hash::{Integers, Prepared, Template, Value, go_json};
+use kubeloupe_core::hash::analyse::{AnnotatedDump, Origin, Part};
+use kubeloupe_core::hash::{Integers, PreparedTemplate, Template, Value, go_json};
 
 /// The JSON data of a StatefulSet's ControllerRevision, annotated with the field of each byte range (HS-19). JSON omits
 /// unset fields, so no part has [`Origin::Zero`].
-pub(super) fn explain(prepared: &Prepared, given: &Template) -> Explained {
+pub(super) fn explain(prepared: &PreparedTemplate, given: &Template) -> AnnotatedDump {
     let mut encoded = prepared.encoded();
     encoded.as_map_mut().set("$patch", Value::text("replace"));
     let mut writer = Writer {
@@ -14,7 +14,7 @@ pub(super) fn explain(prepared: &Prepared, given: &Template) -> Explained {
     };
     writer.value(&encoded, Some(given.value()));
     writer.text.push_str("}}");
-    Explained {
+    AnnotatedDump {
         text: writer.text,
         parts: writer.parts,
     }

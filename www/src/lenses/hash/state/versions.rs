@@ -1,6 +1,6 @@
 use super::{HashedTemplate, VersionHash, Workload};
 use kubeloupe_core::hash::HashError;
-use kubeloupe_core::hash::analyse::{Difference, Explained, compare};
+use kubeloupe_core::hash::analyse::{AnnotatedDump, Difference, compare};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use std::rc::Rc;
 
@@ -43,7 +43,7 @@ pub struct VersionTable {
     /// The newest comes first.
     pub ranges: Vec<VersionRange>,
     /// The hashed text of the version that was added last.
-    last_text: Option<Explained>,
+    last_text: Option<AnnotatedDump>,
 }
 
 impl VersionTable {

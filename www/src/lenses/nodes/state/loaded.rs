@@ -32,7 +32,7 @@ impl LoadedScenario {
     pub(super) fn new(lang: Lang, mut scenario: Scenario) -> Result<Self, String> {
         let kinds = NodeKinds::of(&scenario.cluster).ok_or(tr!(lang, nodes_none))?;
         let roster = Roster::new(&scenario);
-        check_size(lang, roster.nodes.len(), roster.pods)?;
+        check_size(lang, roster.nodes.len(), roster.pod_count)?;
         Ok(LoadedScenario {
             objects: std::mem::take(&mut scenario.objects),
             scripted: scripted::recognize_all(&scenario.actions, &roster, kinds),

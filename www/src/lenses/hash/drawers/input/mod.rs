@@ -8,7 +8,7 @@ use super::super::state::{HashAction, HashState, changed_parts, field_path, fiel
 use crate::components::CopyButton;
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::Set;
-use kubeloupe_core::hash::analyse::{Explained, Origin};
+use kubeloupe_core::hash::analyse::{AnnotatedDump, Origin};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::Element;
@@ -23,7 +23,7 @@ pub struct Props {
 
 /// The hashed text, and the indexes of its marked parts.
 struct MarkedText<'a> {
-    explained: &'a Explained,
+    explained: &'a AnnotatedDump,
     changed: &'a Set<usize>,
     selected: Option<usize>,
     hovered: Option<usize>,

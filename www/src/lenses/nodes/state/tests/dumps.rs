@@ -82,7 +82,7 @@ fn a_dump_continues_from_when_it_was_taken() {
         .iter()
         .map(|zone| zone.name(Lang::En))
         .collect();
-    assert_eq!((zones, loaded.roster.pods), (vec!["east", "west"], 3));
+    assert_eq!((zones, loaded.roster.pod_count), (vec!["east", "west"], 3));
     let mark = |name: &str, seconds| {
         let node = loaded.roster.nodes.iter().position(|node| node.name == name);
         history.node_at(node.unwrap(), at(seconds)).mark()

@@ -7,7 +7,7 @@ use crate::ui::StepCommand;
 fn a_generated_cluster_has_the_requested_size_within_the_limits() {
     let roster = preset("one-node").loaded.unwrap().roster.clone();
     assert_eq!(
-        (roster.zones.len(), roster.nodes.len(), roster.pods),
+        (roster.zones.len(), roster.nodes.len(), roster.pod_count),
         (3, 60, 600)
     );
     assert_eq!(

@@ -52,7 +52,7 @@ impl NodesState {
     fn totals(&self) -> [usize; 3] {
         let history = &self.shown().history;
         let (taints, evictions) = history
-            .totals()
+            .last_zone_samples()
             .map(|zone| (zone.tainted, zone.evicted))
             .unzip::<_, _, Vec<_>, Vec<_>>();
         [

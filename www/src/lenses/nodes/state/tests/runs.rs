@@ -206,5 +206,5 @@ fn with_a_rate_of_one_a_stopped_zone_stays_stopped() {
         (zone.state, &zone.limiter),
         (Some(ZoneState::Normal), &Some(Limiter::Never))
     );
-    assert!(zone.queued > 0);
+    assert!(zone.queue_length > 0);
 }

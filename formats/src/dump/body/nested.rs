@@ -1,6 +1,6 @@
 //! Readers for the mappings and lists inside `spec` and `status`.
 
-use crate::dump::draft::DraftDefinition;
+use crate::dump::draft::DraftCrd;
 use crate::input::{
     Context, Element, Elements, Fields, LenientBool, LenientText, MapReader, Mapping, ReadError, Seed,
 };
@@ -33,9 +33,10 @@ pub(super) struct Versions(pub(super) Vec<(Name, bool)>);
 #[derive(Default)]
 pub(super) struct Conditions(pub(super) Vec<ConditionFact>);
 
-pub(super) struct DefinitionNames<'p>(pub(super) &'p mut DraftDefinition);
+/// Reads the `spec.names` of a CRD.
+pub(super) struct CrdNames<'p>(pub(super) &'p mut DraftCrd);
 
-impl Fields for DefinitionNames<'_> {
+impl Fields for CrdNames<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -203,16 +204,16 @@ impl Fields for Condition {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
-        let text = match key {
+        let target = match key {
             "type" => &mut self.kind,
             "status" => &mut self.status,
             "reason" => &mut self.reason,
             "message" => {
-                let text = LenientText {
+                let text_reader = LenientText {
                     context,
                     limit: Limit::MessageBytes,
                 };
-                self.message = map.read(text)?.unwrap_or_default();
+                self.message = map.read(text_reader)?.unwrap_or_default();
                 return Ok(());
             }
             "lastTransitionTime" => {
@@ -224,7 +225,7 @@ impl Fields for Condition {
             }
             _ => return map.ignore(),
         };
-        *text = map.read(LenientText::new(context))?.unwrap_or_default();
+        *target = map.read(LenientText::new(context))?.unwrap_or_default();
         Ok(())
     }
 }

@@ -1,6 +1,6 @@
 //! Custom kinds, and the CustomResourceDefinitions that define them.
 
-use super::draft::DraftDefinition;
+use super::draft::DraftCrd;
 use kubeloupe_core::object::{
     DefaultPolicy, Kind, KindId, KindSource, Kinds, Name, Names, Scope, ServedVersion,
 };
@@ -38,19 +38,15 @@ impl CustomKind {
 
 /// Registers the kind that a CustomResourceDefinition defines. Returns `None` if its spec is incomplete or names a
 /// built-in kind.
-pub(crate) fn register_crd_kind(
-    definition: &DraftDefinition,
-    names: &mut Names,
-    kinds: &mut Kinds,
-) -> Option<KindId> {
-    let DraftDefinition {
+pub(crate) fn register_crd_kind(crd: &DraftCrd, names: &mut Names, kinds: &mut Kinds) -> Option<KindId> {
+    let DraftCrd {
         group,
         kind,
         plural,
         namespaced,
         ..
-    } = *definition;
-    if group == Name::EMPTY || kind == Name::EMPTY || definition.versions.is_empty() {
+    } = *crd;
+    if group == Name::EMPTY || kind == Name::EMPTY || crd.versions.is_empty() {
         return None;
     }
     if let Some(existing_id) = kinds.find_by_group(group, kind)
@@ -58,7 +54,7 @@ pub(crate) fn register_crd_kind(
     {
         return None;
     }
-    let mut sorted_versions = definition.versions.clone();
+    let mut sorted_versions = crd.versions.clone();
     sort_by(&mut sorted_versions, |left, right| {
         compare_versions(names.text(left.0), names.text(right.0))
     });
@@ -79,7 +75,7 @@ pub(crate) fn register_crd_kind(
     } else {
         Scope::Cluster
     };
-    let custom = CustomKind {
+    let custom_kind = CustomKind {
         group,
         kind,
         resource,
@@ -87,7 +83,7 @@ pub(crate) fn register_crd_kind(
         versions,
         known_from: KindSource::Crd,
     };
-    Some(kinds.add(custom.into_kind()))
+    Some(kinds.add(custom_kind.into_kind()))
 }
 
 /// Interns `group/version`, or only the version for the core group.
@@ -140,11 +136,11 @@ pub(crate) fn compare_versions(left: &str, right: &str) -> Ordering {
 /// Parses a version such as `v2beta3` into stability, major and minor.
 fn version_rank(version: &str) -> Option<(u8, u64, u64)> {
     let rest = version.strip_prefix('v')?;
-    let digits = rest
-        .find(|letter: char| !letter.is_ascii_digit())
+    let digit_count = rest
+        .find(|character: char| !character.is_ascii_digit())
         .unwrap_or(rest.len());
-    let major = rest[..digits].parse().ok()?;
-    let rest = &rest[digits..];
+    let major = rest[..digit_count].parse().ok()?;
+    let rest = &rest[digit_count..];
     if rest.is_empty() {
         return Some((2, major, 0));
     }

@@ -13,9 +13,9 @@ use kubeloupe_core::object::{
 };
 use serde::Deserializer;
 
-/// Fields of `spec` and `status`. Times are in nanoseconds since 1970.
+/// The `spec` and `status` fields of a Node or pod that the node controllers read. Times are in nanoseconds since 1970.
 #[derive(Default)]
-pub(crate) struct NodeParts {
+pub(crate) struct NodeControllerFields {
     taints: Vec<Taint>,
     unschedulable: bool,
     tolerations: Vec<Toleration>,
@@ -32,7 +32,7 @@ struct Condition {
     last_transition: Option<i64>,
 }
 
-impl NodeParts {
+impl NodeControllerFields {
     /// Reads a field of `spec`. Returns `false`, without consuming the value, if the field is not needed.
     pub(super) fn read_spec<'de>(
         &mut self,
@@ -68,7 +68,7 @@ impl NodeParts {
         map.read(Elements::lenient(context, &mut conditions, Limit::Conditions))
     }
 
-    pub(crate) fn into_node(self, epoch: Epoch, names: &Names) -> NodeFacts {
+    pub(crate) fn into_node_facts(self, epoch: Epoch, names: &Names) -> NodeFacts {
         let to_stored_time = |timestamp: i64| epoch.time(timestamp).as_stored();
         let taints = self.taints.into_iter().map(|taint| Taint {
             time_added: taint.time_added.map(|timestamp| to_stored_time(timestamp.0)),
@@ -88,7 +88,7 @@ impl NodeParts {
         }
     }
 
-    pub(crate) fn into_pod(self, epoch: Epoch, names: &Names) -> PodDetail {
+    pub(crate) fn into_pod_detail(self, epoch: Epoch, names: &Names) -> PodDetail {
         let conditions = self.conditions.iter().map(|condition| PodCondition {
             kind: condition.kind,
             status: ConditionStatus::parse(names.text(condition.status)),

@@ -7,8 +7,8 @@ use serde::Serialize;
 
 /// A scenario action that the API server rejected.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct RefusalResult {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RefusalResult"))]
+pub struct RejectionResult {
     /// The virtual time.
     pub at: String,
     /// The API verb.
@@ -28,7 +28,7 @@ pub struct RefusalResult {
     pub rule: &'static str,
 }
 
-impl RefusalResult {
+impl RejectionResult {
     /// Describes a request whose response arrived at `at`. Returns `None` if the API server accepted it.
     pub fn of(cluster: &Cluster, call: &Call, at: Time) -> Option<Self> {
         let status = call.response.as_status().filter(|status| status.code >= 400)?;
@@ -40,7 +40,7 @@ impl RefusalResult {
             reason,
             ..
         } = CallResult::of(cluster, call, at);
-        Some(RefusalResult {
+        Some(RejectionResult {
             at,
             verb,
             reference,

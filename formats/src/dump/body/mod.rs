@@ -1,11 +1,12 @@
-//! Extracts the fields of `spec` and `status` that become an object's [`DraftFacts`].
+//! Reads an object's body, that is, its fields outside `metadata`. The kind-specific fields of `spec` and `status`
+//! that controllers need become the object's [`DraftFacts`].
 
 mod nested;
 
-use self::nested::{Conditions, DefinitionNames, ParentRef, Strings, Template, Versions};
-use crate::dump::allow_list::{Captured, Filter};
-use crate::dump::draft::{DraftDefinition, DraftFacts, DraftNamespace};
-use crate::dump::node_parts::NodeParts;
+use self::nested::{Conditions, CrdNames, ParentRef, Strings, Template, Versions};
+use crate::dump::allow_list::{CapturedFields, Filter};
+use crate::dump::draft::{DraftCrd, DraftFacts, DraftNamespace};
+use crate::dump::node_fields::NodeControllerFields;
 use crate::input::{
     Context, Elements, Fields, LenientInteger, LenientText, MapReader, Mapping, ReadError, SingleValueMap,
 };
@@ -25,33 +26,32 @@ pub(crate) enum KindClass {
     Pod,
     Node,
     Namespace,
-    /// A CustomResourceDefinition.
-    Definition,
+    Crd,
     IpAddress,
     Lease,
     ApiService,
     /// A ReplicationController or Job, whose labels default to those of its pod template.
-    Template,
+    ReplicationControllerOrJob,
     /// A ReplicaSet or Deployment. The workload controllers read all of it.
     Workload,
     /// A StatefulSet, DaemonSet or ControllerRevision. The revision history controllers read all of it, and ignore an
     /// object that is invalid.
-    Revisioned,
+    RevisionHistory,
 }
 
-/// The needed fields of `spec` and `status`. A value of an unexpected type is ignored, because a custom resource may
-/// have a field with the same name.
+/// The needed fields of an object outside `metadata`, mostly from `spec` and `status`. A value of an unexpected type is
+/// ignored, because a custom resource may have a field with the same name.
 #[derive(Default)]
-pub(crate) struct Parts {
+pub(crate) struct ObjectBody {
     pub(super) class: KindClass,
     has_spec: bool,
-    node: Name,
+    node_name: Name,
     termination_grace_period_s: Option<i64>,
     finalizers: Strings,
-    definition: DraftDefinition,
-    /// `spec.version` of an APIService, whose group is in `definition`.
+    crd: DraftCrd,
+    /// `spec.version` of an APIService, whose group is in `crd`.
     version: Name,
-    parent: ParentRef,
+    parent_ref: ParentRef,
     /// `spec.renewTime` of a Lease, which is the newest timestamp in most dumps.
     pub(super) renew_time: Option<i64>,
     template: Template,
@@ -60,13 +60,15 @@ pub(crate) struct Parts {
     /// `spec` and `status` as JSON, if the workload controllers run.
     pub(super) full_json: Option<Box<Value>>,
     /// The fields that the node controllers read, if they are kept.
-    node_parts: Option<Box<NodeParts>>,
-    keeps_nodes: bool,
+    node_fields: Option<Box<NodeControllerFields>>,
+    /// A copy of `Context::keep_nodes`: whether the node controllers run.
+    keep_nodes: bool,
     /// The allow-list of the object's kind, once group and kind are known.
     pub(super) filter: Option<&'static Filter>,
-    /// Allow-listed fields of the object, and of the `spec` or `status` being read.
-    pub(super) captured: Captured,
-    section: Captured,
+    /// The allow-listed fields of the object.
+    pub(super) captured: CapturedFields,
+    /// The allow-listed fields of the `spec` or `status` that is being read.
+    captured_section: CapturedFields,
 }
 
 impl KindClass {
@@ -80,27 +82,27 @@ impl KindClass {
             "Pod" => KindClass::Pod,
             "Node" => KindClass::Node,
             "Namespace" => KindClass::Namespace,
-            "CustomResourceDefinition" => KindClass::Definition,
+            "CustomResourceDefinition" => KindClass::Crd,
             "IPAddress" => KindClass::IpAddress,
             "Lease" => KindClass::Lease,
             "APIService" => KindClass::ApiService,
-            "ReplicationController" | "Job" => KindClass::Template,
+            "ReplicationController" | "Job" => KindClass::ReplicationControllerOrJob,
             "ReplicaSet" | "Deployment" => KindClass::Workload,
-            "StatefulSet" | "DaemonSet" | "ControllerRevision" => KindClass::Revisioned,
+            "StatefulSet" | "DaemonSet" | "ControllerRevision" => KindClass::RevisionHistory,
             _ => KindClass::Other,
         }
     }
 
-    fn may_be(self, kind: KindClass) -> bool {
-        self == kind || self == KindClass::Any
+    fn may_be(self, class: KindClass) -> bool {
+        self == class || self == KindClass::Any
     }
 }
 
-impl Parts {
+impl ObjectBody {
     pub(super) fn new(class: KindClass) -> Self {
-        Parts {
+        ObjectBody {
             class,
-            ..Parts::default()
+            ..ObjectBody::default()
         }
     }
 
@@ -146,17 +148,17 @@ impl Parts {
         map.read(Mapping::lenient(
             context,
             &mut Section {
-                parts: self,
+                body: self,
                 name,
                 filter,
             },
         ))?;
-        self.captured.push(name, self.section.take());
+        self.captured.push(name, self.captured_section.take());
         Ok(())
     }
 
     /// Reads a top-level field if it is allow-listed.
-    pub(super) fn read_other<'de>(
+    pub(super) fn read_other_field<'de>(
         &mut self,
         key: &str,
         map: &mut impl MapReader<'de>,
@@ -174,17 +176,17 @@ impl Parts {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
-        if context.keep_workloads && self.class == KindClass::Revisioned {
+        if context.keep_workloads && self.class == KindClass::RevisionHistory {
             return self.read_full_json(context, key, map);
         }
-        self.read_other(key, map)
+        self.read_other_field(key, map)
     }
 
     pub(super) fn keeps_full_json(&self, context: &Context<'_>) -> bool {
         context.keep_workloads
             && matches!(
                 self.class,
-                KindClass::Workload | KindClass::Revisioned | KindClass::Pod
+                KindClass::Workload | KindClass::RevisionHistory | KindClass::Pod
             )
     }
 
@@ -207,7 +209,7 @@ impl Parts {
         if self.class == KindClass::Pod {
             let mut intern_field = |key: &str| context.names.intern(value[key].as_str().unwrap_or_default());
             if key == "spec" {
-                self.node = intern_field("nodeName");
+                self.node_name = intern_field("nodeName");
                 self.termination_grace_period_s = value["terminationGracePeriodSeconds"].as_i64();
             } else {
                 self.phase = intern_field("phase");
@@ -218,8 +220,8 @@ impl Parts {
     }
 
     /// Ensures that a Node becomes a [`DraftFacts::Node`] even if it has no `spec` or `status`.
-    pub(super) fn keep_node(&mut self) {
-        self.node_parts.get_or_insert_default();
+    pub(super) fn ensure_node_fields(&mut self) {
+        self.node_fields.get_or_insert_default();
     }
 
     /// Like [`Self::into_facts`], for an object whose kind became known only after it was read.
@@ -230,20 +232,20 @@ impl Parts {
         }
     }
 
-    /// Selects the fields that apply to `kind`.
-    pub(super) fn into_facts(mut self, kind: KindClass, names: &Names) -> DraftFacts {
-        match kind {
+    /// Selects the fields that apply to `class`.
+    pub(super) fn into_facts(mut self, class: KindClass, names: &Names) -> DraftFacts {
+        match class {
             KindClass::Pod => DraftFacts::Pod(
                 PodFacts {
-                    node: self.node,
+                    node: self.node_name,
                     phase: pod_phase(names.text(self.phase)),
                     // The API server's default.
                     termination_grace_period_s: self.termination_grace_period_s.unwrap_or(30),
                     detail: None,
                 },
-                self.node_parts,
+                self.node_fields,
             ),
-            KindClass::Node => self.node_parts.map_or(DraftFacts::None, DraftFacts::Node),
+            KindClass::Node => self.node_fields.map_or(DraftFacts::None, DraftFacts::Node),
             KindClass::Namespace => {
                 if !self.has_spec {
                     // The API server adds this finalizer to every new namespace.
@@ -255,34 +257,34 @@ impl Parts {
                     conditions: self.conditions.0,
                 }))
             }
-            KindClass::Definition => DraftFacts::Definition(Box::new(self.definition)),
-            KindClass::IpAddress if self.parent.name != Name::EMPTY => DraftFacts::IpAddress {
-                namespace: self.parent.namespace,
-                name: self.parent.name,
+            KindClass::Crd => DraftFacts::Crd(Box::new(self.crd)),
+            KindClass::IpAddress if self.parent_ref.name != Name::EMPTY => DraftFacts::IpAddress {
+                namespace: self.parent_ref.namespace,
+                name: self.parent_ref.name,
             },
             KindClass::ApiService => {
                 let unavailable = self.conditions.0.iter().find(|condition| {
                     names.text(condition.kind) == "Available" && names.text(condition.status) == "False"
                 });
                 unavailable.map_or(DraftFacts::None, |condition| DraftFacts::UnavailableApiService {
-                    group: self.definition.group,
+                    group: self.crd.group,
                     version: self.version,
                     reason: condition.reason,
                 })
             }
-            KindClass::Template => {
+            KindClass::ReplicationControllerOrJob => {
                 let mut labels = self.template.0;
                 sort_by(&mut labels, |left, right| names.compare(left.0, right.0));
-                DraftFacts::Template(labels)
+                DraftFacts::TemplateLabels(labels)
             }
-            KindClass::Any => DraftFacts::Undecided(Box::new(self)),
+            KindClass::Any => DraftFacts::KindUnknown(Box::new(self)),
             KindClass::Lease => self
                 .renew_time
                 .map_or(DraftFacts::None, |renew_time| DraftFacts::Lease {
                     renew_time,
-                    keep_facts: self.keeps_nodes,
+                    keep_facts: self.keep_nodes,
                 }),
-            KindClass::Other | KindClass::IpAddress | KindClass::Workload | KindClass::Revisioned => {
+            KindClass::Other | KindClass::IpAddress | KindClass::Workload | KindClass::RevisionHistory => {
                 DraftFacts::None
             }
         }
@@ -301,7 +303,7 @@ fn pod_phase(text: &str) -> PodPhase {
 
 /// Reads `spec` or `status`. Each field is copied if it is allow-listed, parsed if [`DraftFacts`] needs it, or both.
 struct Section<'p> {
-    parts: &'p mut Parts,
+    body: &'p mut ObjectBody,
     name: &'static str,
     filter: Option<&'static Filter>,
 }
@@ -314,8 +316,8 @@ impl Section<'_> {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         match self.name {
-            "spec" => Spec(self.parts).field(context, key, map),
-            _ => Status(self.parts).field(context, key, map),
+            "spec" => Spec(self.body).field(context, key, map),
+            _ => Status(self.body).field(context, key, map),
         }
     }
 }
@@ -327,10 +329,10 @@ impl Fields for Section<'_> {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
-        let class = self.parts.class;
+        let class = self.body.class;
         // Where conditions become `DraftFacts`, bypass the allow-list, which keeps fewer of their fields.
         let bypasses_allow_list = key == "conditions"
-            && !(class == KindClass::Template
+            && !(class == KindClass::ReplicationControllerOrJob
                 || matches!(class, KindClass::Pod | KindClass::Node) && !context.keep_nodes);
         let Some(filter) = self
             .filter
@@ -339,11 +341,11 @@ impl Fields for Section<'_> {
         else {
             return self.read_facts(context, key, map);
         };
-        let json = self.parts.section.read(key, filter, map)?;
+        let json = self.body.captured_section.read(key, filter, map)?;
         if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
             || key == "nodeName" && class.may_be(KindClass::Pod)
             || key == "tolerations" && context.keep_nodes
-            || key == "template" && class.may_be(KindClass::Template))
+            || key == "template" && class.may_be(KindClass::ReplicationControllerOrJob))
         {
             return Ok(());
         }
@@ -352,7 +354,7 @@ impl Fields for Section<'_> {
     }
 }
 
-struct Spec<'p>(&'p mut Parts);
+struct Spec<'p>(&'p mut ObjectBody);
 
 impl Fields for Spec<'_> {
     fn field<'de>(
@@ -361,13 +363,13 @@ impl Fields for Spec<'_> {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
-        let parts = &mut *self.0;
-        let class = parts.class;
-        parts.keeps_nodes = context.keep_nodes;
+        let body = &mut *self.0;
+        let class = body.class;
+        body.keep_nodes = context.keep_nodes;
         if context.keep_nodes
             && (class.may_be(KindClass::Pod) || class.may_be(KindClass::Node))
-            && parts
-                .node_parts
+            && body
+                .node_fields
                 .get_or_insert_default()
                 .read_spec(context, key, map)?
         {
@@ -375,48 +377,45 @@ impl Fields for Spec<'_> {
         }
         match key {
             "nodeName" if class.may_be(KindClass::Pod) => {
-                parts.node = map.read(LenientText::new(context))?.unwrap_or_default();
+                body.node_name = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "terminationGracePeriodSeconds" if class.may_be(KindClass::Pod) => {
-                parts.termination_grace_period_s = map.read(LenientInteger)?;
+                body.termination_grace_period_s = map.read(LenientInteger)?;
             }
             "finalizers" if class.may_be(KindClass::Namespace) => {
                 map.read(Elements::lenient(
                     context,
-                    &mut parts.finalizers,
+                    &mut body.finalizers,
                     Limit::Finalizers,
                 ))?;
             }
-            "group" if class.may_be(KindClass::Definition) || class.may_be(KindClass::ApiService) => {
-                parts.definition.group = map.read(LenientText::new(context))?.unwrap_or_default();
+            "group" if class.may_be(KindClass::Crd) || class.may_be(KindClass::ApiService) => {
+                body.crd.group = map.read(LenientText::new(context))?.unwrap_or_default();
             }
-            "names" if class.may_be(KindClass::Definition) => {
-                map.read(Mapping::lenient(
-                    context,
-                    &mut DefinitionNames(&mut parts.definition),
-                ))?;
+            "names" if class.may_be(KindClass::Crd) => {
+                map.read(Mapping::lenient(context, &mut CrdNames(&mut body.crd)))?;
             }
-            "scope" if class.may_be(KindClass::Definition) => {
+            "scope" if class.may_be(KindClass::Crd) => {
                 let scope = map.read(LenientText::new(context))?.unwrap_or_default();
-                parts.definition.namespaced = context.names.text(scope) == "Namespaced";
+                body.crd.namespaced = context.names.text(scope) == "Namespaced";
             }
-            "versions" if class.may_be(KindClass::Definition) => {
+            "versions" if class.may_be(KindClass::Crd) => {
                 let mut versions = Versions::default();
                 map.read(Elements::lenient(context, &mut versions, Limit::Versions))?;
-                parts.definition.versions = versions.0;
+                body.crd.versions = versions.0;
             }
             "version" if class.may_be(KindClass::ApiService) => {
-                parts.version = map.read(LenientText::new(context))?.unwrap_or_default();
+                body.version = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "parentRef" if class.may_be(KindClass::IpAddress) => {
-                map.read(Mapping::lenient(context, &mut parts.parent))?;
+                map.read(Mapping::lenient(context, &mut body.parent_ref))?;
             }
-            "template" if class.may_be(KindClass::Template) => {
-                map.read(Mapping::lenient(context, &mut parts.template))?;
+            "template" if class.may_be(KindClass::ReplicationControllerOrJob) => {
+                map.read(Mapping::lenient(context, &mut body.template))?;
             }
             "renewTime" if class.may_be(KindClass::Lease) => {
                 let renew_time = map.read(LenientText::new(context))?.unwrap_or_default();
-                parts.renew_time = crate::epoch::parse_timestamp(context.names.text(renew_time))
+                body.renew_time = crate::epoch::parse_timestamp(context.names.text(renew_time))
                     .ok()
                     .flatten();
             }
@@ -426,7 +425,7 @@ impl Fields for Spec<'_> {
     }
 }
 
-struct Status<'p>(&'p mut Parts);
+struct Status<'p>(&'p mut ObjectBody);
 
 impl Fields for Status<'_> {
     fn field<'de>(
@@ -435,22 +434,21 @@ impl Fields for Status<'_> {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
-        let parts = &mut *self.0;
-        let class = parts.class;
+        let body = &mut *self.0;
+        let class = body.class;
         match key {
             "phase" if class.may_be(KindClass::Pod) || class.may_be(KindClass::Namespace) => {
-                parts.phase = map.read(LenientText::new(context))?.unwrap_or_default();
+                body.phase = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "conditions" if context.keep_nodes && matches!(class, KindClass::Pod | KindClass::Node) => {
-                parts
-                    .node_parts
+                body.node_fields
                     .get_or_insert_default()
                     .read_conditions(context, map)?;
             }
             "conditions" if class.may_be(KindClass::Namespace) || class.may_be(KindClass::ApiService) => {
                 map.read(Elements::lenient(
                     context,
-                    &mut parts.conditions,
+                    &mut body.conditions,
                     Limit::Conditions,
                 ))?;
             }

@@ -13,7 +13,7 @@ pub enum DueReason {
     Agent,
     /// A worker becomes free.
     Worker,
-    /// The garbage collector's workers start, although some monitors have not synced (GC-73).
+    /// The garbage collector's wait for its informers to sync times out, and its workers start (GC-73).
     StartGate,
     /// The garbage collector runs a discovery round that can find a change (GC-71).
     Discovery,

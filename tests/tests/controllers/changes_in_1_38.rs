@@ -18,16 +18,16 @@ fn run_in_1_37_and_1_38<T>(body: &str, extract: impl Fn(ScenarioResult) -> T) ->
     [37, 38].map(|minor| extract(run(&format!("kubeloupe: v1\nkubernetes: '1.{minor}'\n{body}"))))
 }
 
-const WORKLOAD: &str = "selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: a}]}}";
+const SELECTOR_AND_TEMPLATE: &str = "selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: a}]}}";
 
 /// Returns the verbs of the StatefulSet controller's pod requests, in 1.37 and in 1.38. The StatefulSet is Parallel and
-/// wants two replicas, and its only existing pod is named `pod`.
-fn stateful_set_calls(pod: &str) -> [Vec<&'static str>; 2] {
+/// has two desired replicas, and its only existing pod is named `pod_name`.
+fn stateful_set_calls(pod_name: &str) -> [Vec<&'static str>; 2] {
     let body = format!(
         "controllers: [statefulset]
 objects:
-- {{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: web, namespace: d, uid: s}}, spec: {{replicas: 2, podManagementPolicy: Parallel, updateStrategy: {{type: OnDelete}}, {WORKLOAD}}}}}
-- {{apiVersion: v1, kind: Pod, metadata: {{name: {pod}, namespace: d, labels: {{app: web}}, ownerReferences: [{{apiVersion: apps/v1, kind: StatefulSet, name: web, uid: s, controller: true}}]}}}}"
+- {{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: web, namespace: d, uid: s}}, spec: {{replicas: 2, podManagementPolicy: Parallel, updateStrategy: {{type: OnDelete}}, {SELECTOR_AND_TEMPLATE}}}}}
+- {{apiVersion: v1, kind: Pod, metadata: {{name: {pod_name}, namespace: d, labels: {{app: web}}, ownerReferences: [{{apiVersion: apps/v1, kind: StatefulSet, name: web, uid: s, controller: true}}]}}}}"
     );
     run_in_1_37_and_1_38(&body, |result| {
         let calls = result
@@ -71,7 +71,7 @@ actions:
 - {{at: 102s, create: {node}}}
 - {{at: 102s, fault: {{nodeOutage: {{node: n1}}}}}}"
     );
-    let unknown_at = |result: ScenarioResult| {
+    let second_of_unknown_status = |result: ScenarioResult| {
         let change = result
             .nodes
             .iter()
@@ -79,7 +79,10 @@ actions:
             .unwrap();
         change.at.split('.').next().unwrap().to_owned()
     };
-    assert_eq!(run_in_1_37_and_1_38(&body, unknown_at), ["105", "155"]);
+    assert_eq!(
+        run_in_1_37_and_1_38(&body, second_of_unknown_status),
+        ["105", "155"]
+    );
 }
 
 #[test]
@@ -87,12 +90,12 @@ fn deployment_writes_its_status_after_a_failed_scale() {
     // The stale cache makes the patch that scales the ReplicaSet fail.
     let body = format!(
         "controllers: [deployment, replicaset, kubelet]
-objects: [{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: d, uid: w}}, spec: {{replicas: 1, strategy: {{type: Recreate}}, {WORKLOAD}}}}}]
+objects: [{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: d, uid: w}}, spec: {{replicas: 1, strategy: {{type: Recreate}}, {SELECTOR_AND_TEMPLATE}}}}}]
 actions:
 - {{at: 1s, fault: {{lagEvents: {{kind: ReplicaSet, by: 1h}}}}}}
 - {{at: 10s, update: {{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: d}}, spec: {{replicas: 1, strategy: {{type: Recreate}}, {}}}}}}}
 until: 11s",
-        WORKLOAD.replace("image: a", "image: b")
+        SELECTOR_AND_TEMPLATE.replace("image: a", "image: b")
     );
     let writes_after_conflict = |result: ScenarioResult| {
         let is_conflict = |at: &str, code| at.starts_with("10.") && code == 409;

@@ -2,16 +2,16 @@ use crate::object::{DeploymentSpec, IntOrPercent, Name, Names, StrategyKind, Syn
 
 /// `maxSurge` and `maxUnavailable`, resolved to pod counts (DP-7).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Budget {
-    pub(super) surge: i32,
-    pub(super) unavailable: i32,
+pub(super) struct RolloutLimits {
+    pub(super) max_surge: i32,
+    pub(super) max_unavailable: i32,
 }
 
 /// Resolves `maxSurge` and `maxUnavailable` (upstream: `ResolveFenceposts`). If either value is invalid, both are 0.
-pub(super) fn resolve_budget(names: &Names, spec: &DeploymentSpec) -> Budget {
-    let zero = Budget {
-        surge: 0,
-        unavailable: 0,
+pub(super) fn resolve_rollout_limits(names: &Names, spec: &DeploymentSpec) -> RolloutLimits {
+    let zero = RolloutLimits {
+        max_surge: 0,
+        max_unavailable: 0,
     };
     if spec.strategy.kind != StrategyKind::RollingUpdate {
         return zero;
@@ -32,9 +32,9 @@ pub(super) fn resolve_budget(names: &Names, spec: &DeploymentSpec) -> Budget {
     } else {
         unavailable
     };
-    Budget {
-        surge,
-        unavailable: if spec.replicas == 0 {
+    RolloutLimits {
+        max_surge: surge,
+        max_unavailable: if spec.replicas == 0 {
             0
         } else {
             unavailable.min(spec.replicas)

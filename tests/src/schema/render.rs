@@ -42,7 +42,7 @@ pub fn render(tables: &Tables) -> String {
         let definition = newest_definition(tables, &name);
         let kind = match definition {
             Some(definition) if definition.kind == "struct" => {
-                rows = merge(tables, &name);
+                rows = merge_fields(tables, &name);
                 format!("Struct({field_count}, {})", rows.len())
             }
             Some(definition) => named_kind(definition, &mut indexes),
@@ -72,22 +72,22 @@ fn newest_definition<'t>(tables: &'t Tables, name: &str) -> Option<&'t Definitio
 
 /// Merges a struct's fields across all versions. An unchanged field keeps its row. A new field is inserted after the
 /// field that precedes it in its version.
-fn merge(tables: &Tables, name: &str) -> Vec<Row> {
+fn merge_fields(tables: &Tables, name: &str) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for (&minor, table) in tables {
-        let mut next = 0;
+        let mut next_row = 0;
         for field in table
             .get(name)
             .into_iter()
             .flat_map(|definition| &definition.fields)
         {
-            let existing = rows[next..]
+            let existing = rows[next_row..]
                 .iter()
                 .position(|row| row.field == *field && row.until + 1 == minor);
             match existing {
                 Some(offset) => {
-                    next += offset;
-                    rows[next].until = minor;
+                    next_row += offset;
+                    rows[next_row].until = minor;
                 }
                 None => {
                     let row = Row {
@@ -95,10 +95,10 @@ fn merge(tables: &Tables, name: &str) -> Vec<Row> {
                         since: minor,
                         until: minor,
                     };
-                    rows.insert(next, row);
+                    rows.insert(next_row, row);
                 }
             }
-            next += 1;
+            next_row += 1;
         }
     }
     rows

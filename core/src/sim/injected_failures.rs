@@ -1,4 +1,4 @@
-//! Starts and ends holds, which make the API server fail the requests for an object.
+//! Starts and ends injected failures, which make the API server fail the requests for an object.
 
 use super::World;
 use crate::apiserver::{FailingRequest, InjectedFailure};
@@ -9,24 +9,24 @@ use alloc::sync::Arc;
 impl World {
     /// Makes `requests` for `object` fail with an internal error. If `source` names an object, the requests stop
     /// failing once that object is deleted.
-    pub fn hold(&mut self, object: ObjectKey, requests: FailingRequest, source: Option<ObjectKey>) {
-        let holds = Arc::make_mut(&mut self.api.injected_failures);
-        holds
+    pub fn inject_failure(&mut self, object: ObjectKey, requests: FailingRequest, source: Option<ObjectKey>) {
+        let failures = Arc::make_mut(&mut self.api.injected_failures);
+        failures
             .entry(object)
             .or_default()
             .push(InjectedFailure { requests, source });
-        self.hold_sources.extend(source);
+        self.failure_sources.extend(source);
     }
 
-    /// If `event` deletes the source of a hold, sends the controllers a Modified event for each object that the hold
-    /// applied to. Kubelets and reconcilers would otherwise not retry their failed requests.
-    pub(super) fn retry_after_hold_ends(&mut self, event: &WatchEvent) {
+    /// If `event` deletes the source of an injected failure, sends the controllers a Modified event for each object
+    /// that the failure applied to. Kubelets and reconcilers would otherwise not retry their failed requests.
+    pub(super) fn retry_after_failure_ends(&mut self, event: &WatchEvent) {
         let source = event.object.key();
-        if event.change != Change::Deleted || !self.hold_sources.contains(&source) {
+        if event.change != Change::Deleted || !self.failure_sources.contains(&source) {
             return;
         }
-        for (key, holds) in self.api.injected_failures.clone().iter() {
-            if holds.iter().any(|hold| hold.source == Some(source))
+        for (key, failures) in self.api.injected_failures.clone().iter() {
+            if failures.iter().any(|failure| failure.source == Some(source))
                 && let Some(object) = self.api.get(key).cloned()
             {
                 self.notify_controllers(

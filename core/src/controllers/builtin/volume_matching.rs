@@ -66,11 +66,11 @@ pub(super) fn best_volume<'a>(
 ) -> Option<&'a Object> {
     let fields = cx.fields(claim);
     let claim_spec = &fields["spec"];
-    let size = parse_bytes(&claim_spec["resources"]["requests"]["storage"])?;
+    let requested_bytes = parse_bytes(&claim_spec["resources"]["requests"]["storage"])?;
     let class = class_of(cx, claim_spec);
     let delay_binding =
         class.is_some_and(|class| cx.fields(class)["volumeBindingMode"] == "WaitForFirstConsumer");
-    let class = class
+    let class_name = class
         .map_or(text(&claim_spec["storageClassName"]), |class| {
             cx.text(class.meta.name)
         })
@@ -97,19 +97,19 @@ pub(super) fn best_volume<'a>(
         );
         let is_compatible = fields["status"]["phase"] == "Available"
             && !volume.meta.is_deleting()
-            && capacity >= Some(size)
+            && capacity >= Some(requested_bytes)
             && items(&claim_spec["accessModes"])
                 .iter()
                 .all(|mode| modes.contains(mode))
             && (claim_spec["volumeMode"] == "Block") == (volume_spec["volumeMode"] == "Block")
             && text(&claim_spec["volumeAttributesClassName"])
                 == text(&volume_spec["volumeAttributesClassName"]);
-        if !is_compatible || best.is_some_and(|(best, _)| best <= rank) {
+        if !is_compatible || best.is_some_and(|(best_rank, _)| best_rank <= rank) {
             continue;
         }
         let is_selected = volume_spec["claimRef"].is_null()
             && text(&claim_spec["volumeName"]).is_empty()
-            && text(&volume_spec["storageClassName"]) == class
+            && text(&volume_spec["storageClassName"]) == class_name
             && selector
                 .as_ref()
                 .is_none_or(|selector| selector.matches(&volume.meta.labels));
@@ -125,12 +125,12 @@ pub(super) fn best_volume<'a>(
 
 /// Whether some node can run the pod and also matches the volume's node affinity.
 fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &Value) -> bool {
-    let required = &volume_spec["nodeAffinity"]["required"];
-    required.is_null()
+    let node_affinity = &volume_spec["nodeAffinity"]["required"];
+    node_affinity.is_null()
         || cx.list_including_deleted(NODE, None).next().is_none()
-        || cx
-            .list(NODE, None)
-            .any(|node| placement::matches_terms(cx, required, node) && placement::may_run_on(cx, pod, node))
+        || cx.list(NODE, None).any(|node| {
+            placement::matches_terms(cx, node_affinity, node) && placement::may_run_on(cx, pod, node)
+        })
 }
 
 /// Whether a new pod stays pending because of one of its claims: an ephemeral claim that the pod does not own, or a new
@@ -147,17 +147,17 @@ pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool 
         if spec["resources"].is_null() {
             return false;
         }
-        if mount.template.is_some() && !pods::is_controlled(claim, pod) {
+        if mount.template.is_some() && !pods::is_controlled_by(claim, pod) {
             return true;
         }
         if cx.is_from_snapshot(claim) || !text(&spec["volumeName"]).is_empty() {
             return false;
         }
-        let is_static = match class_of(cx, spec) {
+        let lacks_provisioner = match class_of(cx, spec) {
             Some(class) => cx.fields(class)["provisioner"] == NO_PROVISIONER,
             None => cx.list_including_deleted(STORAGE_CLASS, None).next().is_some(),
         };
-        is_static
+        lacks_provisioner
             && cx.list_including_deleted(VOLUME, None).next().is_some()
             && best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)).is_none()
     })
