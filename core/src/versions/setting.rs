@@ -100,7 +100,8 @@ impl Overrides {
         }
         for &(gate, on) in gates {
             let is_on_by_default = gate.state(minor).is_some_and(GateState::is_on);
-            if on != is_on_by_default {
+            // If a gate is listed twice, its last setting wins.
+            if on == is_on(gate) && on != is_on_by_default {
                 gate.switches().for_each(|switch| self.set(switch, on));
             }
         }
@@ -181,6 +182,16 @@ mod tests {
         assert_eq!(error(37, true), GateError::Fixed(GateState::GoneOn));
         assert_eq!(error(29, true), GateError::NotThere { since: Some(30) });
         assert_eq!(error(28, true), GateError::MinorNotCompared);
+    }
+
+    #[test]
+    fn last_setting_of_a_gate_wins() {
+        let gate = Gate::OrderedNamespaceDeletion;
+        assert_eq!(apply_gates(33, &[(gate, false), (gate, true)]).unwrap(), []);
+        assert_eq!(
+            apply_gates(33, &[(gate, true), (gate, false)]),
+            apply_gates(33, &[(gate, false)])
+        );
     }
 
     #[test]
