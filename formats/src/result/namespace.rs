@@ -124,9 +124,9 @@ impl NamespaceSyncRecorder {
             self.0.len() - 1
         });
         let syncs = &mut self.0[index].1;
-        if syncs.len() < MAX_SYNCS {
-            syncs.push(sync);
-        }
+        // The latest sync is kept beyond the limit, so that its requeue is not attributed to the last listed one.
+        syncs.truncate(MAX_SYNCS);
+        syncs.push(sync);
     }
 
     /// Returns a result for every namespace that was synced or is terminating at the end.
@@ -145,7 +145,7 @@ impl NamespaceSyncRecorder {
                     cluster,
                     *name,
                     find_namespace(*name).map(AsRef::as_ref),
-                    syncs.clone(),
+                    syncs.iter().take(MAX_SYNCS).cloned().collect(),
                 )
             })
             .collect();

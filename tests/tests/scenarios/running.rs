@@ -351,3 +351,36 @@ actions:
         .find(|object| object.reference == "ClusterRole r");
     assert_eq!(role.map(|role| role.fate), Some("created"));
 }
+
+#[test]
+fn last_listed_namespace_sync_keeps_its_own_next_time() {
+    // Each ConfigMap loses its finalizer ten minutes after the previous one, which causes more syncs.
+    let (mut objects, mut actions) = (String::new(), String::new());
+    for number in 1..=120 {
+        let target = format!("namespace: shop, name: c{number}");
+        objects += &format!(
+            "- {{apiVersion: v1, kind: ConfigMap, metadata: {{{target}, finalizers: [example.com/keep]}}}}\n"
+        );
+        actions += &format!(
+            "- {{at: {number}0m, patch: {{kind: ConfigMap, {target}, type: merge, metadata: {{finalizers: []}}}}}}\n"
+        );
+    }
+    let result = run(&format!(
+        "kubeloupe: v1
+objects:
+- {{apiVersion: v1, kind: Namespace, metadata: {{name: shop}}, spec: {{finalizers: [kubernetes]}}}}
+{objects}actions:
+- {{at: 1s, delete: {{kind: Namespace, name: shop}}}}
+{actions}"
+    ));
+    let syncs = &result.namespaces[0].passes;
+    assert_eq!(syncs.len(), 100);
+    let seconds = |time: &str| {
+        time.trim_end_matches('s')
+            .parse::<f64>()
+            .expect("a time in seconds")
+    };
+    let last = &syncs[99];
+    let delay = seconds(last.next.as_deref().expect("the sync is retried")) - seconds(&last.at);
+    assert!(delay < 61.0, "the back-off is at most a minute: {last:?}");
+}
