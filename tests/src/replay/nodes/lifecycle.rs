@@ -381,7 +381,8 @@ impl Replay<'_> {
         let context = format!("{} at {start}", run["run"]);
         let recorded = if is_recorded {
             self.compared_runs += 1;
-            self.recorded_runs.next().unwrap_or(&Value::Null)
+            let recorded = self.recorded_runs.next();
+            recorded.ok_or_else(|| format!("{context}: the recording has no more runs"))?
         } else {
             &Value::Null
         };
