@@ -91,7 +91,7 @@ test("the colours of the marks are the program's own, and stay", async () => {
 
 test("the help explains every mark of the table", async () => {
   const source = await readFile(new URL("../../../formats/src/forecast/symbol.rs", import.meta.url), "utf8");
-  const marks = [...source.matchAll(/Fate::(\w+) => "(.)"/gu)];
+  const marks = [...source.matchAll(/ObjectOutcome::(\w+) => "(.)"/gu)];
   assert.ok(marks.length > 0);
   const { stdout } = await kubeloupe(["forecast", "--help"]);
   for (const [, fate, mark] of marks) {
