@@ -62,13 +62,13 @@ fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fau
         Fault::Lag { by: delay, .. } if delay.0 > 0 => {
             tr!(
                 lang,
-                ex_event_lag,
+                expectations_event_lag,
                 kind = kind,
                 time = format_duration(lang, delay)
             )
         }
-        Fault::Quota { pods: Some(pods), .. } => tr!(lang, ex_event_quota, count = pods),
-        _ => tr!(lang, ex_event_fault, fault = fault_id, kind = kind),
+        Fault::Quota { pods: Some(pods), .. } => tr!(lang, expectations_event_quota, count = pods),
+        _ => tr!(lang, expectations_event_fault, fault = fault_id, kind = kind),
     });
 }
 
@@ -84,9 +84,9 @@ fn add_lost_event(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Obj
     let event = timeline.add(step, "eventLost", &subject, Importance::First);
     event.caption(move |lang, name, _| {
         if is_creation {
-            tr!(lang, ex_event_lost_add, name = name)
+            tr!(lang, expectations_event_lost_add, name = name)
         } else {
-            tr!(lang, ex_event_lost, name = name)
+            tr!(lang, expectations_event_lost, name = name)
         }
     });
 }
@@ -126,7 +126,7 @@ fn add_sync_events(
                 if !uses_expectations {
                     return tr!(
                         lang,
-                        ex_event_creates_unchecked,
+                        expectations_event_creates_unchecked,
                         name = name,
                         cached = cached_count,
                         desired = desired_count,
@@ -135,7 +135,7 @@ fn add_sync_events(
                 }
                 tr!(
                     lang,
-                    ex_event_creates,
+                    expectations_event_creates,
                     name = name,
                     cached = cached_count,
                     desired = desired_count,
@@ -151,7 +151,7 @@ fn add_sync_events(
                     if !uses_expectations {
                         return tr!(
                             lang,
-                            ex_event_deletes_unchecked,
+                            expectations_event_deletes_unchecked,
                             name = name,
                             cached = cached_count,
                             desired = desired_count,
@@ -160,7 +160,7 @@ fn add_sync_events(
                     }
                     tr!(
                         lang,
-                        ex_event_deletes,
+                        expectations_event_deletes,
                         name = name,
                         cached = cached_count,
                         desired = desired_count,
@@ -175,7 +175,7 @@ fn add_sync_events(
                 .caption(move |lang, _, _| {
                     tr!(
                         lang,
-                        ex_event_waits,
+                        expectations_event_waits,
                         cached = cached_count,
                         desired = desired_count
                     )
@@ -186,11 +186,11 @@ fn add_sync_events(
             ..
         } if uses_expectations => timeline
             .add(step, "expired", &subject, Importance::First)
-            .caption(|lang, _, _| tr!(lang, ex_event_expired).into()),
+            .caption(|lang, _, _| tr!(lang, expectations_event_expired).into()),
         WorkloadEffectKind::Failed(error) if matches!(**error, SyncError::Stale(_)) => timeline
             .add(step, "syncWaits", &subject, Importance::First)
             .detail("staleCache")
-            .caption(|lang, _, _| tr!(lang, ex_event_stale).into()),
+            .caption(|lang, _, _| tr!(lang, expectations_event_stale).into()),
         _ => {}
     }
 }
@@ -210,10 +210,10 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
         let event = timeline
             .add(step, "observed", &subject, Importance::Never)
             .detail(change);
-        event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
+        event.caption(|lang, _, _| tr!(lang, expectations_event_delivered).into());
         if remaining_count == 0 {
             let event = timeline.add(step, "fulfilled", &subject, Importance::Never);
-            event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
+            event.caption(|lang, _, _| tr!(lang, expectations_event_delivered).into());
         }
         return;
     }
@@ -227,12 +227,17 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
             Importance::Never
         },
     );
-    event
-        .detail(change)
-        .caption(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = remaining_count));
+    event.detail(change).caption(move |lang, _, _| {
+        tr!(
+            lang,
+            expectations_event_observed,
+            change = change,
+            count = remaining_count
+        )
+    });
     if remaining_count == 0 {
         let event = timeline.add(step, "fulfilled", &subject, Importance::Last);
-        event.caption(|lang, name, _| tr!(lang, ex_event_fulfilled, name = name));
+        event.caption(|lang, name, _| tr!(lang, expectations_event_fulfilled, name = name));
     }
 }
 
@@ -253,7 +258,8 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
         let event = timeline
             .add(step, "scaled", &subject, Importance::StartsPhase)
             .detail(count);
-        return event.caption(move |lang, name, _| tr!(lang, ex_event_scaled, name = name, count = count));
+        return event
+            .caption(move |lang, name, _| tr!(lang, expectations_event_scaled, name = name, count = count));
     }
     let starts_terminating =
         after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
@@ -271,7 +277,7 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
         );
         event
             .detail(verb)
-            .caption(move |lang, _, _| tr!(lang, ex_event_request, verb = verb, object = object));
+            .caption(move |lang, _, _| tr!(lang, expectations_event_request, verb = verb, object = object));
     }
     let has_controller = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
     let (event_name, importance) = match (change, has_controller) {
@@ -294,8 +300,8 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
         },
     );
     event.caption(move |lang, name, count| {
-        let pods = tr!(lang, ex_event_pods, name = name, count = count);
-        tr!(lang, ex_event_pod, change = event_name, pods = pods)
+        let pods = tr!(lang, expectations_event_pods, name = name, count = count);
+        tr!(lang, expectations_event_pod, change = event_name, pods = pods)
     });
 }
 
@@ -320,7 +326,7 @@ fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &Syn
             Importance::First
         };
         let event = timeline.add(step, "batch", &subject, importance).detail(size);
-        event.caption(move |lang, _, _| tr!(lang, ex_event_batch, number = number, count = size));
+        event.caption(move |lang, _, _| tr!(lang, expectations_event_batch, number = number, count = size));
         if rejected_count > 0 {
             let skipped_count = sync.creations - sent_count;
             let event = timeline
@@ -329,7 +335,7 @@ fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &Syn
             event.caption(move |lang, _, _| {
                 tr!(
                     lang,
-                    ex_event_batch_failed,
+                    expectations_event_batch_failed,
                     count = rejected_count,
                     size = size,
                     skipped = skipped_count

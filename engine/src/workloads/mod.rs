@@ -19,15 +19,18 @@ use kubeloupe_formats::text::Lang;
 /// The titles of the picture's three lanes ([`PodView::lanes`]): the API server, the watch and the cache.
 pub fn lane_titles(lang: Lang) -> [&'static str; 3] {
     [
-        tr!(lang, ex_lane_api),
-        tr!(lang, ex_lane_watch),
-        tr!(lang, ex_lane_cache),
+        tr!(lang, expectations_lane_api),
+        tr!(lang, expectations_lane_watch),
+        tr!(lang, expectations_lane_cache),
     ]
 }
 
 /// The labels of [`Sample::add`] and [`Sample::del`].
 pub fn counter_labels(lang: Lang) -> [&'static str; 2] {
-    [tr!(lang, ex_counter_add), tr!(lang, ex_counter_del)]
+    [
+        tr!(lang, expectations_counter_add),
+        tr!(lang, expectations_counter_del),
+    ]
 }
 
 /// The id and label of [`SetView::verdict`].
@@ -39,5 +42,5 @@ pub fn verdict_label(lang: Lang, verdict: Option<Verdict>) -> (&'static str, Str
         Some(Verdict::Expired) => "expired",
         Some(Verdict::Waiting) => "waiting",
     };
-    (id, tr!(lang, ex_verdict, verdict = id))
+    (id, tr!(lang, expectations_verdict, verdict = id))
 }

@@ -54,13 +54,13 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
         }?;
         Some(match index {
             0 => (0, text),
-            _ => (index, tr!(lang, ex_event_without, event = text)),
+            _ => (index, tr!(lang, expectations_event_without, event = text)),
         })
     };
     let mut candidates = [(0, true), (1, true), (0, false), (1, false)].into_iter();
     match candidates.find_map(|(index, key_events_only)| event_caption(index, key_events_only)) {
         Some(found) => found,
-        None if position == 0 => (0, tr!(lang, ex_event_start).into()),
+        None if position == 0 => (0, tr!(lang, expectations_event_start).into()),
         None => (0, status_text(scene, lang)),
     }
 }
@@ -72,7 +72,7 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
     if let Some(other_run) = session.runs().get(1) {
         return tr!(
             lang,
-            ex_outcome_compared,
+            expectations_outcome_compared,
             count = created_count(recording),
             other = created_count(&other_run.recorder)
         );
@@ -90,7 +90,7 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
     );
     tr!(
         lang,
-        ex_outcome,
+        expectations_outcome,
         count = created_count(recording),
         deleted = deleted_count,
         rejected = rejected_count
@@ -110,7 +110,7 @@ pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usi
 /// A sentence that says what the first ReplicaSet in `scene` is waiting for.
 fn status_text(scene: &Scene, lang: Lang) -> String {
     let Some(replica_set) = scene.sets.first() else {
-        return tr!(lang, ex_status_absent).into();
+        return tr!(lang, expectations_status_absent).into();
     };
     let format_time_until = |time: Time| format_duration(lang, time - scene.time);
     let (counts, unobserved_count) = (
@@ -122,7 +122,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
             Some((_, due)) if due > scene.time => {
                 tr!(
                     lang,
-                    ex_status_waiting,
+                    expectations_status_waiting,
                     count = unobserved_count,
                     delay = format_time_until(due)
                 )
@@ -130,18 +130,18 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
             None if scene.requests.latest_group.is_none() && expected.set_at < scene.time => {
                 tr!(
                     lang,
-                    ex_status_stalled,
+                    expectations_status_stalled,
                     count = unobserved_count,
                     delay = format_time_until(expected.holds_until())
                 )
             }
-            _ => tr!(lang, ex_status_expecting, count = unobserved_count),
+            _ => tr!(lang, expectations_status_expecting, count = unobserved_count),
         },
-        (Some(Verdict::Expired), _) => tr!(lang, ex_status_expired).into(),
+        (Some(Verdict::Expired), _) => tr!(lang, expectations_status_expired).into(),
         _ if let Some((time, failure_count)) = replica_set.retry => {
             tr!(
                 lang,
-                ex_status_retry,
+                expectations_status_retry,
                 count = failure_count,
                 delay = format_time_until(time)
             )
@@ -149,7 +149,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
         _ if counts.stored != counts.desired => {
             tr!(
                 lang,
-                ex_status_mismatch,
+                expectations_status_mismatch,
                 count = counts.stored,
                 desired = counts.desired
             )
@@ -157,11 +157,11 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
         _ if counts.stored != counts.cached => {
             tr!(
                 lang,
-                ex_status_stale,
+                expectations_status_stale,
                 count = counts.stored,
                 cached = counts.cached
             )
         }
-        _ => tr!(lang, ex_status_steady).into(),
+        _ => tr!(lang, expectations_status_steady).into(),
     }
 }

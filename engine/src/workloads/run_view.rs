@@ -125,7 +125,7 @@ impl PodState {
 
     /// Returns the label in legends.
     pub fn label(self, lang: Lang) -> String {
-        tr!(lang, ex_state, state = self.id())
+        tr!(lang, expectations_state, state = self.id())
     }
 
     pub(crate) fn from_pod(pod: &Object) -> Self {

@@ -1,10 +1,10 @@
 ## Key events
 
-ex_event_start = The ReplicaSet controller writes Pods to the API server, but counts them in its cache. Watch events update that cache.
-ex_event_end = End of the scenario. Active Pods: { $count }. Desired: { $desired }. Created in total: { $created }.
-ex_event_lag = { $kind } watch events now reach the cache { $time } late.
-ex_event_quota = A quota limits the number of Pods in the namespace to { $count }.
-ex_event_fault = { $fault ->
+expectations_event_start = The ReplicaSet controller writes Pods to the API server, but counts them in its cache. Watch events update that cache.
+expectations_event_end = End of the scenario. Active Pods: { $count }. Desired: { $desired }. Created in total: { $created }.
+expectations_event_lag = { $kind } watch events now reach the cache { $time } late.
+expectations_event_quota = A quota limits the number of Pods in the namespace to { $count }.
+expectations_event_fault = { $fault ->
     [lagEvents] New { $kind } watch events are no longer delayed.
     [loseEvents] A fault is injected: the informer will miss a { $kind } change.
     [relist] The informer lists every { $kind } again to correct its cache.
@@ -13,129 +13,129 @@ ex_event_fault = { $fault ->
     [ignoreExpectations] The controller now ignores its expectations, which a real controller never does.
    *[restartControllers] The controller restarts. It loses its expectations and lists all Pods again.
     }
-ex_event_creates = { $count ->
+expectations_event_creates = { $count ->
     [1] A sync of { $name } counts { $cached } of { $desired } Pods in the cache. It expects 1 creation, and then sends the request.
    *[other] A sync of { $name } counts { $cached } of { $desired } Pods in the cache. It expects { $count } creations, and then sends the requests in batches.
     }
-ex_event_deletes = The cached Pod count of { $name } is { $cached } instead of { $desired }. The sync picks { $count } to delete, and expects each deletion by name.
-ex_event_creates_unchecked = A sync of { $name } counts { $cached } of { $desired } Pods in the cache, and creates { $count } more.
-ex_event_deletes_unchecked = The cached Pod count of { $name } is { $cached } instead of { $desired }, so the sync deletes { $count }.
-ex_event_waits = A sync counts the Pods: { $cached } cached, { $desired } desired. Its expectations are not satisfied, so it creates and deletes nothing.
-ex_event_stale = The sync is requeued, because the cache is behind the controller's own writes.
-ex_event_expired = The previous expectations were over 5 minutes old, so this sync trusts the cache again.
-ex_event_lost = A watch event for { $name } is lost, so the cache misses this change.
-ex_event_lost_add = A watch event is lost, so the cache lacks { $name }. If a MODIFIED event follows, it adds the Pod and counts as its creation.
-ex_event_observed = { $change ->
+expectations_event_deletes = The cached Pod count of { $name } is { $cached } instead of { $desired }. The sync picks { $count } to delete, and expects each deletion by name.
+expectations_event_creates_unchecked = A sync of { $name } counts { $cached } of { $desired } Pods in the cache, and creates { $count } more.
+expectations_event_deletes_unchecked = The cached Pod count of { $name } is { $cached } instead of { $desired }, so the sync deletes { $count }.
+expectations_event_waits = A sync counts the Pods: { $cached } cached, { $desired } desired. Its expectations are not satisfied, so it creates and deletes nothing.
+expectations_event_stale = The sync is requeued, because the cache is behind the controller's own writes.
+expectations_event_expired = The previous expectations were over 5 minutes old, so this sync trusts the cache again.
+expectations_event_lost = A watch event for { $name } is lost, so the cache misses this change.
+expectations_event_lost_add = A watch event is lost, so the cache lacks { $name }. If a MODIFIED event follows, it adds the Pod and counts as its creation.
+expectations_event_observed = { $change ->
     [creation] The watch events arrive, and the controller handles them one by one. Unobserved creations drop to { $count }.
    *[deletion] The watch events arrive, and the controller handles them one by one. Unobserved deletions drop to { $count }.
     }
-ex_event_delivered = A watch event reaches the cache.
-ex_event_fulfilled = The controller observes the last expected change, so the next sync of { $name } can scale again.
-ex_event_scaled = The replica count of ReplicaSet { $name } is set to { $count }.
-ex_event_request = { $verb ->
+expectations_event_delivered = A watch event reaches the cache.
+expectations_event_fulfilled = The controller observes the last expected change, so the next sync of { $name } can scale again.
+expectations_event_scaled = The replica count of ReplicaSet { $name } is set to { $count }.
+expectations_event_request = { $verb ->
     [create] A user creates { $object }.
     [delete] A user deletes { $object }.
    *[update] A user updates { $object }.
     }
-ex_event_pods = { $count ->
+expectations_event_pods = { $count ->
     [1] Pod { $name }
    *[other] { $count } Pods
     }
-ex_event_pod = { $change ->
+expectations_event_pod = { $change ->
     [created] The API server has stored { $pods }.
     [removed] The API server has removed { $pods }.
     [terminating] The API server has marked { $pods } for deletion. Terminating Pods do not count as active.
     [adopted] A ReplicaSet with a matching selector has adopted { $pods }.
    *[released] The ReplicaSet no longer owns { $pods }.
     }
-ex_event_batch = { $count ->
+expectations_event_batch = { $count ->
     [1] Slow start batch { $number } sends 1 create request.
    *[other] Slow start batch { $number } sends { $count } create requests.
     }
-ex_event_batch_failed = In a batch of { $size }, the API server rejects { $count }. The sync skips the remaining { $skipped } and is retried later.
+expectations_event_batch_failed = In a batch of { $size }, the API server rejects { $count }. The sync skips the remaining { $skipped } and is retried later.
 
 ## Status and outcome
 
-ex_event_without = Without expectations: { $event }
-ex_status_absent = The ReplicaSet does not exist at this step.
-ex_status_waiting = { $count ->
+expectations_event_without = Without expectations: { $event }
+expectations_status_absent = The ReplicaSet does not exist at this step.
+expectations_status_waiting = { $count ->
     [one] The controller will not scale until it observes { $count } more Pod change. The next watch event arrives in { $delay }.
    *[other] The controller will not scale until it observes { $count } more Pod changes. The next watch event arrives in { $delay }.
     }
-ex_status_stalled = { $count ->
+expectations_status_stalled = { $count ->
     [one] The controller expects { $count } more Pod change, but no watch event is pending. The expectations expire in { $delay }.
    *[other] The controller expects { $count } more Pod changes, but no watch event is pending. The expectations expire in { $delay }.
     }
-ex_status_expired = The expectations have expired, so the next sync can scale. Expiry itself does not trigger a sync.
-ex_status_mismatch = { $count ->
+expectations_status_expired = The expectations have expired, so the next sync can scale. Expiry itself does not trigger a sync.
+expectations_status_mismatch = { $count ->
     [one] The ReplicaSet has { $count } active Pod instead of { $desired }.
    *[other] The ReplicaSet has { $count } active Pods instead of { $desired }.
     }
-ex_status_retry = { $count ->
+expectations_status_retry = { $count ->
     [one] After { $count } failure, the sync is retried in { $delay }.
    *[other] After { $count } failures, the sync is retried in { $delay }.
     }
-ex_status_stale = { $count ->
+expectations_status_stale = { $count ->
     [one] The API server has { $count } active Pod, but the cache has { $cached }.
    *[other] The API server has { $count } active Pods, but the cache has { $cached }.
     }
-ex_status_steady = The API server and the cache both have the desired number of Pods.
-ex_status_expecting = { $count ->
+expectations_status_steady = The API server and the cache both have the desired number of Pods.
+expectations_status_expecting = { $count ->
     [one] The controller will not scale again until it observes { $count } more Pod change.
    *[other] The controller will not scale again until it observes { $count } more Pod changes.
     }
-ex_outcome = { $count ->
+expectations_outcome = { $count ->
     [one] Outcome: { $count } Pod created, { $deleted } deleted, { $rejected } rejected
    *[other] Outcome: { $count } Pods created, { $deleted } deleted, { $rejected } rejected
     }
-ex_outcome_compared = { $count ->
+expectations_outcome_compared = { $count ->
     [one] Outcome: { $count } Pod created with expectations, { $other } without
    *[other] Outcome: { $count } Pods created with expectations, { $other } without
     }
 
 ## Picture
 
-ex_figure_with = With expectations
-ex_figure_real = Real Kubernetes
-ex_figure_without = Without expectations
-ex_figure_hypothetical = Hypothetical
-ex_figure_set = ReplicaSet { $name }: { $desired } desired, { $stored } in the API server, { $cached } in the cache
-ex_figure_replicas = replicas: { $count }
-ex_figure_scale = Scale { $name } to { $count }
-ex_figure_quota = Quota: { $count }
-ex_figure_active = { $count ->
+expectations_figure_with = With expectations
+expectations_figure_real = Real Kubernetes
+expectations_figure_without = Without expectations
+expectations_figure_hypothetical = Hypothetical
+expectations_figure_set = ReplicaSet { $name }: { $desired } desired, { $stored } in the API server, { $cached } in the cache
+expectations_figure_replicas = replicas: { $count }
+expectations_figure_scale = Scale { $name } to { $count }
+expectations_figure_quota = Quota: { $count }
+expectations_figure_active = { $count ->
     [one] { $count } Pod
    *[other] { $count } Pods
     }
-ex_figure_others = { $look ->
+expectations_figure_others = { $look ->
     [extra] { $count } too many
     [terminating] +{ $count } terminating
    *[unowned] +{ $count } unowned
     }
-ex_figure_pod = Pod { $name }: { $state }
-ex_figure_requests = Requests
-ex_figure_rejected = { $count } rejected
-ex_figure_watch = Watch
-ex_figure_delay = delayed by { $time }
-ex_figure_arrival = { $kind } in { $time }
-ex_figure_drops = { $count ->
+expectations_figure_pod = Pod { $name }: { $state }
+expectations_figure_requests = Requests
+expectations_figure_rejected = { $count } rejected
+expectations_figure_watch = Watch
+expectations_figure_delay = delayed by { $time }
+expectations_figure_arrival = { $kind } in { $time }
+expectations_figure_drops = { $count ->
     [1] drops next event
    *[other] drops next { $count } events
     }
-ex_figure_drops_add = drops next add
-ex_figure_drops_deletion = drops next deletion
-ex_figure_lost = lost
-ex_figure_event = Watch event for { $name }: { $kind }
-ex_figure_controller = ReplicaSet controller
-ex_figure_cache = Cache
-ex_figure_expectations = Expectations
-ex_figure_creations = creations
-ex_figure_deletions = deletions
-ex_figure_expiry = until expiry
-ex_figure_sync = Last sync
-ex_figure_no_sync = None yet
-ex_figure_retry = retry in { $time }
-ex_figure_check = { $verdict ->
+expectations_figure_drops_add = drops next add
+expectations_figure_drops_deletion = drops next deletion
+expectations_figure_lost = lost
+expectations_figure_event = Watch event for { $name }: { $kind }
+expectations_figure_controller = ReplicaSet controller
+expectations_figure_cache = Cache
+expectations_figure_expectations = Expectations
+expectations_figure_creations = creations
+expectations_figure_deletions = deletions
+expectations_figure_expiry = until expiry
+expectations_figure_sync = Last sync
+expectations_figure_no_sync = None yet
+expectations_figure_retry = retry in { $time }
+expectations_figure_check = { $verdict ->
     [fulfilled] Expectations satisfied
     [expired] Expectations expired
     [waiting] Expectations not satisfied
@@ -143,28 +143,28 @@ ex_figure_check = { $verdict ->
     [stale] Stale cache
    *[unset] No expectations
     }
-ex_figure_counted = { $cached } cached, { $desired } desired
-ex_figure_decision = { $decision ->
+expectations_figure_counted = { $cached } cached, { $desired } desired
+expectations_figure_decision = { $decision ->
     [create] Create { $count }
     [delete] Delete { $count }
     [wait] Wait
     [requeue] Requeue
    *[nothing] Nothing to do
     }
-ex_figure_batches = Slow start
-ex_figure_created = { $created } of { $count } created
-ex_figure_deleted = { $count ->
+expectations_figure_batches = Slow start
+expectations_figure_created = { $created } of { $count } created
+expectations_figure_deleted = { $count ->
     [one] { $count } delete request sent
    *[other] { $count } delete requests sent
     }
-ex_figure_totals = { $created } created, { $rejected } rejected, { $unsent } not sent
+expectations_figure_totals = { $created } created, { $rejected } rejected, { $unsent } not sent
 
 ## Labels
 
-ex_lane_api = API server
-ex_lane_watch = Watch events
-ex_lane_cache = Informer cache
-ex_state = { $state ->
+expectations_lane_api = API server
+expectations_lane_watch = Watch events
+expectations_lane_cache = Informer cache
+expectations_state = { $state ->
     [pending] Not ready
     [ready] Ready
     [terminating] Terminating
@@ -176,9 +176,9 @@ ex_state = { $state ->
     [removed] DELETED event
    *[absent] Not present
     }
-ex_counter_add = unobserved creations
-ex_counter_del = unobserved deletions
-ex_verdict = { $verdict ->
+expectations_counter_add = unobserved creations
+expectations_counter_del = unobserved deletions
+expectations_verdict = { $verdict ->
     [fulfilled] Satisfied
     [expired] Expired
     [waiting] Not satisfied

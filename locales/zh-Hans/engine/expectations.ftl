@@ -1,10 +1,10 @@
 ## Key events
 
-ex_event_start = ReplicaSet 控制器向 API 服务器写入 Pod，却在自己的缓存中计数。缓存由监视事件更新。
-ex_event_end = 场景结束。活跃 Pod 有 { $count } 个，期望 { $desired } 个，共创建过 { $created } 个。
-ex_event_lag = { $kind } 的监视事件现在延迟 { $time }到达缓存。
-ex_event_quota = 配额将该命名空间的 Pod 数限制为 { $count }。
-ex_event_fault = { $fault ->
+expectations_event_start = ReplicaSet 控制器向 API 服务器写入 Pod，却在自己的缓存中计数。缓存由监视事件更新。
+expectations_event_end = 场景结束。活跃 Pod 有 { $count } 个，期望 { $desired } 个，共创建过 { $created } 个。
+expectations_event_lag = { $kind } 的监视事件现在延迟 { $time }到达缓存。
+expectations_event_quota = 配额将该命名空间的 Pod 数限制为 { $count }。
+expectations_event_fault = { $fault ->
     [lagEvents] 新的 { $kind } 监视事件不再延迟。
     [loseEvents] 注入故障：Informer 将错过 { $kind } 的变更。
     [relist] Informer 重新列举所有 { $kind }，以修正缓存。
@@ -13,99 +13,99 @@ ex_event_fault = { $fault ->
     [ignoreExpectations] 控制器开始忽略预期。真实的控制器不会这样做。
    *[restartControllers] 控制器重启，丢失预期，并重新列举所有 Pod。
     }
-ex_event_creates = { $count ->
+expectations_event_creates = { $count ->
     [1] 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个。控制器先记下预期 1 次创建，再发送请求。
    *[other] 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个。控制器先记下预期 { $count } 次创建，再分批发送请求。
     }
-ex_event_deletes = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个。同步选出 { $count } 个删除，并按名称记下预期。
-ex_event_creates_unchecked = 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个，于是再创建 { $count } 个。
-ex_event_deletes_unchecked = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个，于是同步删除 { $count } 个。
-ex_event_waits = 同步时缓存中有 { $cached } 个 Pod，期望 { $desired } 个。预期尚未满足，因此不创建也不删除 Pod。
-ex_event_stale = 缓存落后于控制器自身的写入，同步重新入队。
-ex_event_expired = 之前的预期已超过 5 分钟，因此本次同步重新信任缓存。
-ex_event_lost = { $name } 的一个监视事件丢失，缓存错过了这次变更。
-ex_event_lost_add = 一个监视事件丢失，缓存中缺少 { $name }。如果随后有 MODIFIED 事件，它会把该 Pod 加入缓存，并算作观察到其创建。
-ex_event_observed = { $change ->
+expectations_event_deletes = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个。同步选出 { $count } 个删除，并按名称记下预期。
+expectations_event_creates_unchecked = 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个，于是再创建 { $count } 个。
+expectations_event_deletes_unchecked = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个，于是同步删除 { $count } 个。
+expectations_event_waits = 同步时缓存中有 { $cached } 个 Pod，期望 { $desired } 个。预期尚未满足，因此不创建也不删除 Pod。
+expectations_event_stale = 缓存落后于控制器自身的写入，同步重新入队。
+expectations_event_expired = 之前的预期已超过 5 分钟，因此本次同步重新信任缓存。
+expectations_event_lost = { $name } 的一个监视事件丢失，缓存错过了这次变更。
+expectations_event_lost_add = 一个监视事件丢失，缓存中缺少 { $name }。如果随后有 MODIFIED 事件，它会把该 Pod 加入缓存，并算作观察到其创建。
+expectations_event_observed = { $change ->
     [creation] 监视事件到达，控制器逐个处理。未观察到的创建数降为 { $count }。
    *[deletion] 监视事件到达，控制器逐个处理。未观察到的删除数降为 { $count }。
     }
-ex_event_delivered = 一个监视事件到达缓存。
-ex_event_fulfilled = 控制器观察到最后一个预期的变更，{ $name } 的下一次同步可以再次扩缩容。
-ex_event_scaled = ReplicaSet { $name } 的副本数被设为 { $count }。
-ex_event_request = { $verb ->
+expectations_event_delivered = 一个监视事件到达缓存。
+expectations_event_fulfilled = 控制器观察到最后一个预期的变更，{ $name } 的下一次同步可以再次扩缩容。
+expectations_event_scaled = ReplicaSet { $name } 的副本数被设为 { $count }。
+expectations_event_request = { $verb ->
     [create] 用户创建 { $object }。
     [delete] 用户删除 { $object }。
    *[update] 用户更新 { $object }。
     }
-ex_event_pods = { $count ->
+expectations_event_pods = { $count ->
     [1] Pod { $name }
    *[other] { $count } 个 Pod
     }
-ex_event_pod = { $change ->
+expectations_event_pod = { $change ->
     [created] API 服务器已存储 { $pods }。
     [removed] API 服务器已移除 { $pods }。
     [terminating] API 服务器已将 { $pods } 标记为待删除。终止中的 Pod 不算活跃 Pod。
     [adopted] 选择算符匹配的 ReplicaSet 收养了 { $pods }。
    *[released] ReplicaSet 不再拥有 { $pods }。
     }
-ex_event_batch = { $count ->
+expectations_event_batch = { $count ->
     [1] 慢启动的第 { $number } 批发送 1 个创建请求。
    *[other] 慢启动的第 { $number } 批发送 { $count } 个创建请求。
     }
-ex_event_batch_failed = 本批 { $size } 个请求中有 { $count } 个被 API 服务器拒绝。同步跳过其余 { $skipped } 个，稍后重试。
+expectations_event_batch_failed = 本批 { $size } 个请求中有 { $count } 个被 API 服务器拒绝。同步跳过其余 { $skipped } 个，稍后重试。
 
 ## Status and outcome
 
-ex_event_without = 停用预期时：{ $event }
-ex_status_absent = 在这一步，该 ReplicaSet 不存在。
-ex_status_waiting = 控制器还需观察到 { $count } 次 Pod 变更才会扩缩容。下一个监视事件将在 { $delay }后到达。
-ex_status_stalled = 控制器还在等待 { $count } 次 Pod 变更，但没有待送达的监视事件。预期将在 { $delay }后过期。
-ex_status_expired = 预期已过期，下一次同步可以扩缩容。过期本身不会触发同步。
-ex_status_mismatch = ReplicaSet 有 { $count } 个活跃 Pod，期望值为 { $desired }。
-ex_status_retry = 同步已失败 { $count } 次，将在 { $delay }后重试。
-ex_status_stale = API 服务器中有 { $count } 个活跃 Pod，而缓存中有 { $cached } 个。
-ex_status_steady = API 服务器和缓存中的 Pod 数都与期望值一致。
-ex_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
-ex_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
-ex_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $other } 个
+expectations_event_without = 停用预期时：{ $event }
+expectations_status_absent = 在这一步，该 ReplicaSet 不存在。
+expectations_status_waiting = 控制器还需观察到 { $count } 次 Pod 变更才会扩缩容。下一个监视事件将在 { $delay }后到达。
+expectations_status_stalled = 控制器还在等待 { $count } 次 Pod 变更，但没有待送达的监视事件。预期将在 { $delay }后过期。
+expectations_status_expired = 预期已过期，下一次同步可以扩缩容。过期本身不会触发同步。
+expectations_status_mismatch = ReplicaSet 有 { $count } 个活跃 Pod，期望值为 { $desired }。
+expectations_status_retry = 同步已失败 { $count } 次，将在 { $delay }后重试。
+expectations_status_stale = API 服务器中有 { $count } 个活跃 Pod，而缓存中有 { $cached } 个。
+expectations_status_steady = API 服务器和缓存中的 Pod 数都与期望值一致。
+expectations_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
+expectations_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
+expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $other } 个
 
 ## Picture
 
-ex_figure_with = 启用预期
-ex_figure_real = 真实的 Kubernetes
-ex_figure_without = 停用预期
-ex_figure_hypothetical = 假设
-ex_figure_set = ReplicaSet { $name }：期望 { $desired } 个，API 服务器中 { $stored } 个，缓存中 { $cached } 个
-ex_figure_replicas = 副本数：{ $count }
-ex_figure_scale = 将 { $name } 扩缩到 { $count }
-ex_figure_quota = 配额：{ $count }
-ex_figure_active = { $count } 个 Pod
-ex_figure_others = { $look ->
+expectations_figure_with = 启用预期
+expectations_figure_real = 真实的 Kubernetes
+expectations_figure_without = 停用预期
+expectations_figure_hypothetical = 假设
+expectations_figure_set = ReplicaSet { $name }：期望 { $desired } 个，API 服务器中 { $stored } 个，缓存中 { $cached } 个
+expectations_figure_replicas = 副本数：{ $count }
+expectations_figure_scale = 将 { $name } 扩缩到 { $count }
+expectations_figure_quota = 配额：{ $count }
+expectations_figure_active = { $count } 个 Pod
+expectations_figure_others = { $look ->
     [extra] 多出 { $count } 个
     [terminating] 另有 { $count } 个终止中
    *[unowned] 另有 { $count } 个无属主
     }
-ex_figure_pod = Pod { $name }：{ $state }
-ex_figure_requests = 请求
-ex_figure_rejected = { $count } 个被拒绝
-ex_figure_watch = 监视
-ex_figure_delay = 延迟 { $time }
-ex_figure_arrival = { $kind } 还有 { $time }
-ex_figure_drops = 将丢弃 { $count } 个事件
-ex_figure_drops_add = 将丢弃下一次添加
-ex_figure_drops_deletion = 将丢弃下一次删除
-ex_figure_lost = 丢失
-ex_figure_event = { $name } 的监视事件：{ $kind }
-ex_figure_controller = ReplicaSet 控制器
-ex_figure_cache = 缓存
-ex_figure_expectations = 预期
-ex_figure_creations = 次创建
-ex_figure_deletions = 次删除
-ex_figure_expiry = 后过期
-ex_figure_sync = 最近一次同步
-ex_figure_no_sync = 暂无
-ex_figure_retry = { $time }后重试
-ex_figure_check = { $verdict ->
+expectations_figure_pod = Pod { $name }：{ $state }
+expectations_figure_requests = 请求
+expectations_figure_rejected = { $count } 个被拒绝
+expectations_figure_watch = 监视
+expectations_figure_delay = 延迟 { $time }
+expectations_figure_arrival = { $kind } 还有 { $time }
+expectations_figure_drops = 将丢弃 { $count } 个事件
+expectations_figure_drops_add = 将丢弃下一次添加
+expectations_figure_drops_deletion = 将丢弃下一次删除
+expectations_figure_lost = 丢失
+expectations_figure_event = { $name } 的监视事件：{ $kind }
+expectations_figure_controller = ReplicaSet 控制器
+expectations_figure_cache = 缓存
+expectations_figure_expectations = 预期
+expectations_figure_creations = 次创建
+expectations_figure_deletions = 次删除
+expectations_figure_expiry = 后过期
+expectations_figure_sync = 最近一次同步
+expectations_figure_no_sync = 暂无
+expectations_figure_retry = { $time }后重试
+expectations_figure_check = { $verdict ->
     [fulfilled] 预期已满足
     [expired] 预期已过期
     [waiting] 预期未满足
@@ -113,25 +113,25 @@ ex_figure_check = { $verdict ->
     [stale] 缓存已过时
    *[unset] 没有预期
     }
-ex_figure_counted = 缓存中 { $cached } 个，期望 { $desired } 个
-ex_figure_decision = { $decision ->
+expectations_figure_counted = 缓存中 { $cached } 个，期望 { $desired } 个
+expectations_figure_decision = { $decision ->
     [create] 创建 { $count } 个
     [delete] 删除 { $count } 个
     [wait] 等待
     [requeue] 重新入队
    *[nothing] 无需操作
     }
-ex_figure_batches = 慢启动
-ex_figure_created = 已创建 { $created } 个，共 { $count } 个
-ex_figure_deleted = 已发送 { $count } 个删除请求
-ex_figure_totals = 已创建 { $created }，被拒绝 { $rejected }，未发送 { $unsent }
+expectations_figure_batches = 慢启动
+expectations_figure_created = 已创建 { $created } 个，共 { $count } 个
+expectations_figure_deleted = 已发送 { $count } 个删除请求
+expectations_figure_totals = 已创建 { $created }，被拒绝 { $rejected }，未发送 { $unsent }
 
 ## Labels
 
-ex_lane_api = API 服务器
-ex_lane_watch = 监视事件
-ex_lane_cache = Informer 缓存
-ex_state = { $state ->
+expectations_lane_api = API 服务器
+expectations_lane_watch = 监视事件
+expectations_lane_cache = Informer 缓存
+expectations_state = { $state ->
     [pending] 未就绪
     [ready] 就绪
     [terminating] 终止中
@@ -143,9 +143,9 @@ ex_state = { $state ->
     [removed] DELETED 事件
    *[absent] 不存在
     }
-ex_counter_add = 未观察到的创建
-ex_counter_del = 未观察到的删除
-ex_verdict = { $verdict ->
+expectations_counter_add = 未观察到的创建
+expectations_counter_del = 未观察到的删除
+expectations_verdict = { $verdict ->
     [fulfilled] 已满足
     [expired] 已过期
     [waiting] 未满足

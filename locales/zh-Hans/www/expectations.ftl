@@ -1,12 +1,12 @@
 ## Toolbar and captions
 
-ex_settings = 设置
-ex_charts = 图表
-ex_charts_label = 预期和 Pod 数随模拟时间的变化。空闲时段已压缩。
-ex_reset_help = 放弃手动操作并重新开始场景
-ex_reset = 重置
-ex_picture = ReplicaSet 控制器与 API 服务器
-ex_preset_title = { $slug ->
+expectations_settings = 设置
+expectations_charts = 图表
+expectations_charts_label = 预期和 Pod 数随模拟时间的变化。空闲时段已压缩。
+expectations_reset_help = 放弃手动操作并重新开始场景
+expectations_reset = 重置
+expectations_picture = ReplicaSet 控制器与 API 服务器
+expectations_preset_title = { $slug ->
     [behind] 缓存过时
     [lost-add] 新增事件丢失
     [expiry] 预期过期
@@ -19,7 +19,7 @@ ex_preset_title = { $slug ->
     [restart] 控制器重启
    *[burst] 一次扩容 600 个 Pod
     }
-ex_preset_summary = { $slug ->
+expectations_preset_summary = { $slug ->
     [behind] 控制器创建了 3 个 Pod，但缓存 5 秒后才看到它们。预期（Expectations）记录尚未观察到的 Pod 数，因此下一次同步不会重复创建。
     [lost-add] 一个新 Pod 的监视事件丢失。该 Pod 之后的任何更新都能修复缓存，但这里没有后续更新。预期在 5 分钟后过期，下一次同步会多创建一个 Pod。重新列举后缓存恢复正确。
     [expiry] 监视事件延迟 6 分钟，而预期 5 分钟后过期，之后的同步会重复创建 Pod。过期本身不会触发同步。
@@ -32,84 +32,84 @@ ex_preset_summary = { $slug ->
     [restart] 预期保存在内存中，重启后即被清除。控制器会先重新列举所有 Pod，因此不会多创建 Pod。
    *[burst] 一次同步最多创建 500 个 Pod，每批依次为 1、2、4、8 个，以此类推。
     }
-ex_cluster_summary = 单独模拟此 ReplicaSet 及其 Pod，不包含 Deployment。可以先延迟监视事件，再扩容。
-ex_step_limit = 模拟已达到 { $count } 步的上限并停止。
-ex_sets_in = { $name } 中的 ReplicaSet
-ex_more = 另有 { $count } 项
-ex_presets = 示例
-ex_failed = 模拟因内部错误而停止。请选择一个示例重新开始。
-ex_no_replica_set = 当前集群中没有带选择算符和 Pod 模板的 ReplicaSet { $name }。请打开包含其 spec 的转储文件。
-ex_too_many_actions = 一次模拟最多包含 { $count } 个手动操作。请点击“重置”重新开始。
+expectations_cluster_summary = 单独模拟此 ReplicaSet 及其 Pod，不包含 Deployment。可以先延迟监视事件，再扩容。
+expectations_step_limit = 模拟已达到 { $count } 步的上限并停止。
+expectations_sets_in = { $name } 中的 ReplicaSet
+expectations_more = 另有 { $count } 项
+expectations_presets = 示例
+expectations_failed = 模拟因内部错误而停止。请选择一个示例重新开始。
+expectations_no_replica_set = 当前集群中没有带选择算符和 Pod 模板的 ReplicaSet { $name }。请打开包含其 spec 的转储文件。
+expectations_too_many_actions = 一次模拟最多包含 { $count } 个手动操作。请点击“重置”重新开始。
 
 ## Menus in the picture
 
-ex_quota = Pod 配额
-ex_no_quota = 无配额
-ex_quota_of = 最多 { $count } 个 Pod
-ex_create_pod = 创建匹配的 Pod
-ex_create_pod_help = 它匹配选择算符，且没有属主
-ex_copy = 添加第二个 ReplicaSet
-ex_copy_help = 它的选择算符相同
-ex_api_server = API 服务器
-ex_annotate = 触发同步
-ex_wait = 等待 5 分钟
-ex_wait_help = 推进时钟，直到当前预期过期
-ex_restart = 重启控制器
-ex_restart_help = 清除缓存、工作队列和预期，并取消监视延迟
-ex_controller = ReplicaSet 控制器
-ex_scale = 将 { $name } 的副本数调整为 { $count }
-ex_delete_all = 删除所有 Pod
-ex_delete_all_help = 以 0 秒宽限期删除它的活跃 Pod
-ex_delete = 删除 Pod
-ex_recreate = 重建 Pod
-ex_recreate_help = 删除该 Pod，再创建一个同名且没有属主的 Pod
-ex_unlabel = 移除标签
-ex_lose_next = 丢弃下一个事件
-ex_lose_named = 丢弃下一个事件：{ $name } 的 { $kind }
-ex_lose_next_help = 最先到达的 Pod 事件将丢失，即使它已在途中
-ex_lose_add = 丢弃下一个 ADDED 事件
-ex_lose_deletion = 丢弃下一次删除的事件
-ex_lose_deletion_help = deletionTimestamp 更新和 DELETED 事件都将丢失
-ex_relist = 重新列举 Pod
-ex_relist_help = 丢弃途中的事件，并重新列举所有 Pod
-ex_watch = 监视事件
-ex_delay = 此后发出的 { $kind } 事件的延迟
-ex_no_delay = 无延迟
+expectations_quota = Pod 配额
+expectations_no_quota = 无配额
+expectations_quota_of = 最多 { $count } 个 Pod
+expectations_create_pod = 创建匹配的 Pod
+expectations_create_pod_help = 它匹配选择算符，且没有属主
+expectations_copy = 添加第二个 ReplicaSet
+expectations_copy_help = 它的选择算符相同
+expectations_api_server = API 服务器
+expectations_annotate = 触发同步
+expectations_wait = 等待 5 分钟
+expectations_wait_help = 推进时钟，直到当前预期过期
+expectations_restart = 重启控制器
+expectations_restart_help = 清除缓存、工作队列和预期，并取消监视延迟
+expectations_controller = ReplicaSet 控制器
+expectations_scale = 将 { $name } 的副本数调整为 { $count }
+expectations_delete_all = 删除所有 Pod
+expectations_delete_all_help = 以 0 秒宽限期删除它的活跃 Pod
+expectations_delete = 删除 Pod
+expectations_recreate = 重建 Pod
+expectations_recreate_help = 删除该 Pod，再创建一个同名且没有属主的 Pod
+expectations_unlabel = 移除标签
+expectations_lose_next = 丢弃下一个事件
+expectations_lose_named = 丢弃下一个事件：{ $name } 的 { $kind }
+expectations_lose_next_help = 最先到达的 Pod 事件将丢失，即使它已在途中
+expectations_lose_add = 丢弃下一个 ADDED 事件
+expectations_lose_deletion = 丢弃下一次删除的事件
+expectations_lose_deletion_help = deletionTimestamp 更新和 DELETED 事件都将丢失
+expectations_relist = 重新列举 Pod
+expectations_relist_help = 丢弃途中的事件，并重新列举所有 Pod
+expectations_watch = 监视事件
+expectations_delay = 此后发出的 { $kind } 事件的延迟
+expectations_no_delay = 无延迟
 
 ## Settings
 
-ex_compare = 与停用预期对比
-ex_compare_help = 同时用忽略预期的控制器运行此场景
-ex_all_steps = 所有步骤
-ex_all_steps_help = 前进和后退时在每一步停下，而不只是关键步骤
-ex_by_request = 按 API 请求步进
-ex_by_request_help = 每一步执行一个 API 请求，而不是整次同步
-ex_consistency = 缓存过时检查（1.36+）
-ex_consistency_help = 从 1.36 起，缓存落后于控制器自身的写入时，同步会重新入队。示例中关闭了此检查，以便单独观察预期的作用。
-ex_choose_set = 选择 ReplicaSet
-ex_cancel = 取消：{ $action }
-ex_upcoming = 即将执行的操作
-ex_lag = 将 { $kind } 的监视延迟设为 { $delay }
-ex_set_quota = 将 Pod 配额设为 { $count }
-ex_remove_quota = 取消 Pod 配额
+expectations_compare = 与停用预期对比
+expectations_compare_help = 同时用忽略预期的控制器运行此场景
+expectations_all_steps = 所有步骤
+expectations_all_steps_help = 前进和后退时在每一步停下，而不只是关键步骤
+expectations_by_request = 按 API 请求步进
+expectations_by_request_help = 每一步执行一个 API 请求，而不是整次同步
+expectations_consistency = 缓存过时检查（1.36+）
+expectations_consistency_help = 从 1.36 起，缓存落后于控制器自身的写入时，同步会重新入队。示例中关闭了此检查，以便单独观察预期的作用。
+expectations_choose_set = 选择 ReplicaSet
+expectations_cancel = 取消：{ $action }
+expectations_upcoming = 即将执行的操作
+expectations_lag = 将 { $kind } 的监视延迟设为 { $delay }
+expectations_set_quota = 将 Pod 配额设为 { $count }
+expectations_remove_quota = 取消 Pod 配额
 
 ## Charts and sync log
 
-ex_desired = 期望副本
-ex_stored = API 服务器中
-ex_cached = 缓存中
-ex_chart_without = 停用预期
-ex_counters = 预期
-ex_chart_pods = Pod
-ex_sync_time = 时间
-ex_sync_pods = 缓存 / 期望
-ex_sync_result = 结果
-ex_syncs = 同步记录
-ex_earlier = 更早的 { $count } 条记录
-ex_sync_created = 已创建 { $done } 个 Pod，共需 { $count } 个。
-ex_sync_deleted = 已删除 { $done } 个 Pod，共需 { $count } 个。
-ex_sync_claimed = 收养或释放了 { $count } 个 Pod。
-ex_sync_status = 已更新状态。
-ex_sync_failed = 失败，已重新入队。
-ex_sync_stale = 缓存过时，已重新入队。
-ex_sync_nothing = 没有变更。
+expectations_desired = 期望副本
+expectations_stored = API 服务器中
+expectations_cached = 缓存中
+expectations_chart_without = 停用预期
+expectations_counters = 预期
+expectations_chart_pods = Pod
+expectations_sync_time = 时间
+expectations_sync_pods = 缓存 / 期望
+expectations_sync_result = 结果
+expectations_syncs = 同步记录
+expectations_earlier = 更早的 { $count } 条记录
+expectations_sync_created = 已创建 { $done } 个 Pod，共需 { $count } 个。
+expectations_sync_deleted = 已删除 { $done } 个 Pod，共需 { $count } 个。
+expectations_sync_claimed = 收养或释放了 { $count } 个 Pod。
+expectations_sync_status = 已更新状态。
+expectations_sync_failed = 失败，已重新入队。
+expectations_sync_stale = 缓存过时，已重新入队。
+expectations_sync_nothing = 没有变更。

@@ -9,12 +9,12 @@ const BUTTON_SIZE: f64 = 28.0;
 
 pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
-    let (area, title) = (layout.api_server, tr!(lang, ex_lane_api));
+    let (area, title) = (layout.api_server, tr!(lang, expectations_lane_api));
     let y = area.y + layout.header_height / 2.0 + 1.0;
     canvas.add_card("api-server", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
     canvas.draw_title("api-server", title, area.x + layout.padding, y);
     if let Some(quota) = scene.quota {
-        let text = tr!(lang, ex_figure_quota, count = quota);
+        let text = tr!(lang, expectations_figure_quota, count = quota);
         let x = if layout.is_wide {
             right(layout.replica_set)
         } else {
@@ -52,7 +52,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     canvas.group("inlet", x, top + 26.0);
     if requests.latest_group.is_none() {
         let group = canvas.group("request-label", x, middle(layout.watch) + 3.0);
-        let (text, size) = (tr!(lang, ex_figure_requests), layout.small_font_size);
+        let (text, size) = (tr!(lang, expectations_figure_requests), layout.small_font_size);
         draw_pill(group, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
     }
     let Some((sent_count, group_size)) = requests.latest_group else {
@@ -94,7 +94,11 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
         (Ink::OnAccent, Ink::Accent),
     );
     if requests.rejected_count() > 0 {
-        let text = tr!(lang, ex_figure_rejected, count = requests.rejected_count());
+        let text = tr!(
+            lang,
+            expectations_figure_rejected,
+            count = requests.rejected_count()
+        );
         let group = canvas.group(
             &format!("rejected:{}", requests.sync_start),
             x,
@@ -118,7 +122,7 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView
         layout.replica_set.y + index as f64 * (height + 4.0),
         replica_set.counts,
     );
-    let replicas = tr!(lang, ex_figure_replicas, count = counts.desired);
+    let replicas = tr!(lang, expectations_figure_replicas, count = counts.desired);
     let scale_control_width = 2.0 * BUTTON_SIZE + 48.0;
     let name_width = match (layout.is_wide, interactive) {
         (false, _) => width - 14.0,
@@ -130,7 +134,7 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView
     let group = canvas.add_control(&name, Some(&name), x, y);
     let label = tr!(
         lang,
-        ex_figure_set,
+        expectations_figure_set,
         name = replica_set.name,
         desired = counts.desired,
         stored = counts.stored,
@@ -197,7 +201,7 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView
             "",
             tr!(
                 lang,
-                ex_figure_scale,
+                expectations_figure_scale,
                 name = replica_set.name,
                 count = new_replicas.max(0)
             ),

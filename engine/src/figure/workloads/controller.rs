@@ -17,7 +17,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     let y = area.y + layout.header_height / 2.0 + 1.0;
     canvas.draw_title(
         "controller",
-        tr!(lang, ex_figure_controller),
+        tr!(lang, expectations_figure_controller),
         area.x + layout.padding,
         y,
     );
@@ -27,9 +27,9 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
         cache.height / 2.0 - 0.6 * size
     };
     let title = if layout.is_wide {
-        tr!(lang, ex_lane_cache)
+        tr!(lang, expectations_lane_cache)
     } else {
-        tr!(lang, ex_figure_cache)
+        tr!(lang, expectations_figure_cache)
     };
     let title = centred_line(title, layout.padding, y, size, Ink::Text);
     canvas
@@ -123,7 +123,7 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
     let badge_width = pill_width(&verdict, small_font_size);
     let title = title_with_replica_set(
         canvas,
-        tr!(lang, ex_figure_expectations),
+        tr!(lang, expectations_figure_expectations),
         area.width - badge_width - 20.0,
     );
     let group = canvas.add_card(
@@ -145,9 +145,12 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
     let size = (0.27 * area.height).clamp(16.0, 32.0).round();
     let label_y = size / 2.0 + 0.5 * small_font_size + 1.0;
     let values = counters.expected.map(|expected| [expected.add, expected.del]);
-    for (index, label) in [tr!(lang, ex_figure_creations), tr!(lang, ex_figure_deletions)]
-        .into_iter()
-        .enumerate()
+    for (index, label) in [
+        tr!(lang, expectations_figure_creations),
+        tr!(lang, expectations_figure_deletions),
+    ]
+    .into_iter()
+    .enumerate()
     {
         let (value, position) = (
             values.map(|values| values[index]),
@@ -175,7 +178,7 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
         let (remaining, position) = (expected.holds_until() - scene.time, counter_position(canvas, 2));
         let (text, label, radius) = (
             format_countdown(lang, remaining),
-            tr!(lang, ex_figure_expiry),
+            tr!(lang, expectations_figure_expiry),
             size / 2.0 - 2.0,
         );
         let group = canvas
@@ -207,14 +210,14 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         .sync
         .is_some_and(|sync| scene.time - sync.time < SYNC_HIGHLIGHT_TIME)
         || scene.requests.latest_group.is_some();
-    let title = title_with_replica_set(canvas, tr!(lang, ex_figure_sync), 0.58 * area.width);
+    let title = title_with_replica_set(canvas, tr!(lang, expectations_figure_sync), 0.58 * area.width);
     let group = canvas.add_card("sync", area, Ink::Panel, None);
     let (pitch, y) = sync_row(area, 0);
     group.text(centred_line(&title, indent, y - area.y, size, Ink::Text).bold());
     if let Some(due) = scene.counters.retry_at {
         let text = tr!(
             lang,
-            ex_figure_retry,
+            expectations_figure_retry,
             time = format_countdown(lang, due - scene.time)
         );
         let group = canvas.group("retry", right(area) - indent, y).describe("", &text);
@@ -223,7 +226,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     let Some(sync) = scene.sync else {
         let group = canvas.group("check", area.x + indent, sync_row(area, 1).1);
         return group.text(centred_line(
-            tr!(lang, ex_figure_no_sync),
+            tr!(lang, expectations_figure_no_sync),
             0.0,
             0.0,
             size,
@@ -240,9 +243,14 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         Decision::Requeue => "stale",
         _ => verdict_label(lang, sync.verdict).0,
     };
-    let count_text = sync
-        .pod_counts
-        .map(|(cached, desired)| tr!(lang, ex_figure_counted, cached = cached, desired = desired));
+    let count_text = sync.pod_counts.map(|(cached, desired)| {
+        tr!(
+            lang,
+            expectations_figure_counted,
+            cached = cached,
+            desired = desired
+        )
+    });
     let (decision_id, count) = match sync.decision {
         Decision::Create(count) => ("create", count),
         Decision::Delete(count) => ("delete", count),
@@ -255,7 +263,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             "check",
             mark,
             ink,
-            Some(tr!(lang, ex_figure_check, verdict = check_result)),
+            Some(tr!(lang, expectations_figure_check, verdict = check_result)),
         ),
         ("count", "•", Ink::Kind, count_text),
         (
@@ -264,7 +272,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             if is_current { Ink::Accent } else { Ink::Kind },
             Some(tr!(
                 lang,
-                ex_figure_decision,
+                expectations_figure_decision,
                 decision = decision_id,
                 count = count
             )),
@@ -308,7 +316,7 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         sync_row(area, 4),
     );
     if requests.deletion_count > 0 {
-        let text = tr!(lang, ex_figure_deleted, count = requests.deletion_count);
+        let text = tr!(lang, expectations_figure_deleted, count = requests.deletion_count);
         let group = canvas.group("totals", left, y).describe("", &text);
         group.text(centred_line(&text, 0.0, 0.0, size, Ink::Kind));
     }
@@ -316,7 +324,7 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         return;
     }
     let (title, height) = (
-        tr!(lang, ex_figure_batches),
+        tr!(lang, expectations_figure_batches),
         (pitch - 3.0).clamp(size + 3.0, 26.0),
     );
     let digits_width = |count: usize| 0.6 * size * count.to_string().len() as f64;
@@ -363,13 +371,13 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
     let totals = match rejected {
         0 => tr!(
             lang,
-            ex_figure_created,
+            expectations_figure_created,
             created = sent,
             count = requests.planned_creations
         ),
         _ => tr!(
             lang,
-            ex_figure_totals,
+            expectations_figure_totals,
             created = sent - rejected,
             rejected = rejected,
             unsent = requests.planned_creations.saturating_sub(sent)

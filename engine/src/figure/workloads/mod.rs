@@ -118,8 +118,14 @@ impl ExpectationsPicture {
 fn draw_run_title(canvas: &mut Canvas<'_>, y: f64) {
     let (area, lang) = (canvas.layout.api_server, canvas.lang);
     let (title, note) = match canvas.run {
-        0 => (tr!(lang, ex_figure_with), tr!(lang, ex_figure_real)),
-        _ => (tr!(lang, ex_figure_without), tr!(lang, ex_figure_hypothetical)),
+        0 => (
+            tr!(lang, expectations_figure_with),
+            tr!(lang, expectations_figure_real),
+        ),
+        _ => (
+            tr!(lang, expectations_figure_without),
+            tr!(lang, expectations_figure_hypothetical),
+        ),
     };
     let group = canvas.group("run", area.x, y).describe("", title);
     group.text(centred_line(title, 2.0, 0.0, 16.0, Ink::Text).bold());

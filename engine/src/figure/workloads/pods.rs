@@ -144,7 +144,7 @@ fn draw_column(
                 subject,
                 tr!(
                     lang,
-                    ex_figure_pod,
+                    expectations_figure_pod,
                     name = pod.name,
                     state = pod_style.label(lang)
                 ),
@@ -161,7 +161,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let (layout, lang) = (canvas.layout, canvas.lang);
     let count = |style: PodStyle| pod_styles.iter().filter(|pod_style| **pod_style == style).count();
     let active_count = count(PodStyle::Ready) + count(PodStyle::Pending) + count(PodStyle::Surplus);
-    let text = tr!(lang, ex_figure_active, count = active_count);
+    let text = tr!(lang, expectations_figure_active, count = active_count);
     let name = format!("{}-count", ROW_KEYS[row]);
     if row == 1 {
         let (cache, size) = (layout.cache, layout.font_size);
@@ -169,7 +169,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
             true => centred_line(&text, right(cache) - 12.0, bottom(cache) - size, size, Ink::Text).right(),
             false => centred_line(&text, cache.x + 8.0, middle(cache) + 0.7 * size, size, Ink::Text),
         };
-        let label = format!("{}: {text}", tr!(lang, ex_lane_cache));
+        let label = format!("{}: {text}", tr!(lang, expectations_lane_cache));
         return canvas.group(&name, 0.0, 0.0).describe("", label).text(line);
     }
     let (area, has_quota) = (layout.pod_rows[0], canvas.scene.quota.is_some());
@@ -179,7 +179,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         layout.api_server.y + layout.header_height / 2.0 + 1.0,
     );
     group.text(centred_line(&text, 0.0, 0.0, layout.font_size, Ink::Text));
-    let mut label = format!("{}: {text}", tr!(lang, ex_lane_api));
+    let mut label = format!("{}: {text}", tr!(lang, expectations_lane_api));
     let mut notable_styles = [PodStyle::Surplus, PodStyle::Terminating, PodStyle::Unowned].into_iter();
     // In a narrow panel, omit this note if there is a quota, which is drawn in the same place.
     if let Some(pod_style) = notable_styles
@@ -188,7 +188,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     {
         let note = tr!(
             lang,
-            ex_figure_others,
+            expectations_figure_others,
             look = pod_style.id(),
             count = count(pod_style)
         );
@@ -300,7 +300,7 @@ impl PodStyle {
     }
 
     fn label(self, lang: Lang) -> String {
-        tr!(lang, ex_state, state = self.id())
+        tr!(lang, expectations_state, state = self.id())
     }
 
     /// Returns the symbol, the outline colour and the fill colour.

@@ -31,12 +31,12 @@ pub(in crate::figure) fn painter(
         recording.timeline.count("created"),
     );
     finished_run.replace_events(
-        |lang| tr!(lang, ex_event_start).into(),
+        |lang| tr!(lang, expectations_event_start).into(),
         recording.timeline.events(),
         |lang| {
             tr!(
                 lang,
-                ex_event_end,
+                expectations_event_end,
                 count = last_sample.stored,
                 desired = last_sample.desired,
                 created = created_count

@@ -15,20 +15,27 @@ const EVENT_HEIGHT: f64 = 24.0;
 pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, size) = (layout.watch, layout.small_font_size);
-    let delay = (scene.lags[0].0 > 0)
-        .then(|| tr!(lang, ex_figure_delay, time = format_duration(lang, scene.lags[0])));
+    let delay = (scene.lags[0].0 > 0).then(|| {
+        tr!(
+            lang,
+            expectations_figure_delay,
+            time = format_duration(lang, scene.lags[0])
+        )
+    });
     let next_arrival = scene.pending_events().next().map(|(event, due)| {
         tr!(
             lang,
-            ex_figure_arrival,
+            expectations_figure_arrival,
             kind = event.type_name(),
             time = format_countdown(lang, due - scene.time)
         )
     });
     let loss = match scene.losses.first() {
-        _ if scene.events_to_drop > 0 => Some(tr!(lang, ex_figure_drops, count = scene.events_to_drop)),
-        Some(EventLoss::Add) => Some(tr!(lang, ex_figure_drops_add).to_owned()),
-        Some(_) => Some(tr!(lang, ex_figure_drops_deletion).to_owned()),
+        _ if scene.events_to_drop > 0 => {
+            Some(tr!(lang, expectations_figure_drops, count = scene.events_to_drop))
+        }
+        Some(EventLoss::Add) => Some(tr!(lang, expectations_figure_drops_add).to_owned()),
+        Some(_) => Some(tr!(lang, expectations_figure_drops_deletion).to_owned()),
         None => None,
     };
     let ink = if next_arrival.is_some() {
@@ -53,12 +60,12 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
         .filter_map(|(name, text, ink)| Some((name, text?, ink)));
     let (right_x, mut y, max_width, max_lines);
     if layout.is_wide {
-        let title = tr!(lang, ex_lane_watch);
+        let title = tr!(lang, expectations_lane_watch);
         (right_x, y, max_width, max_lines) = (x - 12.0, middle(area) - 18.0, x - layout.requests_x - 56.0, 2);
         canvas.draw_title("watch", title, right_x - canvas.title_width(title), y);
         y += if canvas.interactive { 26.0 } else { 19.0 };
     } else {
-        let title = tr!(lang, ex_figure_watch);
+        let title = tr!(lang, expectations_figure_watch);
         (right_x, y) = (
             right(area) + 10.0,
             bottom(area) - layout.header_height / 2.0 + 2.0,
@@ -98,7 +105,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             );
             let type_label = match event.due {
                 Some(_) => event.type_name(),
-                None => tr!(lang, ex_figure_lost),
+                None => tr!(lang, expectations_figure_lost),
             };
 
             if event.due.is_some() {
@@ -118,7 +125,12 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
                 .map(|text| (text, pill_width(text, size) - 8.0));
             let first_fit = widths.find(|(_, width)| width + 3.0 <= column_width);
             let (text, width) = first_fit.unwrap_or((symbol(event), EVENT_HEIGHT.min(column_width - 1.0)));
-            let label = tr!(lang, ex_figure_event, kind = type_label, name = pod.name);
+            let label = tr!(
+                lang,
+                expectations_figure_event,
+                kind = type_label,
+                name = pod.name
+            );
             draw_event(group, event, text, &label, width, size);
         }
     }
@@ -146,7 +158,9 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
     let lane_width = (layout.watch.width / 3.0).min(140.0);
     for (index, ((lane, period_index), event, count)) in groups.into_iter().enumerate().rev() {
         let (x, y) = (column_x(canvas, lane_width, lane), event_y(canvas, event));
-        let type_label = event.due.map_or(tr!(lang, ex_figure_lost), |_| event.type_name());
+        let type_label = event
+            .due
+            .map_or(tr!(lang, expectations_figure_lost), |_| event.type_name());
         let (label, [from, to]) = (
             format!("{type_label} ×{count}"),
             ["stored", "cached"].map(|row| canvas.key(row)),

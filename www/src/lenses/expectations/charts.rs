@@ -46,14 +46,22 @@ pub fn chart_data(comparison: &Comparison, axis: &TimeAxis, lang: Lang) -> Chart
         series(counter_labels(lang)[1], "deleted", 0, |sample| sample.del).dashed(true),
     ];
     let mut pods = vec![
-        series(tr!(lang, ex_desired), "ink-faint", 0, |sample| sample.desired).dashed(true),
-        series(tr!(lang, ex_stored), "accent", 0, |sample| sample.stored),
-        series(tr!(lang, ex_cached), "kept", 0, |sample| sample.cached).dashed(true),
+        series(tr!(lang, expectations_desired), "ink-faint", 0, |sample| {
+            sample.desired
+        })
+        .dashed(true),
+        series(tr!(lang, expectations_stored), "accent", 0, |sample| {
+            sample.stored
+        }),
+        series(tr!(lang, expectations_cached), "kept", 0, |sample| sample.cached).dashed(true),
     ];
     if !comparison.options.single {
-        pods.push(series(tr!(lang, ex_chart_without), "deleted", 1, |sample| {
-            sample.stored
-        }));
+        pods.push(series(
+            tr!(lang, expectations_chart_without),
+            "deleted",
+            1,
+            |sample| sample.stored,
+        ));
     }
     let plot = |id, title, series| Plot {
         id,
@@ -68,8 +76,8 @@ pub fn chart_data(comparison: &Comparison, axis: &TimeAxis, lang: Lang) -> Chart
     ticks.dedup_by(|next, previous| next.1 == previous.1);
     ChartData {
         plots: vec![
-            plot("expectations", tr!(lang, ex_counters), counters),
-            plot("pods", tr!(lang, ex_chart_pods), pods),
+            plot("expectations", tr!(lang, expectations_counters), counters),
+            plot("pods", tr!(lang, expectations_chart_pods), pods),
         ],
         ticks,
         markers: actions

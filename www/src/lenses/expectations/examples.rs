@@ -54,23 +54,23 @@ pub fn examples_menu(handle: &Handle, cluster: &SetList, on_more: Callback<()>, 
         html! {
             if !list.keys.is_empty() {
                 <hr />
-                <p class="menu-heading">{tr!(lang, ex_sets_in, name = list.name)}</p>
+                <p class="menu-heading">{tr!(lang, expectations_sets_in, name = list.name)}</p>
                 {for list.keys.iter().take(MAX_LISTED).map(|key| item(key.clone(), list.source.clone(), key.clone()))}
                 if list.keys.len() > MAX_LISTED {
-                    <MenuItem label={tr!(lang, ex_more, count = list.keys.len() - MAX_LISTED)} on_select={&on_more} />
+                    <MenuItem label={tr!(lang, expectations_more, count = list.keys.len() - MAX_LISTED)} on_select={&on_more} />
                 }
             }
         }
     };
     let presets = Example::for_lens(Lens::Expectations).map(|Example { name: slug, .. }| {
         item(
-            tr!(lang, ex_preset_title, slug = slug),
+            tr!(lang, expectations_preset_title, slug = slug),
             LensSource::Preset(slug.to_owned()),
             String::new(),
         )
     });
     html! {
-        <MenuButton label={tr!(lang, ex_presets)}>
+        <MenuButton label={tr!(lang, expectations_presets)}>
             {for presets}
             {file_sets(&comparison).as_ref().map(list)}
             {list(cluster)}

@@ -171,7 +171,7 @@ impl Handle {
     fn report_failure(&self) {
         self.stores
             .shell
-            .report(tr!(self.stores.shell.language(), ex_failed));
+            .report(tr!(self.stores.shell.language(), expectations_failed));
     }
 
     /// Follows a change of the open cluster or the simulated version.

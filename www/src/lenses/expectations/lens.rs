@@ -107,14 +107,14 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
         ),
         (Some(Overlay::Settings), _) => (
             Vec::new(),
-            html! { <Drawer key="settings" title={tr!(lang, ex_settings)} on_close={&close}>{settings(&handle, &sets, lang)}</Drawer> },
+            html! { <Drawer key="settings" title={tr!(lang, expectations_settings)} on_close={&close}>{settings(&handle, &sets, lang)}</Drawer> },
         ),
         (_, Some((data, axis))) => {
             let (hovered, sought) = (axis.clone(), axis.clone());
             let drawer = html! {
-                <Drawer key="charts" title={tr!(lang, ex_charts)} class="right wide" on_close={&close}>
+                <Drawer key="charts" title={tr!(lang, expectations_charts)} class="right wide" on_close={&close}>
                     <Charts
-                        data={data.clone()} cursor={axis.x(position)} label={tr!(lang, ex_charts_label)}
+                        data={data.clone()} cursor={axis.x(position)} label={tr!(lang, expectations_charts_label)}
                         time_at={Callback::from(move |x| format_clock(lang, hovered.time(x)))}
                         on_seek={on_command.reform(move |x| StepCommand::Seek(sought.position(x)))}
                     />
@@ -129,15 +129,15 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
         <@{main} ref={root} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
             <div class="toolbar">
                 {examples_menu(&handle, &sets, show.reform(|()| Some(Overlay::Settings)), lang)}
-                {drawer_button(Overlay::Settings, tr!(lang, ex_settings))}
-                {drawer_button(Overlay::Charts, tr!(lang, ex_charts))}
+                {drawer_button(Overlay::Settings, tr!(lang, expectations_settings))}
+                {drawer_button(Overlay::Charts, tr!(lang, expectations_charts))}
                 if !comparison.options.edits.is_empty() {
-                    <button type="button" class="ghost" title={tr!(lang, ex_reset_help)} onclick={handle.callback(Handle::open).reform(move |_| reset.clone())}>{tr!(lang, ex_reset)}</button>
+                    <button type="button" class="ghost" title={tr!(lang, expectations_reset_help)} onclick={handle.callback(Handle::open).reform(move |_| reset.clone())}>{tr!(lang, expectations_reset)}</button>
                 }
                 <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
             </div>
             <Stage
-                {clip} label={tr!(lang, ex_picture)} {position} {time} {selected} playhead={playhead.clone()}
+                {clip} label={tr!(lang, expectations_picture)} {position} {time} {selected} playhead={playhead.clone()}
                 on_resize={move |size| setter.set(Some(size))} {on_activate} on_dismiss={close}
             >
                 {content}
@@ -209,7 +209,7 @@ fn keys(playing: bool, on_command: Callback<StepCommand>) -> Callback<KeyboardEv
 
 fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {
     match &comparison.source {
-        LensSource::Preset(slug) => Some(tr!(lang, ex_preset_title, slug = slug)),
+        LensSource::Preset(slug) => Some(tr!(lang, expectations_preset_title, slug = slug)),
         LensSource::Scenario(file) => Some(file.name.to_string()),
         LensSource::Cluster => None,
     }
@@ -219,15 +219,17 @@ fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {
 fn caption_text(comparison: &Comparison, lang: Lang) -> (usize, String) {
     let (position, scenes) = comparison.motion.end();
     match &comparison.source {
-        LensSource::Preset(slug) if comparison.is_new => (0, tr!(lang, ex_preset_summary, slug = slug)),
-        LensSource::Cluster if comparison.is_new => (0, tr!(lang, ex_cluster_summary).into()),
+        LensSource::Preset(slug) if comparison.is_new => {
+            (0, tr!(lang, expectations_preset_summary, slug = slug))
+        }
+        LensSource::Cluster if comparison.is_new => (0, tr!(lang, expectations_cluster_summary).into()),
         _ => caption(&comparison.session, *position, &scenes[0], lang),
     }
 }
 
 fn outcome_text(Comparison { session, .. }: &Comparison, lang: Lang) -> String {
     if session.runs().iter().any(|run| run.length() as u64 >= MAX_STEPS) {
-        return tr!(lang, ex_step_limit, count = MAX_STEPS);
+        return tr!(lang, expectations_step_limit, count = MAX_STEPS);
     }
     outcome(session, lang)
 }

@@ -77,10 +77,10 @@ fn parse<'a>(comparison: &'a Comparison, control: &'a str) -> Option<(&'a Scene,
 impl Items<'_> {
     fn api_server(&mut self) -> String {
         let lang = self.lang;
-        self.heading(tr!(lang, ex_quota));
+        self.heading(tr!(lang, expectations_quota));
         for quota in QUOTAS {
-            let label = quota.map_or(tr!(lang, ex_no_quota).into(), |count| {
-                tr!(lang, ex_quota_of, count = count)
+            let label = quota.map_or(tr!(lang, expectations_no_quota).into(), |count| {
+                tr!(lang, expectations_quota_of, count = count)
             });
             self.item(
                 UserAction::Quota(quota),
@@ -92,42 +92,46 @@ impl Items<'_> {
         self.list.push(html! { <hr /> });
         self.action(
             UserAction::CreatePod,
-            tr!(lang, ex_create_pod),
-            tr!(lang, ex_create_pod_help),
+            tr!(lang, expectations_create_pod),
+            tr!(lang, expectations_create_pod_help),
         );
         if self.scene.sets.len() == 1 {
             self.action(
                 UserAction::CopyReplicaSet,
-                tr!(lang, ex_copy),
-                tr!(lang, ex_copy_help),
+                tr!(lang, expectations_copy),
+                tr!(lang, expectations_copy_help),
             );
         }
-        tr!(lang, ex_api_server).into()
+        tr!(lang, expectations_api_server).into()
     }
 
     fn controller(&mut self) -> String {
         let lang = self.lang;
-        self.action(UserAction::Annotate, tr!(lang, ex_annotate), "");
-        self.action(UserAction::Wait, tr!(lang, ex_wait), tr!(lang, ex_wait_help));
+        self.action(UserAction::Annotate, tr!(lang, expectations_annotate), "");
+        self.action(
+            UserAction::Wait,
+            tr!(lang, expectations_wait),
+            tr!(lang, expectations_wait_help),
+        );
         self.action(
             UserAction::Restart,
-            tr!(lang, ex_restart),
-            tr!(lang, ex_restart_help),
+            tr!(lang, expectations_restart),
+            tr!(lang, expectations_restart_help),
         );
-        tr!(lang, ex_controller).into()
+        tr!(lang, expectations_controller).into()
     }
 
     fn replica_set(&mut self, index: usize) -> Option<String> {
         let (lang, set) = (self.lang, self.scene.sets.get(index)?);
         for count in REPLICAS {
-            let label = tr!(lang, ex_scale, name = set.name, count = count);
+            let label = tr!(lang, expectations_scale, name = set.name, count = count);
             self.action(UserAction::Scale(set.name.clone(), count), &label, "");
         }
         if index == 0 && set.counts.stored > 0 {
             self.action(
                 UserAction::DeleteAllPods,
-                tr!(lang, ex_delete_all),
-                tr!(lang, ex_delete_all_help),
+                tr!(lang, expectations_delete_all),
+                tr!(lang, expectations_delete_all_help),
             );
         }
         self.list.push(html! { <hr /> });
@@ -143,50 +147,58 @@ impl Items<'_> {
         let name = format!("Pod {}", pod.name);
         self.pod = &pod.name;
         self.heading(&name);
-        self.action(UserAction::DeletePod(index), tr!(lang, ex_delete), "");
+        self.action(UserAction::DeletePod(index), tr!(lang, expectations_delete), "");
         self.action(
             UserAction::RecreatePod(index),
-            tr!(lang, ex_recreate),
-            tr!(lang, ex_recreate_help),
+            tr!(lang, expectations_recreate),
+            tr!(lang, expectations_recreate_help),
         );
-        self.action(UserAction::RemoveLabels(index), tr!(lang, ex_unlabel), "");
+        self.action(
+            UserAction::RemoveLabels(index),
+            tr!(lang, expectations_unlabel),
+            "",
+        );
         Some(name)
     }
 
     fn watch(&mut self) -> String {
         let (lang, losses) = (self.lang, &self.scene.losses);
         let label = match self.scene.next_event() {
-            Some((kind, name)) => tr!(lang, ex_lose_named, kind = kind, name = name),
-            None => tr!(lang, ex_lose_next).into(),
+            Some((kind, name)) => tr!(lang, expectations_lose_named, kind = kind, name = name),
+            None => tr!(lang, expectations_lose_next).into(),
         };
-        self.action(UserAction::LoseNext, &label, tr!(lang, ex_lose_next_help));
+        self.action(
+            UserAction::LoseNext,
+            &label,
+            tr!(lang, expectations_lose_next_help),
+        );
         if !losses.contains(&EventLoss::Add) {
-            self.action(UserAction::LoseAdd, tr!(lang, ex_lose_add), "");
+            self.action(UserAction::LoseAdd, tr!(lang, expectations_lose_add), "");
         }
         if !losses.contains(&EventLoss::Deletion) {
             self.action(
                 UserAction::LoseDeletion,
-                tr!(lang, ex_lose_deletion),
-                tr!(lang, ex_lose_deletion_help),
+                tr!(lang, expectations_lose_deletion),
+                tr!(lang, expectations_lose_deletion_help),
             );
         }
         self.action(
             UserAction::Relist,
-            tr!(lang, ex_relist),
-            tr!(lang, ex_relist_help),
+            tr!(lang, expectations_relist),
+            tr!(lang, expectations_relist_help),
         );
         self.list.push(html! { <hr /> });
         self.delays(WatchedKind::Pod, &DELAYS_MS);
-        tr!(lang, ex_watch).into()
+        tr!(lang, expectations_watch).into()
     }
 
     fn delays(&mut self, kind: WatchedKind, offered: &[u32]) {
         let lang = self.lang;
-        self.heading(&tr!(lang, ex_delay, kind = format!("{kind:?}")));
+        self.heading(&tr!(lang, expectations_delay, kind = format!("{kind:?}")));
         for &millis in offered {
             let delay = Duration::from_millis(millis.into());
             let label = if millis == 0 {
-                tr!(lang, ex_no_delay).into()
+                tr!(lang, expectations_no_delay).into()
             } else {
                 format_duration(lang, delay)
             };

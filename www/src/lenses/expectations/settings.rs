@@ -29,11 +29,11 @@ pub fn settings(handle: &Handle, cluster: &SetList, lang: Lang) -> Html {
     let consistency = Switch::RsConsistencyStore;
     html! {
         <div class="ex-settings">
-            {checkbox(tr!(lang, ex_compare), tr!(lang, ex_compare_help), !options.single, configure(|options, on| options.single = !on))}
-            {checkbox(tr!(lang, ex_all_steps), tr!(lang, ex_all_steps_help), handle.state.all_steps.get(), handle.callback(Handle::set_all_steps))}
-            {checkbox(tr!(lang, ex_by_request), tr!(lang, ex_by_request_help), config.steps_by_request(), configure(|options, on| options.step_by_request = Some(on)))}
+            {checkbox(tr!(lang, expectations_compare), tr!(lang, expectations_compare_help), !options.single, configure(|options, on| options.single = !on))}
+            {checkbox(tr!(lang, expectations_all_steps), tr!(lang, expectations_all_steps_help), handle.state.all_steps.get(), handle.callback(Handle::set_all_steps))}
+            {checkbox(tr!(lang, expectations_by_request), tr!(lang, expectations_by_request_help), config.steps_by_request(), configure(|options, on| options.step_by_request = Some(on)))}
             if consistency.is_on_in(config.minor) {
-                {checkbox(tr!(lang, ex_consistency), tr!(lang, ex_consistency_help), config.switches().has(consistency), configure(|options, on| options.consistency = Some(on)))}
+                {checkbox(tr!(lang, expectations_consistency), tr!(lang, expectations_consistency_help), config.switches().has(consistency), configure(|options, on| options.consistency = Some(on)))}
             }
             {upcoming(comparison, &handle.callback(Handle::perform), lang)}
             {file_sets(comparison).map(|list| set_choice(handle, &list, lang))}
@@ -59,9 +59,9 @@ fn set_choice(handle: &Handle, list: &SetList, lang: Lang) -> Html {
     html! {
         if !list.keys.is_empty() {
             <label class="ex-choice">
-                <b>{tr!(lang, ex_sets_in, name = list.name)}</b>
+                <b>{tr!(lang, expectations_sets_in, name = list.name)}</b>
                 <Select {value} on_change={handle.callback(Handle::open).reform(move |key| (source.clone(), key))}>
-                    <option value="" disabled=true>{tr!(lang, ex_choose_set)}</option>
+                    <option value="" disabled=true>{tr!(lang, expectations_choose_set)}</option>
                     {for list.keys.iter().map(|key| html! { <option value={key.clone()}>{key}</option> })}
                 </Select>
             </label>
@@ -79,7 +79,7 @@ fn upcoming(comparison: &Comparison, perform: &Callback<UserAction>, lang: Lang)
     let count = actions.len();
     let rows = actions.take(MAX_UPCOMING).map(|(index, timed)| {
         let label = action_label(comparison.session.primary().world(), &timed.action, lang);
-        let cancel = tr!(lang, ex_cancel, action = label);
+        let cancel = tr!(lang, expectations_cancel, action = label);
         html! {
             <li>
                 <time>{format_time(lang, timed.at)}</time>
@@ -91,10 +91,10 @@ fn upcoming(comparison: &Comparison, perform: &Callback<UserAction>, lang: Lang)
     html! {
         if count > 0 {
             <section class="ex-upcoming">
-                <h3>{tr!(lang, ex_upcoming)}</h3>
+                <h3>{tr!(lang, expectations_upcoming)}</h3>
                 <ul>{for rows}</ul>
                 if count > MAX_UPCOMING {
-                    <p class="note">{tr!(lang, ex_more, count = count - MAX_UPCOMING)}</p>
+                    <p class="note">{tr!(lang, expectations_more, count = count - MAX_UPCOMING)}</p>
                 }
             </section>
         }
@@ -114,7 +114,7 @@ fn action_label(world: &World, action: &Action, lang: Lang) -> String {
         ) => {
             tr!(
                 lang,
-                ex_scale,
+                expectations_scale,
                 name = cluster.names.text(target.name),
                 count = count
             )
@@ -124,14 +124,21 @@ fn action_label(world: &World, action: &Action, lang: Lang) -> String {
                 loss: EventLoss::Add, ..
             },
             _,
-        ) => tr!(lang, ex_lose_add).into(),
-        (ActionKind::LoseNext { .. }, _) => tr!(lang, ex_lose_deletion).into(),
+        ) => tr!(lang, expectations_lose_add).into(),
+        (ActionKind::LoseNext { .. }, _) => tr!(lang, expectations_lose_deletion).into(),
         (_, &Action::Fault(Fault::Lag { kind, by })) => {
             let kind = cluster.names.text(cluster.kinds.get(kind).kind);
-            tr!(lang, ex_lag, kind = kind, delay = format_duration(lang, by))
+            tr!(
+                lang,
+                expectations_lag,
+                kind = kind,
+                delay = format_duration(lang, by)
+            )
         }
-        (_, Action::Fault(Fault::Quota { pods: Some(pods), .. })) => tr!(lang, ex_set_quota, count = pods),
-        (_, Action::Fault(Fault::Quota { .. })) => tr!(lang, ex_remove_quota).into(),
+        (_, Action::Fault(Fault::Quota { pods: Some(pods), .. })) => {
+            tr!(lang, expectations_set_quota, count = pods)
+        }
+        (_, Action::Fault(Fault::Quota { .. })) => tr!(lang, expectations_remove_quota).into(),
         _ => describe_action(lang, world, &|time| time, action),
     }
 }

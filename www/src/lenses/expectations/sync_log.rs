@@ -34,23 +34,23 @@ pub fn sync_log(comparison: &Comparison, on_command: &Callback<StepCommand>, lan
         }
     });
     let headings = [
-        tr!(lang, ex_sync_time),
+        tr!(lang, expectations_sync_time),
         "ReplicaSet",
-        tr!(lang, ex_counters),
-        tr!(lang, ex_sync_pods),
-        tr!(lang, ex_sync_result),
+        tr!(lang, expectations_counters),
+        tr!(lang, expectations_sync_pods),
+        tr!(lang, expectations_sync_result),
     ];
     html! {
         <>
         if count > 0 {
             <table class="ex-syncs">
-                <caption>{tr!(lang, ex_syncs)}</caption>
+                <caption>{tr!(lang, expectations_syncs)}</caption>
                 <thead><tr>{for headings.map(|heading| html! { <th scope="col">{heading}</th> })}</tr></thead>
                 <tbody>{for rows}</tbody>
             </table>
         }
         if count > MAX_ROWS {
-            <p class="note">{tr!(lang, ex_earlier, count = count - MAX_ROWS)}</p>
+            <p class="note">{tr!(lang, expectations_earlier, count = count - MAX_ROWS)}</p>
         }
         </>
     }
@@ -63,7 +63,7 @@ fn result(sync: &SyncRecord, position: usize, lang: Lang) -> String {
         (sync.creations > 0).then(|| {
             tr!(
                 lang,
-                ex_sync_created,
+                expectations_sync_created,
                 done = done(RequestKind::Create),
                 count = sync.creations
             )
@@ -71,19 +71,20 @@ fn result(sync: &SyncRecord, position: usize, lang: Lang) -> String {
         (sync.deletions > 0).then(|| {
             tr!(
                 lang,
-                ex_sync_deleted,
+                expectations_sync_deleted,
                 done = done(RequestKind::Delete),
                 count = sync.deletions
             )
         }),
-        (done(RequestKind::Claim) > 0).then(|| tr!(lang, ex_sync_claimed, count = done(RequestKind::Claim))),
-        (done(RequestKind::Status) > 0).then(|| tr!(lang, ex_sync_status).into()),
-        (failed && sync.verdict.is_some()).then(|| tr!(lang, ex_sync_failed).into()),
-        (failed && sync.verdict.is_none()).then(|| tr!(lang, ex_sync_stale).into()),
+        (done(RequestKind::Claim) > 0)
+            .then(|| tr!(lang, expectations_sync_claimed, count = done(RequestKind::Claim))),
+        (done(RequestKind::Status) > 0).then(|| tr!(lang, expectations_sync_status).into()),
+        (failed && sync.verdict.is_some()).then(|| tr!(lang, expectations_sync_failed).into()),
+        (failed && sync.verdict.is_none()).then(|| tr!(lang, expectations_sync_stale).into()),
     ];
     let text = sentences
         .into_iter()
         .flatten()
         .reduce(|text, next| text + " " + &next);
-    text.unwrap_or_else(|| tr!(lang, ex_sync_nothing).into())
+    text.unwrap_or_else(|| tr!(lang, expectations_sync_nothing).into())
 }

@@ -328,7 +328,7 @@ fn scenario_of(run: &Run<Recording>) -> &Scenario {
 
 fn check_edits(count: usize, lang: Lang) -> Result<(), String> {
     if count > MAX_EDITS {
-        return Err(tr!(lang, ex_too_many_actions, count = MAX_EDITS));
+        return Err(tr!(lang, expectations_too_many_actions, count = MAX_EDITS));
     }
     Ok(())
 }

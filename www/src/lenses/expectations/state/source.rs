@@ -29,7 +29,7 @@ pub fn scenario_file(
             let text = cluster.and_then(|cluster| extract(cluster, replica_set));
             (
                 replica_set,
-                text.ok_or_else(|| tr!(lang, ex_no_replica_set, name = replica_set))?,
+                text.ok_or_else(|| tr!(lang, expectations_no_replica_set, name = replica_set))?,
             )
         }
     };
