@@ -1,17 +1,17 @@
 //! Splits a long computation into *slices*, short runs with a pause after each, so that a browser tab stays responsive.
 //!
-//! A computation is an `async` function that reports its work to a [`Pace`], a counter that pauses it at the end of
+//! A computation is an `async` function that reports its work to a [`WorkBudget`], a counter that pauses it at the end of
 //! each slice. It waits for nothing else, so it needs no runtime: a [`Job`] resumes it one slice at a time, and
-//! [`complete`] runs it to the end.
+//! [`run_to_completion`] runs it to the end.
 //!
 //! ```
-//! use kubeloupe_core::job::{Job, Pace};
+//! use kubeloupe_core::job::{Job, WorkBudget};
 //!
 //! let mut job = Job::new(async {
-//!     let (mut pace, mut sum) = (Pace::default(), 0_u64);
+//!     let (mut work_budget, mut sum) = (WorkBudget::default(), 0_u64);
 //!     for number in 0..10_000 {
 //!         sum += number;
-//!         pace.spend(1).await;
+//!         work_budget.record_work(1).await;
 //!     }
 //!     sum
 //! });
@@ -35,14 +35,14 @@ pub const SLICE_STEPS: u64 = 1_024;
 
 /// Counts the work of a computation, and pauses it after each slice.
 #[derive(Debug, Default)]
-pub struct Pace {
+pub struct WorkBudget {
     units_spent: usize,
 }
 
-impl Pace {
+impl WorkBudget {
     /// Records `units` of work. If a loop over a list cannot pause, pass the length of the list.
     #[inline]
-    pub fn spend(&mut self, units: usize) -> Pause {
+    pub fn record_work(&mut self, units: usize) -> Pause {
         self.units_spent += units;
         let should_pause = self.units_spent >= SLICE_UNITS;
         if should_pause {
@@ -53,11 +53,11 @@ impl Pace {
 
     /// Pauses now.
     pub fn end_slice(&mut self) -> Pause {
-        self.spend(SLICE_UNITS)
+        self.record_work(SLICE_UNITS)
     }
 }
 
-/// The future of [`Pace::spend`].
+/// The future of [`WorkBudget::record_work`].
 #[derive(Debug)]
 #[must_use = "a computation pauses only where this is awaited"]
 pub struct Pause {
@@ -94,7 +94,7 @@ impl<T> Job<T> {
 
     /// Runs all remaining slices.
     pub fn finish(self) -> T {
-        complete(self.0)
+        run_to_completion(self.0)
     }
 }
 
@@ -131,7 +131,7 @@ impl<T> Clone for RestartableJob<T> {
 }
 
 /// Runs a computation to the end.
-pub fn complete<T>(work: impl Future<Output = T>) -> T {
+pub fn run_to_completion<T>(work: impl Future<Output = T>) -> T {
     let mut work = pin!(work);
     loop {
         if let Some(result) = resume(work.as_mut()) {
@@ -142,7 +142,7 @@ pub fn complete<T>(work: impl Future<Output = T>) -> T {
 
 /// Copies a shared value of `len` entries if it is so large that the copy needs a slice of its own. Returns whether it
 /// made a copy.
-pub(crate) fn unshare<T: Clone>(len: usize, value: &mut Arc<T>) -> bool {
+pub(crate) fn unshare_if_large<T: Clone>(len: usize, value: &mut Arc<T>) -> bool {
     let should_copy = len >= SLICE_UNITS && Arc::strong_count(value) > 1;
     if should_copy {
         Arc::make_mut(value);

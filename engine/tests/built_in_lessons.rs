@@ -1,6 +1,6 @@
 //! The lessons in `www/lessons`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
 
-use crate::lesson_scenes::{items, plain_text, script};
+use crate::lesson_scenes::{array_items, plain_text, read_script};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::fs;
@@ -32,15 +32,15 @@ fn built_in_lessons_agree_with_the_simulation() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap();
         let mut report = |problem: String| problems.push(format!("{name}: {problem}"));
-        let script = script(&fs::read_to_string(&path).unwrap());
-        let review = script.review(En).unwrap();
+        let read_script = read_script(&fs::read_to_string(&path).unwrap());
+        let review = read_script.review(En).unwrap();
         for check in review.checks.iter().filter(|check| !check.ok) {
             report(format!("{}: {}", check.field, check.message));
         }
         for warning in review
             .warnings
             .iter()
-            .chain(&script.failed_expectations(En).unwrap())
+            .chain(&read_script.failed_expectations(En).unwrap())
         {
             report(warning.message.clone());
         }
@@ -58,7 +58,7 @@ fn built_in_lessons_agree_with_the_simulation() {
                 true => json!({ "narrow": { "width": 366, "height": 440 } }),
                 false => json!({}),
             };
-            let file = script.compile(lang_tag, serde_json::from_value(layouts).unwrap());
+            let file = read_script.compile(lang_tag, serde_json::from_value(layouts).unwrap());
             serde_json::from_str::<Value>(&file.unwrap()).unwrap()
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
@@ -78,7 +78,7 @@ fn built_in_lessons_agree_with_the_simulation() {
 /// Checks the rules for built-in lessons: an early choice, two predictions, an explanation for each wrong answer, and
 /// no solution that requires the reader to type JSON.
 fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
-    let scenes = || items(&lesson["scenes"]);
+    let scenes = || array_items(&lesson["scenes"]);
     if !scenes().take(2).any(|scene| scene["options"].is_array()) {
         report("the reader must act in the first two steps".into());
     }
@@ -88,7 +88,7 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
     }
     for question in questions {
         // This also fails if the simulation's answer is not the one that the author meant.
-        for answer in items(&question["answers"]) {
+        for answer in array_items(&question["answers"]) {
             let can_be_wrong = question["multiple"] == true || answer["correct"] == false;
             if can_be_wrong != answer["why"].is_object() {
                 report(format!(
@@ -98,7 +98,7 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
             }
         }
     }
-    for line in items(&lesson["challenge"]["solution"]).map(plain_text) {
+    for line in array_items(&lesson["challenge"]["solution"]).map(plain_text) {
         if line.contains('{') {
             report(format!("the solution needs typed JSON: {line}"));
         }
@@ -109,15 +109,15 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
 fn check_texts(english: &Value, chinese: &Value, report: &mut dyn FnMut(String)) {
     if english["spans"].is_array() {
         let is_prose = |span: &&Value| span["code"] != true;
-        let has_sentence = items(&english["spans"]).filter(is_prose).any(|span| {
+        let has_sentence = array_items(&english["spans"]).filter(is_prose).any(|span| {
             let text = span["text"].as_str().unwrap();
             text.split(' ').count() > 3
         });
         if has_sentence && plain_text(english) == plain_text(chinese) {
             report(format!("needs a translation: {}", plain_text(english)));
         }
-        for span in items(&english["spans"])
-            .chain(items(&chinese["spans"]))
+        for span in array_items(&english["spans"])
+            .chain(array_items(&chinese["spans"]))
             .filter(is_prose)
         {
             if span["text"].as_str().unwrap().contains(['*', '`']) {
@@ -129,7 +129,7 @@ fn check_texts(english: &Value, chinese: &Value, report: &mut dyn FnMut(String))
             check_texts(value, &chinese[key], report);
         }
     } else {
-        for (english, chinese) in items(english).zip(items(chinese)) {
+        for (english, chinese) in array_items(english).zip(array_items(chinese)) {
             check_texts(english, chinese, report);
         }
     }
@@ -137,14 +137,14 @@ fn check_texts(english: &Value, chinese: &Value, report: &mut dyn FnMut(String))
 
 /// The labels of everything in the picture of the scene whose caption contains `caption`.
 fn picture_labels(file: &Value, caption: &str) -> String {
-    let mut scenes = items(&file["lesson"]["scenes"]);
+    let mut scenes = array_items(&file["lesson"]["scenes"]);
     let scene_index = scenes
         .position(|scene| plain_text(&scene["text"]).contains(caption))
         .expect(caption);
-    let last_frame = items(&file["narrow"]["scenes"][scene_index][0])
+    let last_frame = array_items(&file["narrow"]["scenes"][scene_index][0])
         .next_back()
         .unwrap();
-    let groups =
-        items(&last_frame["groups"]).map(|index| &file["narrow"]["groups"][index.as_u64().unwrap() as usize]);
+    let groups = array_items(&last_frame["groups"])
+        .map(|index| &file["narrow"]["groups"][index.as_u64().unwrap() as usize]);
     Vec::from_iter(groups.filter_map(|group| group["label"].as_str())).join("\n")
 }

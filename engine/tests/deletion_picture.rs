@@ -215,7 +215,7 @@ fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
         let length = run.0.length();
         let clip = picture.animate(&mut run, 0, length, &Overlays::default(), viewport, Lang::En);
         assert!(
-            clip.millis() <= 5_500 && clip.drawings().len() <= 60,
+            clip.duration_millis() <= 5_500 && clip.drawings().len() <= 60,
             "{}",
             clip.drawings().len()
         );
@@ -376,7 +376,7 @@ fn every_animation_frame_of_the_examples_is_legible() {
                     .for_each(|drawing| assert_legible(&drawing, min_font));
                 assert_eq!(
                     clip.drawings().last(),
-                    Some(story.draw_in(frame_pair[1], viewport, Lang::En))
+                    Some(story.draw_in_viewport(frame_pair[1], viewport, Lang::En))
                 );
             }
         }
@@ -392,7 +392,7 @@ fn lesson_pictures_match_their_captions() {
         let event_index = events
             .position(|event| event.name == name && event.subject == subject)
             .unwrap();
-        labels(&story.draw_in(event_index, DESKTOP, Lang::En)).join("\n")
+        labels(&story.draw_in_viewport(event_index, DESKTOP, Lang::En)).join("\n")
     };
     let cycle_labels = labels_at(
         include_str!("../../tests/compat/ff55295/lessons/06-cycles.yaml"),

@@ -158,10 +158,10 @@ fn every_clip_fits_its_viewport_and_ends_with_its_frame() {
             for frame_pair in story.key_frames().windows(2) {
                 let mut clip = Clip::default();
                 story.animate(&mut clip, frame_pair[0], frame_pair[1], viewport, Lang::En);
-                assert!(clip.millis() <= 5_500);
+                assert!(clip.duration_millis() <= 5_500);
                 assert_eq!(
                     clip.drawings().next_back(),
-                    Some(story.draw_in(frame_pair[1], viewport, Lang::En))
+                    Some(story.draw_in_viewport(frame_pair[1], viewport, Lang::En))
                 );
                 for drawing in clip.drawings() {
                     assert!(drawing.height <= height, "{}: {}", example.name, drawing.height);

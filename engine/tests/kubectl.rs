@@ -3,7 +3,7 @@
 use crate::common::source;
 use expect_test::expect;
 use kubeloupe_core::sim::{Action, Schedule, World};
-use kubeloupe_engine::kubectl::{Context, Outcome, complete, default_namespace, equivalent, run};
+use kubeloupe_engine::kubectl::{Context, Outcome, complete, default_namespace, equivalent_command, run};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, read_action, read_scenario, run_scenario};
@@ -305,7 +305,10 @@ fn commands_round_trip_through_requests() {
     ] {
         let outcome = run(shell.context(), command);
         let action = shell.parse_action(&outcome.actions[0]);
-        assert_eq!(equivalent(&shell.world, &action).as_deref(), Some(command));
+        assert_eq!(
+            equivalent_command(&shell.world, &action).as_deref(),
+            Some(command)
+        );
     }
 }
 

@@ -2,7 +2,7 @@
 //! moves (the actions offered to the reader), the clock, messages and undo.
 
 use crate::common::docs_example;
-use crate::lesson_scenes::{compile, items, job_lesson, plain_text, script};
+use crate::lesson_scenes::{array_items, compile, job_lesson, plain_text, read_script};
 use kubeloupe_engine::lesson::Exercise;
 use serde_json::{Value, json};
 
@@ -30,7 +30,7 @@ const REMOVE_FINALIZERS: &str = r#"kubectl patch cm db --type=merge -p '{"metada
 
 fn start_exercise(text: &str) -> Exercise {
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
-    script(text).exercise("en", layout).unwrap().unwrap()
+    read_script(text).exercise("en", layout).unwrap().unwrap()
 }
 
 fn parse_turn(json: String) -> Value {
@@ -56,7 +56,7 @@ fn message(turn: &Value) -> String {
 }
 
 fn find_move(turn: &Value, subject: &str, label: &str) -> String {
-    let found = items(&turn["moves"])
+    let found = array_items(&turn["moves"])
         .find(|candidate| candidate["on"] == subject && plain_text(&candidate["label"]) == label);
     found.unwrap_or_else(|| panic!("{label}: {}", turn["moves"]))["id"]
         .as_str()
@@ -77,7 +77,7 @@ fn time_passes_only_when_the_reader_waits() {
     assert_eq!(parse_turn(exercise.undo())["seconds"], 1.0);
     let turn = play(&mut exercise, &["wait"]);
     let times = Vec::from_iter(
-        items(&turn["clip"]["keyframes"]).map(|keyframe| keyframe["seconds"].as_f64().unwrap()),
+        array_items(&turn["clip"]["keyframes"]).map(|keyframe| keyframe["seconds"].as_f64().unwrap()),
     );
     assert!(
         times.is_sorted() && times[0] >= 1.0 && times.last() == Some(&11.0),
@@ -117,7 +117,7 @@ fn goals_that_are_met_only_temporarily_do_not_solve_the_challenge() {
         &mut start_exercise(&text.replace(", example.com/dns]", "]")),
         &["kubectl delete cm db"],
     );
-    assert!(items(&turn["goals"]).all(|goal| goal["met"] == true) && turn["solved"] == false);
+    assert!(array_items(&turn["goals"]).all(|goal| goal["met"] == true) && turn["solved"] == false);
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn challenge_can_be_solved_with_generated_moves_alone() {
     assert_eq!(turn["solved"], true);
     let solution = &compile(BACKUP_LESSON, "en")["lesson"]["challenge"]["solution"];
     assert_eq!(
-        Vec::from_iter(items(solution).map(plain_text)),
+        Vec::from_iter(array_items(solution).map(plain_text)),
         [
             "kubectl delete cm db",
             "ConfigMap shop/db: Remove a finalizer: example.com/dns",
@@ -183,7 +183,7 @@ lesson:
     let mut exercise = start_exercise(&text);
     let turn = play(&mut exercise, &["kubectl delete pods --all"]);
     assert_eq!(
-        (items(&turn["moves"]).count(), &turn["output"]["failed"]),
+        (array_items(&turn["moves"]).count(), &turn["output"]["failed"]),
         (2, &json!(true))
     );
     let stop_move = find_move(&turn, "Node zone-a-01", "Stop the kubelet");
@@ -210,7 +210,7 @@ fn settings_are_offered_as_moves() {
     let mut exercise = start_exercise(&job_lesson(section));
     for (option, solved) in [("drop", true), ("keep", false)] {
         let turn = play(&mut exercise, &[option]);
-        let selected_ids = items(&turn["moves"])
+        let selected_ids = array_items(&turn["moves"])
             .filter(|entry| entry["selected"] == true)
             .map(|entry| &entry["id"]);
         assert_eq!(

@@ -1,7 +1,7 @@
 //! The errors and warnings for mistakes in a lesson file, and the interface texts that a lesson can replace.
 
 use crate::common::{docs_example, source};
-use crate::lesson_scenes::{compile, items, job_lesson, script, warnings};
+use crate::lesson_scenes::{array_items, compile, job_lesson, read_script, warnings};
 use expect_test::expect;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::Story;
@@ -130,18 +130,18 @@ fn generated_text_carries_the_key_that_overrides_it() {
     let section =
         "  steps: [{ ask: a, time: removed, choices: [350s, never, { value: 1s, label: b }], why: c }]";
     let file = compile(&job_lesson(section), "de");
-    let answers = items(&file["lesson"]["scenes"][0]["question"]["answers"]);
+    let answers = array_items(&file["lesson"]["scenes"][0]["question"]["answers"]);
     assert_eq!(
         Value::from_iter(answers.map(|answer| key_and_seconds(&answer["label"]))),
         json!([[null, 350.0], ["never", null], [null, null]])
     );
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
-    let mut exercise = script(docs_example("$schema"))
+    let mut exercise = read_script(docs_example("$schema"))
         .exercise("de", layout)
         .unwrap()
         .unwrap();
     let turn: Value = serde_json::from_str(&exercise.view(None)).unwrap();
-    let pod_moves = items(&turn["moves"]).filter(|entry| entry["on"] == "Pod shop/report-a");
+    let pod_moves = array_items(&turn["moves"]).filter(|entry| entry["on"] == "Pod shop/report-a");
     let keys =
         pod_moves.map(|entry| entry.get("group").unwrap_or(&entry["label"])["spans"][0]["key"].clone());
     assert_eq!(

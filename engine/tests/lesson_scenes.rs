@@ -17,21 +17,21 @@ actions:
   - { at: 60s, delete: { kind: Pod, namespace: shop, name: web } }
 ";
 
-pub(crate) fn script(text: &str) -> Script {
+pub(crate) fn read_script(text: &str) -> Script {
     Script::read(source(text), None).unwrap_or_else(|error| panic!("{error}"))
 }
 
 pub(crate) fn compile(text: &str, lang_tag: &str) -> Value {
-    serde_json::from_str(&script(text).compile(lang_tag, Layouts::default()).unwrap()).unwrap()
+    serde_json::from_str(&read_script(text).compile(lang_tag, Layouts::default()).unwrap()).unwrap()
 }
 
 pub(crate) fn plain_text(text: &Value) -> String {
-    items(&text["spans"])
+    array_items(&text["spans"])
         .map(|span| span["text"].as_str().unwrap())
         .collect()
 }
 
-pub(crate) fn items(list: &Value) -> impl DoubleEndedIterator<Item = &Value> {
+pub(crate) fn array_items(list: &Value) -> impl DoubleEndedIterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
@@ -45,16 +45,18 @@ pub(crate) fn job_lesson(section: &str) -> String {
 
 /// The descriptions of the objects in a scene's picture.
 fn object_labels(file: &Value, scene: usize) -> Vec<&str> {
-    let last_frame = items(&file["wide"]["scenes"][scene][0]).next_back().unwrap();
-    let groups =
-        items(&last_frame["groups"]).map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
+    let last_frame = array_items(&file["wide"]["scenes"][scene][0])
+        .next_back()
+        .unwrap();
+    let groups = array_items(&last_frame["groups"])
+        .map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
     let objects = groups.filter(|group| group["subject"].is_string());
     objects.map(|group| group["label"].as_str().unwrap()).collect()
 }
 
 fn describe_scene_links(file: &Value) -> Vec<String> {
     let describe = |scene: &Value| {
-        let options: Value = items(&scene["options"])
+        let options: Value = array_items(&scene["options"])
             .map(|option| option["scene"].clone())
             .collect();
         let text = plain_text(&scene["text"]);
@@ -63,7 +65,7 @@ fn describe_scene_links(file: &Value) -> Vec<String> {
             scene["step"], scene["next"], scene["back"]
         )
     };
-    items(&file["lesson"]["scenes"]).map(describe).collect()
+    array_items(&file["lesson"]["scenes"]).map(describe).collect()
 }
 
 pub(crate) fn warnings(text: &str) -> String {
@@ -107,7 +109,7 @@ fn each_option_has_its_own_run_and_goals() {
     );
     // A viewer that supports only frames gets the top-level steps.
     assert_eq!(file["frames"][1]["caption"], "The Pod remains without an owner.");
-    assert_eq!(items(&file["narrow"]["frames"]).count(), 2);
+    assert_eq!(array_items(&file["narrow"]["frames"]).count(), 2);
 }
 
 #[test]
@@ -139,7 +141,7 @@ fn a_question_before_options_is_answered_from_the_option_without_steps() {
     - { say: d, options: [{ label: e, kubectl: kubectl delete job report }] }
     - { at: removed Pod *, say: f }";
     let file = compile(&job_lesson(section), "en");
-    let answers = items(&file["lesson"]["scenes"][1]["question"]["answers"]);
+    let answers = array_items(&file["lesson"]["scenes"][1]["question"]["answers"]);
     let answers = answers.map(|answer| {
         (
             plain_text(&answer["label"]),
@@ -167,7 +169,7 @@ fn layout_does_not_change_when_the_main_option_creates_an_object() {
     - { at: end, say: c }";
     let file = compile(&job_lesson(section), "en");
     let object_positions = |frame: usize| {
-        let groups = items(&file["wide"]["frames"][frame])
+        let groups = array_items(&file["wide"]["frames"][frame])
             .map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
         Vec::from_iter(
             groups
@@ -208,7 +210,7 @@ fn operator_example_starts_with_its_pods_and_claims_created() {
         (&json!(0.0), &json!(20.02))
     );
     assert!(!file["wide"].to_string().contains("attemptToDelete"));
-    let still_image = script(text)
+    let still_image = read_script(text)
         .frame_file("en")
         .still(1, Width::Narrow, Theme::Light)
         .unwrap();
@@ -290,7 +292,8 @@ fn a_lesson_without_steps_has_generated_frames() {
         ),
         "zh",
     );
-    let captions = Vec::from_iter(items(&file["frames"]).map(|frame| frame["caption"].as_str().unwrap()));
+    let captions =
+        Vec::from_iter(array_items(&file["frames"]).map(|frame| frame["caption"].as_str().unwrap()));
     assert!(
         captions.len() > 2 && captions.iter().all(|caption| !caption.is_ascii()),
         "{captions:?}"
@@ -427,7 +430,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
 #[test]
 fn expectations_of_an_option_are_checked() {
     let text = job_lesson(&docs_example("How do you delete it?").replace("fate: orphaned", "fate: deleted"));
-    let failures = script(&text).failed_expectations(En).unwrap();
+    let failures = read_script(&text).failed_expectations(En).unwrap();
     assert_eq!(
         (failures.len(), &*failures[0].field),
         (1, "lesson.steps[0].options[1].expect[0]")

@@ -6,7 +6,7 @@ use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
 use kubeloupe_formats::text::Lang::{En, Zh};
 
-fn read(text: &str) -> Lesson {
+fn read_lesson(text: &str) -> Lesson {
     Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"))
 }
 
@@ -19,7 +19,7 @@ fn edited_example(from: &str, to: &str) -> String {
     example().replacen(from, to, 1)
 }
 
-fn failures(text: &str) -> Vec<String> {
+fn failure_messages(text: &str) -> Vec<String> {
     match check(source(text), En) {
         Ok(report) => (report.checks.iter().filter(|check| !check.ok))
             .map(|check| format!("{}: {}: {}", check.line, check.field, check.message))
@@ -31,8 +31,8 @@ fn failures(text: &str) -> Vec<String> {
 #[test]
 fn variants_follow_the_same_steps() {
     let text = format!("{}{}", example(), docs_example("variants:"));
-    assert_eq!(failures(&text), [""; 0]);
-    let lesson = read(&text);
+    assert_eq!(failure_messages(&text), [""; 0]);
+    let lesson = read_lesson(&text);
     for (variant, &event_index) in lesson.variants.iter().zip(&lesson.steps[1].events) {
         let event = &variant.story.events()[event_index];
         assert_eq!((event.name, &*event.subject), ("removed", "Job shop/report"));
@@ -45,7 +45,7 @@ fn variants_follow_the_same_steps() {
 }
 
 fn correct_answers(text: &str) -> Vec<String> {
-    let choices = read(text).steps.remove(1).prediction.unwrap().choices;
+    let choices = read_lesson(text).steps.remove(1).prediction.unwrap().choices;
     choices
         .iter()
         .filter(|choice| choice.correct)
@@ -55,7 +55,7 @@ fn correct_answers(text: &str) -> Vec<String> {
 
 #[test]
 fn answers_come_from_the_run() {
-    for (question, answer) in [
+    for (question_fields, answer) in [
         ("next: removed", "Pod shop/report-a"),
         ("count: removed * shop/*-a; choices: [0, 1, 2]", "1"),
         ("count: removed; before: classified; choices: [0, 1]", "0"),
@@ -66,7 +66,7 @@ fn answers_come_from_the_run() {
         assert_eq!(
             correct_answers(&edited_example(
                 "all: removed",
-                &question.replace("; ", "\n      ")
+                &question_fields.replace("; ", "\n      ")
             )),
             [answer]
         );
@@ -75,7 +75,7 @@ fn answers_come_from_the_run() {
 
 #[test]
 fn the_player_checks_each_prediction_once() {
-    let mut player = Player::new(read(example()).into());
+    let mut player = Player::new(read_lesson(example()).into());
     player.back();
     player.forward();
     assert!(player.is_asking() && player.feedback(En).is_none());
@@ -111,7 +111,8 @@ fn the_player_checks_each_prediction_once() {
 
 #[test]
 fn only_code_and_emphasis_are_markup() {
-    let question = |text: &str| read(&edited_example("Where did my logs go?", &format!("{text:?}"))).question;
+    let parse_question =
+        |text: &str| read_lesson(&edited_example("Where did my logs go?", &format!("{text:?}"))).question;
     for text in [
         "<script>alert(1)</script>",
         "![*a*](b.png) [c](d) <b>e</b>",
@@ -120,9 +121,9 @@ fn only_code_and_emphasis_are_markup() {
         "[a]: b",
         "x x",
     ] {
-        assert_eq!(question(text).plain(En), text);
+        assert_eq!(parse_question(text).plain(En), text);
     }
-    let styled_text = question("`<a>`*b* **c**");
+    let styled_text = parse_question("`<a>`*b* **c**");
     let spans = styled_text
         .spans(Zh)
         .iter()
@@ -140,7 +141,7 @@ fn only_code_and_emphasis_are_markup() {
 
 #[test]
 fn an_attempt_exports_the_run_that_was_evaluated() {
-    let mut attempt = read(example()).challenge.unwrap().start().unwrap();
+    let mut attempt = read_lesson(example()).challenge.unwrap().start().unwrap();
     let before = attempt.scenario();
     assert!(attempt.run("kubectl delete job missing", En).failed);
     assert_eq!(attempt.scenario(), before);
@@ -163,9 +164,9 @@ fn an_attempt_exports_the_run_that_was_evaluated() {
 #[test]
 fn commands_can_run_before_scripted_actions() {
     let delayed_deletion = "    set: { actions: [{ at: 9s, delete: { kind: Job, namespace: shop, name: report, propagationPolicy: Background } }] }";
-    assert!(failures(&format!("{}{delayed_deletion}", example()))[0].contains("NotFound"));
+    assert!(failure_messages(&format!("{}{delayed_deletion}", example()))[0].contains("NotFound"));
     assert_eq!(
-        failures(&format!("{}{delayed_deletion}\n    commandsAt: 1s", example())),
+        failure_messages(&format!("{}{delayed_deletion}\n    commandsAt: 1s", example())),
         [""; 0]
     );
 }
@@ -173,7 +174,7 @@ fn commands_can_run_before_scripted_actions() {
 #[test]
 fn missing_event_error_lists_the_actual_events() {
     let text = edited_example("at: removed Pod shop/report-a", "at: removed Pod shop/other");
-    let error = failures(&text).remove(0);
+    let error = failure_messages(&text).remove(0);
     assert!(
         error.starts_with("a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/other` never happens."),
         "{error}"
@@ -195,10 +196,10 @@ fn a_json_lesson_above_the_size_limit_is_rejected() {
         .unwrap()
         .to_string();
     let json_at_limit = json.clone() + &" ".repeat(256 * 1024 - json.len());
-    read(&json_at_limit);
+    read_lesson(&json_at_limit);
     let json_over_limit = json_at_limit + " ";
     assert!(is_lesson(source(&json_over_limit)));
-    assert!(failures(&json_over_limit)[0].contains("larger than 256 KiB"));
+    assert!(failure_messages(&json_over_limit)[0].contains("larger than 256 KiB"));
     assert!(!is_lesson(source(
         &json_over_limit.replace("\"lesson\"", "\"others\"")
     )));
@@ -247,7 +248,7 @@ fn mistakes_are_reported_with_line_and_field() {
         (" --cascade=orphan", ""),
     ];
     let first_lines = edits.map(|(from, to)| {
-        failures(&edited_example(from, to))
+        failure_messages(&edited_example(from, to))
             .join("\n")
             .lines()
             .next()

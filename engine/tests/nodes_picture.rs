@@ -71,11 +71,12 @@ fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
 #[test]
 fn each_zone_shows_its_state_queue_and_rate() {
     let story = example_story("three-zones");
-    let drawing = story.draw_in(event_index(&story, "tainted", 2), DESKTOP, Lang::En);
+    let drawing = story.draw_in_viewport(event_index(&story, "tainted", 2), DESKTOP, Lang::En);
     assert_eq!(
         texts(&drawing, "state:"),
         "Normal|Full disruption|Partial disruption"
     );
+    // The `gate:` groups draw the zones' rate limiters.
     assert_eq!(texts(&drawing, "gate:"), "token|10 s|closed");
     assert_eq!(texts(&drawing, "button:"), "Fail zone|Recover|Recover");
     assert_eq!(
@@ -127,7 +128,7 @@ fn a_stalled_cache_ages_while_the_live_leases_are_renewed() {
     let counts = ["cacheBehind", "breakerOpened", "breakerClosed", "nodeNotReady"]
         .map(|name| event_counts(&story, name).0);
     assert_eq!(counts, [1, 1, 1, 0]);
-    let stale_drawing = story.draw_in(event_index(&story, "cacheBehind", 0), DESKTOP, Lang::En);
+    let stale_drawing = story.draw_in_viewport(event_index(&story, "cacheBehind", 0), DESKTOP, Lang::En);
     assert_eq!(groups(&stale_drawing, "lease:").count(), 60);
     for lease in groups(&stale_drawing, "lease:") {
         let [
@@ -160,10 +161,10 @@ fn clips_are_short_and_end_with_the_drawing_of_their_event() {
             let mut clip = Clip::default();
             story.animate(&mut clip, frame_pair[0], frame_pair[1], DESKTOP, Lang::En);
             assert!(
-                clip.drawings().last() == Some(story.draw_in(frame_pair[1], DESKTOP, Lang::En)),
+                clip.drawings().last() == Some(story.draw_in_viewport(frame_pair[1], DESKTOP, Lang::En)),
                 "{name} {frame_pair:?}"
             );
-            assert!(clip.millis() <= 6_000, "{name} {frame_pair:?}");
+            assert!(clip.duration_millis() <= 6_000, "{name} {frame_pair:?}");
         }
     }
 }
@@ -184,7 +185,7 @@ fn any_cluster_fits_the_width_of_its_viewport() {
     ] {
         let story = outage_story(zones, nodes, pods);
         for viewport in [DESKTOP, phone, Width::Narrow.into(), Width::Wide.into()] {
-            let drawing = story.draw_in(usize::MAX, viewport, Lang::En);
+            let drawing = story.draw_in_viewport(usize::MAX, viewport, Lang::En);
             assert_eq!(
                 groups(&drawing, "Node ").count() as u32,
                 if nodes > 100 { 0 } else { zones * nodes }

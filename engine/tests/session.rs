@@ -56,7 +56,7 @@ fn advancing_seeking_and_stepping_match_the_scenario_runner() {
     }
     let run_without_history = Run::without_history(scenario.world(scenario.seed), Digests::default());
     assert_eq!(
-        run_to_end(run_without_history.playing(scenario.clone())).recorder,
+        run_to_end(run_without_history.with_scenario(scenario.clone())).recorder,
         run_with_history.recorder
     );
     let mut stepped_run = deletion_run("5s");

@@ -1,5 +1,7 @@
 //! Formats and parses the messages of a Namespace's status conditions (NS-15).
 
+pub use crate::compat::renamed::condition::*;
+
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::object::{
     ConditionFact, ConditionMessage, ContentFailure, ContentFault, DiscoveryFailure, FinalizerCount,
@@ -21,7 +23,7 @@ pub fn message(names: &Names, namespace: &str, condition: &ConditionFact) -> Str
 
 /// Replaces a condition's raw message with its structured form. The message stays raw unless formatting the parsed
 /// form reproduces it exactly.
-pub fn recognise(names: &mut Names, condition: &mut ConditionFact) {
+pub fn parse_raw_message(names: &mut Names, condition: &mut ConditionFact) {
     let ConditionMessage::Text(text) = condition.message else {
         return;
     };
@@ -234,7 +236,7 @@ mod tests {
             message: ConditionMessage::Text(names.intern(text)),
             last_transition: None,
         };
-        recognise(names, &mut condition);
+        parse_raw_message(names, &mut condition);
         let formatted = message(names, "a", &condition);
         (condition.message, formatted)
     }

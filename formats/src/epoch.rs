@@ -25,11 +25,14 @@ impl Epoch {
 
     /// Parses an RFC 3339 timestamp and rounds it up to a whole second.
     pub fn parse(text: &str) -> Option<Epoch> {
-        parse_timestamp(text).ok().flatten().map(Epoch::not_before)
+        parse_timestamp(text)
+            .ok()
+            .flatten()
+            .map(Epoch::from_unix_ns_rounded_up)
     }
 
     /// Rounds a Unix time in nanoseconds up to a whole second.
-    pub fn not_before(unix_ns: i64) -> Epoch {
+    pub fn from_unix_ns_rounded_up(unix_ns: i64) -> Epoch {
         Epoch {
             unix_s: unix_ns.div_euclid(NANOS_PER_SECOND)
                 + i64::from(unix_ns.rem_euclid(NANOS_PER_SECOND) > 0),

@@ -80,28 +80,30 @@ impl fmt::Display for ObjectRef {
 }
 
 /// Formats `Kind namespace/name`.
-pub(crate) fn reference(cluster: &Cluster, object: &Object) -> String {
-    key_reference(cluster, object.key())
+pub(crate) fn object_display_name(cluster: &Cluster, object: &Object) -> String {
+    key_display_name(cluster, object.key())
 }
 
-pub(crate) fn key_reference(cluster: &Cluster, key: ObjectKey) -> String {
-    format_reference(cluster, cluster.kinds.get(key.kind).kind, key.namespace, key.name)
+pub(crate) fn key_display_name(cluster: &Cluster, key: ObjectKey) -> String {
+    format_display_name(cluster, cluster.kinds.get(key.kind).kind, key.namespace, key.name)
 }
 
-/// Like [`reference`], for a garbage collector identity. An owner's identity carries its dependent's namespace, which
-/// is omitted here if the owner's kind is cluster-scoped.
-pub(crate) fn identity_reference(cluster: &Cluster, identity: &Identity) -> String {
-    let kind_id = cluster.kinds.known(identity.api_version, identity.kind);
+/// Like [`object_display_name`], for an object as the garbage collector identifies it. An owner's identity carries
+/// its dependent's namespace, which is omitted here if the owner's kind is cluster-scoped.
+pub(crate) fn identity_display_name(cluster: &Cluster, identity: &Identity) -> String {
+    let kind_id = cluster
+        .kinds
+        .find_by_api_version(identity.api_version, identity.kind);
     let namespaced = kind_id.is_none_or(|kind| cluster.kinds.get(kind).is_namespaced());
     let namespace = if namespaced {
         identity.namespace
     } else {
         Name::EMPTY
     };
-    format_reference(cluster, identity.kind, namespace, identity.name)
+    format_display_name(cluster, identity.kind, namespace, identity.name)
 }
 
-fn format_reference(cluster: &Cluster, kind: Name, namespace: Name, name: Name) -> String {
+fn format_display_name(cluster: &Cluster, kind: Name, namespace: Name, name: Name) -> String {
     let text = |name| cluster.names.text(name);
     if namespace == Name::EMPTY {
         [text(kind), " ", text(name)].concat()

@@ -100,6 +100,7 @@ impl SkippedInput {
                 source: first.clone(),
                 ..entry_at(&unknown_place, reason.as_str(), *count)
             },
+            // Skipped lines: `StrayText` is unrecognized text, and `TextPassedOver` is kubectl messages or container logs.
             Note::StrayText { place, count } => entry_at(place, "text", *count),
             Note::TextPassedOver { place, count } => entry_at(place, "message", u64::from(*count)),
             _ => return None,

@@ -25,6 +25,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(graphs), |bytes: &[u8]| {
         if graph.vertices.values().any(|vertex| !is_valid_api_version(&vertex.api_version)) {
             return;
         }
+        // `DotForm::Corrected` draws each missing owner once, without the bug in upstream's writer.
         let dot_text = simulated.text(DotForm::Corrected);
         let parsed = dot::read("written", &dot_text, &Default::default()).unwrap();
         let difference = simulated.compare(&parsed);

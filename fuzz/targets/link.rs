@@ -19,7 +19,7 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-use kubeloupe_core::job::{Pace, complete};
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::seeds;
@@ -71,12 +71,12 @@ fn open_workspace(shared: &SharedCluster) -> Option<Workspace> {
         return has_ended.then(|| Workspace::from_scenario(preview.finish()));
     }
     let minor = shared.minor().unwrap_or(Config::default().minor);
-    let (parser, pace) = (
+    let (parser, work_budget) = (
         DumpParser::new(Inputs::of_shared(shared), minor, Lang::En),
-        &mut Pace::default(),
+        &mut WorkBudget::default(),
     );
-    let dump = complete(parser.finish_in_slices(pace)).ok()?;
-    Some(complete(dump.into_workspace(pace)))
+    let dump = run_to_completion(parser.finish_in_slices(work_budget)).ok()?;
+    Some(run_to_completion(dump.into_workspace(work_budget)))
 }
 
 fn links() -> Vec<Vec<u8>> {

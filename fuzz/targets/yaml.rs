@@ -16,6 +16,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(seeds::documents), |bytes: &[u8]|
 
     let text = String::from_utf8_lossy(bytes);
     let nodes = check(&events(&text, Request { bounds: BOUNDS, refusal: None }));
+    // Request a fault at one of the nodes, as a consumer does to find the position of a node that it rejects.
     if let Some(nodes @ 1..) = nodes {
         let rejected_node = Some(RejectedNode { node: bytes.len() as u32 % nodes, as_text: false });
         assert_eq!(check(&events(&text, Request { bounds: BOUNDS, refusal: rejected_node })), None);
@@ -32,6 +33,7 @@ fn check(bytes: &[u8]) -> Option<u32> {
         match reader.read().unwrap() {
             Event::Fault { .. } => return None,
             Event::End => break,
+            // The source text of the number in the next event. It is not a node.
             Event::Spelled(_) => {}
             Event::Close => {
                 let (is_mapping, children) = open_collections.pop().unwrap();

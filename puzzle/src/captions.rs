@@ -5,10 +5,10 @@ use crate::cluster::{BACKUP_FINALIZER, Cluster};
 use crate::failure::Failure;
 use crate::format::{Action, ChildKind, Fault};
 use crate::level::Level;
-use crate::moves::{Game, MAX_LAG, Move};
-use crate::program::{Exit, Reader, Statement, Write};
+use crate::moves::{Game, MAX_PENDING_EVENTS, Move};
+use crate::program::{Exit, ReadSource, Statement, WriteMethod};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
-use crate::state::{State, is_watched};
+use crate::state::{State, triggers_reconcile};
 use kubeloupe_core::apiserver::{Response, Verb};
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::sim::Change;
@@ -22,8 +22,8 @@ pub(crate) fn join_sentences(sentences: &[String], lang: Lang) -> String {
 /// The kinds of the reconciled object and of its child.
 fn kind_names(level: &Level) -> (String, &'static str) {
     (
-        level.cluster.kind_name(level.cluster.object),
-        level.vocabulary.child.map_or("", ChildKind::name),
+        level.cluster.kind_name(level.cluster.object_key),
+        level.vocabulary.child_kind.map_or("", ChildKind::name),
     )
 }
 
@@ -88,7 +88,7 @@ pub(crate) fn failure_explanation(level: &Level, state: &State, failure: Failure
                 lang,
                 cause_leak,
                 kind = kind,
-                cached = state.cached_resource(level.cluster.object).is_some()
+                cached = state.cached_resource(level.cluster.object_key).is_some()
             )
         }
         Failure::DroppedFinalizer => tr!(lang, cause_dropped_finalizer, finalizer = BACKUP_FINALIZER),
@@ -125,7 +125,7 @@ pub(crate) fn search_bounds(level: &Level, lang: Lang) -> Vec<String> {
         tr!(
             lang,
             bound_watch,
-            max = MAX_LAG,
+            max = MAX_PENDING_EVENTS,
             shared = level.spec.child.is_some() && !level.spec.separate_watches
         ),
         tr!(lang, bound_worker).to_owned(),
@@ -133,13 +133,13 @@ pub(crate) fn search_bounds(level: &Level, lang: Lang) -> Vec<String> {
 }
 
 fn action_label(level: &Level, action: Action, lang: Lang) -> String {
-    let ((kind, child), name) = (kind_names(level), &level.vocabulary.name);
+    let ((kind, child), object_name) = (kind_names(level), &level.vocabulary.name);
     let kind = kind.to_lowercase();
     match action {
-        Action::Delete => format!("kubectl delete {kind} {name}"),
-        Action::DeleteForeground => format!("kubectl delete {kind} {name} --cascade=foreground"),
-        Action::Edit => format!("kubectl edit {kind} {name}"),
-        Action::ReuseName => tr!(lang, move_reuse_name, child = child, name = name),
+        Action::Delete => format!("kubectl delete {kind} {object_name}"),
+        Action::DeleteForeground => format!("kubectl delete {kind} {object_name} --cascade=foreground"),
+        Action::Edit => format!("kubectl edit {kind} {object_name}"),
+        Action::ReuseName => tr!(lang, move_reuse_name, child = child, name = object_name),
         Action::AddFinalizer => tr!(lang, move_add_finalizer).to_owned(),
         Action::RemoveFinalizer => tr!(lang, move_remove_finalizer).to_owned(),
     }
@@ -152,7 +152,7 @@ pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: L
         Move::Run => tr!(lang, move_run, line = line),
         Move::Deliver => tr!(lang, move_deliver).to_owned(),
         Move::Overtake => {
-            let (_, event) = &state.events[state.overtaking_event().unwrap_or_default()];
+            let (_, event) = &state.pending_events[state.overtaking_event_index().unwrap_or_default()];
             tr!(
                 lang,
                 move_overtake,
@@ -170,8 +170,13 @@ pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: L
 pub(crate) fn describe_statement(level: &Level, statement: Statement, lang: Lang) -> String {
     let (kind, child) = kind_names(level);
     match statement {
-        Statement::Get(reader) => tr!(lang, about_get, kind = kind, cached = reader == Reader::Cache),
-        Statement::Find(reader) => tr!(lang, about_find, child = child, cached = reader == Reader::Cache),
+        Statement::Get(reader) => tr!(lang, about_get, kind = kind, cached = reader == ReadSource::Cache),
+        Statement::FindChild(reader) => tr!(
+            lang,
+            about_find,
+            child = child,
+            cached = reader == ReadSource::Cache
+        ),
         Statement::If(_) => tr!(lang, about_if).to_owned(),
         Statement::ExitIf(_, exit) => tr!(lang, about_exit_if, requeue = exit == Exit::Requeue),
         Statement::Exit(exit) => tr!(lang, about_exit, requeue = exit == Exit::Requeue),
@@ -182,9 +187,9 @@ pub(crate) fn describe_statement(level: &Level, statement: Statement, lang: Lang
                 add = statement == Statement::AddFinalizer(write)
             );
             let method = match write {
-                Write::Update => tr!(lang, about_update),
-                Write::Patch => tr!(lang, about_patch),
-                Write::PatchWithLock => tr!(lang, about_patch_with_lock),
+                WriteMethod::Update => tr!(lang, about_update),
+                WriteMethod::Patch => tr!(lang, about_patch),
+                WriteMethod::PatchWithLock => tr!(lang, about_patch_with_lock),
             };
             join_sentences(&[change, method.to_owned()], lang)
         }
@@ -198,7 +203,7 @@ pub(crate) fn describe_statement(level: &Level, statement: Statement, lang: Lang
             tr!(lang, about_create_bucket, kind = kind, ensure = idempotent)
         }
         Statement::DeleteBucket => tr!(lang, about_delete_bucket).to_owned(),
-        Statement::Expect => tr!(lang, about_expect, child = child),
+        Statement::ExpectChild => tr!(lang, about_expect, child = child),
     }
 }
 
@@ -212,7 +217,7 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: 
         .map(|call| &call.response)
         .filter(|response| !response.is_success());
     match (&report.event, &report.call) {
-        (&MoveEvent::Ran { line, result, exit }, call) => {
+        (&MoveEvent::LineRan { line, result, exit }, call) => {
             let end_sentence = exit.map(|_| tr!(lang, reconcile_ends, name = name, queued = state.queued));
             let line_sentence = line_caption(game, state, line, result, call.as_ref(), lang);
             line_sentence.into_iter().chain(end_sentence).collect()
@@ -225,11 +230,12 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: 
                 Change::Deleted => tr!(lang, delivered_deleted, object = object),
             }];
             sentences.extend(
-                is_watched(cluster, &resource.object).then(|| tr!(lang, delivered_queued, name = name)),
+                triggers_reconcile(cluster, &resource.object)
+                    .then(|| tr!(lang, delivered_queued, name = name)),
             );
             sentences
         }
-        (MoveEvent::Collected, call) => vec![match call.as_ref().map(|call| &call.request) {
+        (MoveEvent::CollectorWrote, call) => vec![match call.as_ref().map(|call| &call.request) {
             Some(request) if matches!(request.verb, Verb::Delete(_)) => {
                 tr!(
                     lang,
@@ -239,19 +245,19 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: 
             }
             _ => tr!(lang, collected_finalizer, kind = kind),
         }],
-        (MoveEvent::Acted(_), _) if error_response.is_some() => {
+        (MoveEvent::ActionPerformed(_), _) if error_response.is_some() => {
             vec![tr!(
                 lang,
                 acted_refused,
                 status = error_response.map(status_text).unwrap_or_default()
             )]
         }
-        (MoveEvent::Acted(action), _) => vec![match action {
+        (MoveEvent::ActionPerformed(action), _) => vec![match action {
             Action::Delete => tr!(
                 lang,
                 acted_delete,
                 kind = kind,
-                waits = state.api.get(&cluster.object).is_some()
+                waits = state.api.get(&cluster.object_key).is_some()
             ),
             Action::DeleteForeground => tr!(lang, acted_delete_foreground, kind = kind),
             Action::Edit => tr!(lang, acted_edit, kind = kind),
@@ -273,21 +279,21 @@ fn line_caption(
 ) -> Option<String> {
     let ((kind, child), line, is_done) = (kind_names(game.level), index + 1, result == LineResult::Done);
     let read_caption = |reader, kind: &str, is_stale: bool| match (reader, is_done) {
-        (Reader::Cache, true) => tr!(lang, ran_read_cache, line = line, kind = kind, stale = is_stale),
-        (Reader::Api, true) => tr!(lang, ran_read_api, line = line, kind = kind),
+        (ReadSource::Cache, true) => tr!(lang, ran_read_cache, line = line, kind = kind, stale = is_stale),
+        (ReadSource::Api, true) => tr!(lang, ran_read_api, line = line, kind = kind),
         (_, false) => tr!(
             lang,
             ran_read_nothing,
             line = line,
             kind = kind,
-            cached = reader == Reader::Cache
+            cached = reader == ReadSource::Cache
         ),
     };
     let cluster = &game.level.cluster;
     let is_terminating = || {
         state
             .api
-            .get(&cluster.object)
+            .get(&cluster.object_key)
             .is_some_and(|object| object.meta.is_deleting())
     };
     Some(match game.program.0[index].statement {
@@ -306,21 +312,23 @@ fn line_caption(
             reader,
             &kind,
             state
-                .cached_resource(cluster.object)
+                .cached_resource(cluster.object_key)
                 .is_some_and(|cached| state.is_stale(cached)),
         ),
-        Statement::Find(reader) => {
+        Statement::FindChild(reader) => {
             let cached = state.cache.iter().find(|cached| cluster.is_child(&cached.object));
             read_caption(reader, child, cached.is_some_and(|cached| state.is_stale(cached)))
         }
         Statement::If(_) | Statement::ExitIf(..) => tr!(lang, ran_condition, line = line, holds = is_done),
         Statement::Exit(_) => return None,
         Statement::AddFinalizer(_) => tr!(lang, ran_add_finalizer, line = line, done = is_done),
-        Statement::RemoveFinalizer(_) if is_done && state.api.get(&cluster.object).is_none() => {
+        Statement::RemoveFinalizer(_) if is_done && state.api.get(&cluster.object_key).is_none() => {
             tr!(lang, ran_remove_last_finalizer, line = line, kind = kind)
         }
         Statement::RemoveFinalizer(_) => tr!(lang, ran_remove_finalizer, line = line, done = is_done),
-        Statement::CreateChild { .. } if is_done && state.late_children == 1 && is_terminating() => {
+        Statement::CreateChild { .. }
+            if is_done && state.children_created_while_terminating == 1 && is_terminating() =>
+        {
             tr!(
                 lang,
                 ran_create_late_child,
@@ -339,6 +347,6 @@ fn line_caption(
         Statement::UpdateStatus => tr!(lang, ran_update_status, line = line, done = is_done),
         Statement::CreateBucket { .. } => tr!(lang, ran_create_bucket, line = line, done = is_done),
         Statement::DeleteBucket => tr!(lang, ran_delete_bucket, line = line, done = is_done),
-        Statement::Expect => tr!(lang, ran_expect, line = line, child = child),
+        Statement::ExpectChild => tr!(lang, ran_expect, line = line, child = child),
     })
 }

@@ -25,9 +25,9 @@ pub(crate) struct Cluster {
     /// A world without objects, in which the garbage collector runs.
     collector_world: World,
     /// The reconciled object.
-    pub object: ObjectKey,
+    pub object_key: ObjectKey,
     /// The child that has the fixed name.
-    pub child: Option<ObjectKey>,
+    pub child_key: Option<ObjectKey>,
     pub finalizer: Name,
     pub backup_finalizer: Name,
     owner_label: (Name, Name),
@@ -85,8 +85,8 @@ impl Cluster {
             name_prefix: names.intern(&prefix),
             tables: cluster.into(),
             collector_world,
-            object,
-            child,
+            object_key: object,
+            child_key: child,
         })
     }
 
@@ -103,12 +103,12 @@ impl Cluster {
     }
 
     pub(crate) fn api_version(&self, key: ObjectKey) -> Name {
-        self.tables().kinds.get(key.kind).preferred()
+        self.tables().kinds.get(key.kind).preferred_api_version()
     }
 
     /// Whether the object has the label of the operator's children.
     pub(crate) fn is_child(&self, object: &Object) -> bool {
-        object.meta.labels.contains(&self.owner_label) && object.key() != self.object
+        object.meta.labels.contains(&self.owner_label) && object.key() != self.object_key
     }
 
     pub(crate) fn request(&self, key: ObjectKey, verb: Verb) -> Request {
@@ -165,7 +165,7 @@ impl Cluster {
     /// The collector starts afresh for each write. Its behaviour then depends only on the stored objects, so a search
     /// need not compare its queues and graph.
     pub(crate) fn next_collector_write(&self, api: &ApiServer) -> Option<Request> {
-        let has_work = match api.get(&self.object) {
+        let has_work = match api.get(&self.object_key) {
             Some(object) => object.meta.has_finalizer(Name::FOREGROUND_DELETION),
             None => api
                 .objects()

@@ -45,15 +45,18 @@ impl FailureDetector {
         // The length of the path at the last state that had a watch event in transit.
         let mut path_len_at_last_event = None;
         let (pending_failure, cycle_start) = loop {
-            let key = state.key(&game.level.cluster);
-            match self.final_cycles.get(&key) {
+            let canonical_key = state.key(&game.level.cluster);
+            match self.final_cycles.get(&canonical_key) {
                 Some(&cached) if path.is_empty() => return cached,
                 Some(cached) => break (cached.pending_failure, path.len()),
                 // The search reports this failure when it reaches the state.
                 None if state.failure.is_some() => break (None, path.len()),
                 None => {}
             }
-            if let Some(index) = path.iter().position(|(earlier_key, _)| *earlier_key == key) {
+            if let Some(index) = path
+                .iter()
+                .position(|(earlier_key, _)| *earlier_key == canonical_key)
+            {
                 let pending_failure = path[index].1;
                 let repeats_work = path_len_at_last_event > Some(index)
                     || path[index..].iter().any(|step| step.1 != pending_failure);
@@ -66,8 +69,8 @@ impl FailureDetector {
                     index,
                 );
             }
-            path.push((key, unfinished_work(game, &state)));
-            if !state.events.is_empty() {
+            path.push((canonical_key, unfinished_work(game, &state)));
+            if !state.pending_events.is_empty() {
                 path_len_at_last_event = Some(path.len());
             }
             if let Some(next) = game.fair_move(&state) {
@@ -95,8 +98,8 @@ pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> 
     let (cluster, spec) = (&game.level.cluster, &game.level.spec);
     let has_child = state.api.objects().any(|object| cluster.is_child(object));
     let has_bucket = !state.buckets.is_empty();
-    let object = state.api.get(&cluster.object);
-    let is_busy = !state.events.is_empty() || object.is_none() && game.next_line(state).is_some();
+    let object = state.api.get(&cluster.object_key);
+    let is_busy = !state.pending_events.is_empty() || object.is_none() && game.next_line(state).is_some();
     let pending_failure = match object.map(|object| &object.meta) {
         None if has_bucket => Some(Failure::LeakedBucket),
         None => has_child.then_some(Failure::LeakedChild),

@@ -2,7 +2,7 @@
 
 use crate::format::ChildKind;
 use crate::level::Level;
-use crate::program::{Condition, Exit, Line, Program, Reader, Statement, Write};
+use crate::program::{Condition, Exit, Line, Program, ReadSource, Statement, WriteMethod};
 use serde_json::Value;
 
 /// The Go code that follows `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains
@@ -51,7 +51,7 @@ const ERROR: Variable = Variable {
 
 /// One gofmt-clean file, with `Reconcile` first and then only what it needs.
 pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
-    let (cluster, child) = (&level.cluster, level.vocabulary.child);
+    let (cluster, child) = (&level.cluster, level.vocabulary.child_kind);
     let reconcile = reconcile_function(program, child);
     let has_feature = |word: &str| match word {
         "hasBucket" => level.vocabulary.has_bucket,
@@ -83,14 +83,14 @@ pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
     if mentions(KEYWORDS, &variable) || mentions(&reconcile, &variable) {
         variable += "Object";
     }
-    let api_version = Value::from(cluster.text(cluster.api_version(cluster.object)));
+    let api_version = Value::from(cluster.text(cluster.api_version(cluster.object_key)));
     // Reading a level accepts only kinds that are exported identifiers in Go.
     format!(
         "package controller\n\nimport (\n{})\n\n{code}",
         import_lines(&code)
     )
     .replace("$object", &variable)
-    .replace("$Kind", &cluster.kind_name(cluster.object))
+    .replace("$Kind", &cluster.kind_name(cluster.object_key))
     .replace("$apiVersion", &api_version.to_string())
 }
 
@@ -132,7 +132,7 @@ fn reconcile_function(program: &Program, child: Option<ChildKind>) -> String {
         if !line.nested {
             writer.close_block();
         }
-        let return_if_missing = Statement::ExitIf(Condition::Missing, Exit::Return);
+        let return_if_missing = Statement::ExitIf(Condition::ObjectMissing, Exit::Return);
         match (line.statement, after) {
             (Statement::Get(reader), [next, after @ ..])
                 if *next
@@ -235,7 +235,7 @@ impl FunctionWriter {
                 &format!("getOrNil(ctx, {}, req)", reader_expression(reader)),
                 later_lines,
             ),
-            Statement::Find(reader) => self.assign(
+            Statement::FindChild(reader) => self.assign(
                 CHILD,
                 &format!("findChild(ctx, {}, req)", reader_expression(reader)),
                 later_lines,
@@ -292,14 +292,14 @@ impl FunctionWriter {
             Statement::DeleteBucket => {
                 self.write(&checked_call("r.Cloud.DeleteBucket(ctx, bucketID(req, $object))"))
             }
-            Statement::Expect => self.write("r.expectations.Store(req, true)"),
+            Statement::ExpectChild => self.write("r.expectations.Store(req, true)"),
         }
     }
 
     /// The usual form of a read that is followed by a return if the object is missing.
-    fn get_or_return(&mut self, reader: Reader) {
+    fn get_or_return(&mut self, reader: ReadSource) {
         let operator = if self.can_declare_here(OBJECT) { ":=" } else { "=" };
-        let receiver = if reader == Reader::Cache {
+        let receiver = if reader == ReadSource::Cache {
             "r"
         } else {
             reader_expression(reader)
@@ -416,14 +416,14 @@ fn checked_call_ignoring(call: &str, reason: &str) -> String {
     )
 }
 
-fn finalizer_change_code(verb: &str, write: Write) -> String {
+fn finalizer_change_code(verb: &str, write: WriteMethod) -> String {
     let (copy, call) = match write {
-        Write::Update => ("", "r.Update(ctx, $object)"),
-        Write::Patch => (
+        WriteMethod::Update => ("", "r.Update(ctx, $object)"),
+        WriteMethod::Patch => (
             "base := $object.DeepCopy(); ",
             "r.Patch(ctx, $object, client.MergeFrom(base))",
         ),
-        Write::PatchWithLock => (
+        WriteMethod::PatchWithLock => (
             "base := $object.DeepCopy(); ",
             "r.Patch(ctx, $object, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{}))",
         ),
@@ -434,10 +434,10 @@ fn finalizer_change_code(verb: &str, write: Write) -> String {
     )
 }
 
-fn reader_expression(reader: Reader) -> &'static str {
+fn reader_expression(reader: ReadSource) -> &'static str {
     match reader {
-        Reader::Cache => "r.Client",
-        Reader::Api => "r.APIReader",
+        ReadSource::Cache => "r.Client",
+        ReadSource::Api => "r.APIReader",
     }
 }
 
@@ -450,13 +450,13 @@ fn return_statement(exit: Exit) -> &'static str {
 
 fn condition_expression(condition: Condition) -> &'static str {
     match condition {
-        Condition::Missing => "$object == nil",
+        Condition::ObjectMissing => "$object == nil",
         Condition::Terminating(true) => "!$object.DeletionTimestamp.IsZero()",
         Condition::Terminating(false) => "$object.DeletionTimestamp.IsZero()",
         Condition::HasFinalizer(true) => "controllerutil.ContainsFinalizer($object, finalizer)",
         Condition::HasFinalizer(false) => "!controllerutil.ContainsFinalizer($object, finalizer)",
-        Condition::StatusSet(true) => r#"$object.Status.Bucket != """#,
-        Condition::StatusSet(false) => r#"$object.Status.Bucket == """#,
+        Condition::HasStatusBucket(true) => r#"$object.Status.Bucket != """#,
+        Condition::HasStatusBucket(false) => r#"$object.Status.Bucket == """#,
         Condition::ChildExists(true) => "child != nil",
         Condition::ChildExists(false) => "child == nil",
         Condition::ExpectationsPending => "_, pending := r.expectations.Load(req); pending",

@@ -31,7 +31,7 @@ pub(crate) struct Level {
     pub vocabulary: Vocabulary,
     pub cluster: Cluster,
     /// The state before the first move.
-    pub start: State,
+    pub initial_state: State,
     /// The faulty program that the learner starts with.
     pub program: Program,
     /// The statements that the learner can add to the program.
@@ -77,12 +77,12 @@ impl Level {
         let spec: Spec = parse_at("puzzle", &tree["puzzle"])?;
         validate(&spec)?;
         let cluster = Cluster::new(&scenario, spec.child.map(|child| child.kind))?;
-        let start = State::start(&cluster, &scenario.objects[0], &spec)?;
+        let initial = State::start(&cluster, &scenario.objects[0], &spec)?;
         check_deletion_can_finish(&spec, &cluster, &scenario.objects[0])?;
         let vocabulary = Vocabulary {
             variable: spec.variable.clone().unwrap_or_else(|| "obj".to_owned()),
-            name: cluster.text(cluster.object.name),
-            child: spec.child.map(|child| child.kind),
+            name: cluster.text(cluster.object_key.name),
+            child_kind: spec.child.map(|child| child.kind),
             has_bucket: spec.bucket.is_some(),
         };
         let parse = |text: &str, field: String| vocabulary.parse_text(text, &field);
@@ -108,7 +108,7 @@ impl Level {
             spec,
             vocabulary,
             cluster,
-            start,
+            initial_state: initial,
             program,
             palette,
             fixes,

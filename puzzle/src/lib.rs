@@ -1,6 +1,6 @@
 //! Puzzles in which the learner breaks and then fixes a small reconciler. `docs/puzzles.md` describes the format.
 //!
-//! [`Puzzle`] plays a file, [`Search`] explores everything that can happen in it, and [`review`] checks it for its
+//! [`Puzzle`] plays a file, [`Search`] explores everything that can happen in it, and [`review()`] checks it for its
 //! author. These terms are used throughout:
 //!
 //! - A *level* is a validated puzzle file. Its *palette* lists the statements that the learner can add.
@@ -42,7 +42,7 @@ mod messages {
 
 pub use level::is_puzzle;
 pub use moves::Move;
-pub use picture::Stage;
+pub use picture::Viewport;
 pub use review::review;
 pub use search::Search;
 pub use view::Puzzle;

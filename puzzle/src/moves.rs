@@ -5,14 +5,14 @@ use crate::level::Level;
 use crate::operator;
 use crate::program::Program;
 use crate::report::{Call, MoveEvent, MoveReport};
-use crate::state::{State, is_watched, sort_by_creation};
+use crate::state::{State, sort_by_creation, triggers_reconcile};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Policy, Request, Verb};
 use kubeloupe_core::object::List;
 use kubeloupe_core::sim::{Actor, Change};
 use serde::{Deserialize, Serialize};
 
 /// Once this many watch events are in transit, the next move must deliver one.
-pub(crate) const MAX_LAG: usize = 4;
+pub(crate) const MAX_PENDING_EVENTS: usize = 4;
 
 /// One step of one actor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -48,7 +48,7 @@ impl Game<'_> {
         if state.failure.is_some() {
             return Vec::new();
         }
-        if state.events.len() >= MAX_LAG {
+        if state.pending_events.len() >= MAX_PENDING_EVENTS {
             return vec![Move::Deliver];
         }
         let candidates = [
@@ -84,11 +84,11 @@ impl Game<'_> {
         let fault = spec.fault.filter(|_| !state.fault_used);
         match next_move {
             Move::Run => self.next_line(state).is_some(),
-            Move::Deliver => !state.events.is_empty(),
-            Move::Overtake => spec.separate_watches && state.overtaking_event().is_some(),
+            Move::Deliver => !state.pending_events.is_empty(),
+            Move::Overtake => spec.separate_watches && state.overtaking_event_index().is_some(),
             Move::Collect => state.collector_write(cluster).is_some(),
             Move::Act => spec.actions.get(state.actions_done).is_some_and(|&action| {
-                let mut keys = cluster.child.iter().chain([&cluster.object]);
+                let mut keys = cluster.child_key.iter().chain([&cluster.object_key]);
                 action != Action::ReuseName || keys.all(|key| state.api.get(key).is_none())
             }),
             Move::Crash => fault == Some(Fault::Crash),
@@ -116,16 +116,16 @@ impl Game<'_> {
                 ));
             }
             Move::Deliver => (self.deliver(state, 0)?, None),
-            Move::Overtake => (self.deliver(state, state.overtaking_event()?)?, None),
+            Move::Overtake => (self.deliver(state, state.overtaking_event_index()?)?, None),
             Move::Collect => (
-                MoveEvent::Collected,
+                MoveEvent::CollectorWrote,
                 Some((Actor::GarbageCollector, state.collector_write(cluster)?.clone())),
             ),
             Move::Act => {
                 let action = self.level.spec.actions[state.actions_done];
                 state.actions_done += 1;
                 (
-                    MoveEvent::Acted(action),
+                    MoveEvent::ActionPerformed(action),
                     Some((Actor::Client, self.action_request(state, action))),
                 )
             }
@@ -143,7 +143,7 @@ impl Game<'_> {
 
     fn deliver(self, state: &mut State, index: usize) -> Option<MoveEvent> {
         let cluster = &self.level.cluster;
-        let (change, resource) = state.events.remove(index)?;
+        let (change, resource) = state.pending_events.remove(index)?;
         state
             .cache
             .retain(|cached| cached.object.key() != resource.object.key());
@@ -154,7 +154,7 @@ impl Game<'_> {
         if change == Change::Added && cluster.is_child(&resource.object) {
             state.expects_child = false;
         }
-        state.queued |= is_watched(cluster, &resource.object);
+        state.queued |= triggers_reconcile(cluster, &resource.object);
         Some(MoveEvent::Delivered(change, resource))
     }
 
@@ -170,18 +170,19 @@ impl Game<'_> {
             Action::Delete => delete(Policy::Background),
             Action::DeleteForeground => delete(Policy::Foreground),
             Action::Edit => Verb::Patch(Box::new(Patch {
+                // Forces a write, like a change to the spec, which is not simulated.
                 touches: true,
                 ..Patch::default()
             })),
             Action::ReuseName => {
-                let key = cluster.child.unwrap_or(cluster.object);
+                let key = cluster.child_key.unwrap_or(cluster.object_key);
                 let mut body = cluster.new_child(key, None, false);
                 body.object.meta.labels = List::EMPTY;
                 return cluster.request(key, Verb::Create(body.into()));
             }
             // The backup controller is correct: it changes the current list, and only its own entry.
             Action::AddFinalizer | Action::RemoveFinalizer => {
-                let stored = state.api.get(&cluster.object).map(|object| &object.meta);
+                let stored = state.api.get(&cluster.object_key).map(|object| &object.meta);
                 let finalizers = stored.iter().flat_map(|meta| meta.finalizers.iter().copied());
                 let other_finalizers = finalizers.filter(|&name| name != cluster.backup_finalizer);
                 let own_finalizer = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
@@ -192,6 +193,6 @@ impl Game<'_> {
                 }))
             }
         };
-        cluster.request(cluster.object, verb)
+        cluster.request(cluster.object_key, verb)
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
-use crate::program::{Condition, Exit, Program, Reader, Statement, Write};
+use crate::program::{Condition, Exit, Program, ReadSource, Statement, WriteMethod};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{Bucket, Reconcile, Resource, State};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
@@ -36,7 +36,7 @@ pub(crate) fn run_line(
         mut variables, call, ..
     } = operator;
     variables.line = match (statement, result) {
-        (Statement::If(_), LineResult::NoEffect) => program.after_block(line),
+        (Statement::If(_), LineResult::NoEffect) => program.index_after_block(line),
         _ => line + 1,
     };
     let exit = match (statement, result) {
@@ -50,7 +50,7 @@ pub(crate) fn run_line(
     state.queued |= exit == Some(Exit::Requeue);
     state.reconcile = exit.is_none().then_some(variables);
     MoveReport {
-        event: MoveEvent::Ran { line, result, exit },
+        event: MoveEvent::LineRan { line, result, exit },
         call,
     }
 }
@@ -76,7 +76,7 @@ impl Operator<'_> {
     fn execute(&mut self, statement: Statement) -> Option<LineResult> {
         Some(match statement {
             Statement::Get(reader) => self.get(reader),
-            Statement::Find(reader) => self.find(reader)?,
+            Statement::FindChild(reader) => self.find(reader)?,
             Statement::If(condition) | Statement::ExitIf(condition, _) => done_if(self.evaluate(condition)?),
             Statement::Exit(_) => LineResult::Done,
             Statement::AddFinalizer(write) => self.set_finalizer(write, true)?,
@@ -86,7 +86,7 @@ impl Operator<'_> {
             Statement::UpdateStatus => self.update_status()?,
             Statement::CreateBucket { idempotent } => self.create_bucket(idempotent),
             Statement::DeleteBucket => self.delete_bucket(),
-            Statement::Expect => {
+            Statement::ExpectChild => {
                 self.state.expects_child = true;
                 LineResult::Done
             }
@@ -115,25 +115,25 @@ impl Operator<'_> {
 
     /// Whether the stored object is Terminating, or `None` if it is gone.
     fn is_terminating(&self) -> Option<bool> {
-        Some(self.state.api.get(&self.cluster.object)?.meta.is_deleting())
+        Some(self.state.api.get(&self.cluster.object_key)?.meta.is_deleting())
     }
 
-    fn get(&mut self, reader: Reader) -> LineResult {
+    fn get(&mut self, reader: ReadSource) -> LineResult {
         self.variables.object = match reader {
-            Reader::Cache => self.state.cached_resource(self.cluster.object).cloned(),
-            Reader::Api => {
-                let response = self.send(self.cluster.object, Verb::Get);
+            ReadSource::Cache => self.state.cached_resource(self.cluster.object_key).cloned(),
+            ReadSource::Api => {
+                let response = self.send(self.cluster.object_key, Verb::Get);
                 self.response_resource(&response)
             }
         };
         done_if(self.variables.object.is_some())
     }
 
-    fn find(&mut self, reader: Reader) -> Option<LineResult> {
+    fn find(&mut self, reader: ReadSource) -> Option<LineResult> {
         let candidates = match reader {
-            Reader::Cache => self.state.cache.clone(),
-            Reader::Api => {
-                self.send(self.cluster.child?, Verb::List);
+            ReadSource::Cache => self.state.cache.clone(),
+            ReadSource::Api => {
+                self.send(self.cluster.child_key?, Verb::List);
                 self.state.stored_resources(self.cluster)
             }
         };
@@ -146,19 +146,19 @@ impl Operator<'_> {
     fn evaluate(&self, condition: Condition) -> Option<bool> {
         let object = self.variables.object.as_ref();
         Some(match condition {
-            Condition::Missing => object.is_none(),
+            Condition::ObjectMissing => object.is_none(),
             Condition::Terminating(expected) => object?.object.meta.is_deleting() == expected,
             Condition::HasFinalizer(expected) => {
                 object?.object.meta.has_finalizer(self.cluster.finalizer) == expected
             }
-            Condition::StatusSet(expected) => object?.status.is_some() == expected,
+            Condition::HasStatusBucket(expected) => object?.status_bucket.is_some() == expected,
             Condition::ChildExists(expected) => self.variables.child.is_some() == expected,
             Condition::ExpectationsPending => self.state.expects_child,
         })
     }
 
-    fn set_finalizer(&mut self, write: Write, present: bool) -> Option<LineResult> {
-        let (key, own_finalizer) = (self.cluster.object, self.cluster.finalizer);
+    fn set_finalizer(&mut self, write: WriteMethod, present: bool) -> Option<LineResult> {
+        let (key, own_finalizer) = (self.cluster.object_key, self.cluster.finalizer);
         let mut object = Object::clone(&self.variables.object.as_ref()?.object);
         if object.meta.has_finalizer(own_finalizer) == present {
             return Some(LineResult::NoEffect);
@@ -180,9 +180,10 @@ impl Operator<'_> {
             .copied()
             .any(|name| name != own_finalizer && !object.meta.has_finalizer(name));
         let verb = match write {
-            Write::Update => Verb::Update(object.into()),
-            Write::Patch | Write::PatchWithLock => Verb::Patch(Box::new(Patch {
-                resource_version: (write == Write::PatchWithLock).then_some(object.meta.resource_version),
+            WriteMethod::Update => Verb::Update(object.into()),
+            WriteMethod::Patch | WriteMethod::PatchWithLock => Verb::Patch(Box::new(Patch {
+                resource_version: (write == WriteMethod::PatchWithLock)
+                    .then_some(object.meta.resource_version),
                 finalizers: Some(object.meta.finalizers),
                 ..Patch::default()
             })),
@@ -209,8 +210,8 @@ impl Operator<'_> {
         let Some(bucket) = self.variables.bucket else {
             return Some(LineResult::NoEffect);
         };
-        let mut response = self.send(self.cluster.object, Verb::UpdateStatus(object.into()));
-        if response.is_success() && self.state.status.replace(bucket) != Some(bucket) {
+        let mut response = self.send(self.cluster.object_key, Verb::UpdateStatus(object.into()));
+        if response.is_success() && self.state.status_bucket.replace(bucket) != Some(bucket) {
             // The simulated API server does not store this status, so the update changed nothing. This patch forces a new
             // resourceVersion and a watch event.
             let patch = Patch {
@@ -220,7 +221,7 @@ impl Operator<'_> {
             };
             let request = self
                 .cluster
-                .request(self.cluster.object, Verb::Patch(patch.into()));
+                .request(self.cluster.object_key, Verb::Patch(patch.into()));
             response = self.state.send(self.cluster, Actor::Client, &request);
             self.call.as_mut()?.response = response.clone();
         }
@@ -228,7 +229,7 @@ impl Operator<'_> {
     }
 
     fn create_child(&mut self, generate_name: bool, owned: bool) -> Option<LineResult> {
-        let key = self.cluster.child?;
+        let key = self.cluster.child_key?;
         let owner = if owned {
             Some(&*self.variables.object.as_ref()?.object)
         } else {
@@ -242,7 +243,7 @@ impl Operator<'_> {
             return Some(result_ignoring(&response, Reason::AlreadyExists));
         }
         self.variables.child = self.response_resource(&response);
-        self.state.late_children += u8::from(self.is_terminating() == Some(true));
+        self.state.children_created_while_terminating += u8::from(self.is_terminating() == Some(true));
         let child_count = self
             .state
             .api
@@ -252,13 +253,16 @@ impl Operator<'_> {
         self.fail_if(child_count > 1, Failure::DuplicateChildren);
         // Creating one child while the object is Terminating is allowed, because the deletion can always start just
         // before the request.
-        self.fail_if(self.state.late_children > 1, Failure::RecreatedChild);
+        self.fail_if(
+            self.state.children_created_while_terminating > 1,
+            Failure::RecreatedChild,
+        );
         Some(LineResult::Done)
     }
 
     fn delete_child(&mut self, by_uid: bool) -> Option<LineResult> {
         let (key, uid) = match &self.variables.child {
-            _ if !by_uid => (self.cluster.child?, None),
+            _ if !by_uid => (self.cluster.child_key?, None),
             Some(Resource { object, .. }) => (object.key(), Some(object.meta.uid)),
             None => return Some(LineResult::NoEffect),
         };
@@ -284,7 +288,7 @@ impl Operator<'_> {
 
     fn create_bucket(&mut self, idempotent: bool) -> LineResult {
         let bucket = if idempotent {
-            Bucket::FIXED
+            Bucket::FIXED_NAME
         } else {
             self.state.last_bucket_id += 1;
             Bucket(self.state.last_bucket_id)
@@ -297,8 +301,12 @@ impl Operator<'_> {
     }
 
     fn delete_bucket(&mut self) -> LineResult {
-        let status_bucket = self.variables.object.as_ref().and_then(|object| object.status);
-        let bucket = status_bucket.unwrap_or(Bucket::FIXED);
+        let status_bucket = self
+            .variables
+            .object
+            .as_ref()
+            .and_then(|object| object.status_bucket);
+        let bucket = status_bucket.unwrap_or(Bucket::FIXED_NAME);
         let exists = self.state.buckets.contains(&bucket);
         self.state.buckets.retain(|&other| other != bucket);
         self.fail_if(

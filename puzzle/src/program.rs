@@ -15,15 +15,15 @@ pub(crate) struct Line {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Statement {
     /// Reads the reconciled object.
-    Get(Reader),
+    Get(ReadSource),
     /// Looks for a child by its label.
-    Find(Reader),
+    FindChild(ReadSource),
     /// Opens a block.
     If(Condition),
     ExitIf(Condition, Exit),
     Exit(Exit),
-    AddFinalizer(Write),
-    RemoveFinalizer(Write),
+    AddFinalizer(WriteMethod),
+    RemoveFinalizer(WriteMethod),
     CreateChild {
         generate_name: bool,
         owned: bool,
@@ -39,12 +39,12 @@ pub(crate) enum Statement {
     },
     DeleteBucket,
     /// Expects the watch event for a new child.
-    Expect,
+    ExpectChild,
 }
 
 /// Where a read gets its data: the operator's cache or the API server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Reader {
+pub(crate) enum ReadSource {
     Cache,
     Api,
 }
@@ -58,7 +58,7 @@ pub(crate) enum Exit {
 
 /// The request that adds or removes the finalizer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Write {
+pub(crate) enum WriteMethod {
     Update,
     /// A merge patch, which replaces the whole list of finalizers.
     Patch,
@@ -70,17 +70,17 @@ pub(crate) enum Write {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Condition {
     /// The reconciled object was not found or has not been read.
-    Missing,
+    ObjectMissing,
     Terminating(bool),
     HasFinalizer(bool),
-    StatusSet(bool),
+    HasStatusBucket(bool),
     ChildExists(bool),
     ExpectationsPending,
 }
 
 impl Program {
     /// The index of the first line after the block that the line at `index` opens.
-    pub(crate) fn after_block(&self, index: usize) -> usize {
+    pub(crate) fn index_after_block(&self, index: usize) -> usize {
         index + 1 + self.0[index + 1..].iter().take_while(|line| line.nested).count()
     }
 }
@@ -89,21 +89,25 @@ impl Statement {
     /// Every statement of the language.
     pub(crate) fn all() -> Vec<Statement> {
         use Statement::*;
-        let readers = [Reader::Cache, Reader::Api];
+        let readers = [ReadSource::Cache, ReadSource::Api];
         let exits = [self::Exit::Return, self::Exit::Requeue];
-        let writes = [Write::Update, Write::Patch, Write::PatchWithLock];
-        let mut conditions = vec![Condition::Missing];
+        let writes = [
+            WriteMethod::Update,
+            WriteMethod::Patch,
+            WriteMethod::PatchWithLock,
+        ];
+        let mut conditions = vec![Condition::ObjectMissing];
         for constructor in [
             Condition::Terminating,
             Condition::HasFinalizer,
-            Condition::StatusSet,
+            Condition::HasStatusBucket,
             Condition::ChildExists,
         ] {
             conditions.extend([constructor(true), constructor(false)]);
         }
         conditions.push(Condition::ExpectationsPending);
 
-        let mut all = [readers.map(Get), readers.map(Find)].concat();
+        let mut all = [readers.map(Get), readers.map(FindChild)].concat();
         all.extend(conditions.iter().map(|&condition| If(condition)));
         for exit in exits {
             all.extend(conditions.iter().map(|&condition| ExitIf(condition, exit)));
@@ -115,7 +119,7 @@ impl Statement {
         }
         all.extend([false, true].map(|by_uid| DeleteChild { by_uid }));
         all.extend([true, false].map(|idempotent| CreateBucket { idempotent }));
-        all.extend([UpdateStatus, DeleteBucket, Expect]);
+        all.extend([UpdateStatus, DeleteBucket, ExpectChild]);
         all
     }
 
@@ -133,15 +137,17 @@ impl Statement {
     pub(crate) fn needs_bucket(self) -> bool {
         self.calls_cloud()
             || self == Statement::UpdateStatus
-            || matches!(self.condition(), Some(Condition::StatusSet(_)))
+            || matches!(self.condition(), Some(Condition::HasStatusBucket(_)))
     }
 
     pub(crate) fn needs_child(self) -> bool {
         use Statement::*;
-        matches!(self, Find(_) | CreateChild { .. } | DeleteChild { .. } | Expect)
-            || matches!(
-                self.condition(),
-                Some(Condition::ChildExists(_) | Condition::ExpectationsPending)
-            )
+        matches!(
+            self,
+            FindChild(_) | CreateChild { .. } | DeleteChild { .. } | ExpectChild
+        ) || matches!(
+            self.condition(),
+            Some(Condition::ChildExists(_) | Condition::ExpectationsPending)
+        )
     }
 }

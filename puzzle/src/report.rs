@@ -13,16 +13,16 @@ pub(crate) struct MoveReport {
 
 pub(crate) enum MoveEvent {
     /// `exit` is set if the line ended the reconcile.
-    Ran {
+    LineRan {
         line: usize,
         result: LineResult,
         exit: Option<Exit>,
     },
     Delivered(Change, Resource),
     /// The garbage collector made a write.
-    Collected,
+    CollectorWrote,
     /// One of the level's actions happened.
-    Acted(Action),
+    ActionPerformed(Action),
     Crashed,
 }
 
@@ -48,7 +48,7 @@ impl MoveReport {
     /// The index of the line that the move ran.
     pub(crate) fn line(&self) -> Option<usize> {
         match self.event {
-            MoveEvent::Ran { line, .. } => Some(line),
+            MoveEvent::LineRan { line, .. } => Some(line),
             _ => None,
         }
     }

@@ -7,7 +7,7 @@ use crate::moves::{Game, Move};
 use crate::program::{Program, Statement};
 use crate::report::MoveEvent;
 use crate::search::{Search, SearchResult, Verdict};
-use crate::syntax::is_same_form;
+use crate::syntax::is_same_variant;
 use crate::trace::trace;
 use kubeloupe_engine::lesson::{Check, LessonError};
 use kubeloupe_formats::Source;
@@ -99,7 +99,7 @@ impl Reviewer<'_> {
         let mut search = Search::new(
             level.clone(),
             program.clone(),
-            level.start.clone(),
+            level.initial_state.clone(),
             goal,
             self.lang,
         );
@@ -138,7 +138,7 @@ impl Reviewer<'_> {
         let holds = verdict.result == SearchResult::Holds;
         match self.unavailable_statement(program).filter(|_| holds) {
             Some(statement) => {
-                let line = self.level.vocabulary.text(statement);
+                let line = self.level.vocabulary.statement_text(statement);
                 self.add_check(false, field, tr!(self.lang, check_not_in_palette, line = line));
             }
             None => self.add_check(holds, field, self.describe(program, &verdict)),
@@ -148,16 +148,16 @@ impl Reviewer<'_> {
     /// Finds a statement of `fix` that the learner can get neither from the level's program nor from the palette.
     fn unavailable_statement(&self, fix: &Program) -> Option<Statement> {
         fix.0.iter().map(|line| line.statement).find(|&statement| {
-            let has_same_form = |other: &Statement| is_same_form(*other, statement);
-            let count_same_form = |program: &Program| {
+            let has_same_variant = |other: &Statement| is_same_variant(*other, statement);
+            let count_same_variant = |program: &Program| {
                 program
                     .0
                     .iter()
-                    .filter(|line| has_same_form(&line.statement))
+                    .filter(|line| has_same_variant(&line.statement))
                     .count()
             };
-            count_same_form(fix) > count_same_form(&self.level.program)
-                && !self.level.palette.iter().any(has_same_form)
+            count_same_variant(fix) > count_same_variant(&self.level.program)
+                && !self.level.palette.iter().any(has_same_variant)
         })
     }
 
@@ -173,14 +173,15 @@ impl Reviewer<'_> {
             },
             self.lang,
         );
-        let (mut state, mut steps, mut line_labels) = (self.level.start.clone(), Vec::new(), Vec::new());
+        let (mut state, mut steps, mut line_labels) =
+            (self.level.initial_state.clone(), Vec::new(), Vec::new());
         for (index, &next_move) in verdict.moves.iter().enumerate() {
             let label = captions::move_label(game, &state, next_move, lang);
             let Some(report) = game.apply(&mut state, next_move) else {
                 break;
             };
             match report.event {
-                MoveEvent::Ran { line, .. } if next_move == Move::Run => {
+                MoveEvent::LineRan { line, .. } if next_move == Move::Run => {
                     line_labels.push(match report.call.filter(|call| !call.response.is_success()) {
                         Some(call) => format!("{} ({})", line + 1, captions::status_text(&call.response)),
                         None => (line + 1).to_string(),

@@ -19,9 +19,9 @@ pub(crate) struct State {
     /// The result of [`Cluster::next_collector_write`], shared by the states that have the same `api`.
     collector_write: Rc<OnceCell<Option<Request>>>,
     /// `status.bucket` of the stored object. The simulated API server stores only the metadata of custom resources.
-    pub status: Option<Bucket>,
+    pub status_bucket: Option<Bucket>,
     /// The watch events that the operator has not received, oldest first.
-    pub events: VecDeque<(Change, Resource)>,
+    pub pending_events: VecDeque<(Change, Resource)>,
     pub cache: Vec<Resource>,
     /// Whether the object is in the operator's work queue.
     pub queued: bool,
@@ -34,7 +34,7 @@ pub(crate) struct State {
     pub actions_done: usize,
     pub fault_used: bool,
     /// The number of children that the operator created while the object was Terminating.
-    pub late_children: u8,
+    pub children_created_while_terminating: u8,
     /// A failure that has happened. It ends the run.
     pub failure: Option<Failure>,
 }
@@ -44,7 +44,7 @@ pub(crate) struct State {
 pub(crate) struct Resource {
     pub object: Arc<Object>,
     /// `status.bucket`
-    pub status: Option<Bucket>,
+    pub status_bucket: Option<Bucket>,
 }
 
 /// The ID of a bucket.
@@ -63,11 +63,11 @@ pub(crate) struct Reconcile {
 
 impl Bucket {
     /// The bucket that is named after the object.
-    pub(crate) const FIXED: Bucket = Bucket(0);
+    pub(crate) const FIXED_NAME: Bucket = Bucket(0);
 
-    pub(crate) fn name(self, object: &str) -> String {
+    pub(crate) fn name(self, object_name: &str) -> String {
         match self {
-            Bucket::FIXED => format!("{object}-data"),
+            Bucket::FIXED_NAME => format!("{object_name}-data"),
             Bucket(id) => format!("bucket-{}", 100 + id),
         }
     }
@@ -93,15 +93,15 @@ impl State {
             };
             response.as_object().cloned().ok_or_else(rejection_error)
         };
-        let owner = create(cluster.object, Create::new(object.clone()))?;
-        if let (Some(key), Some(child)) = (cluster.child, spec.child)
+        let owner = create(cluster.object_key, Create::new(object.clone()))?;
+        if let (Some(key), Some(child)) = (cluster.child_key, spec.child)
             && child.start != ChildStart::Missing
         {
             let owner = (child.start == ChildStart::Owned).then_some(&*owner);
             create(key, cluster.new_child(key, owner, false))?;
         }
         if spec.bucket == Some(BucketStart::Exists) {
-            state.buckets.push(Bucket::FIXED);
+            state.buckets.push(Bucket::FIXED_NAME);
         }
         state.restart_operator(cluster);
         Ok(state)
@@ -114,8 +114,8 @@ impl State {
         self.queued = self
             .cache
             .iter()
-            .any(|cached| is_watched(cluster, &cached.object));
-        self.events.clear();
+            .any(|cached| triggers_reconcile(cluster, &cached.object));
+        self.pending_events.clear();
         (self.reconcile, self.expects_child) = (None, false);
     }
 
@@ -123,12 +123,12 @@ impl State {
     pub(crate) fn send(&mut self, cluster: &Cluster, actor: Actor, request: &Request) -> Response {
         let mut api = ApiServer::clone(&self.api);
         let response = cluster.send(&mut api, actor, request);
-        let log = api.take_log();
+        let log = api.take_watch_events();
         if !log.is_empty() {
             (self.api, self.collector_write) = (api.into(), Rc::default());
         }
         for event in log {
-            self.events
+            self.pending_events
                 .push_back((event.change, self.resource(cluster, &event.object)));
         }
         response
@@ -138,7 +138,7 @@ impl State {
     pub(crate) fn resource(&self, cluster: &Cluster, object: &Arc<Object>) -> Resource {
         Resource {
             object: object.clone(),
-            status: self.status.filter(|_| object.key() == cluster.object),
+            status_bucket: self.status_bucket.filter(|_| object.key() == cluster.object_key),
         }
     }
 
@@ -164,9 +164,9 @@ impl State {
     }
 
     /// The index of the first event whose kind differs from that of the oldest.
-    pub(crate) fn overtaking_event(&self) -> Option<usize> {
-        let (_, oldest) = self.events.front()?;
-        self.events
+    pub(crate) fn overtaking_event_index(&self) -> Option<usize> {
+        let (_, oldest) = self.pending_events.front()?;
+        self.pending_events
             .iter()
             .position(|(_, other)| other.object.kind != oldest.object.kind)
     }
@@ -177,7 +177,7 @@ impl State {
         let is_cluster_scoped = child.meta.namespace == Name::EMPTY;
         is_cluster_scoped
             && !child.meta.owner_references.is_empty()
-            && self.api.get(&cluster.object).is_none()
+            && self.api.get(&cluster.object_key).is_none()
     }
 
     pub(crate) fn collector_write(&self, cluster: &Cluster) -> Option<&Request> {
@@ -205,13 +205,15 @@ impl State {
         ];
         encoder.bytes.extend(flags.map(u8::from));
         let failure = self.failure.map_or(0, |failure| failure as u8 + 1);
-        encoder
-            .bytes
-            .extend([self.actions_done as u8, self.late_children, failure]);
+        encoder.bytes.extend([
+            self.actions_done as u8,
+            self.children_created_while_terminating,
+            failure,
+        ]);
         encoder.write_list(self.stored_resources(cluster).iter(), KeyEncoder::write_resource);
         encoder.write_list(self.cache.iter(), KeyEncoder::write_resource);
         encoder.write_list(self.buckets.iter(), KeyEncoder::write_bucket);
-        encoder.write_list(self.events.iter(), |encoder, (change, resource)| {
+        encoder.write_list(self.pending_events.iter(), |encoder, (change, resource)| {
             encoder.bytes.push(*change as u8);
             encoder.write_resource(resource);
         });
@@ -226,8 +228,8 @@ impl State {
 }
 
 /// Whether an event for this object queues a reconcile.
-pub(crate) fn is_watched(cluster: &Cluster, object: &Object) -> bool {
-    object.key() == cluster.object || cluster.is_child(object)
+pub(crate) fn triggers_reconcile(cluster: &Cluster, object: &Object) -> bool {
+    object.key() == cluster.object_key || cluster.is_child(object)
 }
 
 /// Puts the reconciled object first, and the others in the order of their creation.
@@ -265,15 +267,21 @@ impl KeyEncoder<'_> {
     }
 
     fn write_bucket(&mut self, &bucket: &Bucket) {
-        self.bytes.push((bucket == Bucket::FIXED).into());
+        self.bytes.push((bucket == Bucket::FIXED_NAME).into());
         self.write_id(Identifier::Bucket(bucket));
     }
 
-    fn write_resource(&mut self, Resource { object, status }: &Resource) {
+    fn write_resource(
+        &mut self,
+        Resource {
+            object,
+            status_bucket: status,
+        }: &Resource,
+    ) {
         let (cluster, meta) = (self.cluster, &object.meta);
         let flags = [
-            object.key() == cluster.object,
-            Some(object.key()) == cluster.child,
+            object.key() == cluster.object_key,
+            Some(object.key()) == cluster.child_key,
             cluster.is_child(object),
             meta.is_deleting(),
             meta.owner_references.is_empty(),

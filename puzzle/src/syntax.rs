@@ -1,7 +1,7 @@
 //! The text form of programs. A level has few possible lines, so parsing is a lookup among them.
 
 use crate::format::ChildKind;
-use crate::program::{Condition, Exit, Line, MAX_LINES, Program, Reader, Statement, Write};
+use crate::program::{Condition, Exit, Line, MAX_LINES, Program, ReadSource, Statement, WriteMethod};
 use kubeloupe_engine::lesson::LessonError;
 use kubeloupe_formats::error::closest_match;
 use kubeloupe_formats::text::Lang;
@@ -15,7 +15,7 @@ pub(crate) struct Vocabulary {
     pub variable: String,
     /// The name of the reconciled object.
     pub name: String,
-    pub child: Option<ChildKind>,
+    pub child_kind: Option<ChildKind>,
     pub has_bucket: bool,
 }
 
@@ -25,7 +25,7 @@ impl Vocabulary {
         let mut statements = Statement::all();
         statements.retain(|statement| {
             (self.has_bucket || !statement.needs_bucket())
-                && (self.child.is_some() || !statement.needs_child())
+                && (self.child_kind.is_some() || !statement.needs_child())
         });
         statements
     }
@@ -34,7 +34,10 @@ impl Vocabulary {
     pub(crate) fn full_palette(&self) -> Vec<Statement> {
         let mut palette: Vec<Statement> = Vec::new();
         for statement in self.statements() {
-            if !palette.iter().any(|&existing| is_same_form(existing, statement)) {
+            if !palette
+                .iter()
+                .any(|&existing| is_same_variant(existing, statement))
+            {
                 palette.push(statement);
             }
         }
@@ -42,17 +45,17 @@ impl Vocabulary {
     }
 
     /// The text of a statement, split around its arguments.
-    pub(crate) fn parts(&self, statement: Statement) -> Vec<String> {
-        let (variable, child) = (&self.variable, self.child.map_or("", ChildKind::name));
+    pub(crate) fn statement_parts(&self, statement: Statement) -> Vec<String> {
+        let (variable, child) = (&self.variable, self.child_kind.map_or("", ChildKind::name));
         let choose = |flag, yes, no| if flag { yes } else { no };
-        let reader_text = |reader| choose(reader == Reader::Cache, "cache", "api");
+        let reader_text = |reader| choose(reader == ReadSource::Cache, "cache", "api");
         let exit_text = |exit| choose(exit == Exit::Return, "return", "requeue");
         let finalizer_text =
-            |write: Write, change| format!("api.|{write:?}|({variable}, {change} finalizer)");
+            |write: WriteMethod, change| format!("api.|{write:?}|({variable}, {change} finalizer)");
         // `|` marks the boundaries between the parts.
         let text = match statement {
             Statement::Get(source) => format!("{variable} = |{}|.Get({})", reader_text(source), self.name),
-            Statement::Find(source) => format!("child = |{}|.Find({child})", reader_text(source)),
+            Statement::FindChild(source) => format!("child = |{}|.Find({child})", reader_text(source)),
             Statement::If(condition) => format!("if |{}|:", self.condition_text(condition)),
             Statement::ExitIf(condition, exit_kind) => {
                 format!(
@@ -77,7 +80,7 @@ impl Vocabulary {
                 format!("cloud.|{}|(bucket)", choose(idempotent, "Ensure", "Create"))
             }
             Statement::DeleteBucket => "cloud.Delete(bucket)".to_owned(),
-            Statement::Expect => "expectations.Add()".to_owned(),
+            Statement::ExpectChild => "expectations.Add()".to_owned(),
         };
         text.split('|').map(str::to_owned).collect()
     }
@@ -85,37 +88,39 @@ impl Vocabulary {
     fn condition_text(&self, condition: Condition) -> String {
         let variable = &self.variable;
         match condition {
-            Condition::Missing => format!("{variable} is missing"),
+            Condition::ObjectMissing => format!("{variable} is missing"),
             Condition::Terminating(true) => format!("{variable} is Terminating"),
             Condition::Terminating(false) => format!("{variable} is not Terminating"),
             Condition::HasFinalizer(true) => format!("{variable} has the finalizer"),
             Condition::HasFinalizer(false) => format!("{variable} lacks the finalizer"),
-            Condition::StatusSet(true) => format!("{variable}.status.bucket is set"),
-            Condition::StatusSet(false) => format!("{variable}.status.bucket is empty"),
+            Condition::HasStatusBucket(true) => format!("{variable}.status.bucket is set"),
+            Condition::HasStatusBucket(false) => format!("{variable}.status.bucket is empty"),
             Condition::ChildExists(true) => "child exists".to_owned(),
             Condition::ChildExists(false) => "child is missing".to_owned(),
             Condition::ExpectationsPending => "expectations are pending".to_owned(),
         }
     }
 
-    pub(crate) fn text(&self, statement: Statement) -> String {
-        self.parts(statement).concat()
+    pub(crate) fn statement_text(&self, statement: Statement) -> String {
+        self.statement_parts(statement).concat()
     }
 
-    pub(crate) fn lines(&self, program: &Program) -> Vec<String> {
-        let text = |line: &Line| INDENT.repeat(line.nested.into()) + &self.text(line.statement);
+    pub(crate) fn program_lines(&self, program: &Program) -> Vec<String> {
+        let text = |line: &Line| INDENT.repeat(line.nested.into()) + &self.statement_text(line.statement);
         program.0.iter().map(text).collect()
     }
 
     /// The statements that differ from `statement` at most in its part at `index`.
     pub(crate) fn alternatives(&self, statement: Statement, index: usize) -> Vec<Statement> {
         let other_parts = |statement| {
-            let mut parts = self.parts(statement);
+            let mut parts = self.statement_parts(statement);
             parts.remove(index);
             parts
         };
         let mut all = self.statements();
-        all.retain(|&other| is_same_form(other, statement) && other_parts(other) == other_parts(statement));
+        all.retain(|&other| {
+            is_same_variant(other, statement) && other_parts(other) == other_parts(statement)
+        });
         all
     }
 
@@ -130,7 +135,7 @@ impl Vocabulary {
         let normalized = without_spaces(text);
         self.statements()
             .into_iter()
-            .find(|&statement| without_spaces(&self.text(statement)) == normalized)
+            .find(|&statement| without_spaces(&self.statement_text(statement)) == normalized)
     }
 
     fn explain_unknown(&self, line: &str, lang: Lang) -> String {
@@ -138,13 +143,15 @@ impl Vocabulary {
         let texts: Vec<String> = self
             .statements()
             .into_iter()
-            .map(|statement| self.text(statement))
+            .map(|statement| self.statement_text(statement))
             .collect();
         let candidates: Vec<&str> = texts.iter().map(String::as_str).collect();
         let (before_colon, after_colon) = line.split_once(':').unwrap_or_default();
         let remedy = if !self.has_bucket && mentions(&["bucket"]) {
             tr!(lang, puzzle_needs_field, other = "puzzle.bucket")
-        } else if self.child.is_none() && mentions(&["child", "expectations", "api.Create", "api.Delete"]) {
+        } else if self.child_kind.is_none()
+            && mentions(&["child", "expectations", "api.Create", "api.Delete"])
+        {
             tr!(lang, puzzle_needs_field, other = "puzzle.child")
         } else if self.look_up(&format!("{before_colon}:")).is_some() && self.look_up(after_colon).is_some() {
             tr!(lang, puzzle_needs_block).to_owned()
@@ -159,7 +166,7 @@ impl Vocabulary {
             let forms: Vec<String> = self
                 .full_palette()
                 .into_iter()
-                .map(|statement| self.text(statement))
+                .map(|statement| self.statement_text(statement))
                 .collect();
             tr!(lang, puzzle_examples, examples = forms.join("; "))
         };
@@ -183,7 +190,8 @@ impl Vocabulary {
         let lines: Vec<_> = lines.filter(|(_, line)| !line.trim().is_empty()).collect();
         let program = self.parse_lines(&lines, field)?;
         let is_empty_block = |&index: &usize| {
-            matches!(program.0[index].statement, Statement::If(_)) && program.after_block(index) == index + 1
+            matches!(program.0[index].statement, Statement::If(_))
+                && program.index_after_block(index) == index + 1
         };
         match (0..lines.len()).find(is_empty_block) {
             Some(index) => Err(LessonError::new(format!("{field}[{}]", lines[index].0), |lang| {
@@ -219,6 +227,6 @@ impl Vocabulary {
 }
 
 /// Whether two statements differ only in their arguments.
-pub(crate) fn is_same_form(first: Statement, second: Statement) -> bool {
+pub(crate) fn is_same_variant(first: Statement, second: Statement) -> bool {
     discriminant(&first) == discriminant(&second)
 }

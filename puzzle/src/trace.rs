@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 /// Plays `planned_moves`, skipping the impossible ones. Then plays [`Game::fair_move`] and the remaining actions until
 /// a state repeats.
 pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Value {
-    let (level, mut state) = (game.level, game.level.start.clone());
+    let (level, mut state) = (game.level, game.level.initial_state.clone());
     let stored_objects_json = |state: &State| {
         Vec::from_iter(
             state
@@ -34,7 +34,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
         next.filter(|_| seen.insert(state.key(&level.cluster)))
     }) {
         let bucket = state.reconcile.as_ref().and_then(|variables| variables.bucket);
-        let previous_status = state.status;
+        let previous_status = state.status_bucket;
         let Some(report) = game.apply(&mut state, next_move) else {
             continue;
         };
@@ -42,8 +42,8 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
         let Some(call) = &report.call else { continue };
         let mut request = request_json(game, &state, call);
         request["by"] = match report.event {
-            MoveEvent::Ran { .. } => "operator",
-            MoveEvent::Collected => "collector",
+            MoveEvent::LineRan { .. } => "operator",
+            MoveEvent::CollectorWrote => "collector",
             _ => "user",
         }
         .into();
@@ -53,7 +53,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
                     game,
                     &Resource {
                         object: body.clone().into(),
-                        status: previous_status,
+                        status_bucket: previous_status,
                     },
                 )
             }
@@ -62,10 +62,11 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
                     game,
                     &Resource {
                         object: body.clone().into(),
-                        status: bucket,
+                        status_bucket: bucket,
                     },
                 )
             }
+            // The `edit` action, which changes only the spec.
             Verb::Patch(patch) if patch.touches => {
                 request["body"] = json!({ "spec": { "revision": moves.len() } })
             }
@@ -93,7 +94,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
     }
     json!({
         "field": field,
-        "program": level.vocabulary.lines(game.program),
+        "program": level.vocabulary.program_lines(game.program),
         "go": go::generate_source(level, game.program),
         "moves": moves,
         "objects": objects,
@@ -126,7 +127,13 @@ fn request_json(game: Game<'_>, state: &State, Call { request, response }: &Call
     output
 }
 
-fn object_json(game: Game<'_>, Resource { object, status }: &Resource) -> Value {
+fn object_json(
+    game: Game<'_>,
+    Resource {
+        object,
+        status_bucket: status,
+    }: &Resource,
+) -> Value {
     let cluster = &game.level.cluster;
     let mut output = wire::object_metadata_json(&cluster.tables(), Default::default(), object);
     if let Some(bucket) = status {

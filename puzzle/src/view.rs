@@ -3,8 +3,8 @@
 use crate::failure::Failure;
 use crate::failure_detector::{FailureDetector, unfinished_work};
 use crate::level::Level;
-use crate::moves::{Game, MAX_LAG, Move};
-use crate::picture::{Painter, Stage};
+use crate::moves::{Game, MAX_PENDING_EVENTS, Move};
+use crate::picture::{Painter, Viewport};
 use crate::program::{self, MAX_LINES, Program, Statement};
 use crate::report::MoveReport;
 use crate::search::Search;
@@ -143,7 +143,7 @@ impl Puzzle {
             hint: rich_text(&spec.hint),
             rule: rich_text(&spec.rule),
             heading: format!("Reconcile({})", vocabulary.name),
-            program: vocabulary.lines(&self.level.program),
+            program: vocabulary.program_lines(&self.level.program),
             palette: self.level.palette.iter().map(palette_line).collect(),
             max_lines: MAX_LINES,
             max_moves: MAX_MOVES,
@@ -160,7 +160,7 @@ impl Puzzle {
             .collect())
     }
 
-    pub fn play(&self, lines: &[String], moves: &[Move], stage: Stage) -> Result<Turn, String> {
+    pub fn play(&self, lines: &[String], moves: &[Move], viewport: Viewport) -> Result<Turn, String> {
         let (program, lang, level) = (self.parse(lines)?, self.lang(), &*self.level);
         let game = Game {
             level,
@@ -168,7 +168,7 @@ impl Puzzle {
         };
         let (state, last_move) = self.replay(game, moves)?;
         let before = last_move.as_ref().map_or(&state, |(before, _)| before);
-        let painter = Painter::new(game, stage, &[before, &state], lang);
+        let painter = Painter::new(game, viewport, &[before, &state], lang);
         let (clip, mut sentences) = match &last_move {
             Some((_, report)) => (
                 painter.move_clip(before, &state, report, moves.len()),
@@ -193,8 +193,8 @@ impl Puzzle {
             None if moves.len() == MAX_MOVES => {
                 (Outcome::Ended, Some(tr!(lang, turn_too_long, max = MAX_MOVES)))
             }
-            None if state.events.len() >= MAX_LAG => {
-                (Outcome::Open, Some(tr!(lang, turn_lag, max = MAX_LAG)))
+            None if state.pending_events.len() >= MAX_PENDING_EVENTS => {
+                (Outcome::Open, Some(tr!(lang, turn_lag, max = MAX_PENDING_EVENTS)))
             }
             None if goal.is_some_and(Failure::is_leak) && unfinished_work(game, &state) == goal => {
                 (Outcome::Open, Some(tr!(lang, turn_not_final).to_owned()))
@@ -236,7 +236,7 @@ impl Puzzle {
     }
 
     fn lang(&self) -> Lang {
-        self.language.label_lang
+        self.language.generated_text_lang
     }
 
     fn parse(&self, lines: &[String]) -> Result<Program, String> {
@@ -250,7 +250,7 @@ impl Puzzle {
         if moves.len() > MAX_MOVES {
             return Err(tr!(self.lang(), turn_too_long, max = MAX_MOVES));
         }
-        let (mut state, mut last_move) = (self.level.start.clone(), None);
+        let (mut state, mut last_move) = (self.level.initial_state.clone(), None);
         for (index, &next_move) in moves.iter().enumerate() {
             let before = state.clone();
             let impossible_error = || tr!(self.lang(), turn_impossible, number = index + 1);
@@ -265,7 +265,12 @@ impl Puzzle {
     fn describe_line(&self, program::Line { statement, nested }: program::Line) -> Line {
         let vocabulary = &self.level.vocabulary;
         let part = |(index, text)| {
-            let option = |other| (vocabulary.parts(other).swap_remove(index), vocabulary.text(other));
+            let option = |other| {
+                (
+                    vocabulary.statement_parts(other).swap_remove(index),
+                    vocabulary.statement_text(other),
+                )
+            };
             let options: Vec<_> = vocabulary
                 .alternatives(statement, index)
                 .into_iter()
@@ -277,12 +282,12 @@ impl Puzzle {
             }
         };
         Line {
-            text: vocabulary.text(statement),
+            text: vocabulary.statement_text(statement),
             nested,
             opens_block: matches!(statement, Statement::If(_)),
             about: captions::describe_statement(&self.level, statement, self.lang()),
             parts: vocabulary
-                .parts(statement)
+                .statement_parts(statement)
                 .into_iter()
                 .enumerate()
                 .map(part)

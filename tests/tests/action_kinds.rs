@@ -102,12 +102,12 @@ fn sync_names_its_controller_in_the_action_and_in_the_details_of_its_calls() {
     let scenario = scenario("delete: { kind: PersistentVolumeClaim, namespace: shop, name: data }");
     let mut world = scenario.world(1);
     world.apply(&scenario.actions[0].action).unwrap();
-    assert_eq!(world.last_details(), []);
+    assert_eq!(world.last_effect_details(), []);
     let mut callers = Vec::new();
     while let Some(action) = world.next(Schedule::Fair) {
         let step = world.apply(&action).unwrap();
         let names = &world.cluster().names;
-        for (index, detail) in world.last_details() {
+        for (index, detail) in world.last_effect_details() {
             assert!(matches!(step.effects[*index], Effect::Call(_)));
             assert!(matches!(
                 action.kind(names),

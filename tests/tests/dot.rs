@@ -164,7 +164,7 @@ fn forecast_accepts_a_dot_graph_as_input() {
     let forecaster = Forecaster::read(&[source], Config::default(), &Options::default())
         .unwrap_or_else(|error| panic!("{error}"));
     let pod = forecaster
-        .object("pod/web-1-a", Some("shop"))
+        .resolve_target("pod/web-1-a", Some("shop"))
         .expect("the object exists");
     let forecast = forecaster.forecast(&[pod], Cascade::Background);
     assert!(forecast.quiescent);

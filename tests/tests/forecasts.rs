@@ -18,6 +18,7 @@ fn forecaster(objects: &str) -> Forecaster {
     Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is valid")
 }
 
+/// The outcome of each object in the forecast. A verdict is the forecast's result for one object.
 fn outcomes_by_name(forecaster: &Forecaster, forecast: &Forecast) -> BTreeMap<String, ObjectOutcome> {
     let names = &forecaster.cluster().names;
     let verdicts = forecast.verdicts.iter();
@@ -40,7 +41,7 @@ fn objects_sharing_a_uid_have_separate_outcomes() {
         ("cm/a/two", "two", None),
         ("secret/a/three", "", Some("three")),
     ] {
-        let key = forecaster.object(target, None).expect(target);
+        let key = forecaster.resolve_target(target, None).expect(target);
         let forecast = forecaster.forecast(&[key], Cascade::Background);
         let outcomes = outcomes_by_name(&forecaster, &forecast);
         for name in ["one", "two", "three"] {
@@ -72,7 +73,7 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
          v1 ConfigMap a/free#f",
     );
     let is_unchanged = |target: &str, cascade: Cascade| {
-        let key = forecaster.object(target, None).expect(target);
+        let key = forecaster.resolve_target(target, None).expect(target);
         forecaster.forecast(&[key], cascade).unchanged.contains(&key)
     };
     // A second DELETE has an effect only if its policy changes the garbage collector's finalizer (API-16).
@@ -126,7 +127,9 @@ fn rejected_orphaning_patch_blocks_the_owner() {
          v1 ConfigMap a/two#y
          v1 ConfigMap a/child#c own=v1|ConfigMap|owner|o own=v1|ConfigMap|one|x|c own=v1|ConfigMap|two|y|c",
     );
-    let key = forecaster.object("cm/a/owner", None).expect("the object exists");
+    let key = forecaster
+        .resolve_target("cm/a/owner", None)
+        .expect("the object exists");
     let forecast = forecaster.forecast(&[key], Cascade::Orphan);
     let verdict = forecast
         .verdicts
@@ -144,7 +147,9 @@ fn rejected_orphaning_patch_blocks_the_owner() {
 #[test]
 fn unscheduled_pod_does_not_wait_for_a_kubelet() {
     let forecaster = forecaster("v1 Pod a/p#p del=10/30\nv1 Pod a/q#q node=n1 del=10/30");
-    let key = forecaster.object("pod/a/p", None).expect("the object exists");
+    let key = forecaster
+        .resolve_target("pod/a/p", None)
+        .expect("the object exists");
     let verdicts = forecaster.forecast(&[key], Cascade::Background).verdicts;
     let pod_verdict = verdicts
         .iter()

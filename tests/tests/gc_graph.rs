@@ -41,7 +41,7 @@ impl Fuzzer {
             };
             let kind = cluster
                 .kinds
-                .known(Name::V1, Name::NAMESPACE)
+                .find_by_api_version(Name::V1, Name::NAMESPACE)
                 .expect("namespaces are built in");
             create(&mut world, kind, Name::V1, meta);
         }
@@ -64,7 +64,7 @@ impl Fuzzer {
             [api_version, kind, object_name, namespace].map(|text| intern(cluster, text));
         let kind = cluster
             .kinds
-            .known(api_version, kind_name)
+            .find_by_api_version(api_version, kind_name)
             .expect("the recording cluster has this kind");
         let namespaced = cluster.kinds.get(kind).is_namespaced();
         Target {
@@ -165,11 +165,11 @@ impl Fuzzer {
     }
 
     fn random_action(&mut self) -> Action {
-        let mut enabled = self.world.enabled();
-        if enabled.is_empty() || self.random.below(4) == 0 {
+        let mut enabled_actions = self.world.enabled();
+        if enabled_actions.is_empty() || self.random.below(4) == 0 {
             return self.random_request();
         }
-        let action = enabled.swap_remove(self.random.below(enabled.len()));
+        let action = enabled_actions.swap_remove(self.random.below(enabled_actions.len()));
         match action {
             // An event that has already entered the store as part of a batch cannot be dropped.
             Action::Deliver(informer) if self.random.below(40) == 0 && !self.has_pending_batch(informer) => {

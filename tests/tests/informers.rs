@@ -159,6 +159,7 @@ fn event_already_in_the_store_cannot_be_dropped() {
     apply(&mut world, &Action::Advance);
     let id = replica_set_informer(&world, Watcher::Workloads);
     let effects = apply(&mut world, &Action::Deliver(id));
+    // The informer stores a batch of two events before it calls any handler.
     assert!(effects.contains(&Effect::TakenIn {
         informer: id,
         count: 2

@@ -459,7 +459,7 @@ fn stuck_namespaces_of_a_real_cluster_are_unchanged_until_discovery_recovers() {
     let dump = std::fs::read_to_string(data_path("dumps/stuck-cluster/everything.json"))
         .expect("the dump is readable");
     let mut harness = Harness::new(Config::default(), &dump);
-    let initial_version = harness.world.api().last_version();
+    let initial_resource_version = harness.world.api().last_version();
     for namespace in ["legacy", "team-x"] {
         let facts = harness.facts(namespace).expect("a namespace");
         let all_parsed = facts
@@ -471,7 +471,7 @@ fn stuck_namespaces_of_a_real_cluster_are_unchanged_until_discovery_recovers() {
     harness.settle();
     assert_eq!(
         harness.world.api().last_version(),
-        initial_version,
+        initial_resource_version,
         "{:?}",
         harness.calls
     );
@@ -481,6 +481,7 @@ fn stuck_namespaces_of_a_real_cluster_are_unchanged_until_discovery_recovers() {
             .iter()
             .any(|call| call == "get namespaces legacy 200")
     );
+    // Clear the discovery failure.
     harness.apply(Action::Fault(Fault::Discovery(None)));
     harness.settle();
     assert!(harness.get("namespaces", "", "legacy").is_none());

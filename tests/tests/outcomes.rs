@@ -195,7 +195,7 @@ fn run_forecast(
 ) -> Result<(ForecastRun, Forecast), TargetError> {
     let targets = match &deletion.target {
         None => Vec::new(),
-        Some(target) => vec![forecaster.object(target, None)?],
+        Some(target) => vec![forecaster.resolve_target(target, None)?],
     };
     let run = forecaster.run(&targets, deletion.cascade);
     let forecast = forecaster.finish(&run);
@@ -240,6 +240,7 @@ fn deletions_that_happen_regardless_of_the_target_are_marked() {
             .filter(|verdict| verdict.fate == ObjectOutcome::Deleted)
         {
             let object = reference(&forecaster, &verdict.object);
+            // The flag marks an object that has the same outcome if nothing is deleted.
             assert_eq!(
                 verdict.anyway,
                 baseline_outcomes.contains_key(&object),

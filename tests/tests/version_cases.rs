@@ -34,7 +34,8 @@ fn cases_folder() -> PathBuf {
 fn every_switch_that_affects_outcomes_has_a_passing_case() {
     let mut failures = Vec::new();
     for &switch in Switch::ALL {
-        // Nodes and workloads need no case here, because their own recordings and tests cover the versions.
+        // Switches of the node and workload controllers need no case here, because those controllers' recordings and
+        // tests cover each version.
         let is_covered_elsewhere =
             matches!(switch.part(), Part::Nodes | Part::TaintEviction | Part::Workloads);
         let needs_case =
@@ -202,6 +203,7 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
                     .map(|timed_action| timed_action.action.clone())
                     .collect()
             }
+            // Stop the worker before its first API call, so that each call is a separate step.
             Action::Attempt(worker) => vec![Action::Take(worker)],
             other => vec![other],
         };

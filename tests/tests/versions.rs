@@ -48,7 +48,7 @@ fn switch_table_names_the_file_that_reads_each_switch() {
     let sources = read_sources();
     for &switch in Switch::ALL {
         let name = switch.name();
-        match switch.read_in() {
+        match switch.source_file() {
             Some(file) => {
                 let source = sources.iter().find(|(path, _)| path == file);
                 let (_, text) = source.unwrap_or_else(|| panic!("{name}: there is no {file}"));
@@ -62,7 +62,7 @@ fn switch_table_names_the_file_that_reads_each_switch() {
                 let reading_file = reading_file.map(|(path, _)| path);
                 assert_eq!(
                     reading_file, None,
-                    "{name} is read: its row in core/src/versions/switch.rs needs .read_in(\"…\")"
+                    "{name} is read: its row in core/src/versions/switch.rs needs .source_file(\"…\")"
                 );
             }
         }
@@ -300,6 +300,7 @@ fn switches_markdown_table() -> String {
         if let Some(patch) = row.patch {
             enabled_versions.push_str(&format!(" (from {patch})"));
         }
+        // The only evidence for this switch comes from releases older than 1.29.
         if row.older {
             enabled_versions.push_str(" (*older*)");
         }

@@ -10,7 +10,7 @@ use crate::sources::budget_bytes;
 use crate::value::to_js;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::job::{Job, Pace};
+use kubeloupe_core::job::{Job, WorkBudget};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun};
@@ -91,7 +91,7 @@ impl DumpHandle {
                     self.provenance.inferred_version = reader.infer_version();
                 }
                 Stage::Assembling(Job::new(async {
-                    reader.finish_in_slices(&mut Pace::default()).await
+                    reader.finish_in_slices(&mut WorkBudget::default()).await
                 }))
             }
             Stage::Assembling(mut job) => match job.advance() {
@@ -269,7 +269,7 @@ impl DumpHandle {
         let mut diagnosis_options = DiagnosisOptions::new(coverage, Some(forecaster.epoch()));
         diagnosis_options.time_is_known |= self.options.now.is_some();
         diagnosis_options.namespace = namespace;
-        if let Some(problem) = diagnosis_options.check(forecaster, lang) {
+        if let Some(problem) = diagnosis_options.empty_input_message(forecaster, lang) {
             let notes = self.notes(if lang == Lang::Zh { "zh" } else { "en" })?;
             let details = notes.lines().take(if self.object_count() == 0 { 3 } else { 0 });
             return Err(js_error(

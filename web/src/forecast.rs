@@ -81,7 +81,7 @@ impl ForecastHandle {
     /// The policies under which a condition of `--fail-on` is met, separated by commas.
     #[wasm_bindgen(js_name = policiesMeeting)]
     pub fn policies_meeting_condition(&self, condition: &str) -> Result<String, JsValue> {
-        Ok(self.analysis()?.policies_meeting(condition).join(", "))
+        Ok(self.analysis()?.policies_meeting_condition(condition).join(", "))
     }
 
     /// The notes about kinds without a CRD, one per line. The report lists those that affect the result among its

@@ -155,6 +155,7 @@ pub fn compute_hashes(
             .map_or(minors, |version| vec![version.minor]),
         collision_count,
         explain,
+        // The largest collisionCount to try when reproducing a ReplicaSet's hash label.
         most: DEFAULT_MAX_COLLISION_COUNT.max(collision_count.unwrap_or(0)),
     };
     Ok(HashResult {

@@ -48,8 +48,9 @@ impl LiveHandle {
             .and_then(|parsed| parsed.ok_or(InvalidNamespace))
             .map_err(|error| js_error(&error.describe(namespace, lang), "option"))?;
         let live_options = LiveOptions {
+            // Also read the `spec` and `status` fields that controllers use, not only the metadata.
             facts: true,
-            now: Some(Epoch::not_before((now_ms * 1e6) as i64)),
+            now: Some(Epoch::from_unix_ns_rounded_up((now_ms * 1e6) as i64)),
             ..LiveOptions::default()
         };
         let mut reader = LiveReader::new(live_options).with_fallback_namespace(fallback_namespace);

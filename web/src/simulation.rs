@@ -97,7 +97,7 @@ impl SimulationHandle {
             events: Log { entries: Vec::new() },
         };
         let world = scenario.world_with_schedule(options.schedule, options.seed.unwrap_or(scenario.seed));
-        let mut run = Run::new(world, logs).playing(scenario.clone());
+        let mut run = Run::new(world, logs).with_scenario(scenario.clone());
         run.schedule = options.schedule.unwrap_or(scenario.schedule);
         Ok(SimulationHandle {
             session: Session::new(run),
@@ -319,7 +319,7 @@ impl SimulationHandle {
 
     fn apply_action(&mut self, action: &Action) -> Result<Step, JsValue> {
         self.run_mut()
-            .overwrite(action)
+            .apply_discarding_later_steps(action)
             .map_err(history_error(self.lang))?;
         Ok(self.last_step(action))
     }

@@ -68,11 +68,11 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     }
     if names.contains(&TAB_SECTION) {
         dist::build_app_and_tarball(workspace)?;
-        npm::install(&workspace.browser_tests())?;
+        npm::install(&workspace.browser_tests_dir())?;
         chromium::find_or_install()?;
         run_in_node(
             workspace,
-            Some(workspace.npm_package().join("dist")),
+            Some(workspace.npm_package_dir().join("dist")),
             &[TAB_SECTION],
         )?;
     }
@@ -88,9 +88,9 @@ fn run_in_node(workspace: &Workspace, dist_folder: Option<PathBuf>, sections: &[
         workspace.target_dir().join("bench"),
     );
     npm::install(&source)?;
-    npm::install(&workspace.npm_package())?;
+    npm::install(&workspace.npm_package_dir())?;
     process::run(
-        Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
+        Command::new(npm::bin_path(&workspace.npm_package_dir(), "esbuild"))
             .current_dir(source)
             .args(["main.ts", "programs/*.ts", "--bundle", "--platform=node"])
             .args(["--format=esm", "--out-extension:.js=.mjs", "--log-level=warning"])
@@ -102,13 +102,13 @@ fn run_in_node(workspace: &Workspace, dist_folder: Option<PathBuf>, sections: &[
         Command::new(npm::find_node()?)
             .arg(out_folder.join("main.mjs"))
             .arg(workspace.root())
-            .arg(dist_folder.unwrap_or_else(|| workspace.npm_package().join("dist")))
+            .arg(dist_folder.unwrap_or_else(|| workspace.npm_package_dir().join("dist")))
             .args(sections),
     )
 }
 
 fn run_in_browser(workspace: &Workspace, section: &str) -> TaskResult {
-    npm::install(&workspace.browser_tests())?;
+    npm::install(&workspace.browser_tests_dir())?;
     process::run(
         Command::new(npm::find_node()?)
             .arg(workspace.path(&format!("tests/bench/{section}.mjs")))

@@ -16,7 +16,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         Command::new(npm::find_node()?)
             .arg(bundle)
             .args(options)
-            .env("NODE_PATH", workspace.browser_tests().join("node_modules"))
+            .env("NODE_PATH", workspace.browser_tests_dir().join("node_modules"))
             .env("KUBELOUPE_ROOT", workspace.root())
             .env("KUBELOUPE_XTASK", xtask),
     )

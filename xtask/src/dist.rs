@@ -55,7 +55,7 @@ pub(crate) fn build_app_and_tarball(workspace: &Workspace) -> TaskResult<PathBuf
         Command::new("npm")
             .args(["pack", "--loglevel=error", "--pack-destination"])
             .arg(workspace.path("dist"))
-            .current_dir(workspace.npm_package()),
+            .current_dir(workspace.npm_package_dir()),
     )?;
     let tarball = format!("dist/{}", name.trim());
     status("Packed", &tarball);
@@ -66,7 +66,7 @@ pub(crate) fn build_app_and_tarball(workspace: &Workspace) -> TaskResult<PathBuf
 pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
     npm::install_packages(workspace)?;
     let bindings = modules::build_all(workspace, profile)?;
-    let package = workspace.npm_package();
+    let package = workspace.npm_package_dir();
     let modules = package.join("dist/wasm");
     files::recreate_folder(&package.join("dist"))?;
     files::recreate_folder(&modules)?;
@@ -104,7 +104,7 @@ fn build_single_file_app(workspace: &Workspace) -> TaskResult {
 }
 
 fn report_sizes(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
-    let package = workspace.npm_package().join("dist");
+    let package = workspace.npm_package_dir().join("dist");
     let site = workspace.path("dist/app");
     let mut app_files = files::list(&site)?;
     app_files.retain(|path| path.is_file());

@@ -26,8 +26,8 @@ pub(crate) fn precompute(
     files::write(&bindings.join("package.json"), br#"{ "type": "module" }"#)?;
     texts::write(workspace, bindings)?;
     process::run(
-        Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
-            .arg(workspace.npm_package().join("src/site/precompute.ts"))
+        Command::new(npm::bin_path(&workspace.npm_package_dir(), "esbuild"))
+            .arg(workspace.npm_package_dir().join("src/site/precompute.ts"))
             .args([
                 "--bundle",
                 "--platform=node",

@@ -13,7 +13,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         ["--dist", folder, filters @ ..] => (workspace.path(folder), filters),
         filters => {
             dist::build_package(workspace, Profile::Optimised)?;
-            (workspace.npm_package().join("dist"), filters)
+            (workspace.npm_package_dir().join("dist"), filters)
         }
     };
     let cli = dist_folder.join("cli.js");

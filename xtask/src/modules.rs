@@ -79,7 +79,7 @@ impl Profile {
             ],
         );
         if self == Self::Quick {
-            command.arg(process::NOT_INCREMENTAL);
+            command.arg(process::NO_INCREMENTAL_FLAG);
         }
         if self != Self::Optimised {
             command.args([
@@ -207,7 +207,7 @@ fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
 /// Runs wasm-opt on `module`, in place.
 fn optimise(workspace: &Workspace, module: &Path) -> TaskResult {
     let program = tools::find(workspace, "wasm-opt", WASM_OPT_VERSION)
-        .unwrap_or_else(|| npm::bin(&workspace.npm_package(), "wasm-opt"));
+        .unwrap_or_else(|| npm::bin_path(&workspace.npm_package_dir(), "wasm-opt"));
     status(
         "Optimising",
         &module.file_name().unwrap_or_default().to_string_lossy(),

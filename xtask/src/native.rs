@@ -20,7 +20,7 @@ const DOC_TESTS: &[&str] = &["--workspace", "--doc"];
 /// A cargo command that compiles the workspace's own crates with Clippy, so that linting and testing share one build.
 fn cargo_with_clippy(workspace: &Workspace, args: &[&str]) -> Command {
     let mut command = process::cargo(workspace, args);
-    command.arg(process::NOT_INCREMENTAL);
+    command.arg(process::NO_INCREMENTAL_FLAG);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
     command
 }

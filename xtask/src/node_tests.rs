@@ -40,9 +40,9 @@ pub(crate) fn test_package(context: &Context, counts: &mut TestCounts) -> TaskRe
         suite::type_check(workspace, suite)?;
     }
     dist::build_package(workspace, context.profile)?;
-    let mut tests = test_files(&workspace.npm_package().join("test"))?;
+    let mut tests = test_files(&workspace.npm_package_dir().join("test"))?;
     tests.extend(PACKAGE_COMPAT_TESTS.map(|file| workspace.path(file)));
-    run(context, &workspace.npm_package(), &tests, None, counts)
+    run(context, &workspace.npm_package_dir(), &tests, None, counts)
 }
 
 /// Builds and tests the app.
@@ -53,9 +53,15 @@ pub(crate) fn test_app(context: &Context, counts: &mut TestCounts) -> TaskResult
     // Precompute only one lesson, so that the tests cover both precomputed lessons and those that the app computes.
     let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
     site::assemble(workspace, &bindings, Some(&lessons), &site, FileNaming::Hashed)?;
-    let mut tests = test_files(&workspace.browser_tests())?;
+    let mut tests = test_files(&workspace.browser_tests_dir())?;
     tests.push(workspace.path(APP_COMPAT_TEST));
-    run(context, &workspace.browser_tests(), &tests, Some(&site), counts)
+    run(
+        context,
+        &workspace.browser_tests_dir(),
+        &tests,
+        Some(&site),
+        counts,
+    )
 }
 
 /// Tests the files that are shipped.
@@ -65,7 +71,7 @@ pub(crate) fn test_smoke(context: &Context, counts: &mut TestCounts) -> TaskResu
     let tests = SMOKE_TESTS.map(|file| workspace.path(file));
     run(
         context,
-        &workspace.npm_package(),
+        &workspace.npm_package_dir(),
         &tests,
         Some(&workspace.path("dist/app")),
         counts,

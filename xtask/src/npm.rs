@@ -45,8 +45,8 @@ pub(crate) fn tune_for_quick_build(workspace: &Workspace, node: &mut Command) {
 /// Installs the dependencies of the npm package and of the browser tests.
 pub(crate) fn install_packages(workspace: &Workspace) -> TaskResult {
     find_node()?;
-    install(&workspace.npm_package())?;
-    install(&workspace.browser_tests())
+    install(&workspace.npm_package_dir())?;
+    install(&workspace.browser_tests_dir())
 }
 
 /// Runs `npm ci` in `package`, unless its lock file is unchanged since the last installation.
@@ -82,7 +82,7 @@ pub(crate) fn install(package: &Path) -> TaskResult {
 }
 
 /// The path of a binary from one of `package`'s dependencies.
-pub(crate) fn bin(package: &Path, name: &str) -> PathBuf {
+pub(crate) fn bin_path(package: &Path, name: &str) -> PathBuf {
     package.join("node_modules/.bin").join(name)
 }
 

@@ -29,7 +29,7 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
 
 /// The cargo option that disables incremental compilation, which makes a first build about 10% slower.
 /// `CARGO_INCREMENTAL=1` overrides it.
-pub(crate) const NOT_INCREMENTAL: &str = "--config=profile.test.incremental=false";
+pub(crate) const NO_INCREMENTAL_FLAG: &str = "--config=profile.test.incremental=false";
 
 /// Runs a command with inherited output.
 pub(crate) fn run(command: &mut Command) -> TaskResult {

@@ -122,7 +122,7 @@ impl Stage {
     pub(crate) fn install_tools(self, workspace: &Workspace) -> TaskResult {
         match self {
             Self::Format | Self::Lint | Self::Doc | Self::Native => Ok(()),
-            Self::Biome => npm::install(&workspace.lint_package()),
+            Self::Biome => npm::install(&workspace.lint_package_dir()),
             Self::NoStd => tools::install_rust_targets(&[NO_STD_TARGET]),
             Self::Api => npm::install_packages(workspace),
             Self::Dist => {
@@ -148,15 +148,24 @@ impl Stage {
         match self {
             Self::Format => process::run(&mut cargo(workspace, &["fmt", "--all", "--check"])),
             Self::Biome => process::run(
-                Command::new(npm::bin(&workspace.lint_package(), "biome"))
+                Command::new(npm::bin_path(&workspace.lint_package_dir(), "biome"))
                     .args(["ci", "--error-on-warnings"])
                     .current_dir(workspace.root()),
             ),
             Self::Lint => native::lint(context),
             Self::Native => native::test(context, counts),
             Self::Doc => process::run(
-                cargo(workspace, &["doc", "--workspace", "--lib", "--no-deps"])
-                    .env("RUSTDOCFLAGS", "-D warnings"),
+                cargo(
+                    workspace,
+                    &[
+                        "doc",
+                        "--workspace",
+                        "--lib",
+                        "--no-deps",
+                        "--document-private-items",
+                    ],
+                )
+                .env("RUSTDOCFLAGS", "-D warnings"),
             ),
             Self::NoStd => process::run(&mut cargo(
                 workspace,

@@ -9,7 +9,7 @@ pub(crate) fn bundle(workspace: &Workspace, suite: &str) -> TaskResult<PathBuf> 
     let name = suite.trim_start_matches("tests/");
     let bundle = workspace.target_dir().join(name).join("suite.cjs");
     process::run(
-        Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
+        Command::new(npm::bin_path(&workspace.npm_package_dir(), "esbuild"))
             .arg(workspace.path(suite).join("main.ts"))
             .args([
                 "--bundle",
@@ -24,6 +24,6 @@ pub(crate) fn bundle(workspace: &Workspace, suite: &str) -> TaskResult<PathBuf> 
 
 /// Type-checks a suite, without running it.
 pub(crate) fn type_check(workspace: &Workspace, suite: &str) -> TaskResult {
-    let tsc = npm::bin(&workspace.npm_package(), "tsc");
+    let tsc = npm::bin_path(&workspace.npm_package_dir(), "tsc");
     process::run(Command::new(tsc).arg("--project").arg(workspace.path(suite)))
 }

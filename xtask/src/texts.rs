@@ -13,7 +13,7 @@ const COPIED_FILES: [&str; 3] = [
 /// The crates in the app's module that have messages.
 const CRATES_WITH_MESSAGES: [&str; 4] = ["formats", "engine", "puzzle", "www"];
 
-/// The name and the content of each text.
+/// The name and content of each file.
 pub(crate) fn read_all(workspace: &Workspace) -> TaskResult<Vec<(&'static str, Vec<u8>)>> {
     let mut texts = vec![("zh-Hans.ftl", chinese_messages(workspace)?.into_bytes())];
     for path in COPIED_FILES {

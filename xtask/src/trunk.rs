@@ -13,7 +13,7 @@ pub(crate) fn find_or_install(workspace: &Workspace) -> TaskResult<PathBuf> {
 pub(crate) fn check(workspace: &Workspace) -> TaskResult {
     let path = tools::prepend_to_path(&[
         workspace.tools_dir().join("bin"),
-        workspace.npm_package().join("node_modules/.bin"),
+        workspace.npm_package_dir().join("node_modules/.bin"),
     ])?;
     let trunk = find_or_install(workspace)?;
     // Trunk looks for wasm-bindgen on the PATH.

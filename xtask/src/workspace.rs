@@ -43,16 +43,16 @@ impl Workspace {
         self.target_dir().join("tools")
     }
 
-    pub(crate) fn npm_package(&self) -> PathBuf {
+    pub(crate) fn npm_package_dir(&self) -> PathBuf {
         self.path("web/npm")
     }
 
-    pub(crate) fn browser_tests(&self) -> PathBuf {
+    pub(crate) fn browser_tests_dir(&self) -> PathBuf {
         self.path("tests/e2e")
     }
 
     /// The npm package that installs Biome.
-    pub(crate) fn lint_package(&self) -> PathBuf {
+    pub(crate) fn lint_package_dir(&self) -> PathBuf {
         self.path("xtask")
     }
 

@@ -145,6 +145,7 @@ impl Builder {
             ),
             _ => {
                 if scalar.is_accepted_as_string() {
+                    // Write the number's source text first, for a consumer that requires a string.
                     write_event(&mut self.out, Event::Spelled(scalar.text));
                 }
                 write_event(&mut self.out, event);
@@ -377,6 +378,7 @@ fn locate_rejected_node(events_with_positions: &[u8], rejected: RejectedNode) ->
         if node_index == rejected.node {
             let fault = match events.read() {
                 _ if !rejected.as_text => Fault::Syntax(""),
+                // A boolean or null where a string is required.
                 Ok(Event::Null | Event::Bool(_)) => Fault::Word,
                 Ok(Event::List | Event::Mapping) => Fault::Syntax("expected string scalar"),
                 _ => Fault::Number,

@@ -93,7 +93,7 @@ fn parse_with_granit(input: Input<'_>, builder: &mut Builder) -> Result<(), Pars
                 let tag = tag.map(|tag| [tag.handle(), tag.suffix()].concat());
                 let scalar = Scalar {
                     text: &input.restore_redactions(&text),
-                    plain: style == ScalarStyle::Plain,
+                    is_plain: style == ScalarStyle::Plain,
                     tag: tag.as_deref(),
                 };
                 builder.add_scalar(position, anchor, scalar)?;
@@ -115,7 +115,7 @@ fn parse_with_granit(input: Input<'_>, builder: &mut Builder) -> Result<(), Pars
 
 const EMPTY_SCALAR: Scalar<'_> = Scalar {
     text: "",
-    plain: true,
+    is_plain: true,
     tag: None,
 };
 
@@ -148,7 +148,7 @@ fn parse_with_libyaml(input: Input<'_>, builder: &mut Builder) -> Result<(), Par
             } => {
                 let scalar = Scalar {
                     text: &input.restore_redactions(&value),
-                    plain: style == ScalarStyle::Plain,
+                    is_plain: style == ScalarStyle::Plain,
                     tag: tag.as_deref(),
                 };
                 builder.add_scalar(position, define_anchor(anchor), scalar)?;

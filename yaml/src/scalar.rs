@@ -13,7 +13,7 @@ pub(crate) const CORE_TAG_PREFIX: &str = "tag:yaml.org,2002:";
 pub(crate) struct Scalar<'t> {
     pub(crate) text: &'t str,
     /// Whether this is a plain scalar, which is neither quoted nor a block scalar (`|` or `>`).
-    pub(crate) plain: bool,
+    pub(crate) is_plain: bool,
     pub(crate) tag: Option<&'t str>,
 }
 
@@ -23,7 +23,7 @@ impl<'t> Scalar<'t> {
     }
 
     pub(crate) fn is_merge_key(self) -> bool {
-        self.text == "<<" && (self.plain && self.tag.is_none() || self.core_tag() == Some("merge"))
+        self.text == "<<" && (self.is_plain && self.tag.is_none() || self.core_tag() == Some("merge"))
     }
 
     /// The decoded text of a `!!binary` scalar.
@@ -39,7 +39,7 @@ impl<'t> Scalar<'t> {
     }
 
     pub(crate) fn resolve(self) -> Result<Event<'t>, &'static str> {
-        if self.plain && self.tag.is_none() {
+        if self.is_plain && self.tag.is_none() {
             return Ok(resolve_plain(self.text));
         }
         let Some(tag @ ("null" | "bool" | "int" | "float")) = self.core_tag() else {
@@ -49,6 +49,7 @@ impl<'t> Scalar<'t> {
             ("null", event @ Event::Null)
             | ("bool", event @ Event::Bool(_))
             | ("int" | "float", event @ (Event::Signed(_) | Event::Unsigned(_)))
+            // `Event::Unquoted` is an infinity or NaN.
             | ("float", event @ (Event::Float(_) | Event::Unquoted(_))) => Ok(event),
             _ => Err("the value does not match its tag"),
         }

@@ -28,6 +28,7 @@ fn json_of(first: Event<'_>, events: &mut Events<'_>) -> Option<Value> {
         // Go writes whole floats without a fraction.
         Event::Float(value) => serde_json::from_str(&value.to_string()).ok()?,
         Event::Text(text) => json!(text),
+        // The source text of a number. The number itself is the next event.
         Event::Spelled(_) => json_of(events.read().ok()?, events)?,
         Event::List | Event::Mapping => {
             let mut nodes = Vec::new();

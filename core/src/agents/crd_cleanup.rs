@@ -25,7 +25,7 @@ pub(super) fn defined_kind(object: &Object) -> Option<KindId> {
 
 /// Deletes a CRD's instances, and removes its cleanup finalizer if none remain.
 pub(super) fn clean_up_crd(cluster: &Cluster, key: ObjectKey, send: SendRequest<'_>) {
-    let target = Target::object(key, cluster.kinds.get(key.kind).preferred());
+    let target = Target::object(key, cluster.kinds.get(key.kind).preferred_api_version());
     let response = send(Request {
         target,
         verb: Verb::Get,
@@ -38,7 +38,7 @@ pub(super) fn clean_up_crd(cluster: &Cluster, key: ObjectKey, send: SendRequest<
     };
     let instances = Target {
         kind,
-        api_version: cluster.kinds.get(kind).preferred(),
+        api_version: cluster.kinds.get(kind).preferred_api_version(),
         namespace: Name::EMPTY,
         name: Name::EMPTY,
     };

@@ -13,7 +13,7 @@ pub(super) fn remove_finalizer(
     finalizer: Name,
     send: SendRequest<'_>,
 ) {
-    let target = Target::object(key, cluster.kinds.get(key.kind).preferred());
+    let target = Target::object(key, cluster.kinds.get(key.kind).preferred_api_version());
     let response = send(Request {
         target,
         verb: Verb::Get,

@@ -23,6 +23,6 @@ impl Controller for Agents {
     }
 
     fn is_quiescent(&self, _: Time, _: &dyn Fn(&Item) -> bool) -> bool {
-        self.next().is_none()
+        self.next_timer().is_none()
     }
 }

@@ -15,6 +15,7 @@ pub(super) fn stop_time(pod: &Object, config: &Config, arrival_time: Time, is_in
         return None;
     };
     // If heartbeats are simulated, a node can fail or recover later, so the node is checked when the timer fires.
+    // Otherwise, `silent_nodes` lists the nodes whose kubelets never respond.
     let is_unresponsive = !config.nodes.has_kubelets() && config.silent_nodes.contains(&facts.node);
     let is_unresponsive = is_unresponsive || config.unconfirmed_pods.contains(&pod.meta.uid);
     if facts.node == Name::EMPTY || is_unresponsive || pod.meta.grace_period_is_zero() {
@@ -28,7 +29,7 @@ pub(super) fn stop_time(pod: &Object, config: &Config, arrival_time: Time, is_in
 
 /// Sends the kubelet's final DELETE, with a grace period of 0 and a UID precondition.
 pub(super) fn confirm_deletion(cluster: &Cluster, key: ObjectKey, uid: Name, send: SendRequest<'_>) {
-    let api_version = cluster.kinds.get(key.kind).preferred();
+    let api_version = cluster.kinds.get(key.kind).preferred_api_version();
     let options = DeleteOptions {
         grace_period_s: Some(0),
         uid: Some(uid),

@@ -49,7 +49,7 @@ pub(super) fn start(
     now: Time,
     send: SendRequest<'_>,
 ) -> StartOutcome {
-    let target = Target::object(key, cluster.kinds.get(key.kind).preferred());
+    let target = Target::object(key, cluster.kinds.get(key.kind).preferred_api_version());
     let response = send(Request {
         target,
         verb: Verb::Get,
@@ -103,7 +103,7 @@ fn with_ready_condition(facts: &PodFacts, ready_type: Name, now: Time) -> PodDet
         status: ConditionStatus::True,
         reason: Name::EMPTY,
         message: Name::EMPTY,
-        last_transition: Some(now.as_stored()),
+        last_transition: Some(now.truncate_to_seconds()),
         observed_generation: 0,
     });
     PodDetail {

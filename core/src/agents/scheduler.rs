@@ -1,5 +1,5 @@
 use crate::model::{Change, Cluster};
-use crate::nodes::{names_for_comparison, tolerates};
+use crate::nodes::{names_if_comparison_operators_enabled, tolerates};
 use crate::object::{Facts, List, Name, Names, Object, PodFacts, Taint};
 use alloc::vec::Vec;
 
@@ -59,7 +59,7 @@ impl Scheduler {
         }
         let count = self.nodes.len();
         let start = usize::try_from(self.cursor).unwrap_or(0);
-        let names = names_for_comparison(cluster);
+        let names = names_if_comparison_operators_enabled(cluster);
         let accepts = |info: &NodeInfo| {
             !info.unschedulable
                 && info
@@ -73,7 +73,8 @@ impl Scheduler {
     }
 }
 
-/// Returns whether the pod may be scheduled despite the taint. `names` is the result of [`names_for_comparison`].
+/// Returns whether the pod may be scheduled despite the taint. `names` is the string table that the `Lt` and `Gt`
+/// toleration operators need, or `None` if those operators are disabled.
 fn is_schedulable_with(pod: &PodFacts, taint: &Taint, names: Option<&Names>) -> bool {
     let blocks_scheduling = taint.effect == Name::NO_SCHEDULE || taint.effect == Name::NO_EXECUTE;
     let tolerations = pod

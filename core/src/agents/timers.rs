@@ -53,6 +53,7 @@ impl Agents {
             }
             return;
         }
+        // Only the Pod kind is `graceful`, that is, deleted with a grace period.
         if let Some(delay) = config.pod_start
             && cluster.kinds.get(object.kind).graceful
             && pod_start::needs_start(object)
@@ -141,7 +142,7 @@ impl Agents {
     }
 
     /// The earliest timer and its agent.
-    pub fn next(&self) -> Option<(Time, Agent)> {
+    pub fn next_timer(&self) -> Option<(Time, Agent)> {
         self.due.first_key_value().map(|(&(due, _), &agent)| (due, agent))
     }
 

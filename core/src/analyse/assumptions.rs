@@ -18,7 +18,7 @@ pub fn assumed_owners(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Obj
     for object in objects {
         let references = object.meta.owner_references.iter();
         for reference in references.filter(|reference| !dumped_uids.contains(&reference.uid)) {
-            let Some(kind) = cluster.kinds.served(reference.api_version, reference.kind) else {
+            let Some(kind) = cluster.kinds.find_served(reference.api_version, reference.kind) else {
                 continue;
             };
             let namespaced = cluster.kinds.get(kind).is_namespaced();

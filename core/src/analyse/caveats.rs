@@ -67,7 +67,7 @@ pub enum Concern {
     /// The claim's data may be destroyed if Argo CD or Flux deletes objects that it is expected to leave in place.
     DataLossPossible,
     /// The Application is assumed to remain, because its ApplicationSet's policy forbids deleting it.
-    ApplicationReleased,
+    ApplicationRetained,
     /// `kubectl delete -f` deletes the object, but `helm uninstall` would not.
     HelmWouldKeep,
     /// `helm uninstall` does not delete the object.
@@ -86,14 +86,14 @@ pub enum Concern {
     /// The new pod is assumed not to become ready, because no existing pod with the same template is ready.
     TemplateUnready,
     /// The claim's data is stored on a Node that is deleted.
-    VolumeStranded,
+    VolumeOnDeletedNode,
     /// A pod on a deleted Node uses the claim, and the snapshot lacks its volume.
     VolumeMayBeLocal,
     /// An operator's finalizer appears to delete the claim.
     OperatorMayDeleteClaim,
     /// The deletion of the claim's namespace is stuck and has not reached the claim yet. The claim's data is destroyed
     /// when that deletion continues.
-    NamespaceStuck,
+    ClaimInStuckNamespace,
     /// A new pod needs this ConfigMap or Secret. It is assumed to exist, although the snapshot lists others of its kind
     /// and not this one.
     ConfigurationAssumed,
@@ -118,8 +118,8 @@ impl Caveat {
                 | Caveat::About(
                     Concern::DiscoveryBroken
                         | Concern::DataLossDeferred
-                        | Concern::NamespaceStuck
-                        | Concern::VolumeStranded
+                        | Concern::ClaimInStuckNamespace
+                        | Concern::VolumeOnDeletedNode
                         | Concern::VolumeMayBeLocal
                         | Concern::OperatorMayDeleteClaim,
                     _
@@ -153,8 +153,8 @@ impl Caveat {
                 | Concern::VolumeForbidden
                 | Concern::ClaimUsersUnknown
                 | Concern::VolumeUnknown
-                | Concern::NamespaceStuck
-                | Concern::VolumeStranded
+                | Concern::ClaimInStuckNamespace
+                | Concern::VolumeOnDeletedNode
                 | Concern::VolumeMayBeLocal
                 | Concern::OperatorMayDeleteClaim
                 | Concern::NamespaceUnknown
@@ -171,7 +171,7 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
     let mut concerns = Set::default();
     let (query, starts_pods) = (&impact.forecast.question, world.config().pod_start.is_some());
     let controllers = world.config().selected().unwrap_or_default();
-    (impact.outages, impact.limits) = world.with_reconcile_context(|cx| {
+    (impact.outages, impact.simulation_limits) = world.with_reconcile_context(|cx| {
         for verdict in impact.relevant_verdicts() {
             let key = verdict.object.key();
             if starts_pods && verdict.fate == ObjectOutcome::Created {
@@ -239,7 +239,7 @@ fn collect_concerns(
     orphans_dependents: bool,
     concerns: &mut Set<(Concern, ObjectKey)>,
 ) -> Option<()> {
-    let (object, key, gaps) = (&*verdict.object, verdict.object.key(), cx.gaps?);
+    let (object, key, snapshot_gaps) = (&*verdict.object, verdict.object.key(), cx.snapshot_gaps?);
     if verdict.cites_rule(Rule("CTL-23"))
         && cx.get(key).is_some()
         && cx.fields(object)["status"]["lostBackend"] == true
@@ -252,16 +252,17 @@ fn collect_concerns(
     ) {
         return None;
     }
-    if cx.is_kind(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
+    // The snapshot lacks this Namespace, so it was added as a placeholder.
+    if cx.is_kind(key.kind, NAMESPACE) && snapshot_gaps.assumed.contains(&object.meta.uid) {
         concerns.insert((Concern::NamespaceAssumed, key));
     }
     if let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts
-        && !cx.has_seen(kind)
+        && !cx.has_seen_kind(kind)
     {
         concerns.insert((Concern::DependentsMissing, key));
     }
     if !orphans_dependents
-        && gaps.incomplete.contains(&object.meta.uid)
+        && snapshot_gaps.incomplete.contains(&object.meta.uid)
         && cx.fields(object)["spec"].is_object()
     {
         concerns.insert((Concern::DependentsMissing, key));
@@ -282,7 +283,7 @@ fn collect_concerns(
             .filter(|claim| !claim.meta.is_deleting())
         {
             let concern = claim_concern(cx, claim).map(|concern| match concern {
-                Concern::DataLossDeferred => Concern::NamespaceStuck,
+                Concern::DataLossDeferred => Concern::ClaimInStuckNamespace,
                 other => other,
             });
             concerns.extend(concern.map(|concern| (concern, claim.key())));
@@ -301,7 +302,7 @@ fn collect_concerns(
     }
     let owner = cx
         .controller(object)
-        .filter(|owner| !owner.meta.is_deleting() && gaps.incomplete.contains(&owner.meta.uid));
+        .filter(|owner| !owner.meta.is_deleting() && snapshot_gaps.incomplete.contains(&owner.meta.uid));
     concerns.extend(owner.map(|owner| (Concern::WorkloadIncomplete, owner.key())));
     if !object.meta.finalizers.is_empty()
         && let Some(inventory) = operators::inventory(cx, object).filter(|inventory| inventory.incomplete)
@@ -336,7 +337,7 @@ pub(super) fn claim_concern(cx: &mut ReconcileContext<'_>, claim: &Object) -> Op
         .get(claim.key())
         .filter(|stored| stored.meta.uid == claim.meta.uid);
     if remaining_claim.is_some_and(|stored| cx.has_finalizer(stored, volumes::CLAIM_FINALIZER))
-        && (cx.gaps?.missing_pods.contains(&namespace)
+        && (cx.snapshot_gaps?.missing_pods.contains(&namespace)
             || cx
                 .list(POD, Some(namespace))
                 .any(|pod| volumes::has_unknown_volumes(cx, pod)))

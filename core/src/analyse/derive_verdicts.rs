@@ -5,7 +5,7 @@ use super::ownership::{owner_of, rootless_objects};
 use super::run::{RunView, relative_time};
 use super::run_log::{ObjectHistory, RunLog};
 use super::{Assumption, Baseline, ExplanationStep, ObjectOutcome, Reason, Verdict, WaitsFor};
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::model::Identity;
 use crate::object::{Facts, KindSource, Name, Object, ObjectKey, OwnerReference, Time};
 use crate::sim::{Agent, Rule, World};
@@ -23,7 +23,7 @@ pub(super) async fn derive_verdicts(
     run: &RunView<'_>,
     time_origin: Time,
     baseline: Option<&Baseline>,
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) -> Vec<Verdict> {
     let RunView {
         initial_objects,
@@ -34,7 +34,7 @@ pub(super) async fn derive_verdicts(
         ..
     } = *run;
     let initial_uids = Uids::from_objects(initial_objects);
-    pace.spend(initial_objects.len()).await;
+    work_budget.record_work(initial_objects.len()).await;
     let is_initial = |id: &ObjectId| {
         initial_uids.contains(&id.uid)
             && initial_objects
@@ -51,7 +51,7 @@ pub(super) async fn derive_verdicts(
         log,
         assumed_uids,
         initial_uids,
-        rootless_objects: rootless_objects(&world.cluster().kinds, world.api(), pace).await,
+        rootless_objects: rootless_objects(&world.cluster().kinds, world.api(), work_budget).await,
         kubelet_deadlines: if quiescent {
             Map::default()
         } else {
@@ -62,7 +62,7 @@ pub(super) async fn derive_verdicts(
     let blocking_by_owner = blocking_dependents(world);
     let mut verdicts = Vec::new();
     for object in initial_objects.iter().chain(&created) {
-        pace.spend(2).await;
+        work_budget.record_work(2).await;
         let is_requested = |history: &ObjectHistory| {
             history
                 .explanation
@@ -76,7 +76,7 @@ pub(super) async fn derive_verdicts(
         if outcome == ObjectOutcome::Untouched {
             continue;
         }
-        pace.spend(16).await;
+        work_budget.record_work(16).await;
         let baseline_outcome =
             baseline.and_then(|baseline| baseline.outcomes.get(&ObjectId::from_object(object)));
         let mut explanation = final_state.explanation(object, time_origin);
@@ -88,6 +88,7 @@ pub(super) async fn derive_verdicts(
             why: explanation,
             waits_for: final_state.waits_for(object, outcome, &blocking_by_owner),
             assumes: final_state.assumptions(object, outcome),
+            // Whether the object has the same outcome without the deletion.
             anyway: baseline_outcome.is_some_and(|(baseline_outcome, _)| *baseline_outcome == outcome),
         });
     }
@@ -179,7 +180,7 @@ impl FinalState<'_> {
         let namespace = object.meta.namespace;
         let api = self.world.api();
         let obstacle = object.meta.owner_references.iter().find_map(|reference| {
-            let reason = match kinds.served(reference.api_version, reference.kind) {
+            let reason = match kinds.find_served(reference.api_version, reference.kind) {
                 None => Reason::UnmappedOwner,
                 Some(kind) if kinds.get(kind).is_namespaced() && namespace == Name::EMPTY => {
                     Reason::ScopeMismatch
@@ -208,11 +209,12 @@ impl FinalState<'_> {
             };
             let first_new_step = chain.len();
             chain.extend(history.explanation.iter().map(|step| ExplanationStep {
+                // The owner that the step is about, or `None` for the object itself.
                 of: subject,
                 at: relative_time(time_origin, step.at),
                 ..step.clone()
             }));
-            if let Some(cause) = self.world.cause_of(id.uid)
+            if let Some(cause) = self.world.write_cause_of(id.uid)
                 && let Some(reconciler_step) = chain[first_new_step..]
                     .iter_mut()
                     .find(|step| step.rule.is_reconciler_rule())
@@ -294,7 +296,7 @@ impl FinalState<'_> {
         if !stored.meta.grace_period_is_zero() {
             waits.push(match &stored.facts {
                 Facts::Pod(pod) if pod.node == Name::EMPTY => WaitsFor::NoNode,
-                Facts::Pod(pod) if self.world.is_silent(pod.node) => WaitsFor::SilentNode(pod.node),
+                Facts::Pod(pod) if self.world.is_kubelet_down(pod.node) => WaitsFor::SilentNode(pod.node),
                 _ => WaitsFor::Kubelet,
             });
         }
@@ -317,7 +319,7 @@ impl FinalState<'_> {
 
     fn identity(&self, object: &Object) -> Identity {
         let kind = self.world.cluster().kinds.get(object.kind);
-        Identity::of(object, kind.preferred(), kind.kind)
+        Identity::of(object, kind.preferred_api_version(), kind.kind)
     }
 
     fn assumptions(&self, object: &Object, outcome: ObjectOutcome) -> Vec<Assumption> {
@@ -334,9 +336,9 @@ impl FinalState<'_> {
             }
             let crd_deleted = self.initial_uids.contains(&uid)
                 && kinds
-                    .known(reference.api_version, kind)
+                    .find_by_api_version(reference.api_version, kind)
                     .is_some_and(|id| !kinds.get(id).is_served());
-            if kinds.served(reference.api_version, kind).is_none() && !crd_deleted {
+            if kinds.find_served(reference.api_version, kind).is_none() && !crd_deleted {
                 assumptions.insert(Assumption::KindNotServed {
                     api_version: reference.api_version,
                     kind,
@@ -372,7 +374,7 @@ impl FinalState<'_> {
                 ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
             );
             let config = self.world.config();
-            let kubelet_responds = config.kubelet && !self.world.is_silent(facts.node);
+            let kubelet_responds = config.kubelet && !self.world.is_kubelet_down(facts.node);
             if has_grace_period
                 && is_deleted
                 && kubelet_responds
@@ -412,11 +414,10 @@ fn blocking_dependents(world: &World) -> Map<Name, Vec<Arc<Object>>> {
         return blocking_by_owner;
     }
     for object in world.api().objects() {
-        for reference in object
-            .meta
-            .owner_references
-            .iter()
-            .filter(|reference| reference.blocks() && waiting_uids.contains(&reference.uid))
+        for reference in
+            object.meta.owner_references.iter().filter(|reference| {
+                reference.blocks_owner_deletion() && waiting_uids.contains(&reference.uid)
+            })
         {
             blocking_by_owner
                 .entry(reference.uid)

@@ -5,7 +5,7 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, NODE, VOLUME};
 use crate::controllers::limits::Changes;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::controllers::{ReconcileContext, placement, pods, select, startup, text, volumes};
+use crate::controllers::{ReconcileContext, placement, pods, startup, text, values_at_path, volumes};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 
@@ -23,7 +23,7 @@ pub(super) fn add_endangered_claims(
     if !removed_nodes.is_empty() {
         for volume in cx.list(VOLUME, None) {
             concerns.extend(
-                stranded_claim(cx, volume, &removed_nodes).map(|claim| (Concern::VolumeStranded, claim)),
+                stranded_claim(cx, volume, &removed_nodes).map(|claim| (Concern::VolumeOnDeletedNode, claim)),
             );
         }
     }
@@ -56,7 +56,7 @@ pub(super) fn add_endangered_claims(
                 .any(|node| node.meta.name == pods::node_name(pod))
             {
                 if volume_spec["hostPath"].is_object() {
-                    concerns.insert((Concern::VolumeStranded, mount.claim));
+                    concerns.insert((Concern::VolumeOnDeletedNode, mount.claim));
                 } else if volume_spec.is_null()
                     && claim.is_none_or(|claim| cx.fields(claim)["status"]["phase"] != "Pending")
                 {
@@ -82,11 +82,14 @@ fn stranded_claim(
     let fields = cx.fields(volume);
     let selector = startup::node_affinity(&fields);
     let terms = selector.get("nodeSelectorTerms")?;
-    let is_zonal = |key: &&serde_json::Value| text(key).ends_with("zone") || text(key).ends_with("region");
+    let is_zone_or_region_key =
+        |key: &&serde_json::Value| text(key).ends_with("zone") || text(key).ends_with("region");
     let is_network_storage = !fields["spec"]["local"].is_object()
-        && select(terms, "matchFields").is_empty()
-        && select(terms, "matchExpressions.key").iter().all(is_zonal);
-    let matches_affinity = |node: &Object| placement::matches_terms(cx, selector, node);
+        && values_at_path(terms, "matchFields").is_empty()
+        && values_at_path(terms, "matchExpressions.key")
+            .iter()
+            .all(is_zone_or_region_key);
+    let matches_affinity = |node: &Object| placement::matches_node_selector(cx, selector, node);
     let is_stranded = !is_network_storage
         && removed_nodes.iter().copied().any(matches_affinity)
         && !cx

@@ -18,7 +18,7 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
         for verdict in impact.relevant_verdicts() {
             let (object, key) = (&verdict.object, verdict.object.key());
             if verdict.cites_rule(Rule("CTL-34")) && verdict.fate == ObjectOutcome::Orphaned {
-                caveats.push(Caveat::About(Concern::ApplicationReleased, key));
+                caveats.push(Caveat::About(Concern::ApplicationRetained, key));
             }
             if object.meta.finalizers.is_empty()
                 || !matches!(
@@ -31,7 +31,7 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
             }
             for caveat in exemptions(cx, object) {
                 if let Caveat::Exempt(exemption, _, objects) = &caveat
-                    && exemption.is_doubtful()
+                    && exemption.may_not_prevent_deletion()
                 {
                     possibly_deleted.extend_from_slice(objects);
                 }
@@ -53,7 +53,9 @@ impl ForecastRun {
         self.world().clone().with_reconcile_context(|cx| {
             let terminating = cx.objects().filter(|object| object.meta.is_deleting());
             let mut caveats: Vec<Caveat> = terminating.flat_map(|object| exemptions(cx, object)).collect();
-            caveats.retain(|caveat| matches!(caveat, Caveat::Exempt(exemption, ..) if exemption.blocks()));
+            caveats.retain(
+                |caveat| matches!(caveat, Caveat::Exempt(exemption, ..) if exemption.blocks_finalization()),
+            );
             caveats
         })
     }

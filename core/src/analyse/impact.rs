@@ -7,7 +7,7 @@ use super::{Baseline, Forecast, ForecastRun, ObjectOutcome, Outage, Reason, Verd
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::job::{Job, Pace, RestartableJob, SLICE_STEPS};
+use crate::job::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use crate::model::{Cluster, Rule};
 use crate::object::{Name, ObjectKey};
 use alloc::vec::Vec;
@@ -30,7 +30,7 @@ pub struct Impact {
     /// The id of each [limit of the simulation](crate::controllers::LIMITS) that affects the result, with the objects
     /// involved.
     #[doc(hidden)]
-    pub limits: Vec<(&'static str, Vec<ObjectKey>)>,
+    pub simulation_limits: Vec<(&'static str, Vec<ObjectKey>)>,
 }
 
 impl Impact {
@@ -42,7 +42,7 @@ impl Impact {
             if_finalized: Vec::new(),
             caveats: Vec::new(),
             outages: Vec::new(),
-            limits: Vec::new(),
+            simulation_limits: Vec::new(),
         }
     }
 
@@ -63,6 +63,7 @@ impl Impact {
 }
 
 pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verdict) -> bool {
+    // `anyway` means that the object has the same outcome without the deletion.
     if !verdict.anyway {
         return true;
     }
@@ -117,7 +118,8 @@ impl Verdict {
         !owners.is_empty() && owners.len() < self.object.meta.owner_references.len()
     }
 
-    /// Whether the explanation cites `rule` for the object itself, as opposed to one of its owners.
+    /// Whether the explanation cites `rule` for the object itself, as opposed to one of its owners. A step is about
+    /// an owner if its `of` field is set.
     pub(super) fn cites_rule(&self, rule: Rule) -> bool {
         self.why.iter().any(|step| step.of.is_none() && step.rule == rule)
     }
@@ -159,11 +161,11 @@ impl ImpactRun {
         let mut latest_forecast = self.forecast_job.advance(|| {
             let (run, baseline) = (self.run.clone(), baseline.cloned());
             Job::new(async move {
-                run.finish_in_slices(baseline.as_ref(), &mut Pace::default())
+                run.finish_in_slices(baseline.as_ref(), &mut WorkBudget::default())
                     .await
             })
         })?;
-        super::net_effect::add_claim_users(self.run.resume(), &mut latest_forecast.verdicts);
+        super::net_effect::add_claim_users(self.run.world_mut(), &mut latest_forecast.verdicts);
         let (forecast, if_finalized) = match self.first_stage.take() {
             Some(first_forecast) => {
                 let first_outcomes: Map<Name, ObjectOutcome> = first_forecast
@@ -191,7 +193,7 @@ impl ImpactRun {
                     self.run.world(),
                     &latest_forecast,
                 );
-                self.run.resume().start_operators(unfinalizable_uids);
+                self.run.world_mut().start_operators(unfinalizable_uids);
                 self.first_stage = Some(latest_forecast);
                 return None;
             }
@@ -203,8 +205,8 @@ impl ImpactRun {
         };
         if self.run.world().config().is_snapshot() {
             impact.caveats = removed_operator_caveats(self.run.view().initial_objects, &impact);
-            assess_impact(self.run.resume(), &mut impact);
-            let gitops_caveats = super::gitops::caveats(self.run.resume(), &impact);
+            assess_impact(self.run.world_mut(), &mut impact);
+            let gitops_caveats = super::gitops::caveats(self.run.world_mut(), &impact);
             impact.caveats.extend(gitops_caveats);
             impact.cluster = self.run.initial_cluster();
         }

@@ -11,9 +11,9 @@ use alloc::vec::Vec;
 
 /// Identifies a created object by its kind, its namespace and, if its controller existed at the start, the controller's
 /// UID. The object's own UID and generated name cannot be used, because they differ between runs.
-pub(super) type Origin = (KindId, Name, Option<Name>);
+pub(super) type CreationKey = (KindId, Name, Option<Name>);
 
-pub(super) fn origin(object: &Object, initial_uids: &Uids) -> Origin {
+pub(super) fn creation_key(object: &Object, initial_uids: &Uids) -> CreationKey {
     let controller_uid = controller_of(object)
         .map(|owner| owner.uid)
         .filter(|uid| initial_uids.contains(uid));
@@ -33,8 +33,8 @@ pub(super) fn reduce(
         .map(|baseline| baseline.created_counts.clone())
         .unwrap_or_default();
     verdicts.retain_mut(|verdict| {
-        // Omit an object that the garbage collector also keeps in the baseline, the run without the deletion. The
-        // collector checks some owners when it starts, which is unrelated to the deletion.
+        // Omit an object that the garbage collector also keeps in the baseline, the run without the deletion
+        // (`anyway`). The collector checks some owners when it starts, which is unrelated to the deletion.
         if verdict.fate == ObjectOutcome::Kept && verdict.anyway {
             return false;
         }
@@ -66,7 +66,9 @@ pub(super) fn reduce(
         if !initial_uids.contains(&before.meta.uid) {
             add_explanation(Rule("CTL-1"));
             verdict.fate = ObjectOutcome::Created;
-            let count = baseline_counts.entry(origin(&before, initial_uids)).or_default();
+            let count = baseline_counts
+                .entry(creation_key(&before, initial_uids))
+                .or_default();
             verdict.anyway = *count > 0;
             *count = count.saturating_sub(1);
             return true;

@@ -41,7 +41,7 @@ impl ObjectId {
     /// Resolves an identity from the garbage collector, or returns `None` for an unknown kind. The collector gives an
     /// owner the namespace of its dependent, so the namespace is cleared for cluster-scoped kinds.
     pub(super) fn from_identity(kinds: &Kinds, identity: &Identity) -> Option<Self> {
-        let kind = kinds.known(identity.api_version, identity.kind)?;
+        let kind = kinds.find_by_api_version(identity.api_version, identity.kind)?;
         let namespace = if kinds.get(kind).is_namespaced() {
             identity.namespace
         } else {

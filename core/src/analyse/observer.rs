@@ -4,7 +4,7 @@ use super::run::RunView;
 use super::run_log::RunLog;
 use super::{Baseline, Verdict};
 use crate::Set;
-use crate::job::{Pace, complete};
+use crate::job::{WorkBudget, run_to_completion};
 use crate::object::{Name, Object, Time};
 use crate::sim::{Effect, World};
 use alloc::sync::Arc;
@@ -24,6 +24,7 @@ impl Observer {
         Observer {
             initial_objects: world.api().objects().cloned().collect(),
             log: RunLog::default(),
+            // The UIDs of the placeholders for owners and Namespaces that the snapshot lacks.
             assumed_uids: world.gaps().map(|gaps| gaps.assumed.clone()).unwrap_or_default(),
         }
     }
@@ -45,7 +46,12 @@ impl Observer {
             started_at: Time::START,
             quiescent,
         };
-        complete(derive_verdicts(&run, Time::START, baseline, &mut Pace::default()))
+        run_to_completion(derive_verdicts(
+            &run,
+            Time::START,
+            baseline,
+            &mut WorkBudget::default(),
+        ))
     }
 
     /// When the object was last written during the run.

@@ -1,7 +1,7 @@
 //! Resolves owner references, and finds objects that only an ownership cycle keeps alive.
 
 use crate::apiserver::ApiServer;
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::object::{Kinds, Name, Object, ObjectKey, OwnerReference};
 use crate::{Map, Set};
 use alloc::sync::Arc;
@@ -14,7 +14,7 @@ pub(super) fn owner_of<'a>(
     reference: &OwnerReference,
     namespace: Name,
 ) -> Option<&'a Arc<Object>> {
-    let kind = kinds.served(reference.api_version, reference.kind)?;
+    let kind = kinds.find_served(reference.api_version, reference.kind)?;
     let namespace = if kinds.get(kind).is_namespaced() {
         namespace
     } else {
@@ -30,13 +30,17 @@ pub(super) fn owner_of<'a>(
 
 /// Returns the objects whose chains of owners never reach a root, that is, an object without existing owners. Each
 /// returned object is in an ownership cycle, or is a transitive dependent of an object in a cycle.
-pub(super) async fn rootless_objects(kinds: &Kinds, api: &ApiServer, pace: &mut Pace) -> Set<ObjectKey> {
+pub(super) async fn rootless_objects(
+    kinds: &Kinds,
+    api: &ApiServer,
+    work_budget: &mut WorkBudget,
+) -> Set<ObjectKey> {
     let mut unreached: Map<ObjectKey, &Object> = Map::default();
     for object in api.objects() {
         if !is_near_root(kinds, api, object) {
             unreached.insert(object.key(), object);
         }
-        pace.spend(2).await;
+        work_budget.record_work(2).await;
     }
     let mut dependents: Map<ObjectKey, Vec<ObjectKey>> = Map::default();
     let mut reached: Vec<ObjectKey> = Vec::new();

@@ -2,11 +2,11 @@
 
 use super::derive_verdicts::derive_verdicts;
 use super::diagnosis::{Coverage, Diagnosis, diagnose};
-use super::net_effect::{Origin, origin};
+use super::net_effect::{CreationKey, creation_key};
 use super::object_id::{ObjectId, Uids};
 use super::run_log::RunLog;
 use super::{Forecast, ForecastQuery, ObjectOutcome};
-use crate::job::{Pace, SLICE_STEPS, complete};
+use crate::job::{SLICE_STEPS, WorkBudget, run_to_completion};
 use crate::model::{Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
 use crate::sim::{Action, Effect, Effects, Fault, Schedule, World};
@@ -75,8 +75,8 @@ impl Default for ForecastLimits {
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
     pub(super) outcomes: Arc<Map<ObjectId, (ObjectOutcome, Option<Time>)>>,
-    /// The number of created objects for each [`Origin`].
-    pub(super) created_counts: Map<Origin, usize>,
+    /// The number of created objects for each [`CreationKey`].
+    pub(super) created_counts: Map<CreationKey, usize>,
 }
 
 /// Delivers every informer's initial list and builds the ownership graph, as in a garbage collector that is already
@@ -94,7 +94,7 @@ pub fn warm_up(world: &mut World) -> u64 {
 
 /// Returns the request that `kubectl delete` sends for an object, with the propagation policy of `query`.
 pub fn delete_request(world: &World, key: ObjectKey, query: &ForecastQuery) -> Request {
-    let target = Target::object(key, world.cluster().kinds.get(key.kind).preferred());
+    let target = Target::object(key, world.cluster().kinds.get(key.kind).preferred_api_version());
     let options = DeleteOptions {
         policy: query.cascade.policy(),
         ..DeleteOptions::default()
@@ -199,7 +199,7 @@ impl ForecastRun {
     }
 
     /// Marks the run as unfinished, and returns its world so that the caller can change it.
-    pub(super) fn resume(&mut self) -> &mut World {
+    pub(super) fn world_mut(&mut self) -> &mut World {
         self.end = None;
         &mut self.world
     }
@@ -248,9 +248,11 @@ impl ForecastRun {
     }
 
     /// A run from the same initial objects, before the controllers have seen them.
-    pub(super) async fn restarted(&self, pace: &mut Pace) -> Self {
+    pub(super) async fn restarted(&self, work_budget: &mut WorkBudget) -> Self {
         let mut world = self.world.empty_copy(self.initial_cluster());
-        world.load_in_slices(self.initial_objects.to_vec(), pace).await;
+        world
+            .load_in_slices(self.initial_objects.to_vec(), work_budget)
+            .await;
         Self::from_world(world, self.query.clone(), self.assumed_uids.clone(), self.limits)
     }
 
@@ -292,9 +294,9 @@ impl ForecastRun {
     }
 
     /// Takes all remaining steps, for a [`Job`](crate::job::Job).
-    pub async fn run_in_slices(&mut self, pace: &mut Pace) {
+    pub async fn run_in_slices(&mut self, work_budget: &mut WorkBudget) {
         while self.unshare() || !self.advance(SLICE_STEPS) {
-            pace.end_slice().await;
+            work_budget.end_slice().await;
         }
     }
 
@@ -311,15 +313,19 @@ impl ForecastRun {
     /// Returns the forecast. An unfinished run is treated as stopped by a limit. Times are relative to the delete
     /// requests, and earlier events have time 0.
     pub fn finish(&self, baseline: Option<&Baseline>) -> Forecast {
-        complete(self.finish_in_slices(baseline, &mut Pace::default()))
+        run_to_completion(self.finish_in_slices(baseline, &mut WorkBudget::default()))
     }
 
-    pub(super) async fn finish_in_slices(&self, baseline: Option<&Baseline>, pace: &mut Pace) -> Forecast {
+    pub(super) async fn finish_in_slices(
+        &self,
+        baseline: Option<&Baseline>,
+        work_budget: &mut WorkBudget,
+    ) -> Forecast {
         let quiescent = self.end == Some(RunEnd::Quiescent);
         let requested_at = self.requested_at.unwrap_or(self.world.now());
         Forecast {
             question: self.query.clone(),
-            verdicts: derive_verdicts(&self.view(), requested_at, baseline, pace).await,
+            verdicts: derive_verdicts(&self.view(), requested_at, baseline, work_budget).await,
             end: relative_time(
                 requested_at,
                 if quiescent {
@@ -331,7 +337,7 @@ impl ForecastRun {
             quiescent,
             unchanged: self.unchanged_targets.clone(),
             steps: self.steps,
-            digest: self.world.digest_in_slices(pace).await,
+            digest: self.world.digest_in_slices(work_budget).await,
         }
     }
 
@@ -349,16 +355,16 @@ impl ForecastRun {
     /// The fixes are candidates: they are neither simulated nor checked for safety. Their order must not change,
     /// because `#v1/` permalinks refer to them by index. For advice to users, use `Findings` in `kubeloupe-formats`.
     pub fn diagnosis(&self, coverage: Coverage) -> Diagnosis {
-        complete(self.diagnosis_in_slices(coverage, &mut Pace::default()))
+        run_to_completion(self.diagnosis_in_slices(coverage, &mut WorkBudget::default()))
     }
 
     /// [`ForecastRun::diagnosis`] for a [`Job`](crate::job::Job).
-    pub async fn diagnosis_in_slices(&self, coverage: Coverage, pace: &mut Pace) -> Diagnosis {
+    pub async fn diagnosis_in_slices(&self, coverage: Coverage, work_budget: &mut WorkBudget) -> Diagnosis {
         debug_assert!(
             self.query.delete.is_empty(),
             "a diagnosis must not delete anything"
         );
-        diagnose(self, coverage, pace).await
+        diagnose(self, coverage, work_budget).await
     }
 
     pub(super) fn view(&self) -> RunView<'_> {
@@ -375,24 +381,24 @@ impl ForecastRun {
 
     /// Returns the baseline for other runs. This run's query must have no objects to delete.
     pub fn baseline(&self) -> Baseline {
-        complete(self.baseline_in_slices(&mut Pace::default()))
+        run_to_completion(self.baseline_in_slices(&mut WorkBudget::default()))
     }
 
     /// [`ForecastRun::baseline`] for a [`Job`](crate::job::Job).
-    pub async fn baseline_in_slices(&self, pace: &mut Pace) -> Baseline {
+    pub async fn baseline_in_slices(&self, work_budget: &mut WorkBudget) -> Baseline {
         let requested_at = self.requested_at.unwrap_or(self.world.now());
-        let verdicts = derive_verdicts(&self.view(), requested_at, None, pace).await;
+        let verdicts = derive_verdicts(&self.view(), requested_at, None, work_budget).await;
         let outcomes = verdicts
             .iter()
             .map(|verdict| (ObjectId::from_object(&verdict.object), (verdict.fate, verdict.at)));
         let initial_uids = Uids::from_objects(&self.initial_objects);
-        let mut created_counts: Map<Origin, usize> = Map::default();
+        let mut created_counts: Map<CreationKey, usize> = Map::default();
         for verdict in verdicts
             .iter()
             .filter(|verdict| verdict.fate == ObjectOutcome::Created)
         {
             *created_counts
-                .entry(origin(&verdict.object, &initial_uids))
+                .entry(creation_key(&verdict.object, &initial_uids))
                 .or_default() += 1;
         }
         Baseline {

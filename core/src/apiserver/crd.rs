@@ -23,7 +23,7 @@ impl ApiServer {
             return None;
         }
         let mut object = Object::clone(stored);
-        object.meta.deletion_timestamp = Some(cx.now.as_stored());
+        object.meta.deletion_timestamp = Some(cx.now.truncate_to_seconds());
         if !object.meta.has_finalizer(Name::CUSTOM_RESOURCE_CLEANUP) {
             let mut finalizers: Vec<Name> = object.meta.finalizers.to_vec();
             finalizers.push(Name::CUSTOM_RESOURCE_CLEANUP);

@@ -59,6 +59,7 @@ impl ApiServer {
             self.generate_name(cx, &mut object, create.generate_name);
         }
         prepare_for_create(cx, &mut object, uid, &create.template_labels);
+        // Run the DefaultTolerationSeconds admission plugin, if it is enabled.
         if self.tolerations_defaulted {
             tolerations::add_default_tolerations(&mut object.facts);
         }
@@ -119,9 +120,10 @@ fn prepare_for_create(
     let meta = &mut object.meta;
     meta.uid = uid;
     meta.resource_version = 0;
+    // Only the Pod kind is `graceful`, that is, deleted with a grace period.
     let tracks_generation = kind.has_generation && (!kind.graceful || cluster.has(Switch::ApiPodGeneration));
     meta.generation = i64::from(tracks_generation);
-    meta.creation_timestamp = Some(cx.now.as_stored());
+    meta.creation_timestamp = Some(cx.now.truncate_to_seconds());
     meta.deletion_timestamp = None;
     meta.deletion_grace_period_s = None;
     meta.owner_references = references::deduplicated(cluster, &meta.owner_references);
@@ -158,6 +160,7 @@ fn clear_status(facts: &mut Facts) {
     match facts {
         Facts::ReplicaSet(facts) => Arc::make_mut(facts).status = ReplicaSetStatus::default(),
         Facts::Deployment(facts) => Arc::make_mut(facts).status = DeploymentStatus::default(),
+        // A StatefulSet or DaemonSet.
         Facts::RevisedSet(facts) => Arc::make_mut(facts).status = RevisionOwnerStatus::default(),
         _ => {}
     }

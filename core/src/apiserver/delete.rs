@@ -69,6 +69,7 @@ impl ApiServer {
     ) -> ApiResult<Response> {
         validate_options(cx, options)?;
         let objects = self.list(&cx.cluster.names, target.kind, target.namespace);
+        // In newer versions, each object is deleted with its own copy of the options.
         let shares_options = !cx.cluster.has(Switch::ApiPrivateDeleteOptions);
         let mut options = options.clone();
         for object in &objects {
@@ -165,7 +166,7 @@ impl ApiServer {
         } else {
             self.remove(cx, &stored.key(), Rule("API-13"))?
         };
-        // The response is the removed object for a pod, and a Status for other kinds.
+        // The response is the removed object for a pod, the only `graceful` kind, and a Status for other kinds.
         if cx.cluster.kinds.get(stored.kind).graceful {
             return Ok(Response {
                 code: 200,
@@ -239,9 +240,10 @@ fn begin_graceful_deletion(
             return GracefulDeletion::Pending;
         };
         let new_deadline = deadline + Duration::from_secs(requested_seconds.saturating_sub(current_seconds));
-        let in_the_past = new_deadline < cx.now.as_stored() && cx.cluster.has(Switch::ApiGraceNeverIntoPast);
+        let in_the_past =
+            new_deadline < cx.now.truncate_to_seconds() && cx.cluster.has(Switch::ApiGraceNeverIntoPast);
         meta.deletion_timestamp = Some(if in_the_past {
-            cx.now.as_stored()
+            cx.now.truncate_to_seconds()
         } else {
             new_deadline
         });
@@ -254,7 +256,7 @@ fn begin_graceful_deletion(
     }
     let seconds = one_if_negative(pod_grace_period(object, requested_seconds));
     let meta = &mut object.meta;
-    meta.deletion_timestamp = Some((cx.now + Duration::from_secs(seconds)).as_stored());
+    meta.deletion_timestamp = Some((cx.now + Duration::from_secs(seconds)).truncate_to_seconds());
     meta.deletion_grace_period_s = Some(seconds);
     bump_generation(meta);
     GracefulDeletion::Graceful(seconds)
@@ -291,7 +293,7 @@ fn mark_as_deleting(cx: &Context<'_>, meta: &mut ObjectMeta) {
         bump_generation(meta);
     }
     if meta.deletion_timestamp.is_none_or(|time| time > cx.now) {
-        meta.deletion_timestamp = Some(cx.now.as_stored());
+        meta.deletion_timestamp = Some(cx.now.truncate_to_seconds());
     }
     meta.deletion_grace_period_s = Some(0);
 }

@@ -46,7 +46,7 @@ impl ApiServer {
                         name: key.name,
                         namespace: key.namespace,
                         uid,
-                        creation_timestamp: Some(heartbeat.now.as_stored()),
+                        creation_timestamp: Some(heartbeat.now.truncate_to_seconds()),
                         owner_references: [OwnerReference {
                             api_version: Name::V1,
                             kind: Name::NODE,
@@ -72,7 +72,8 @@ impl ApiServer {
             Facts::Node(facts) => NodeFacts::clone(facts),
             _ => NodeFacts::default(),
         };
-        let conditions = with_kubelet_conditions(&stored.conditions, ready, heartbeat.at.as_stored());
+        let conditions =
+            with_kubelet_conditions(&stored.conditions, ready, heartbeat.at.truncate_to_seconds());
         let object = Object {
             facts: Facts::Node(Arc::new(NodeFacts { conditions, ..stored })),
             ..node.clone()

@@ -59,6 +59,7 @@ impl ApiServer {
             }
             (Verb::Finalize(_), Actor::NamespaceController) => should_fail(key, FailingRequest::Finalize),
             (Verb::Delete(_), _) => should_fail(key, FailingRequest::Delete),
+            // `patch.status` means that the patch targets the status subresource.
             (Verb::Patch(patch), _) if !patch.status => {
                 should_fail(key, FailingRequest::Update)
                     || actor == Actor::FinalizerController

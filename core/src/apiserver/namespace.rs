@@ -78,7 +78,7 @@ impl ApiServer {
             return Err(Response::failure(Reason::Forbidden));
         }
         let mut object = Object::clone(stored);
-        object.meta.deletion_timestamp = Some(cx.now.as_stored());
+        object.meta.deletion_timestamp = Some(cx.now.truncate_to_seconds());
         object.meta.finalizers = finalizers_for_policy(&object.meta.finalizers, options);
         let facts = namespace_facts(stored);
         object.facts = Facts::Namespace(Arc::new(NamespaceFacts {

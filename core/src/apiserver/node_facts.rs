@@ -8,8 +8,8 @@ use alloc::vec::Vec;
 /// Applies a node status update. Timestamps are truncated to seconds.
 pub(super) fn with_status(stored: &NodeFacts, body: &NodeFacts) -> Facts {
     let conditions = body.conditions.iter().map(|condition| NodeCondition {
-        last_heartbeat: condition.last_heartbeat.map(Time::as_stored),
-        last_transition: condition.last_transition.map(Time::as_stored),
+        last_heartbeat: condition.last_heartbeat.map(Time::truncate_to_seconds),
+        last_transition: condition.last_transition.map(Time::truncate_to_seconds),
         ..*condition
     });
     Facts::Node(Arc::new(NodeFacts {
@@ -26,7 +26,8 @@ pub(super) fn with_spec(stored: &NodeFacts, body: &NodeFacts) -> Facts {
     }))
 }
 
-/// Applies a patch to a node's taints and `unschedulable` field, or to a pod's conditions.
+/// Applies a patch to a node's taints and `unschedulable` field, or to a pod's conditions. `patch.status` means that
+/// the patch targets the status subresource.
 pub(super) fn patch(facts: &mut Facts, patch: &Patch) {
     match facts {
         Facts::Node(node) => {

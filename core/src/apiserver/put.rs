@@ -88,6 +88,7 @@ fn with_status(stored: &Facts, body: &Facts) -> Facts {
                 ..DeploymentFacts::clone(body)
             }))
         }
+        // A StatefulSet or DaemonSet.
         (Facts::RevisedSet(stored), Facts::RevisedSet(body)) => {
             Facts::RevisedSet(Arc::new(RevisionOwnerFacts {
                 spec: stored.spec.clone(),

@@ -24,6 +24,7 @@ impl ApiServer {
     /// Rejects a new pod with 403 if its namespace is at its limit.
     pub(super) fn check_quota(&self, cx: &Context<'_>, object: &Object) -> ApiResult<()> {
         let quota = self.quotas.get(&object.meta.namespace);
+        // The quota applies only to pods, the only `graceful` kind.
         let Some(&limit) = quota.filter(|_| cx.cluster.kinds.get(object.kind).graceful) else {
             return Ok(());
         };

@@ -21,7 +21,7 @@ pub struct ApiServer {
     pub(crate) injected_failures: Arc<crate::Map<ObjectKey, Vec<super::InjectedFailure>>>,
     pub(super) store: Arc<Store>,
     pub(super) last_version: u64,
-    /// The watch events since the last call to [`ApiServer::take_log`].
+    /// The watch events since the last call to [`ApiServer::take_watch_events`].
     log: Vec<WatchEvent>,
 }
 
@@ -110,7 +110,7 @@ impl ApiServer {
 
     /// Copies the store if it is large and shared with a clone, and returns whether it did.
     pub(crate) fn unshare(&mut self) -> bool {
-        crate::job::unshare(self.len(), &mut self.store)
+        crate::job::unshare_if_large(self.len(), &mut self.store)
     }
 
     /// All stored objects, in an order that depends only on the history of writes.
@@ -150,7 +150,7 @@ impl ApiServer {
     }
 
     /// Takes the watch events written since the last call, in order.
-    pub fn take_log(&mut self) -> Vec<WatchEvent> {
+    pub fn take_watch_events(&mut self) -> Vec<WatchEvent> {
         core::mem::take(&mut self.log)
     }
 

@@ -42,6 +42,7 @@ impl ApiServer {
         if !causes.is_empty() {
             return Err(Response::failure_with_causes(Reason::Invalid, causes));
         }
+        // `patch.touches` means that the patch also changes fields that are not simulated, which forces a write.
         self.update(cx, &stored, patched, patch.touches, patch.dry_run, Rule("API-18"))
     }
 

@@ -156,6 +156,7 @@ fn validate_owner_references(cluster: &Cluster, references: &[OwnerReference], c
         };
     let mut has_controller = false;
     for (index, reference) in references.iter().enumerate() {
+        // The `AnyOwner*` fields are the same paths without the list index.
         let api_version_field = field_path(index, Field::OwnerApiVersion, Field::AnyOwnerApiVersion);
         if reference.api_version == Name::EMPTY {
             causes.push(cause(missing_field_reason, api_version_field));

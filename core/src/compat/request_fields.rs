@@ -32,7 +32,7 @@ pub fn detach_fields(names: &Names, request: &mut Request) -> Option<Name> {
         Verb::Patch(patch) => patch.uid.as_mut()?,
         _ => return None,
     };
-    let fields = names.fields_name(*uid)?;
+    let fields = names.interned_fields(*uid)?;
     let suffix = format!("#{:x}", names.hash_of(fields));
     *uid = names.find(names.text(*uid).strip_suffix(&suffix)?)?;
     if let Verb::Patch(patch) = &mut request.verb {

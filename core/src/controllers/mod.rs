@@ -10,7 +10,7 @@ mod reconcile;
 mod set;
 
 pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
-pub use builtin::operators::{Exemption, HELM_POLICY, is_operator_finalizer};
+pub use builtin::operators::{Exemption, HELM_POLICY_ANNOTATION, is_operator_finalizer};
 #[doc(hidden)]
 pub use builtin::pods::{have_same_template, is_healthy};
 pub use builtin::{annotations_read, fields_read, needs_body};
@@ -19,5 +19,5 @@ pub(crate) use builtin::{job, placement, pods, references, startup};
 pub use limits::{LIMITS, Limit, rule_matches};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, kinds};
-pub(crate) use reconcile::{ReconcileContext, Reconcilers, items, select, text};
+pub(crate) use reconcile::{ReconcileContext, Reconcilers, items, text, values_at_path};
 pub use set::ControllerSet;

@@ -105,7 +105,7 @@ impl Config {
         self.nodes.lifecycle = !snapshot && is_selected("nodelifecycle");
         self.nodes.taint_eviction = !snapshot && is_selected("tainteviction");
         self.nodes.heartbeats = self.nodes.is_on();
-        self.start_pods_by_default();
+        self.set_default_pod_start();
     }
 
     /// The controllers passed to the last call of [`Config::select`], or `None` if it was never called.
@@ -127,12 +127,12 @@ impl Config {
             .is_some_and(|set| set.0 >> NON_RECONCILER_NAMES.len() != 0)
     }
 
-    /// Disables the reconcilers. Also unsets [`Config::pod_start`] if it has its default value and no other controller
-    /// creates pods. `#v1/` permalinks refer to actions by index, so they must be replayed without the actions of
-    /// reconcilers.
+    /// Disables the reconcilers. Also unsets the pod startup delay, [`Config::pod_start`], if it has its default value
+    /// and no other controller creates pods. `#v1/` permalinks refer to actions by index, so they must be replayed
+    /// without the actions of reconcilers.
     pub fn disable_reconcilers(&mut self) {
         if self.reconcilers_create_pods() && !self.manages_replica_sets() {
-            self.pod_start = self.pod_start.filter(|delay| *delay != Config::POD_START);
+            self.pod_start = self.pod_start.filter(|delay| *delay != Config::DEFAULT_POD_START);
         }
         self.overrides.controllers = None;
     }

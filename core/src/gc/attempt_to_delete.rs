@@ -27,9 +27,9 @@ const QUEUE: QueueName = QueueName::AttemptToDelete;
 #[derive(Clone, Debug, Default)]
 pub(super) struct DeleteWorker {
     attempt: Option<Attempt>,
-    /// The UIDs of the owners classified as [`ReferenceClass::Dangling`] so far. Attempts reuse this buffer.
+    /// The UIDs of the owners found to be absent ([`ReferenceClass::Dangling`]) so far. Attempts reuse this buffer.
     dangling: Vec<Name>,
-    /// Like `dangling`, for [`ReferenceClass::Waiting`].
+    /// Like `dangling`, for the owners that are in foreground deletion ([`ReferenceClass::Waiting`]).
     waiting: Vec<Name>,
 }
 
@@ -41,7 +41,7 @@ struct Attempt {
     step: Step,
     /// The object as read from the API server, whose references are being classified.
     live: Option<Arc<Object>>,
-    /// The number of owners classified as [`ReferenceClass::Solid`] so far.
+    /// The number of owners found so far that exist and are not in foreground deletion ([`ReferenceClass::Solid`]).
     solid_owners: u32,
     request: Request,
     backoff_until: Option<Time>,
@@ -321,7 +321,7 @@ impl RunningAttempt<'_> {
                 && !(skips_terminating && dependent.is_being_deleted())
         };
         if !skips_terminating || terminating < blocking {
-            shared.add_dependents_to_delete(self.node, should_enqueue, QueueReason::OwnerWaits, RULE, cx);
+            shared.enqueue_dependents_to_delete(self.node, should_enqueue, QueueReason::OwnerWaits, RULE, cx);
         }
         NextAction::End(Outcome::Success(QueueReason::Done, RULE))
     }
@@ -414,7 +414,7 @@ impl RunningAttempt<'_> {
             Some(_) => (ReferenceClass::Solid, ClassReason::DeletingWithoutForeground),
         };
         if class == ReferenceClass::Dangling {
-            let kind = cx.mapper.served(reference.api_version, reference.kind);
+            let kind = cx.mapper.find_served(reference.api_version, reference.kind);
             let is_namespaced = kind.is_none_or(|kind| cx.mapper.kinds().get(kind).is_namespaced());
             let namespace = if is_namespaced {
                 self.identity.namespace

@@ -80,9 +80,10 @@ impl SharedState {
                 }
             }
         }
+        // Queue the dependents whose references disagree with the observed identity.
         let mismatches =
             |graph: &Graph, dependent| match_owner(&graph[dependent], &observed_identity).has_mismatch;
-        self.add_dependents_to_delete(node, mismatches, QueueReason::BadCoordinates, RULE, cx);
+        self.enqueue_dependents_to_delete(node, mismatches, QueueReason::BadCoordinates, RULE, cx);
         let new_node = self.replace(node, observed_identity);
         self.graph.node_mut(new_node).set_observed();
         cx.fx.push(|| Effect::NodeObserved {
@@ -144,16 +145,18 @@ impl SharedState {
             });
         }
         if let Some(diff) = diff {
-            let removed = diff.removed(&old).filter(|reference| reference.blocks());
+            let removed = diff
+                .removed(&old)
+                .filter(|reference| reference.blocks_owner_deletion());
             let changed = diff
                 .changed(new)
-                .filter(|(old, new)| old.blocks() && !new.blocks());
+                .filter(|(old, new)| old.blocks_owner_deletion() && !new.blocks_owner_deletion());
             for uid in removed
                 .chain(changed.map(|(_, new)| new))
                 .map(|reference| reference.uid)
             {
                 if let Some(owner) = self.graph.find(uid) {
-                    self.add_to_delete(owner, QueueReason::Unblocked, Rule("GC-12"), cx);
+                    self.enqueue_to_delete(owner, QueueReason::Unblocked, Rule("GC-12"), cx);
                 }
             }
             self.graph.node_mut(node).set_owners(new.clone());
@@ -181,11 +184,11 @@ impl SharedState {
     ) {
         const RULE: Rule = Rule("GC-16");
         if starts_orphaning {
-            self.add_to_orphan(node, QueueReason::StartsOrphaning, RULE, cx);
+            self.enqueue_to_orphan(node, QueueReason::StartsOrphaning, RULE, cx);
         } else if starts_waiting {
             self.graph.node_mut(node).set_deleting_dependents();
-            self.add_dependents_to_delete(node, |_, _| true, QueueReason::OwnerWaits, RULE, cx);
-            self.add_to_delete(node, QueueReason::StartsWaiting, RULE, cx);
+            self.enqueue_dependents_to_delete(node, |_, _| true, QueueReason::OwnerWaits, RULE, cx);
+            self.enqueue_to_delete(node, QueueReason::StartsWaiting, RULE, cx);
         }
     }
 
@@ -209,7 +212,7 @@ impl SharedState {
                     dependent: dependent_identity,
                     rule,
                 });
-                self.add_to_delete(owner, QueueReason::VirtualOwner, rule, cx);
+                self.enqueue_to_delete(owner, QueueReason::VirtualOwner, rule, cx);
                 continue;
             };
             self.graph.link(owner, node);
@@ -229,7 +232,7 @@ impl SharedState {
             }
         }
         if has_invalid_owner {
-            self.add_to_delete(node, QueueReason::BadCoordinates, Rule("GC-10"), cx);
+            self.enqueue_to_delete(node, QueueReason::BadCoordinates, Rule("GC-10"), cx);
         }
     }
 
@@ -243,13 +246,13 @@ impl SharedState {
         if self.graph.dependents_len(node) > 0 {
             self.remember_absent(event_identity, rule, cx);
         }
-        self.add_dependents_to_delete(node, |_, _| true, QueueReason::OwnerRemoved, rule, cx);
+        self.enqueue_dependents_to_delete(node, |_, _| true, QueueReason::OwnerRemoved, rule, cx);
         let owners = self.graph[node].owners().clone();
         for reference in &owners {
             if let Some(owner) = self.graph.find(reference.uid)
                 && self.graph[owner].is_deleting_dependents()
             {
-                self.add_to_delete(owner, QueueReason::DependentRemoved, rule, cx);
+                self.enqueue_to_delete(owner, QueueReason::DependentRemoved, rule, cx);
             }
         }
         let SharedState {
@@ -290,7 +293,7 @@ impl SharedState {
             self.remember_absent(absent_identity, RULE, cx);
             let matches =
                 |graph: &Graph, dependent| match_owner(&graph[dependent], &absent_identity).has_match;
-            self.add_dependents_to_delete(node, matches, QueueReason::OwnerRemoved, RULE, cx);
+            self.enqueue_dependents_to_delete(node, matches, QueueReason::OwnerRemoved, RULE, cx);
         }
         if is_virtual
             && owner_identity == absent_identity

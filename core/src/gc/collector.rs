@@ -3,7 +3,7 @@ use super::attempt_to_orphan::OrphanWorker;
 use super::shared::{SharedState, node_item};
 use super::{AbsentOwnerCache, Graph, GraphViolation};
 use crate::informer::MonitorStores;
-use crate::job::{Pace, complete};
+use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{
     Change, Cluster, Config, Digester, Effect, Effects, GraphChange, Identity, Item, NodeId, QueueName,
     Request, Response, RestMapper, WorkerId,
@@ -361,12 +361,17 @@ impl GarbageCollector {
 
     /// Adds the collector's state to a digest.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
-        complete(self.digest_in_slices(cluster, digester, &mut Pace::default()));
+        run_to_completion(self.digest_in_slices(cluster, digester, &mut WorkBudget::default()));
     }
 
-    /// Like [`digest`](Self::digest), but pauses whenever `pace` has used up one slice (its budget of work).
-    pub(crate) async fn digest_in_slices(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
-        self.shared.graph.digest(cluster, digester, pace).await;
+    /// Like [`digest`](Self::digest), but pauses whenever `work_budget` has used up one slice (its budget of work).
+    pub(crate) async fn digest_in_slices(
+        &self,
+        cluster: &Cluster,
+        digester: &mut Digester,
+        work_budget: &mut WorkBudget,
+    ) {
+        self.shared.graph.digest(cluster, digester, work_budget).await;
         self.shared.digest_queues(cluster, digester);
         for worker in &self.delete_workers {
             worker.digest(&self.shared, cluster, digester);

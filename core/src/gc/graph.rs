@@ -3,7 +3,7 @@ use super::edges::{Blockers, Edges};
 use super::slab::Slab;
 use super::uid_index::UidIndex;
 use crate::Map;
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::model::{Cluster, Digester, Identity, NodeId};
 use crate::object::Name;
 use alloc::boxed::Box;
@@ -174,7 +174,7 @@ impl Graph {
         let leaked = self
             .nodes
             .iter()
-            .filter(move |&(id, node)| node.pins == 0 && !self.contains(id) && !is_queued(id));
+            .filter(move |&(id, node)| node.pin_count == 0 && !self.contains(id) && !is_queued(id));
         leaked.map(|(_, node)| GraphViolation::Leaked {
             node: node.identity(),
         })
@@ -249,14 +249,14 @@ impl Graph {
     ) -> NodeId {
         let replacement = self[id].with_identity(identity);
         let new_id = self.insert(replacement);
-        if is_queued(id) || self[id].pins > 0 {
+        if is_queued(id) || self[id].pin_count > 0 {
             self.snapshot_dependents(id);
         }
         let (mut from, mut to) = (self[id].links, self[new_id].links);
         self.edges.move_dependents(&mut from, &mut to, new_id);
         self.node_mut(id).links = from;
         self.node_mut(new_id).links = to;
-        if !is_queued(id) && self[id].pins == 0 {
+        if !is_queued(id) && self[id].pin_count == 0 {
             self.nodes.remove(id);
         }
         new_id
@@ -264,7 +264,7 @@ impl Graph {
 
     /// Frees a detached node or, if it is still referenced, saves its current list of dependents.
     pub(super) fn retire(&mut self, id: NodeId, is_queued: impl Fn(NodeId) -> bool) {
-        let is_referenced = is_queued(id) || self[id].pins > 0;
+        let is_referenced = is_queued(id) || self[id].pin_count > 0;
         if is_referenced {
             self.snapshot_dependents(id);
         }
@@ -282,7 +282,7 @@ impl Graph {
         let dependents: Box<[NodeId]> = self.dependents(id).collect();
         for &dependent in &dependents {
             if dependent != id {
-                self.node_mut(dependent).pins += 1;
+                self.node_mut(dependent).pin_count += 1;
             }
         }
         self.detached_dependents.insert(id, dependents);
@@ -295,13 +295,13 @@ impl Graph {
         let mut next = Some(id);
         while let Some(id) = next {
             if let Some(node) = self.get(id)
-                && node.pins == 0
+                && node.pin_count == 0
                 && !self.contains(id)
                 && !is_queued(id)
             {
                 for dependent in self.detached_dependents.remove(&id).into_iter().flatten() {
                     if dependent != id {
-                        self.node_mut(dependent).pins -= 1;
+                        self.node_mut(dependent).pin_count -= 1;
                         candidates.push(dependent);
                     }
                 }
@@ -318,11 +318,16 @@ impl Graph {
         digester.number(u64::from(self.contains(id)));
     }
 
-    /// Adds all nodes to a digest, independently of creation order. Pauses whenever `pace` has used up its work budget.
-    pub(super) async fn digest(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
+    /// Adds all nodes to a digest, independently of creation order. Pauses whenever `work_budget` has used up its work budget.
+    pub(super) async fn digest(
+        &self,
+        cluster: &Cluster,
+        digester: &mut Digester,
+        work_budget: &mut WorkBudget,
+    ) {
         let mut sum: u128 = 0;
         for (id, node) in self.allocated_nodes() {
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
             let mut node_digest = Digester::default();
             self.digest_id(id, cluster, &mut node_digest);
             node_digest.number(

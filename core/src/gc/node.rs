@@ -9,7 +9,7 @@ pub struct Node {
     owners: List<OwnerReference>,
     pub(super) links: Links,
     /// The number of detached nodes that list this one as a dependent. A pinned node is not freed.
-    pub(super) pins: u32,
+    pub(super) pin_count: u32,
     is_virtual: bool,
     being_deleted: bool,
     deleting_dependents: bool,
@@ -21,7 +21,7 @@ impl Node {
             identity,
             owners,
             links: Links::NONE,
-            pins: 0,
+            pin_count: 0,
             is_virtual: false,
             being_deleted: false,
             deleting_dependents: false,
@@ -42,7 +42,7 @@ impl Node {
             identity,
             owners: self.owners.clone(),
             links: Links::NONE,
-            pins: 0,
+            pin_count: 0,
             ..*self
         }
     }
@@ -78,7 +78,7 @@ impl Node {
         let blocks = self
             .owners
             .iter()
-            .any(|reference| reference.uid == owner && reference.blocks());
+            .any(|reference| reference.uid == owner && reference.blocks_owner_deletion());
         Blockers {
             total: blocks.into(),
             terminating: (blocks && self.being_deleted).into(),

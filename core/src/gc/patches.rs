@@ -28,7 +28,7 @@ pub(super) enum TargetError {
 /// Builds the request path of an object, dropping the namespace if the kind is cluster-scoped (GC-33).
 pub(super) fn request_target(identity: &Identity, mapper: &RestMapper) -> Result<Target, TargetError> {
     let kind = mapper
-        .served(identity.api_version, identity.kind)
+        .find_served(identity.api_version, identity.kind)
         .ok_or(TargetError::Unmapped)?;
     let is_namespaced = mapper.kinds().get(kind).is_namespaced();
     if is_namespaced && identity.namespace == Name::EMPTY {
@@ -154,11 +154,11 @@ impl ReferencePatch {
             name,
             ..
         } = self.identity;
-        let Some(kind) = cx.mapper.served(api_version, self.identity.kind) else {
+        let Some(kind) = cx.mapper.find_served(api_version, self.identity.kind) else {
             return Progress::Failed { not_found: false };
         };
         // Only the preferred version of a kind has a monitor.
-        if cx.mapper.kinds().get(kind).preferred() == api_version
+        if cx.mapper.kinds().get(kind).preferred_api_version() == api_version
             && let Some(object) = cx.monitors.monitored(&ObjectKey {
                 kind,
                 namespace,
@@ -204,7 +204,9 @@ impl ReferenceChange<'_> {
         let directives: Vec<OwnerDirective> = match self {
             ReferenceChange::Strip(uids) => uids.iter().map(|&uid| OwnerDirective::Delete(uid)).collect(),
             ReferenceChange::Unblock(owners) => {
-                let blocking = owners.iter().filter(|reference| reference.blocks());
+                let blocking = owners
+                    .iter()
+                    .filter(|reference| reference.blocks_owner_deletion());
                 blocking
                     .map(|&reference| OwnerDirective::Set(unblocked(reference)))
                     .collect()

@@ -13,7 +13,7 @@ const RETRY_PERIOD: Duration = Duration::from_millis(100);
 
 /// The collector's periodic discovery loop (upstream: `GarbageCollector.Sync`; GC-71).
 ///
-/// It has no timer. Call [`ResourceSync::round`] or [`ResourceSync::poll_monitors`] at [`ResourceSync::next_due`].
+/// It has no timer. Call [`ResourceSync::start_round_if_due`] or [`ResourceSync::poll_monitors`] at [`ResourceSync::next_due`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ResourceSync {
     period: Duration,
@@ -61,7 +61,7 @@ impl ResourceSync {
     }
 
     /// Starts a round with the given discovery result, if a round is due.
-    pub fn round(
+    pub fn start_round_if_due(
         &mut self,
         names: &Names,
         discovered: &DeletableResources,
@@ -69,6 +69,7 @@ impl ResourceSync {
         now: Time,
     ) -> Round {
         if self.monitor_wait.is_some() || now < self.next_round {
+            // No round is due.
             return Round::Resting;
         }
         let mut resources = discovered.resources.clone();
@@ -104,6 +105,7 @@ impl ResourceSync {
     /// Ends the wait for the monitors if all have synced or the timeout has expired.
     pub fn poll_monitors(&mut self, now: Time) -> Round {
         let Some(wait) = self.monitor_wait.take() else {
+            // The loop is not waiting for monitors.
             return Round::Resting;
         };
         let synced = self.monitors.is_synced();
@@ -161,7 +163,7 @@ impl ResourceSync {
     }
 
     /// The time at which the current wait for monitors times out, or `None` if the loop is not waiting.
-    pub fn waits_until(&self) -> Option<Time> {
+    pub fn monitor_wait_deadline(&self) -> Option<Time> {
         self.monitor_wait.as_ref().map(|wait| wait.until)
     }
 

@@ -64,7 +64,7 @@ impl SharedState {
         Some(node)
     }
 
-    pub(super) fn add_to_delete(
+    pub(super) fn enqueue_to_delete(
         &mut self,
         node: NodeId,
         reason: QueueReason,
@@ -82,7 +82,7 @@ impl SharedState {
         );
     }
 
-    pub(super) fn add_to_orphan(
+    pub(super) fn enqueue_to_orphan(
         &mut self,
         node: NodeId,
         reason: QueueReason,
@@ -101,7 +101,7 @@ impl SharedState {
     }
 
     /// Adds the dependents of `owner` that pass `filter` to the `attemptToDelete` queue.
-    pub(super) fn add_dependents_to_delete(
+    pub(super) fn enqueue_dependents_to_delete(
         &mut self,
         owner: NodeId,
         filter: impl Fn(&Graph, NodeId) -> bool,

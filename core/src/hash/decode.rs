@@ -1,7 +1,7 @@
 //! Decodes a JSON template according to the Go types of one Kubernetes version.
 
 use super::field_path::{FieldPath, Step};
-use super::leaf::{Leaf, leaf};
+use super::leaf::{Leaf, leaf_type};
 use super::schema::{self, Kind, NEWEST_MINOR, OLDEST_MINOR, Type, type_at};
 use super::{ExpectedType, HashError, Quantity, Value, ValueMap};
 use crate::object::{format_api_time, parse_api_time};
@@ -49,7 +49,7 @@ struct Decoder<'v> {
 impl<'v> Decoder<'v> {
     /// Returns `None` for the type's zero value, so that the caller can omit the field.
     fn decode_value(&mut self, ty: &Type, value: &'v Value) -> Result<Option<Value>, HashError> {
-        if let Some(leaf) = leaf(ty) {
+        if let Some(leaf) = leaf_type(ty) {
             return self.decode_leaf(leaf, value);
         }
         match ty.kind {
@@ -217,7 +217,7 @@ pub(super) const ZERO_TIME: &str = "0001-01-01T00:00:00Z";
 
 /// Returns the zero value of a type, for positions where it cannot be omitted: list elements, map values and pointees.
 pub(super) fn zero_value(ty: &Type) -> Value {
-    match leaf(ty) {
+    match leaf_type(ty) {
         Some(Leaf::Quantity) => return Value::Null,
         Some(Leaf::IntOrString) => return Value::Int(0),
         Some(Leaf::Time) => return Value::text(ZERO_TIME),
@@ -237,6 +237,7 @@ pub(super) fn json_field_type(ty: &Type, name: &str, minor: u32) -> Option<&'sta
     let mut inlined_type = None;
     for field in schema::fields(ty, minor) {
         if field.is_inline() {
+            // `field.of` is the index of the field's type.
             inlined_type = inlined_type.or_else(|| json_field_type(type_at(field.of), name, minor));
         } else if field.json == name && !name.is_empty() {
             return Some(type_at(field.of));

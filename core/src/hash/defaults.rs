@@ -99,6 +99,7 @@ fn volume_sources(minor: u32) -> alloc::vec::Vec<&'static str> {
             };
             schema::fields(type_at(volume), minor).find(|field| field.is_inline())
         })
+        // `source.of` is the index of the field's type, `VolumeSource`.
         .flat_map(|source| schema::fields(type_at(source.of), minor))
         .map(|field| field.json)
         .collect()

@@ -4,7 +4,7 @@
 use super::decode::ZERO_TIME;
 use super::field_path::Step;
 use super::fnv32::Fnv1a;
-use super::leaf::{Leaf, LocalTimeZone, dump_quantity, dump_time, leaf};
+use super::leaf::{Leaf, LocalTimeZone, dump_quantity, dump_time, leaf_type};
 use super::quantity::write_int;
 use super::schema::{self, Field, Kind, Type, type_at};
 use super::value::Value;
@@ -62,6 +62,7 @@ impl<S: Sink> Dumper<'_, S> {
     /// Writes a value preceded by its type name.
     fn write_typed(&mut self, ty: &'static Type, value: Option<&Value>) {
         self.sink.text("(");
+        // The type's Go name, such as `v1.PodSpec`.
         self.sink.text(ty.printed);
         self.sink.text(")");
         self.write_value(ty, value, true);
@@ -70,7 +71,7 @@ impl<S: Sink> Dumper<'_, S> {
     /// Writes a value without its type name. `addressable` is false for map values: encoding works on a copy of those,
     /// so it does not cache their quantity strings.
     fn write_value(&mut self, ty: &'static Type, value: Option<&Value>, addressable: bool) {
-        if let Some(leaf) = leaf(ty) {
+        if let Some(leaf) = leaf_type(ty) {
             return self.write_leaf(leaf, value, addressable);
         }
         let value = value.filter(|value| **value != Value::Null);
@@ -116,6 +117,7 @@ impl<S: Sink> Dumper<'_, S> {
             self.sink.enter(Step::Field(field.json), Some(field));
             self.sink.text(field.go);
             self.sink.text(":");
+            // `field.of` is the index of the field's type.
             let field_type = type_at(field.of);
             if field.is_inline() {
                 self.sink.text("(");

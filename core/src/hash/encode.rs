@@ -1,7 +1,7 @@
 //! Encodes a template to JSON as Go does, for example for the data of a ControllerRevision (HS-19 … HS-21).
 
 use super::decode::ZERO_TIME;
-use super::leaf::{Leaf, leaf};
+use super::leaf::{Leaf, leaf_type};
 use super::prepare::PreparedTemplate;
 use super::schema::{self, Kind, Type, type_at};
 use super::{Quantity, Value, ValueMap};
@@ -22,7 +22,7 @@ pub enum Integers {
 
 impl PreparedTemplate {
     /// Returns the template as Go's JSON encoder writes it in this version, which is the form that the API serves.
-    pub fn encoded(&self) -> Value {
+    pub fn to_api_value(&self) -> Value {
         let encoder = Encoder { minor: self.minor };
         Value::Map(encoder.encode_struct(type_at(schema::ROOT), self.value.entries()))
     }
@@ -41,6 +41,7 @@ impl Encoder {
 
     fn append_fields(&self, ty: &Type, entries: &[(Box<str>, Value)], out: &mut Vec<(Box<str>, Value)>) {
         for field in schema::fields(ty, self.minor) {
+            // `field.of` is the index of the field's type.
             let field_type = type_at(field.of);
             if field.is_inline() {
                 self.append_fields(field_type, entries, out);
@@ -57,7 +58,7 @@ impl Encoder {
                 continue;
             }
             // HS-21: from 1.34, a zero `creationTimestamp` is omitted like other empty fields.
-            let zero_time = leaf(field_type) == Some(Leaf::Time) && is_zero_time(value);
+            let zero_time = leaf_type(field_type) == Some(Leaf::Time) && is_zero_time(value);
             if zero_time && self.minor >= 34 {
                 continue;
             }
@@ -66,7 +67,7 @@ impl Encoder {
     }
 
     fn encode_value(&self, ty: &Type, value: Option<&Value>) -> Value {
-        match leaf(ty) {
+        match leaf_type(ty) {
             Some(Leaf::Quantity) => {
                 let quantity = Quantity::decode(value.and_then(Value::as_text), self.minor);
                 return Value::text(&quantity.canonical());

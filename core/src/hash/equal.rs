@@ -1,7 +1,7 @@
 //! Semantic equality of templates (upstream: `apiequality.Semantic.DeepEqual`).
 
 use super::decode::json_field_type;
-use super::leaf::{Leaf, leaf};
+use super::leaf::{Leaf, leaf_type};
 use super::normalise::drop_hash_label;
 use super::prepare::PreparedTemplate;
 use super::schema::{self, Kind, Type, type_at};
@@ -46,7 +46,7 @@ impl PreparedTemplate {
 /// Writes the normal form of a decoded value. Two values have the same normal form if and only if they are semantically
 /// equal. Writes nothing for a value that equals an absent one.
 pub(super) fn write_normal_form(ty: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
-    match leaf(ty) {
+    match leaf_type(ty) {
         Some(Leaf::Quantity) => return out.push_str(&parse_quantity(value).normal_form()),
         Some(Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields) => return write_scalar(value, out),
         None => {}
@@ -121,7 +121,7 @@ fn write_string(text: &str, out: &mut String) {
 
 /// Semantic equality of two decoded values of one type.
 pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32) -> bool {
-    if let Some(leaf) = leaf(ty) {
+    if let Some(leaf) = leaf_type(ty) {
         return match leaf {
             Leaf::Quantity => parse_quantity(a).compare(&parse_quantity(b)).is_eq(),
             Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields => a == b,

@@ -19,10 +19,11 @@ pub(super) enum Leaf {
 }
 
 /// Returns `None` for a type that needs no special handling.
-pub(super) fn leaf(ty: &Type) -> Option<Leaf> {
+pub(super) fn leaf_type(ty: &Type) -> Option<Leaf> {
     if !matches!(ty.kind, Kind::Struct(..)) {
         return None;
     }
+    // Match on the type name as Go prints it.
     match ty.printed {
         "resource.Quantity" => Some(Leaf::Quantity),
         "intstr.IntOrString" => Some(Leaf::IntOrString),

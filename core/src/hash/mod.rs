@@ -5,12 +5,12 @@
 //! applied, and on the internal state of quantities. Hashing has three stages:
 //!
 //! 1. [`Template`] holds the JSON value.
-//! 2. [`prepare`] decodes it into the types of one version. For a manifest, it also applies defaults and drops
+//! 2. [`prepare()`] decodes it into the types of one version. For a manifest, it also applies defaults and drops
 //!    feature-gated fields.
 //! 3. [`PreparedTemplate::hash`] streams the dump into the hash. [`PreparedTemplate::dump`] returns the dump as a
 //!    string.
 //!
-//! A controller needs only [`pod_template_hash`] and [`replica_set_name`].
+//! A controller needs only [`pod_template_hash()`] and [`replica_set_name`].
 
 pub mod analyse;
 mod collision;

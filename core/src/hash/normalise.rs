@@ -2,7 +2,7 @@
 //! and empty collections become nil because protobuf cannot distinguish the two (DF-12, DF-24 … DF-26).
 
 use super::decode::json_field_type;
-use super::leaf::{Leaf, leaf};
+use super::leaf::{Leaf, leaf_type};
 use super::schema::{self, Kind, Type, type_at};
 use super::{Quantity, Value};
 
@@ -20,7 +20,7 @@ pub(super) fn canonicalise_quantities(template: &mut Value, minor: u32) {
 }
 
 fn canonicalise_in(ty: &Type, value: &mut Value, minor: u32, in_resource_list: bool) {
-    if leaf(ty) == Some(Leaf::Quantity) {
+    if leaf_type(ty) == Some(Leaf::Quantity) {
         // An unset quantity becomes 0.
         let mut quantity = Quantity::decode(value.as_text(), minor);
         if in_resource_list {
@@ -60,7 +60,7 @@ pub(super) fn drop_empty_collections(template: &mut Value, minor: u32) {
 
 /// Removes empty collections nested in `value`. Returns whether `value` itself is an empty list or map.
 fn drop_empty_in(ty: &Type, value: &mut Value, minor: u32) -> bool {
-    if leaf(ty).is_some() {
+    if leaf_type(ty).is_some() {
         return false;
     }
     match (ty.kind, value) {

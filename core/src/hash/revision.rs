@@ -15,7 +15,7 @@ pub const CONTROLLER_REVISION_HASH_LABEL: &str = "controller-revision-hash";
 
 /// Returns the exact bytes of a revision's `data`: a patch that replaces the template (HS-19).
 pub fn revision_data(template: &PreparedTemplate, integers: Integers) -> String {
-    let mut encoded = template.encoded();
+    let mut encoded = template.to_api_value();
     encoded.as_map_mut().set("$patch", Value::text("replace"));
     let spec = Value::from(vec![("template".into(), encoded)]);
     go_json(&Value::from(vec![("spec".into(), spec)]), integers)

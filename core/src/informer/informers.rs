@@ -43,16 +43,16 @@ impl Informers {
     }
 
     /// Sends one object of the initial list to every informer that watches the object's kind.
-    pub fn list(&mut self, event: &WatchEvent, due: Time) {
+    pub fn send_listed_object(&mut self, event: &WatchEvent, due: Time) {
         self.send(event, due);
         for &position in self.by_kind.get(&event.object.kind).into_iter().flatten() {
             self.informers[position].mark_initial_list();
         }
     }
 
-    /// Like [`Informers::list`], except that the informer of `synced_watcher` adds the object to its store without
+    /// Like [`Informers::send_listed_object`], except that the informer of `synced_watcher` adds the object to its store without
     /// delivering an event.
-    pub(crate) fn list_except(&mut self, synced_watcher: Watcher, event: &WatchEvent) {
+    pub(crate) fn send_listed_object_except(&mut self, synced_watcher: Watcher, event: &WatchEvent) {
         self.sequence += 1;
         for i in 0..self.by_kind.get(&event.object.kind).map_or(0, Vec::len) {
             let position = self.by_kind[&event.object.kind][i];
@@ -74,7 +74,7 @@ impl Informers {
     }
 
     /// Sends the initial list to one newly started informer.
-    pub fn list_for(&mut self, id: InformerId, objects: Vec<Arc<Object>>, now: Time, due: Time) {
+    pub fn send_initial_list(&mut self, id: InformerId, objects: Vec<Arc<Object>>, now: Time, due: Time) {
         for object in objects {
             let event = WatchEvent {
                 change: Change::Added,
@@ -184,7 +184,7 @@ impl Informers {
         for i in 0..informer_count {
             let position = self.by_kind[&event.object.kind][i];
             let informer = &mut self.informers[position];
-            if informer.id.watcher.is_node_controller() || !informer.refresh(&event.object) {
+            if informer.id.watcher.is_node_controller() || !informer.try_refresh_cached(&event.object) {
                 self.push(
                     position,
                     PendingEvent {
@@ -225,7 +225,8 @@ impl Informers {
         limit - remaining
     }
 
-    /// Copies one large store that is shared with a clone, and returns whether it copied a store.
+    /// Copies one large store that is still shared with a cloned simulation, so that a later write does not have to.
+    /// Returns whether it copied a store.
     pub(crate) fn unshare(&mut self) -> bool {
         self.informers.iter_mut().any(Informer::unshare)
     }
@@ -356,7 +357,7 @@ impl Informers {
 
     /// Drops and returns the first event that has arrived by `now` and matches an [`EventLoss`] injected into the
     /// informer.
-    pub(crate) fn drop_filtered(&mut self, id: InformerId, now: Time) -> Option<WatchEvent> {
+    pub(crate) fn drop_matching_event(&mut self, id: InformerId, now: Time) -> Option<WatchEvent> {
         let position = *self.index.get(&id)?;
         let head = self.informers[position]
             .head()
@@ -367,7 +368,7 @@ impl Informers {
     }
 
     /// The arrival time and informer of the earliest pending event.
-    pub fn next(&self) -> Option<(Time, InformerId)> {
+    pub fn next_arrival(&self) -> Option<(Time, InformerId)> {
         let &(due, _, position) = self.heads.first()?;
         Some((due, self.informers[position].id))
     }

@@ -4,7 +4,7 @@ use crate::model::{Change, Digester, WatchEvent};
 use crate::object::{Name, Names};
 use alloc::vec::Vec;
 
-/// Watch events that an informer of the workload controllers will not receive.
+/// Selects the watch events that an informer of the workload controllers will not receive.
 ///
 /// Inject a loss with [`EventLoss::fault`]. The fault stores the discriminant in place of a number of events, so the
 /// discriminants are part of the public API.

@@ -354,7 +354,7 @@ impl Informer {
     }
 
     /// Updates a cached object without an event. Returns `false` if the object is not cached or events are pending.
-    pub(super) fn refresh(&mut self, object: &Arc<Object>) -> bool {
+    pub(super) fn try_refresh_cached(&mut self, object: &Arc<Object>) -> bool {
         let cached = Arc::make_mut(&mut self.store).get_mut(&object.key());
         match cached.filter(|_| self.pending.is_empty()) {
             Some(cached) => {
@@ -374,9 +374,9 @@ impl Informer {
         Arc::make_mut(&mut self.store)
     }
 
-    /// Copies the store if it is large and shared with a clone, and returns whether it did.
+    /// Copies the store if it is large and still shared with a cloned informer. Returns whether it made a copy.
     pub(super) fn unshare(&mut self) -> bool {
-        crate::job::unshare(self.len(), &mut self.store)
+        crate::job::unshare_if_large(self.len(), &mut self.store)
     }
 
     /// Returns whether delivery is paused.

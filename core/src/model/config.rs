@@ -118,7 +118,7 @@ impl Default for Config {
 
 impl Config {
     /// The default for [`Config::pod_start`].
-    pub(crate) const POD_START: Duration = Duration::from_secs(2);
+    pub(crate) const DEFAULT_POD_START: Duration = Duration::from_secs(2);
 
     /// Whether any workload controller is enabled.
     pub fn runs_workloads(&self) -> bool {
@@ -136,9 +136,9 @@ impl Config {
     }
 
     /// If a controller creates pods and kubelets are enabled, sets an unset [`Config::pod_start`] to two seconds.
-    pub fn start_pods_by_default(&mut self) {
+    pub fn set_default_pod_start(&mut self) {
         if (self.manages_replica_sets() || self.reconcilers_create_pods()) && self.kubelet {
-            self.pod_start = self.pod_start.or(Some(Self::POD_START));
+            self.pod_start = self.pod_start.or(Some(Self::DEFAULT_POD_START));
         }
     }
 
@@ -174,6 +174,6 @@ impl Config {
 
     /// The effective version-dependent behaviours: the defaults of the version, with the overrides applied.
     pub fn switches(&self) -> Switches {
-        self.overrides.applied(self.minor)
+        self.overrides.effective_switches(self.minor)
     }
 }

@@ -151,6 +151,7 @@ impl Digester {
                 self.number(8);
                 self.deployment(names, facts);
             }
+            // A StatefulSet or DaemonSet.
             Facts::RevisedSet(facts) => {
                 self.number(9);
                 self.revision_owner(names, facts);
@@ -166,6 +167,7 @@ impl Digester {
     /// Adds the parts of a condition message that the condition's reason does not determine.
     fn message(&mut self, names: &Names, message: &ConditionMessage) {
         match message {
+            // The fixed message of a condition that reports no problem.
             ConditionMessage::Fine => self.number(0),
             ConditionMessage::Discovery(_) => self.number(1),
             ConditionMessage::Content(failures) => {

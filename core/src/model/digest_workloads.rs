@@ -76,6 +76,7 @@ impl Digester {
         let (spec, status) = (&facts.spec, &facts.status);
         self.selector(names, &spec.selector);
         self.pairs(names, &spec.template_labels);
+        // `data` is the template as a ControllerRevision stores it. `hash_state` is its partial hash.
         self.text(&spec.data);
         self.number(u64::from(spec.hash_state));
         self.signed(i64::from(spec.replicas));
@@ -114,6 +115,7 @@ impl Digester {
         for &finalizer in &template.finalizers {
             self.name(names, finalizer);
         }
+        // `content` is a digest of the remaining fields. `hash_state` is the partial `pod-template-hash`.
         self.number(template.content as u64);
         self.number((template.content >> 64) as u64);
         self.number(u64::from(template.hash_state));

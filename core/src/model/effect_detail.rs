@@ -1,4 +1,5 @@
-/// More information about one [`Effect`](super::Effect); see [`World::last_details`](crate::sim::World::last_details).
+/// More information about one [`Effect`](super::Effect); see
+/// [`World::last_effect_details`](crate::sim::World::last_effect_details).
 ///
 /// `Effect` is exhaustive and cannot gain variants or fields, so new information is added here.
 #[derive(Clone, PartialEq, Eq, Debug)]

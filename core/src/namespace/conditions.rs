@@ -33,12 +33,12 @@ pub(super) fn updated_conditions(
                 status,
                 reason,
                 message,
-                last_transition: Some(now.as_stored()),
+                last_transition: Some(now.truncate_to_seconds()),
             });
             continue;
         };
         if existing.status != status {
-            existing.last_transition = Some(now.as_stored());
+            existing.last_transition = Some(now.truncate_to_seconds());
         }
         changed |= (existing.status, existing.reason) != (status, reason) || existing.message != message;
         (existing.status, existing.reason, existing.message) = (status, reason, message);

@@ -53,6 +53,7 @@ impl NamespaceController {
     pub fn new(config: &Config) -> Self {
         let queue_config = QueueConfig {
             max_delay: Duration::from_secs(60),
+            // Whether the overall token bucket applies as well as the per-item backoff.
             overall: config.overall_rate_limit,
             ..QueueConfig::CONTROLLER
         };

@@ -69,7 +69,7 @@ impl NodeContext<'_> {
 
     /// Sends a request. If `allow_cached` is set, the API server may serve a read from its cache.
     pub(super) fn send(&mut self, key: ObjectKey, verb: Verb, allow_cached: bool) -> Response {
-        let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred());
+        let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred_api_version());
         self.client.ask(Request { target, verb }, allow_cached, self.fx)
     }
 

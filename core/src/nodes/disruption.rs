@@ -166,6 +166,7 @@ impl NodeLifecycle {
         for node in &pass.nodes {
             let name = node.meta.name;
             if let Some(Some(health)) = self.health.get_mut(&name) {
+                // `probe` is the time of the last observed heartbeat, from which the grace period counts.
                 health.probe = cx.now;
                 health.ready_transition = cx.now;
                 continue;

@@ -156,6 +156,7 @@ impl NodeLifecycle {
         let posted_ready = ready_condition(node);
         let observed = posted_ready.unwrap_or_else(|| assumed_ready_condition(node));
         let (mut health, grace_period) = self.refreshed_health(&*cx.stores, cx.now, node, posted_ready);
+        // `probe` is the time of the last observed heartbeat.
         if cx.now <= health.probe + grace_period {
             self.health.insert(name, Some(health));
             return Ok(ReadyTransition {

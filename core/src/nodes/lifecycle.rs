@@ -34,7 +34,7 @@ pub struct NodeLifecycle {
     /// The UID of each registered node, by name (upstream: `knownNodeSet`, ST-2).
     pub(super) known_nodes: Map<Name, Name>,
     /// Upstream: `nodeHealthMap` (ST-1). `None` is the nil entry that upstream stores for a node that was skipped
-    /// before its first evaluation (CB-11). Entries are never removed.
+    /// before its first evaluation (CB-11). Before 1.38, entries are never removed.
     pub(super) health: Map<Name, Option<Health>>,
     /// Zone states and taint queues, sorted by key (ST-3, ST-4).
     zones: Vec<Zone>,
@@ -96,7 +96,7 @@ impl NodeLifecycle {
     }
 
     /// Makes the controller stop where upstream would panic, instead of skipping the node.
-    pub fn strict(mut self) -> Self {
+    pub fn halt_on_crash(mut self) -> Self {
         self.halts_on_crash = true;
         self
     }

@@ -36,5 +36,5 @@ pub use lifecycle::{Crash, NodeLifecycle};
 pub use limiter::Limiter;
 pub use rate_limited_queue::{QueueEntry, RateLimitedQueue, TryOutcome, UniqueQueue};
 pub use taint_eviction::{TaintEviction, Timer};
-pub use tolerations::{min_toleration_time, names_for_comparison, tolerated_for, tolerates};
+pub use tolerations::{min_toleration_time, names_if_comparison_operators_enabled, tolerated_for, tolerates};
 pub use zone::{Zone, ZoneMetrics};

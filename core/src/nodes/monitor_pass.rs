@@ -131,7 +131,7 @@ impl NodeLifecycle {
     }
 
     /// The nodes of the current pass that no worker has claimed or evaluated, in order.
-    pub fn unevaluated(&self) -> &[Arc<Object>] {
+    pub fn unclaimed_nodes(&self) -> &[Arc<Object>] {
         self.pass
             .as_ref()
             .map_or(&[], |pass| &pass.nodes[pass.next_index..])
@@ -165,7 +165,7 @@ impl NodeLifecycle {
     /// Lets a worker take `node` and check the circuit breaker now. The first attempt to evaluate the node then does
     /// not check the breaker again (ND-8). Returns `false` if the node is not available or the breaker has tripped.
     pub(super) fn claim_node(&mut self, cx: &NodeContext<'_>, node: Name) -> bool {
-        let is_available = self.unevaluated().iter().any(|other| other.meta.name == node);
+        let is_available = self.unclaimed_nodes().iter().any(|other| other.meta.name == node);
         let passed_breaker_check =
             is_available && self.breaker_allows_evaluation(cx) && self.prioritize_evaluation(node);
         if let Some(pass) = self.pass.as_mut().filter(|_| passed_breaker_check) {
@@ -186,6 +186,7 @@ impl NodeLifecycle {
         };
         self.skipped_nodes = core::mem::take(&mut pass.skipped);
         let (node_count, skipped_count) = (pass.nodes.len(), self.skipped_nodes.len());
+        // Report that the pass has ended.
         cx.report("NL-4", || NodeEffect::Passed {
             nodes: u32::try_from(node_count).unwrap_or(u32::MAX),
             skipped: u32::try_from(skipped_count).unwrap_or(u32::MAX),

@@ -56,6 +56,7 @@ impl NodeLifecycle {
                 TaintOutcome::Failed(delay) => queue.failed(entry, delay, now),
             }
             let tainted = matches!(outcome, TaintOutcome::Tainted);
+            // Report that a token of the zone's rate limiter was spent on this node.
             cx.report("RQ-4", || NodeEffect::Token {
                 zone,
                 node: entry.value,

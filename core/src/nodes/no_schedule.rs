@@ -98,6 +98,7 @@ pub(super) fn reconcile_labels(cx: &mut NodeContext<'_>, name: Name) -> bool {
         return true;
     }
     let key = cx.node_key(name);
+    // The API server may serve this read from its cache.
     if !cx.send(key, Verb::Get, true).is_success() {
         return false;
     }

@@ -96,12 +96,12 @@ impl NodeLifecycle {
     }
 
     /// When the next back-off of a requeued pod ends.
-    pub fn next_due_pod(&self) -> Option<Time> {
+    pub fn next_pod_retry_time(&self) -> Option<Time> {
         self.pod_queue.queue.next_due()
     }
 
     /// The length of the pod queue, excluding pods in back-off.
-    pub fn pods_waiting(&self) -> usize {
+    pub fn pod_queue_len(&self) -> usize {
         self.pod_queue.queue.len()
     }
 

@@ -49,7 +49,7 @@ fn not_ready_facts(cx: &NodeContext<'_>, pod: &Object) -> Option<PodFacts> {
     }
     let not_ready_condition = PodCondition {
         status: ConditionStatus::False,
-        last_transition: Some(cx.now.as_stored()),
+        last_transition: Some(cx.now.truncate_to_seconds()),
         ..*ready
     };
     Some(with_condition(facts, detail, not_ready_condition))

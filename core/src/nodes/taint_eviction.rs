@@ -1,5 +1,5 @@
 use super::lifecycle::{move_to_front, node_of, pod_key};
-use super::{NodeContext, names_for_comparison, taints, tolerated_for};
+use super::{NodeContext, names_if_comparison_operators_enabled, taints, tolerated_for};
 use crate::model::{
     Change, Cluster, DeleteOptions, Digester, EventReason, NodeEffect, NodeSwitches, Patch, PatchForm, PodId,
     Verb,
@@ -169,8 +169,11 @@ impl TaintEviction {
         let start_time = start_time
             .filter(|_| self.initial_sync_time == Some(now))
             .map_or(now, |start_time| start_time.min(now));
-        let Some(toleration_time) = tolerated_for(tolerations(pod), taints, names_for_comparison(cx.cluster))
-        else {
+        let Some(toleration_time) = tolerated_for(
+            tolerations(pod),
+            taints,
+            names_if_comparison_operators_enabled(cx.cluster),
+        ) else {
             self.cancel(cx, id);
             self.add_work(cx, id, now);
             return;
@@ -236,7 +239,7 @@ impl TaintEviction {
     }
 
     /// Runs the oldest started deletion. Returns the pod and the time spent in retry pauses.
-    pub fn run_started(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
+    pub fn run_started_deletion(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
         let id = self.started_deletions.pop_front()?;
         Some((id, self.delete(cx, id)))
     }
@@ -293,6 +296,7 @@ impl TaintEviction {
             cx.now = start + retry_time;
         }
         cx.now = start;
+        // In older versions, the work entry remains after a successful deletion (TE-4).
         if succeeded && !self.switches.eviction_forgets_done_work {
             self.work_entries.insert(id, WorkEntry::Running);
         } else {
@@ -321,12 +325,12 @@ impl TaintEviction {
     }
 
     /// The queued nodes, in order.
-    pub fn node_items(&self) -> impl ExactSizeIterator<Item = Name> {
+    pub fn queued_nodes(&self) -> impl ExactSizeIterator<Item = Name> {
         self.node_queue.iter().copied()
     }
 
     /// The queued pods with their nodes, in order.
-    pub fn pod_items(&self) -> impl ExactSizeIterator<Item = (PodId, Name)> {
+    pub fn queued_pods(&self) -> impl ExactSizeIterator<Item = (PodId, Name)> {
         self.pod_queue.iter().copied()
     }
 
@@ -437,7 +441,7 @@ fn disruption_condition(now: Time, pod: &Object, tracks_generation: bool) -> Opt
         status: ConditionStatus::True,
         reason: Name::DELETION_BY_TAINT_MANAGER,
         message: Name::DELETION_BY_TAINT_MANAGER_MESSAGE,
-        last_transition: Some(now.as_stored()),
+        last_transition: Some(now.truncate_to_seconds()),
         // Without the feature gate, the existing value is kept.
         observed_generation: if tracks_generation {
             pod.meta.generation

@@ -98,7 +98,7 @@ fn patch_taints(
             return true;
         };
         for taint in &mut taints {
-            taint.time_added = taint.time_added.map(Time::as_stored);
+            taint.time_added = taint.time_added.map(Time::truncate_to_seconds);
         }
         // Times are stored in whole seconds. If the rounded taints equal the stored ones, the patch has only the
         // resourceVersion.
@@ -136,7 +136,7 @@ pub(super) fn has_taint(node: &Object, key: Name, effect: Name) -> bool {
 pub(super) fn record_event(cx: &mut NodeContext<'_>, key: ObjectKey, uid: Name, reason: EventReason) {
     let kind = cx.cluster.kinds.get(key.kind);
     let regarding = Identity {
-        api_version: kind.preferred(),
+        api_version: kind.preferred_api_version(),
         kind: kind.kind,
         namespace: key.namespace,
         name: key.name,

@@ -8,7 +8,7 @@ const NANOS_PER_SECOND: i64 = 1_000_000_000;
 /// Returns how long a pod with these tolerations may stay on a node with these taints.
 ///
 /// The result is `None` if a taint is not tolerated (TE-4.1), and negative if there is no limit (TE-5). Pass the result
-/// of [`names_for_comparison`] as `names`.
+/// of [`names_if_comparison_operators_enabled`] as `names`.
 pub fn tolerated_for(
     tolerations: &[Toleration],
     taints: &[Taint],
@@ -29,13 +29,13 @@ pub fn tolerated_for(
 
 /// Returns the string table that the `Lt` and `Gt` operators need to parse their values. Returns `None` if the
 /// TaintTolerationComparisonOperators gate is off, in which case those operators never match (TE-10).
-pub fn names_for_comparison(cluster: &Cluster) -> Option<&Names> {
+pub fn names_if_comparison_operators_enabled(cluster: &Cluster) -> Option<&Names> {
     cluster
         .has(Switch::TolerationComparisonOperators)
         .then_some(&cluster.names)
 }
 
-/// Whether the toleration tolerates the taint (TE-10). Pass the result of [`names_for_comparison`] as `names`.
+/// Whether the toleration tolerates the taint (TE-10). Pass the result of [`names_if_comparison_operators_enabled`] as `names`.
 pub fn tolerates(toleration: &Toleration, taint: &Taint, names: Option<&Names>) -> bool {
     let is_empty_or_equal = |pattern: Name, value: Name| pattern == Name::EMPTY || pattern == value;
     is_empty_or_equal(toleration.effect, taint.effect)

@@ -32,8 +32,10 @@ pub fn builtin_kinds(names: &mut Names, minor: u32) -> Kinds {
             known_from: KindSource::BuiltIn,
             custom: false,
             default_policy: row.default_policy(),
+            // Whether objects are deleted with a grace period.
             graceful: row.group.is_empty() && row.kind == "Pod",
             has_generation: row.generation_since.is_some_and(|since| minor >= since),
+            // Whether the garbage collector watches the kind.
             monitored: row.stored && row.kind != "Event",
         };
         kinds.add(kind);
@@ -156,7 +158,7 @@ const LATEST: u32 = u32::MAX;
 const V1: &[Version] = &[served_since("v1", 0)];
 
 // API groups.
-const ADMISSION: &str = "admissionregistration.k8s.io";
+const ADMISSION_REGISTRATION: &str = "admissionregistration.k8s.io";
 const AUTHENTICATION: &str = "authentication.k8s.io";
 const AUTHORIZATION: &str = "authorization.k8s.io";
 const CERTIFICATES: &str = "certificates.k8s.io";
@@ -222,7 +224,7 @@ const KIND_TABLE: &[KindRow] = &[
     KindRow::new("", "Service", "services", NAMESPACED, V1),
     KindRow::new("", "ServiceAccount", "serviceaccounts", NAMESPACED, V1),
     KindRow::new(
-        ADMISSION,
+        ADMISSION_REGISTRATION,
         "MutatingAdmissionPolicy",
         "mutatingadmissionpolicies",
         CLUSTER,
@@ -230,7 +232,7 @@ const KIND_TABLE: &[KindRow] = &[
     )
     .with_generation(),
     KindRow::new(
-        ADMISSION,
+        ADMISSION_REGISTRATION,
         "MutatingAdmissionPolicyBinding",
         "mutatingadmissionpolicybindings",
         CLUSTER,
@@ -238,7 +240,7 @@ const KIND_TABLE: &[KindRow] = &[
     )
     .with_generation(),
     KindRow::new(
-        ADMISSION,
+        ADMISSION_REGISTRATION,
         "MutatingWebhookConfiguration",
         "mutatingwebhookconfigurations",
         CLUSTER,
@@ -246,7 +248,7 @@ const KIND_TABLE: &[KindRow] = &[
     )
     .with_generation(),
     KindRow::new(
-        ADMISSION,
+        ADMISSION_REGISTRATION,
         "ValidatingAdmissionPolicy",
         "validatingadmissionpolicies",
         CLUSTER,
@@ -254,7 +256,7 @@ const KIND_TABLE: &[KindRow] = &[
     )
     .with_generation(),
     KindRow::new(
-        ADMISSION,
+        ADMISSION_REGISTRATION,
         "ValidatingAdmissionPolicyBinding",
         "validatingadmissionpolicybindings",
         CLUSTER,
@@ -262,7 +264,7 @@ const KIND_TABLE: &[KindRow] = &[
     )
     .with_generation(),
     KindRow::new(
-        ADMISSION,
+        ADMISSION_REGISTRATION,
         "ValidatingWebhookConfiguration",
         "validatingwebhookconfigurations",
         CLUSTER,
@@ -584,7 +586,7 @@ mod tests {
     fn served_kind(names: &mut Names, minor: u32, api_version: &str, kind: &str) -> Option<Kind> {
         let kinds = builtin_kinds(names, minor);
         let (api_version, kind) = (names.intern(api_version), names.intern(kind));
-        let id = kinds.served(api_version, kind)?;
+        let id = kinds.find_served(api_version, kind)?;
         Some(kinds.get(id).clone())
     }
 
@@ -628,7 +630,7 @@ mod tests {
     fn served_versions_depend_on_the_minor_version() {
         let names = &mut Names::default();
         let hpa = served_kind(names, 37, "autoscaling/v1", "HorizontalPodAutoscaler").unwrap();
-        assert_eq!(names.text(hpa.preferred()), "autoscaling/v2");
+        assert_eq!(names.text(hpa.preferred_api_version()), "autoscaling/v2");
         assert!(served_kind(names, 31, FLOW_CONTROL, "FlowSchema").is_none());
         assert!(served_kind(names, 31, "flowcontrol.apiserver.k8s.io/v1beta3", "FlowSchema").is_some());
         assert!(served_kind(names, 32, "flowcontrol.apiserver.k8s.io/v1beta3", "FlowSchema").is_none());

@@ -139,8 +139,8 @@ impl Kinds {
     }
 
     /// Looks up a kind as the REST mapper does. Returns `None` if this version is unknown or not currently served.
-    pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
-        let id = self.known(api_version, kind)?;
+    pub fn find_served(&self, api_version: Name, kind: Name) -> Option<KindId> {
+        let id = self.find_by_api_version(api_version, kind)?;
         let is_served = self
             .get(id)
             .versions
@@ -150,7 +150,7 @@ impl Kinds {
     }
 
     /// Looks up a kind by API version, whether or not that version is served.
-    pub fn known(&self, api_version: Name, kind: Name) -> Option<KindId> {
+    pub fn find_by_api_version(&self, api_version: Name, kind: Name) -> Option<KindId> {
         self.by_version.get(&(api_version, kind)).copied()
     }
 
@@ -171,7 +171,7 @@ impl Kinds {
             let (left, right) = (self.get(left), self.get(right));
             names
                 .compare(left.group, right.group)
-                .then_with(|| names.compare(left.preferred(), right.preferred()))
+                .then_with(|| names.compare(left.preferred_api_version(), right.preferred_api_version()))
                 .then_with(|| names.compare(left.resource, right.resource))
         });
         ids
@@ -193,7 +193,7 @@ impl Kinds {
 
 impl Kind {
     /// Returns the `apiVersion` that watches and lists use: the first served one, or else the first one.
-    pub fn preferred(&self) -> Name {
+    pub fn preferred_api_version(&self) -> Name {
         let served = self.versions.iter().find(|version| version.served);
         served
             .or(self.versions.first())

@@ -78,7 +78,7 @@ impl ObjectMeta {
 
 impl OwnerReference {
     /// Whether `blockOwnerDeletion` is true.
-    pub fn blocks(&self) -> bool {
+    pub fn blocks_owner_deletion(&self) -> bool {
         self.block_owner_deletion == Some(true)
     }
 }

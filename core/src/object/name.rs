@@ -220,11 +220,11 @@ impl Names {
     /// The manifest fields that were kept when the object with this uid was loaded, as JSON in the manifest's shape.
     /// They are listed by [`fields_read`](crate::controllers::fields_read).
     pub fn fields(&self, uid: Name) -> Option<&str> {
-        self.fields_name(uid).map(|name| self.text(name))
+        self.interned_fields(uid).map(|name| self.text(name))
     }
 
     /// The interned form of [`Names::fields`]. Objects with equal fields share it.
-    pub fn fields_name(&self, uid: Name) -> Option<Name> {
+    pub fn interned_fields(&self, uid: Name) -> Option<Name> {
         self.fields.get(&uid).copied()
     }
 

@@ -20,7 +20,7 @@ impl Time {
     }
 
     /// Rounds down to whole seconds, the precision that the API server stores.
-    pub const fn as_stored(self) -> Self {
+    pub const fn truncate_to_seconds(self) -> Self {
         Time(self.0.div_euclid(1_000_000_000).saturating_mul(1_000_000_000))
     }
 }

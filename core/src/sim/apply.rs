@@ -55,7 +55,7 @@ impl World {
 
     /// More information about the effects of the last step, each with the index of its effect within that step.
     /// Empty if the step collected no effects.
-    pub fn last_details(&self) -> &[(usize, EffectDetail)] {
+    pub fn last_effect_details(&self) -> &[(usize, EffectDetail)] {
         &self.last_details
     }
 
@@ -130,7 +130,7 @@ impl World {
             return self.drop_event(informer, effects);
         }
         if informer.watcher == Watcher::Workloads
-            && let Some(event) = self.informers.drop_filtered(informer, self.now)
+            && let Some(event) = self.informers.drop_matching_event(informer, self.now)
         {
             let object = event.object;
             effects.push(|| Effect::Dropped { informer, object });
@@ -145,6 +145,7 @@ impl World {
             }
         }
         if stored_count > 1 {
+            // Report that the informer stored a batch of events before calling any handler.
             effects.push(|| Effect::TakenIn {
                 informer,
                 count: stored_count,
@@ -253,7 +254,7 @@ impl World {
             let response = self
                 .api
                 .handle(&mut self.cluster, self.now, actor, &request, effects);
-            events.extend(self.api.take_log());
+            events.extend(self.api.take_watch_events());
             effects.push(|| {
                 Effect::Call(Box::new(Call {
                     by: actor,

@@ -51,7 +51,12 @@ impl World {
         if self.discovery_state.next_round().is_none_or(|due| due > self.now) {
             return Err(Rejected::NothingDue);
         }
-        if self.discovery_state.resource_sync.waits_until().is_some() {
+        if self
+            .discovery_state
+            .resource_sync
+            .monitor_wait_deadline()
+            .is_some()
+        {
             self.mark_synced_monitors();
             let round = self.discovery_state.resource_sync.poll_monitors(self.now);
             effects.push(|| Effect::DiscoveryRound {
@@ -76,7 +81,10 @@ impl World {
     /// Whether the collector is still waiting for its monitors, although they have all synced. The next step of any
     /// kind ends such a wait.
     fn is_waiting_for_synced_monitors(&self) -> bool {
-        self.discovery_state.resource_sync.waits_until().is_some()
+        self.discovery_state
+            .resource_sync
+            .monitor_wait_deadline()
+            .is_some()
             && self.informers.are_synced(Watcher::GarbageCollector)
     }
 
@@ -105,7 +113,7 @@ impl World {
             mapper,
             ..
         } = &mut self.discovery_state;
-        let round = resource_sync.round(&self.cluster.names, &deletable, |_| true, self.now);
+        let round = resource_sync.start_round_if_due(&self.cluster.names, &deletable, |_| true, self.now);
         effects.push(|| Effect::DiscoveryRound {
             round,
             rule: Rule("GC-71"),
@@ -144,7 +152,11 @@ impl World {
         if !self.config.garbage_collector {
             return;
         }
-        let is_waiting = self.discovery_state.resource_sync.waits_until().is_some();
+        let is_waiting = self
+            .discovery_state
+            .resource_sync
+            .monitor_wait_deadline()
+            .is_some();
         let is_resyncing = self.discovery_state.resource_sync.is_resyncing();
         if is_waiting || is_resyncing || !self.discovery_state.workers_started {
             let all_synced = self.informers.are_synced(Watcher::GarbageCollector);
@@ -173,7 +185,11 @@ impl World {
             || self.discovery_state.last_discovery.1 != self.cluster.discovery_failure;
         if discovery_changed
             && self.discovery_state.next_round_due.is_none()
-            && self.discovery_state.resource_sync.waits_until().is_none()
+            && self
+                .discovery_state
+                .resource_sync
+                .monitor_wait_deadline()
+                .is_none()
         {
             self.discovery_state.next_round_due =
                 Some(self.discovery_state.resource_sync.round_at_or_after(self.now));
@@ -275,9 +291,12 @@ mod tests {
         set_served(&mut world, jobs, false);
         assert!(is_watched(&world, jobs), "the monitor runs until the next round");
         let job = world.cluster().kinds.get(jobs);
-        let type_meta = (job.preferred(), job.kind);
+        let type_meta = (job.preferred_api_version(), job.kind);
         assert_eq!(
-            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
+            world
+                .discovery_state()
+                .mapper()
+                .find_served(type_meta.0, type_meta.1),
             Some(jobs)
         );
         assert_eq!(
@@ -289,19 +308,28 @@ mod tests {
         assert_eq!(world.now(), Time::from_secs(120));
         assert!(!is_watched(&world, jobs));
         assert_eq!(
-            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
+            world
+                .discovery_state()
+                .mapper()
+                .find_served(type_meta.0, type_meta.1),
             None
         );
         set_served(&mut world, jobs, true);
         assert_eq!(
-            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
+            world
+                .discovery_state()
+                .mapper()
+                .find_served(type_meta.0, type_meta.1),
             None
         );
         assert!(world.run_silently(Schedule::Fair, None, 100));
         assert_eq!(world.now(), Time::from_secs(150));
         assert!(is_watched(&world, jobs));
         assert_eq!(
-            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
+            world
+                .discovery_state()
+                .mapper()
+                .find_served(type_meta.0, type_meta.1),
             Some(jobs)
         );
     }
@@ -310,7 +338,7 @@ mod tests {
     fn synced_monitors_survive_a_discovery_failure_of_their_group() {
         let mut world = new_world(37);
         let (jobs, pods) = (kind_id(&world, "Job"), kind_id(&world, "Pod"));
-        let batch_version = world.cluster().kinds.get(jobs).preferred();
+        let batch_version = world.cluster().kinds.get(jobs).preferred_api_version();
         let failure = DiscoveryFailure::from_groups(
             &world.cluster().names.clone(),
             [crate::object::GroupFailure {
@@ -366,8 +394,12 @@ mod tests {
                 workers_may_run,
                 "1.{minor}"
             );
-            let errors = [30, 60, 91]
-                .map(|seconds| world.discovery_state().sync().errors_at(Time::from_secs(seconds)));
+            let errors = [30, 60, 91].map(|seconds| {
+                world
+                    .discovery_state()
+                    .resource_sync()
+                    .errors_at(Time::from_secs(seconds))
+            });
             assert_eq!(errors, expected_errors, "1.{minor}");
             let recover_monitor = Action::Fault(Fault::Monitor {
                 kind: jobs,

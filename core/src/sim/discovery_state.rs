@@ -42,7 +42,7 @@ impl DiscoveryState {
     }
 
     /// The state of the periodic resync with discovery (upstream: `GarbageCollector.Sync`).
-    pub fn sync(&self) -> &ResourceSync {
+    pub fn resource_sync(&self) -> &ResourceSync {
         &self.resource_sync
     }
 
@@ -58,7 +58,7 @@ impl DiscoveryState {
 
     /// When the next round that can find a change is due, or else when the wait for the monitors times out.
     pub fn next_round(&self) -> Option<Time> {
-        self.next_round_due.or(self.resource_sync.waits_until())
+        self.next_round_due.or(self.resource_sync.monitor_wait_deadline())
     }
 
     /// When the workers will start without synced monitors, if they are still waiting.

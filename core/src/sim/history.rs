@@ -486,7 +486,7 @@ mod tests {
             .find(|&id| names.text(cluster.kinds.get(id).kind) == "CustomResourceDefinition");
         let crd_kind = crd_kind.expect("a built-in kind");
         let create = |kind: KindId, name: Name, facts: Facts| {
-            let api_version = history.world().cluster().kinds.get(kind).preferred();
+            let api_version = history.world().cluster().kinds.get(kind).preferred_api_version();
             let meta = ObjectMeta {
                 name,
                 ..ObjectMeta::default()

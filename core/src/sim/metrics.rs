@@ -74,7 +74,7 @@ impl World {
         let (absent_owner_hits, absent_owner_misses) = gc.cache_hits_and_misses();
         let (delayed_calls, call_delay) = self.throttle.delays();
         Metrics {
-            resources_sync_errors: self.discovery_state.sync().errors_at(self.now),
+            resources_sync_errors: self.discovery_state.resource_sync().errors_at(self.now),
             queues: queues.map(|queue| self.queue_metrics(queue)).collect(),
             graph_nodes: gc.graph().nodes().count() as u64,
             virtual_nodes: gc

@@ -63,7 +63,7 @@ impl World {
         self.informers.start(id, is_failing);
         if let Some(due) = due {
             let objects = self.api.list(&self.cluster.names, id.kind, Name::EMPTY);
-            self.informers.list_for(id, objects, self.now, due);
+            self.informers.send_initial_list(id, objects, self.now, due);
         }
     }
 
@@ -100,6 +100,7 @@ impl World {
             self.informers.recover(id, &objects, self.now, due, deleted_first);
         }
         self.record_change();
+        // Report that the failure began or ended.
         effects.push(|| Effect::MonitorBroke { kind, fails });
     }
 }

@@ -82,7 +82,7 @@ impl World {
     }
 
     /// Whether the node's kubelet is unresponsive, so that it sends no heartbeats and terminates no pods.
-    pub fn is_silent(&self, node: Name) -> bool {
+    pub fn is_kubelet_down(&self, node: Name) -> bool {
         is_silent(self.controllers.nodes.as_deref(), &self.config, node)
     }
 

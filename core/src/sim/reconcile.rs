@@ -17,19 +17,19 @@ use serde_json::Value;
 impl World {
     /// Declares the gaps of a cluster snapshot: what it leaves unknown. Call this before [`World::load`].
     pub fn set_gaps(&mut self, gaps: Gaps) {
-        self.controllers.reconcilers.gaps = Some(Arc::new(gaps));
+        self.controllers.reconcilers.snapshot_gaps = Some(Arc::new(gaps));
     }
 
     /// What the snapshot leaves unknown, or `None` if the world did not start from a snapshot.
     pub fn gaps(&self) -> Option<&Gaps> {
-        self.controllers.reconcilers.gaps.as_deref()
+        self.controllers.reconcilers.snapshot_gaps.as_deref()
     }
 
     /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
     /// `status.phase`; `null` if it has none.
     pub fn fields(&self, object: &Object) -> Value {
         let current_fields = self.controllers.reconcilers.fields(object.key());
-        let loaded_fields = self.cluster.names.fields_name(object.meta.uid);
+        let loaded_fields = self.cluster.names.interned_fields(object.meta.uid);
         self.parse_fields(current_fields.or(loaded_fields).unwrap_or_default())
     }
 
@@ -39,8 +39,8 @@ impl World {
 
     /// The object that a reconciler was syncing when it wrote the object with this uid. For example, if the written
     /// object is a volume, this is its claim; if it is a pod, this is its Node.
-    pub(crate) fn cause_of(&self, uid: Name) -> Option<&Arc<Object>> {
-        self.controllers.reconcilers.causes.get(&uid)
+    pub(crate) fn write_cause_of(&self, uid: Name) -> Option<&Arc<Object>> {
+        self.controllers.reconcilers.write_causes.get(&uid)
     }
 
     /// Calls `read` with the reconcilers' view of their cache, and returns its result.
@@ -50,7 +50,7 @@ impl World {
     ) -> T {
         let effects = &mut Effects::off();
         let (controllers, mut cx) = self.controllers_and_context(effects);
-        read(&mut controllers.reconcilers.view(0, &mut cx))
+        read(&mut controllers.reconcilers.reconcile_context(0, &mut cx))
     }
 
     /// Starts the simulated operators, which remove their finalizers from every terminating object except those in
@@ -154,8 +154,8 @@ impl World {
             let (controllers, mut cx) = self.controllers_and_context(effects);
             controllers.reconcilers.set_fields(object.key(), fields, &mut cx);
             if cx.cluster.is_kind(object.kind, kinds::CLAIM) {
-                // A new claim can make pending pods schedulable, so resume them. They were suspended under the empty
-                // node name.
+                // A new PersistentVolumeClaim can make pending pods schedulable, so resume them. They were suspended
+                // under the empty node name.
                 controllers.agents.resume(Name::EMPTY, cx.now);
             }
         }
@@ -192,7 +192,7 @@ impl World {
                     {
                         self.controllers
                             .reconcilers
-                            .causes
+                            .write_causes
                             .entry(after.meta.uid)
                             .or_insert(synced_object);
                     }

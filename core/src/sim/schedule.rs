@@ -52,6 +52,7 @@ impl World {
             actions.push(Action::Discover);
         }
         for queue in QUEUE_ORDER {
+            // `answer: None` sends the request to the API server instead of injecting an error.
             actions.extend(
                 self.workers_ready_to_call(queue)
                     .map(|worker| Action::Call { worker, answer: None }),
@@ -83,7 +84,7 @@ impl World {
     /// The next due delivery or graph change. Applying these until none is left fills the caches and the garbage
     /// collector's graph without running any worker.
     pub fn next_startup_action(&self) -> Option<Action> {
-        match self.informers.next() {
+        match self.informers.next_arrival() {
             Some((due, informer)) if due <= self.now => Some(self.delivery_action(informer)),
             _ => (self.controllers.gc.graph_changes_len() > 0).then_some(Action::Graph),
         }
@@ -98,7 +99,7 @@ impl World {
 
     /// The next action of the fair schedule that does not advance the clock.
     fn next_immediate_action(&self) -> Option<Action> {
-        if let Some((due, informer)) = self.informers.next()
+        if let Some((due, informer)) = self.informers.next_arrival()
             && due <= self.now
         {
             return Some(self.delivery_action(informer));
@@ -194,7 +195,7 @@ impl World {
         [
             (self.informers.next_due_after(self.now), DueReason::WatchEvent),
             (self.next_free_worker(), DueReason::Worker),
-            (self.throttle.next_after(self.now), DueReason::Client),
+            (self.throttle.next_send_time_after(self.now), DueReason::Client),
         ]
         .into_iter()
         .filter_map(|(due, reason)| due.map(|due| (due, reason)))
@@ -238,7 +239,7 @@ impl World {
     /// Whether the controllers have caught up: no watch event is in transit, and no item is ready for a worker. Unlike
     /// [`World::is_quiescent`], this ignores timers and items in back-off.
     pub fn is_settled(&self) -> bool {
-        self.informers.next().is_none()
+        self.informers.next_arrival().is_none()
             && self.controllers.gc.graph_changes_len() == 0
             && QUEUE_ORDER
                 .iter()

@@ -77,7 +77,7 @@ impl Throttle {
     }
 
     /// The first time after `now` at which a throttled request may be sent.
-    pub(super) fn next_after(&self, now: Time) -> Option<Time> {
+    pub(super) fn next_send_time_after(&self, now: Time) -> Option<Time> {
         let send_times = self.send_times.iter().flatten().copied().flatten();
         send_times.filter(|send_time| *send_time > now).min()
     }

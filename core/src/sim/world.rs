@@ -6,7 +6,7 @@ use crate::controllers::Manager;
 use crate::gc::{GarbageCollector, Node};
 use crate::informer::{Delivery, DeliveryMode, Informers};
 use crate::interface::{Context, Controller};
-use crate::job::{Pace, complete};
+use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{Change, Cluster, Identity, WatchEvent};
 use crate::namespace::NamespaceController;
 use crate::object::{KindId, Name, Object, Time};
@@ -116,22 +116,26 @@ impl World {
         world
             .controllers
             .reconcilers
-            .gaps
-            .clone_from(&self.controllers.reconcilers.gaps);
+            .snapshot_gaps
+            .clone_from(&self.controllers.reconcilers.snapshot_gaps);
         world
     }
 
     /// Stores objects as they are, keeping their UIDs, resourceVersions and deletionTimestamps. The controllers receive
     /// them in their informers' initial lists.
     pub fn load(&mut self, objects: impl IntoIterator<Item = Arc<Object>>) {
-        complete(self.load_in_slices(objects, &mut Pace::default()));
+        run_to_completion(self.load_in_slices(objects, &mut WorkBudget::default()));
     }
 
-    /// Like [`World::load`], but pauses after each slice of work that `pace` counts, so that it can run in a
+    /// Like [`World::load`], but pauses after each slice of work that `work_budget` counts, so that it can run in a
     /// [`Job`](crate::job::Job).
-    pub async fn load_in_slices(&mut self, objects: impl IntoIterator<Item = Arc<Object>>, pace: &mut Pace) {
+    pub async fn load_in_slices(
+        &mut self,
+        objects: impl IntoIterator<Item = Arc<Object>>,
+        work_budget: &mut WorkBudget,
+    ) {
         for object in objects {
-            pace.spend(16).await;
+            work_budget.record_work(16).await;
             self.api.insert(object.clone());
             let event = WatchEvent {
                 change: Change::Added,
@@ -142,20 +146,21 @@ impl World {
             if self.config.is_snapshot() {
                 // In a snapshot of a real cluster, the workload controllers have already synced the object. Add it to
                 // their caches without sending them an event.
-                self.informers.list_except(Watcher::Workloads, &event);
+                self.informers
+                    .send_listed_object_except(Watcher::Workloads, &event);
                 self.controllers.workloads.store(&Delivery {
                     change: event.change,
                     old: None,
                     object: event.object,
                 });
             } else {
-                self.informers.list(&event, self.now);
+                self.informers.send_listed_object(&event, self.now);
             }
         }
         self.mark_workloads_synced();
         // Schedule the reconcilers now if no event is pending. Otherwise the first step schedules them, by which time
         // every object is loaded.
-        if self.informers.next().is_none() {
+        if self.informers.next_arrival().is_none() {
             self.schedule_reconcilers(&mut Effects::off());
         }
     }
@@ -284,22 +289,22 @@ impl World {
 
     /// A hash of the whole state. Equal states have equal digests on every platform.
     pub fn digest(&self) -> u128 {
-        complete(self.digest_in_slices(&mut Pace::default()))
+        run_to_completion(self.digest_in_slices(&mut WorkBudget::default()))
     }
 
-    /// Like [`World::digest`], but pauses after each slice of work that `pace` counts.
-    pub(crate) async fn digest_in_slices(&self, pace: &mut Pace) -> u128 {
+    /// Like [`World::digest`], but pauses after each slice of work that `work_budget` counts.
+    pub(crate) async fn digest_in_slices(&self, work_budget: &mut WorkBudget) -> u128 {
         let mut digester = Digester::default();
         digester.signed(self.now.0);
         digester.number(self.api.last_version());
         for object in self.api.objects() {
             digester.object(&self.cluster, object);
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
         }
         self.informers.digest(&self.cluster, &mut digester);
         self.controllers
             .gc
-            .digest_in_slices(&self.cluster, &mut digester, pace)
+            .digest_in_slices(&self.cluster, &mut digester, work_budget)
             .await;
         self.discovery_state
             .digest(&self.cluster, self.now, &mut digester);
@@ -308,14 +313,14 @@ impl World {
         self.controllers.agents.digest(&self.cluster, &mut digester);
         self.controllers
             .workloads
-            .digest_in_slices(&self.cluster, &mut digester, pace)
+            .digest_in_slices(&self.cluster, &mut digester, work_budget)
             .await;
         if let Some(nodes) = &self.controllers.nodes {
             nodes.digest(&self.cluster, &mut digester);
         }
         self.controllers
             .reconcilers
-            .digest(&self.cluster, &mut digester, pace)
+            .digest(&self.cluster, &mut digester, work_budget)
             .await;
         for (worker, free_time) in &self.busy_until {
             digester.number(worker.queue as u64);
@@ -340,7 +345,7 @@ impl World {
                 object: object.clone(),
                 at: self.now,
             };
-            self.informers.list(&event, self.now);
+            self.informers.send_listed_object(&event, self.now);
         }
     }
 
@@ -389,7 +394,7 @@ impl World {
 
     /// Sends the API server's latest writes to the informers and agents.
     pub(super) fn publish_writes(&mut self) {
-        let events = self.api.take_log();
+        let events = self.api.take_watch_events();
         self.publish_events(&events);
     }
 

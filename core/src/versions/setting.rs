@@ -62,7 +62,7 @@ impl Overrides {
     }
 
     /// The switches that are on in 1.`minor` with these overrides.
-    pub fn applied(self, minor: u32) -> Switches {
+    pub fn effective_switches(self, minor: u32) -> Switches {
         Switch::ALL
             .iter()
             .filter(|switch| self.is_on(**switch, minor))
@@ -153,7 +153,7 @@ mod tests {
             }]
         );
         assert_eq!(
-            overrides.applied(33),
+            overrides.effective_switches(33),
             Switches::of_minor(33).with(Switch::NamespacePodsFirst, false)
         );
     }

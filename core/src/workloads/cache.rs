@@ -1,5 +1,5 @@
 use super::controller_of;
-use crate::job::{Pace, complete};
+use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{Cluster, Digester};
 use crate::object::{LabelSelector, List, Name, Object};
 use crate::sorted::{SortedMap, SortedSet};
@@ -166,15 +166,20 @@ impl Collection {
     }
 
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
-        complete(self.digest_in_slices(cluster, digester, &mut Pace::default()));
+        run_to_completion(self.digest_in_slices(cluster, digester, &mut WorkBudget::default()));
     }
 
-    /// Like [`Self::digest`], but pauses after each slice of work that `pace` counts.
-    pub(crate) async fn digest_in_slices(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
+    /// Like [`Self::digest`], but pauses after each slice of work that `work_budget` counts.
+    pub(crate) async fn digest_in_slices(
+        &self,
+        cluster: &Cluster,
+        digester: &mut Digester,
+        work_budget: &mut WorkBudget,
+    ) {
         digester.number(self.last_seen_version);
         let mut sum: u128 = 0;
         for (_, object) in &self.objects {
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
             let mut entry_digest = Digester::default();
             entry_digest.object(cluster, object);
             sum = sum.wrapping_add(entry_digest.finish());

@@ -200,7 +200,7 @@ impl Claimer<'_> {
 pub fn controller_reference(cluster: &crate::model::Cluster, controller: &Object) -> OwnerReference {
     let kind = cluster.kinds.get(controller.kind);
     OwnerReference {
-        api_version: kind.preferred(),
+        api_version: kind.preferred_api_version(),
         kind: kind.kind,
         name: controller.meta.name,
         uid: controller.meta.uid,

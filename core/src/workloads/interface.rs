@@ -31,7 +31,7 @@ impl Controller for Workloads {
     }
 
     fn on_clock(&mut self, cx: &mut Context<'_>) {
-        self.advance(&mut cx.into());
+        self.enqueue_due_keys(&mut cx.into());
     }
 
     fn on_restart(&mut self, cx: &mut Context<'_>) {

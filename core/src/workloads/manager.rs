@@ -6,7 +6,7 @@ use super::history::HistoryController;
 use super::replica_set::ReplicaSetController;
 use super::{Collection, Payload, WorkloadCache};
 use crate::informer::Delivery;
-use crate::job::{Pace, complete};
+use crate::job::{WorkBudget, run_to_completion};
 use crate::model::{
     Change, Cluster, Digester, Effect, Effects, Item, QueueName, Request, Response, WorkerId,
 };
@@ -160,7 +160,7 @@ impl Workloads {
     /// Copies the cache if it is large and shared with a clone, and returns whether it was copied.
     pub(crate) fn unshare(&mut self) -> bool {
         let pod_count = self.cache.pods.iter().len();
-        crate::job::unshare(pod_count, &mut self.cache)
+        crate::job::unshare_if_large(pod_count, &mut self.cache)
     }
 
     /// Runs the event handlers for an event that [`Self::store`] has already applied. `relisted` means that a relist
@@ -228,7 +228,7 @@ impl Workloads {
     }
 
     /// Adds the delayed keys that are due to their queues.
-    pub fn advance(&mut self, cx: &mut WorkloadContext<'_>) {
+    pub fn enqueue_due_keys(&mut self, cx: &mut WorkloadContext<'_>) {
         for queue in QUEUES {
             let Some((driver, cx)) = self.driver_mut(queue, cx) else {
                 continue;
@@ -258,12 +258,17 @@ impl Workloads {
 
     /// Adds the caches and the state of every controller to a digest.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
-        complete(self.digest_in_slices(cluster, digester, &mut Pace::default()));
+        run_to_completion(self.digest_in_slices(cluster, digester, &mut WorkBudget::default()));
     }
 
-    /// Like [`Self::digest`], but yields whenever `pace` has counted enough work, so that a large cache does not block
+    /// Like [`Self::digest`], but yields whenever `work_budget` has counted enough work, so that a large cache does not block
     /// the caller.
-    pub(crate) async fn digest_in_slices(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
+    pub(crate) async fn digest_in_slices(
+        &self,
+        cluster: &Cluster,
+        digester: &mut Digester,
+        work_budget: &mut WorkBudget,
+    ) {
         if self.kinds.is_none() {
             return;
         }
@@ -272,7 +277,7 @@ impl Workloads {
             &self.cache.replica_sets,
             &self.cache.deployments,
         ] {
-            collection.digest_in_slices(cluster, digester, pace).await;
+            collection.digest_in_slices(cluster, digester, work_budget).await;
         }
         let digest_key = |key: Name, digester: &mut Digester| digester.name(&cluster.names, key);
         if let Some(controller) = &self.replica_sets {

@@ -130,7 +130,7 @@ impl<'a, A> SyncContext<'a, A> {
         let responses = self.call_all(|cluster| {
             let target = Target {
                 kind,
-                api_version: cluster.kinds.get(kind).preferred(),
+                api_version: cluster.kinds.get(kind).preferred_api_version(),
                 namespace,
                 name,
             };

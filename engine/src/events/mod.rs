@@ -4,7 +4,7 @@ mod deletion;
 mod edges;
 mod log;
 mod timeline;
-mod view_names;
+mod view_event_names;
 
 pub use deletion::KeySteps;
 pub(crate) use deletion::{
@@ -22,7 +22,7 @@ use kubeloupe_formats::text::Lang;
 
 /// The names of all events.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    [&["start", "end"], deletion::NAMES, view_names::NAMES]
+    [&["start", "end"], deletion::NAMES, view_event_names::NAMES]
         .into_iter()
         .flatten()
         .copied()

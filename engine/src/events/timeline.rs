@@ -16,9 +16,9 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) enum Importance {
     /// The event starts a phase, and so ends every earlier series.
     StartsPhase,
-    First,
-    Last,
-    FirstAndLast,
+    FirstInSeries,
+    LastInSeries,
+    FirstAndLastInSeries,
     Never,
 }
 
@@ -107,7 +107,7 @@ impl Timeline {
 
     /// The events without repeats: of simultaneous events with the same name and detail, only the important ones and
     /// the last one are kept.
-    pub(crate) fn condensed(&self) -> Vec<KeyEvent> {
+    pub(crate) fn deduplicated_events(&self) -> Vec<KeyEvent> {
         let (mut events, mut seen) = (Vec::<KeyEvent>::new(), Vec::new());
         let entries: Vec<_> = self.with_importance().collect();
         for (entry, (subject_count, important)) in entries.into_iter().rev() {
@@ -143,7 +143,7 @@ impl Timeline {
     }
 
     /// The caption of the last event at a position, important or not.
-    pub(crate) fn any_caption(&self, position: usize, lang: Lang) -> Option<String> {
+    pub(crate) fn last_event_caption(&self, position: usize, lang: Lang) -> Option<String> {
         let entry = self.0.iter().rfind(|entry| entry.position == position)?;
         Some(entry.caption(lang, 1))
     }
@@ -161,10 +161,10 @@ impl Timeline {
                 .or_insert((entry.time, BTreeSet::new(), None::<usize>));
             subjects.insert(&entry.subject);
             let is_first = entry.time == *start_time;
-            let important =
-                entry.importance != Importance::Never && (is_first || entry.importance != Importance::First);
+            let important = entry.importance != Importance::Never
+                && (is_first || entry.importance != Importance::FirstInSeries);
             if important && let Some(previous) = last_important.replace(index) {
-                results[previous].1 = entry.importance == Importance::FirstAndLast
+                results[previous].1 = entry.importance == Importance::FirstAndLastInSeries
                     && !is_first
                     && self.0[previous].time == *start_time;
             }

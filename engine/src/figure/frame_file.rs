@@ -1,5 +1,5 @@
 //! The JSON file that stores a figure's drawings, so that a page can show them without the simulator. It has one
-//! frame for each important event.
+//! frame for each important event of a [`Story`], which is a scenario that was simulated to its end.
 
 use super::{FigureError, Story, Width};
 use crate::picture::{Clip, Drawing, Group, Keyframe};

@@ -58,7 +58,7 @@ impl Story {
     }
 
     /// Appends the drawing of a moment to `clip`, without intermediate drawings.
-    pub(crate) fn show_moment(&self, clip: &mut Clip, moment: Moment, viewport: Viewport, lang: Lang) {
+    pub(crate) fn append_drawing(&self, clip: &mut Clip, moment: Moment, viewport: Viewport, lang: Lang) {
         let (drawing, event) = (self.draw_moment(moment, viewport, lang), self.event_at(moment));
         clip.push(drawing, Transition::CHANGE, event.position, event.time);
     }
@@ -83,7 +83,7 @@ impl Story {
             self.animate(clip, from.event, to.event, viewport, lang);
         }
         if !clip.has_keyframes() || !is_forward || draws_by_index && to.time.is_some() {
-            self.show_moment(clip, to, viewport, lang);
+            self.append_drawing(clip, to, viewport, lang);
         }
     }
 }

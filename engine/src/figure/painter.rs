@@ -78,9 +78,9 @@ impl FinishedRun<'_> {
         events: impl Iterator<Item = KeyEvent>,
         end: impl Fn(Lang) -> String,
     ) {
-        let (length, time) = (self.run.length(), self.run.horizon());
+        let (length, end_time) = (self.run.length(), self.run.horizon());
         let start = KeyEvent::new(0, Time::START, "start", String::new(), String::new(), start);
-        let end = KeyEvent::new(length, time, "end", String::new(), String::new(), end);
+        let end = KeyEvent::new(length, end_time, "end", String::new(), String::new(), end);
         *self.events = [start].into_iter().chain(events).chain([end]).collect();
     }
 }

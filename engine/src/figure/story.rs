@@ -108,11 +108,11 @@ impl Story {
     /// Draws the event with this index, or the last event if the index is too large. All drawings of one width have the
     /// same height.
     pub fn draw(&self, event: usize, width: Width, lang: Lang) -> Drawing {
-        self.draw_in(event, width.into(), lang)
+        self.draw_in_viewport(event, width.into(), lang)
     }
 
     /// Like [`Self::draw`], for any viewport.
-    pub fn draw_in(&self, event: usize, viewport: Viewport, lang: Lang) -> Drawing {
+    pub fn draw_in_viewport(&self, event: usize, viewport: Viewport, lang: Lang) -> Drawing {
         let index = event.min(self.events.len() - 1);
         self.painter.draw(index, &self.events[index], viewport, lang)
     }

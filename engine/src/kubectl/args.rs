@@ -212,7 +212,7 @@ pub(super) fn parse_bool(text: &str) -> Option<bool> {
 /// Builds the error for an unsupported command or flag, which lists the supported commands.
 pub(super) fn unsupported(feature: &str, lang: Lang) -> Error {
     let is_help = matches!(feature, "help" | "--help" | "-h");
-    let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, what = feature)));
+    let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, feature = feature)));
     lines.push(tr!(lang, kubectl_supported).into());
     lines.extend(Verb::ALL.map(|verb| format!("kubectl {}", verb.synopsis())));
     Error::Simulator(lines.join("\n"))

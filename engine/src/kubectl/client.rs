@@ -82,7 +82,7 @@ impl<'a> Client<'a> {
         let Context { epoch, lang, .. } = self.context;
         let kind = self.cluster().kinds.get(object.kind);
         let target_fields = [
-            ("apiVersion", kind.preferred()),
+            ("apiVersion", kind.preferred_api_version()),
             ("kind", kind.kind),
             ("namespace", object.meta.namespace),
             ("name", object.meta.name),

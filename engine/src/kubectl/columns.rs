@@ -1,7 +1,7 @@
 //! The columns of `kubectl get` that the simulation can fill (upstream: `pkg/printers/internalversion`).
 
 use super::Context;
-use super::manifest::{items, manifest};
+use super::manifest::{array_items, manifest};
 use kubeloupe_core::controllers::kinds::{CLAIM, CRD, DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET, VOLUME};
 use kubeloupe_core::object::{Duration, Object};
 use serde_json::Value;
@@ -98,7 +98,7 @@ pub(super) fn comma_list(items: impl IntoIterator<Item = String>) -> String {
 }
 
 fn node_status(node: &Value) -> Option<String> {
-    let ready = items(&node["status"]["conditions"])
+    let ready = array_items(&node["status"]["conditions"])
         .iter()
         .find(|condition| condition["type"] == "Ready")?;
     let status = if ready["status"] == "True" {

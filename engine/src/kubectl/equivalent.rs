@@ -39,7 +39,7 @@ pub fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: N
 }
 
 /// The command for a client's deletion or patch, if there is one.
-pub fn equivalent(world: &World, action: &Action) -> Option<String> {
+pub fn equivalent_command(world: &World, action: &Action) -> Option<String> {
     let Action::Client(request) = action else {
         return None;
     };
@@ -66,6 +66,7 @@ pub fn equivalent(world: &World, action: &Action) -> Option<String> {
             } else {
                 "strategic"
             };
+            // `touches` means that the patch also changes other fields. Of those, only `spec` can be reconstructed.
             let body = patch_body(&cluster.names, request)
                 .filter(|body| !patch.touches || body["spec"].is_object())?;
             Some(patch_command(cluster, key, patch_type, &body))
@@ -77,6 +78,7 @@ pub fn equivalent(world: &World, action: &Action) -> Option<String> {
 /// The body of a client's patch, including the fields of `spec` that it applies.
 pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
     let mut request = request.clone();
+    // The JSON of the patched fields that `Patch` cannot represent, such as those of `spec`.
     let fields = detach_fields(names, &mut request);
     let Verb::Patch(patch) = &request.verb else {
         return None;

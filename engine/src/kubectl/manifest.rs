@@ -141,6 +141,6 @@ pub(super) fn omit_empty(value: &mut Value) {
 }
 
 /// Returns the elements of a list, or an empty slice for any other value.
-pub(super) fn items(value: &Value) -> &[Value] {
+pub(super) fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

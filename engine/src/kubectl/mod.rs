@@ -19,9 +19,11 @@ mod scale;
 mod select;
 mod strategic;
 
+pub use crate::compat::renamed::kubectl::*;
+
 pub use complete::{Completion, complete};
 pub(crate) use equivalent::patch_command;
-pub use equivalent::{delete_command, equivalent, patch_body, remove_finalizer_command};
+pub use equivalent::{delete_command, equivalent_command, patch_body, remove_finalizer_command};
 
 use args::{Args, Verb};
 use client::Client;

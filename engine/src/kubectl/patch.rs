@@ -5,7 +5,7 @@
 
 use super::args::Args;
 use super::client::Client;
-use super::manifest::{items, manifest, omit_empty};
+use super::manifest::{array_items, manifest, omit_empty};
 use super::select::select;
 use super::{Error, Result, scale, strategic, usage_error};
 use kubeloupe_core::controllers::kinds::VOLUME;
@@ -90,7 +90,7 @@ fn apply(client: &mut Client<'_>, object: &Object, patch_type: &str, mut patch: 
 }
 
 fn check_body_type(client: &Client<'_>, patch_type: &str, patch: &Value) -> Result {
-    if items(patch)
+    if array_items(patch)
         .iter()
         .filter(|operation| operation["op"] == "copy")
         .count()
@@ -127,7 +127,7 @@ fn touched_fields(patch: &Value, stored: &Value) -> Vec<String> {
             _ => fields.push(key.clone()),
         }
     }
-    for operation in items(patch) {
+    for operation in array_items(patch) {
         for (key, read_op) in [("path", "test"), ("from", "copy")] {
             let path = operation[key]
                 .as_str()

@@ -1,7 +1,7 @@
 //! Strategic merge of `finalizers` and `ownerReferences`, the two patchable lists that are merged instead of
 //! replaced.
 
-use super::manifest::items;
+use super::manifest::array_items;
 use serde_json::Value;
 
 pub(super) const DELETE_FINALIZERS: &str = "$deleteFromPrimitiveList/finalizers";
@@ -13,16 +13,14 @@ pub(super) fn resolve_lists(patch: &mut Value, stored: &Value) {
     };
     let deleted = patch.remove(DELETE_FINALIZERS).unwrap_or_default();
     if let Value::Array(list) = patch.entry("finalizers").or_insert(Value::Array(Vec::new())) {
-        merge(list, items(&stored["finalizers"]), |finalizer| finalizer);
-        list.retain(|finalizer| !items(&deleted).contains(finalizer));
+        merge(list, array_items(&stored["finalizers"]), |finalizer| finalizer);
+        list.retain(|finalizer| !array_items(&deleted).contains(finalizer));
     }
     if let Some(Value::Array(list)) = patch.get_mut("ownerReferences") {
         if list.extract_if(.., |entry| entry["$patch"] == "replace").count() == 0 {
-            merge(
-                list,
-                items(&stored["ownerReferences"]),
-                |reference| &reference["uid"],
-            );
+            merge(list, array_items(&stored["ownerReferences"]), |reference| {
+                &reference["uid"]
+            });
         }
         list.retain(|entry| entry["$patch"] != "delete");
     }

@@ -80,7 +80,7 @@ impl UserAction {
     ) -> Result<Outcome, LessonError> {
         let (field, at, mut combined_outcome) = (&self.field, at + self.delay, Outcome::default());
         if !self.overrides.is_empty() {
-            draft.apply(format!("{field}.set"), &self.overrides)?;
+            draft.apply_overrides(format!("{field}.set"), &self.overrides)?;
         }
         for (index, action) in self.actions.iter().enumerate() {
             let field = format!("{field}.actions[{index}]");
@@ -92,7 +92,7 @@ impl UserAction {
             draft.add_user_action(field, action.clone(), at + delay);
         }
         for line in &self.kubectl {
-            let scenario = draft.read()?;
+            let scenario = draft.to_scenario()?;
             let context = Context {
                 world: &world_at(&scenario, at),
                 epoch: scenario.epoch,

@@ -62,7 +62,7 @@ impl Attempt {
     ) -> Result<Self, LessonError> {
         match clock {
             Some(time) => cursor.wait_until(time)?,
-            None => cursor.to = cursor.story.last_moment(),
+            None => cursor.moment = cursor.story.last_moment(),
         }
         let (story, scenario) = (&cursor.story, cursor.story.scenario());
         let world = match clock.or(challenge.commands_at) {
@@ -71,7 +71,7 @@ impl Attempt {
         };
         let goals = challenge.goals.iter().map(|goal| GoalStatus {
             text: goal.text.clone(),
-            met: goal.is_met(story, cursor.to),
+            met: goal.is_met(story, cursor.moment),
         });
         let goals: Vec<_> = goals.collect();
         let all_met_at_end = || {
@@ -273,7 +273,7 @@ impl Attempt {
     /// simulation step at which it changed.
     pub(super) fn goal_states(&self, from: Option<Moment>, language: &Language) -> Vec<GoalState> {
         let cursor = Cursor {
-            from: from.unwrap_or(self.cursor.to),
+            from: from.unwrap_or(self.cursor.moment),
             ..self.cursor.clone()
         };
         let states = self

@@ -85,7 +85,7 @@ impl Challenge {
     pub(super) fn new(spec: ChallengeSpec, mut base: ScenarioDraft) -> Result<Self, LessonError> {
         base.remove("actions");
         base.remove("expect");
-        base.apply(format!("{CHALLENGE_FIELD}.set"), &spec.set)?;
+        base.apply_overrides(format!("{CHALLENGE_FIELD}.set"), &spec.set)?;
         let read_time = |key, text: &Option<String>| {
             text.as_ref()
                 .map(|text| parse_duration_field(format!("{CHALLENGE_FIELD}.{key}"), text))
@@ -149,7 +149,7 @@ impl Challenge {
             CHALLENGE_FIELD,
             &spec.goals,
             1,
-            &challenge.draft(&challenge.default_options())?.read()?,
+            &challenge.draft(&challenge.default_options())?.to_scenario()?,
         )?;
         Ok(challenge)
     }
@@ -233,7 +233,7 @@ impl Challenge {
     pub(super) fn draft(&self, chosen_options: &[usize]) -> Result<ScenarioDraft, LessonError> {
         let mut draft = self.base.clone();
         for (index, (setting, &option)) in self.settings.iter().zip(chosen_options).enumerate() {
-            draft.apply(
+            draft.apply_overrides(
                 format!("{CHALLENGE_FIELD}.settings[{index}].options[{option}].set"),
                 &setting.options[option].overrides,
             )?;
@@ -261,7 +261,7 @@ impl Challenge {
         check_unique(&field, self.option_names())?;
         for name in self.option_names() {
             self.draft(&self.options_for_solution(std::slice::from_ref(name)))?
-                .read()?;
+                .to_scenario()?;
         }
         Ok(())
     }

@@ -165,7 +165,7 @@ impl Script {
             known_names.add(&cursor.story);
             warnings.extend(run_warnings(&cursor.draft, cursor.story.scenario()));
         }
-        warnings.extend(known_names.unknown_names(self));
+        warnings.extend(known_names.unknown_name_warnings(self));
         warnings.extend(super::strings::warnings(&self.strings));
         let runs = runs.into_iter().map(|(field, cursor)| CheckedRun {
             field,
@@ -181,7 +181,10 @@ impl Script {
 
     /// The entries of `expect` that do not hold, in the scenario and in its options.
     pub fn failed_expectations(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
-        let scenario = self.base.read().map_err(|error| error.locate(self.source()))?;
+        let scenario = self
+            .base
+            .to_scenario()
+            .map_err(|error| error.locate(self.source()))?;
         let mut failures = expectation_failures("expect.objects", &scenario, &scenario.expectations);
         failures.extend(self.option_expectation_failures());
         Ok(Warning::from_errors(failures, self.source(), lang))
@@ -218,7 +221,7 @@ fn expectation_failures(field: &str, scenario: &Scenario, expectations: &[Expect
 
 fn describe_goals(attempt: &Attempt, language: &Language) -> String {
     let (lang, unmet_goals) = (
-        language.label_lang,
+        language.generated_text_lang,
         attempt.goals().iter().filter(|goal| !goal.met),
     );
     let unmet_goals: Vec<_> = unmet_goals.map(|goal| language.plain_text(&goal.text)).collect();
@@ -256,7 +259,7 @@ pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError
         lines.push(format!("{}:", branch.action.field));
         lines.extend(event_table(
             &branch.cursor.story,
-            branch.cursor.to.event + 1,
+            branch.cursor.moment.event + 1,
             lang,
         ));
     }

@@ -70,12 +70,12 @@ impl Script {
         let scenes: Vec<&Scene> = self.scenes.iter().chain(&task_scene).collect();
         let compile_json = |is_animated| {
             let draw_sheet = |layout: Option<Layout>| {
-                Some(self.draw_sheet(&scenes, layout?, language.label_lang, is_animated))
+                Some(self.draw_sheet(&scenes, layout?, language.generated_text_lang, is_animated))
             };
             to_json(&LessonFile {
                 kubeloupe_figure: 1,
                 title: self.plain_title(&language),
-                lang: language.label_lang.tag(),
+                lang: language.generated_text_lang.tag(),
                 lens: self.view.slug(),
                 source: self.source.clone(),
                 frames: self.frames(&language),
@@ -96,7 +96,7 @@ impl Script {
             let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
             for cursor in self.top_level_scenes().map(Scene::cursor) {
                 let (story, [_, to]) = cursor.story_and_moments();
-                let drawing = story.draw_moment(to, width.into(), language.label_lang);
+                let drawing = story.draw_moment(to, width.into(), language.generated_text_lang);
                 (sheet.width, sheet.height) = (drawing.width, drawing.height.max(sheet.height));
                 sheet.frames.push(clip.intern(drawing.groups));
             }
@@ -106,7 +106,7 @@ impl Script {
         FrameFile {
             kubeloupe_figure: 1,
             title: self.plain_title(&language),
-            lang: language.label_lang.tag(),
+            lang: language.generated_text_lang.tag(),
             lens: self.view.slug(),
             source: self.source.clone(),
             frames: self.frames(&language),
@@ -130,7 +130,7 @@ impl Script {
         let frames = self.top_level_scenes().map(|scene| {
             let (cursor, event) = (scene.cursor(), scene.cursor().event());
             Frame {
-                event: cursor.story.events()[cursor.to.event].name,
+                event: cursor.story.events()[cursor.moment.event].name,
                 caption: language.plain_text(&scene.text),
                 position: event.position,
                 seconds: event.time.0 as f64 / 1e9,
@@ -236,7 +236,7 @@ impl Script {
             scenes: compiled_scenes,
             challenge,
         };
-        super::terms::link(&mut script);
+        super::terms::link_glossary_terms(&mut script);
         script
     }
 
@@ -283,10 +283,11 @@ fn compile_question(prediction: &Prediction, language: &Language) -> Question {
             .reason
             .as_ref()
             .filter(|reason| language.is_same_language(reason, &prediction.why));
+        // In a question about time, `Some(None)` is the answer "never".
         let label = match choice.time {
             Some(time) => {
                 let key = time.is_none().then_some("never");
-                language.replaceable_text(&choice.label.plain(language.label_lang), key, time)
+                language.replaceable_text(&choice.label.plain(language.generated_text_lang), key, time)
             }
             None => language.rich_text(&choice.label),
         };

@@ -21,10 +21,10 @@ pub(super) struct Cursor {
     /// The moment at which the animation starts.
     pub from: Moment,
     /// The displayed moment, at which the animation ends.
-    pub to: Moment,
+    pub moment: Moment,
     /// Whether the animation first jumps to `from`, because the screen shows something else.
     pub starts_with_jump: bool,
-    /// The run of a later lesson step, which has the same events up to `to`. It is drawn instead of `story`, so that
+    /// The run of a later lesson step, which has the same events up to `moment`. It is drawn instead of `story`, so that
     /// the layout does not change when the user picks an option.
     pub layout_story: Option<Rc<Story>>,
     /// How many options have restarted the run by overriding scenario fields.
@@ -37,7 +37,7 @@ impl Cursor {
             story: draft.simulate()?.into(),
             draft: draft.into(),
             from: Moment::default(),
-            to: Moment::default(),
+            moment: Moment::default(),
             starts_with_jump: false,
             layout_story: None,
             restarts: 0,
@@ -46,13 +46,13 @@ impl Cursor {
 
     /// The event at the displayed moment.
     pub(super) fn event(&self) -> KeyEvent {
-        self.story.event_at(self.to)
+        self.story.event_at(self.moment)
     }
 
     /// The events that the reader has seen, and the rest. The deletion view shows all events of a simulation step at
     /// once.
     pub(super) fn split_events(&self) -> (&[KeyEvent], &[KeyEvent]) {
-        let (events, displayed_index) = (self.story.events(), self.to.event);
+        let (events, displayed_index) = (self.story.events(), self.moment.event);
         let simultaneous_events = events[displayed_index + 1..].iter().take_while(|event| {
             self.story.lens() == Lens::Deletion
                 && event.position == events[displayed_index].position
@@ -79,7 +79,7 @@ impl Cursor {
 
     /// The names of what can be selected in the picture, such as `Pod shop/web-1`.
     pub(super) fn subjects(&self) -> Vec<String> {
-        let drawing = self.story.draw_moment(self.to, Width::Wide.into(), Lang::En);
+        let drawing = self.story.draw_moment(self.moment, Width::Wide.into(), Lang::En);
         let mut subjects = Vec::new();
         for subject in drawing.groups.into_iter().filter_map(|group| group.subject) {
             if !subjects.contains(&subject) {
@@ -91,7 +91,7 @@ impl Cursor {
 
     /// Makes the next animation start at the displayed moment.
     pub(super) fn reset_animation(&mut self) {
-        (self.from, self.starts_with_jump) = (self.to, false);
+        (self.from, self.starts_with_jump) = (self.moment, false);
     }
 
     /// Moves the picture to a time, and extends the run if the run ends before that time.
@@ -102,7 +102,7 @@ impl Cursor {
             self.from = self.stable_moment(self.from);
             self.story = draft.simulate()?.into();
         }
-        self.to = self.story.moment_at(time);
+        self.moment = self.story.moment_at(time);
         Ok(())
     }
 
@@ -112,7 +112,7 @@ impl Cursor {
         if action.is_empty() {
             return Ok(self.clone());
         }
-        let at = match self.to == Moment::default() {
+        let at = match self.moment == Moment::default() {
             true => Time::START,
             false => self.event().time + ACTION_DELAY,
         };
@@ -129,15 +129,15 @@ impl Cursor {
         let mut cursor = Cursor::start(draft).map_err(|error| error.with_default_field(&action.field))?;
         cursor.restarts = self.restarts + usize::from(!action.overrides.is_empty());
         if action.overrides.is_empty() {
-            let moment = self.stable_moment(self.to);
-            cursor.to = match moment.time {
+            let moment = self.stable_moment(self.moment);
+            cursor.moment = match moment.time {
                 Some(time) => cursor.story.moment_at(time),
                 // With a random schedule, the earlier events of the two runs can differ.
                 None => Moment::at_event(moment.event.min(cursor.story.last_moment().event)),
             };
             cursor.reset_animation();
         } else {
-            cursor.starts_with_jump = self.to != Moment::default();
+            cursor.starts_with_jump = self.moment != Moment::default();
         }
         Ok(cursor)
     }
@@ -145,7 +145,7 @@ impl Cursor {
     /// Sets `layout_story` to the run of `later_cursor`, if both runs have the same event at this cursor. Returns
     /// whether they do.
     pub(super) fn share_layout_with(&mut self, later_cursor: &Cursor) -> bool {
-        let index = self.stable_moment(self.to).event;
+        let index = self.stable_moment(self.moment).event;
         let event_key = |story: &Story| {
             story
                 .events()
@@ -165,23 +165,23 @@ impl Cursor {
         match &self.layout_story {
             Some(story) => (
                 story,
-                [self.from, self.to].map(|moment| self.stable_moment(moment)),
+                [self.from, self.moment].map(|moment| self.stable_moment(moment)),
             ),
-            None => (&self.story, [self.from, self.to]),
+            None => (&self.story, [self.from, self.moment]),
         }
     }
 
     /// Appends the drawing of the displayed moment to `clip`, without an animation.
     pub(super) fn append_static_drawing(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [_, to]) = self.story_and_moments();
-        story.show_moment(clip, to, viewport, lang);
+        story.append_drawing(clip, to, viewport, lang);
     }
 
-    /// Appends the animation from `from` to `to` to `clip`.
+    /// Appends the animation from `from` to `moment` to `clip`.
     pub(super) fn animate(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [from, to]) = self.story_and_moments();
         if self.starts_with_jump && from != to {
-            story.show_moment(clip, from, viewport, lang);
+            story.append_drawing(clip, from, viewport, lang);
         }
         story.animate_moments(clip, [from, to], viewport, lang);
     }

@@ -36,7 +36,9 @@ impl Script {
                 .filter_map(|(solution, explanation)| {
                     let explanation = explanation.clone()?;
                     Some((
-                        challenge.try_solution(solution, language.label_lang).ok()?,
+                        challenge
+                            .try_solution(solution, language.generated_text_lang)
+                            .ok()?,
                         explanation,
                     ))
                 });
@@ -56,13 +58,17 @@ impl Exercise {
         self.layout = layout.unwrap_or(self.layout);
         let (cursor, mut clip) = (&self.attempt.cursor, Clip::default());
         let viewport = self.layout.variant_viewport(1).0;
-        cursor.append_static_drawing(&mut clip, viewport, self.language.label_lang);
+        cursor.append_static_drawing(&mut clip, viewport, self.language.generated_text_lang);
         self.turn_json(clip, false, None)
     }
 
     /// Applies the id of a move, `wait`, or a kubectl command.
     pub fn play(&mut self, input: &str) -> String {
-        let (before, lang, mut clip) = (self.attempt.clone(), self.language.label_lang, Clip::default());
+        let (before, lang, mut clip) = (
+            self.attempt.clone(),
+            self.language.generated_text_lang,
+            Clip::default(),
+        );
         let output = self
             .attempt
             .apply_input(input, lang)
@@ -73,7 +79,8 @@ impl Exercise {
                 failed: outcome.failed,
             });
         let cursor = &self.attempt.cursor;
-        let has_changed = !Rc::ptr_eq(&before.cursor.story, &cursor.story) || before.cursor.to != cursor.to;
+        let has_changed =
+            !Rc::ptr_eq(&before.cursor.story, &cursor.story) || before.cursor.moment != cursor.moment;
         if has_changed {
             cursor.animate(&mut clip, self.layout.variant_viewport(1).0, lang);
             if self.history.len() == MAX_UNDO {
@@ -100,7 +107,10 @@ impl Exercise {
 
     /// The completions of a command's last word, as a JSON list of `{ word, line }`.
     pub fn complete(&self, line: &str) -> String {
-        let completions = self.attempt.complete(line, self.language.label_lang).into_iter();
+        let completions = self
+            .attempt
+            .complete(line, self.language.generated_text_lang)
+            .into_iter();
         let list: Value = completions
             .map(|completion| json!({ "word": completion.word, "line": completion.line }))
             .collect();
@@ -133,7 +143,11 @@ impl Exercise {
     /// The feedback on the current state, with its tone: `right`, `wrong` or `neutral`. `failed_goal` is the index of the
     /// first goal that can no longer be met.
     fn feedback(&self, failed_goal: Option<usize>) -> Option<(&'static str, RichText)> {
-        let (attempt, challenge, lang) = (&self.attempt, &self.attempt.challenge, self.language.label_lang);
+        let (attempt, challenge, lang) = (
+            &self.attempt,
+            &self.attempt.challenge,
+            self.language.generated_text_lang,
+        );
         let authored_or_default = |explanation: Option<&Text>, key, text: &str| match explanation {
             Some(explanation) => self.language.rich_text(explanation),
             None => self.language.replaceable_text(text, Some(key), None),
@@ -177,7 +191,7 @@ impl Exercise {
             .into_iter()
             .filter(|&index| story.events()[index].name != "end");
         let latest_index =
-            event_indexes.rfind(|index| (cursor.from.event + 1..=cursor.to.event).contains(index));
+            event_indexes.rfind(|index| (cursor.from.event + 1..=cursor.moment.event).contains(index));
         let caption = latest_index.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
         Some((
             "neutral",

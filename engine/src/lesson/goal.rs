@@ -153,7 +153,7 @@ impl Goal {
     /// The goal's state at `cursor.to`, and, if the state has changed since `cursor.from`, the simulation step at which
     /// it changed.
     pub(super) fn state(&self, cursor: &Cursor, language: &Language) -> GoalState {
-        let (story, from, to) = (&*cursor.story, cursor.from, cursor.to);
+        let (story, from, to) = (&*cursor.story, cursor.from, cursor.moment);
         let verdict = self.verdict(story, to);
         let position = (from != to && self.verdict(story, from) != verdict).then(|| {
             let moments = Vec::from_iter((from.event + 1..=to.event).map(Moment::at_event));
@@ -240,7 +240,7 @@ pub(super) fn read_expectations(
 ) -> Result<Vec<Expectation>, LessonError> {
     check_length(&field, objects.len(), 1..=MAX_OBJECTS)?;
     Ok(ScenarioDraft::from_expectations(field, objects.to_vec().into())
-        .read()?
+        .to_scenario()?
         .expectations)
 }
 

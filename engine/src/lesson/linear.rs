@@ -58,7 +58,7 @@ impl Lesson {
         });
         let steps = script.top_level_scenes().map(|scene| Step {
             text: scene.text.clone(),
-            events: scene.cursors.iter().map(|cursor| cursor.to.event).collect(),
+            events: scene.cursors.iter().map(|cursor| cursor.moment.event).collect(),
             variant: scene.variant,
             prediction: scene.prediction.clone(),
         });

@@ -68,7 +68,7 @@ impl Attempt {
     /// The challenge's first right solution, as the reader would play it. `self` must be the initial state. Consecutive
     /// waits are merged into one.
     pub(super) fn solution(&self, language: &Language) -> Vec<RichText> {
-        let (challenge, lang, mut attempt) = (&self.challenge, language.label_lang, self.clone());
+        let (challenge, lang, mut attempt) = (&self.challenge, language.generated_text_lang, self.clone());
         let generated_text = |text: &str| language.rich_text(&Text::generated(lang, text));
         if !challenge.settings.is_empty() {
             return challenge
@@ -167,7 +167,7 @@ fn add_built_in_moves(
     drawn_objects: &[&Object],
     language: &Language,
 ) {
-    let (lang, name_text) = (language.label_lang, |name| cluster.names.text(name));
+    let (lang, name_text) = (language.generated_text_lang, |name| cluster.names.text(name));
     let generated_text = |text: &str| language.rich_text(&Text::generated(lang, text));
     let replaceable_text = |key, text: &str| language.replaceable_text(text, Some(key), None);
     let subject = ObjectRef::of(cluster, object).to_string();
@@ -244,7 +244,7 @@ fn add_built_in_moves(
     for other in drawn_objects {
         let (kind, uid) = (cluster.kinds.get(other.kind), other.meta.uid);
         let owner = OwnerReference {
-            api_version: kind.preferred(),
+            api_version: kind.preferred_api_version(),
             kind: kind.kind,
             name: other.meta.name,
             uid,

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 /// The maximum number of events that an error lists.
-const MAX_LISTED: usize = 30;
+const MAX_LISTED_EVENTS: usize = 30;
 
 /// `name subject (detail)`. An omitted part matches anything, and `*` matches any characters.
 #[derive(Clone, Deserialize)]
@@ -101,12 +101,12 @@ impl Pattern {
         later_events: &[KeyEvent],
     ) -> LessonError {
         let is_similar = |event: &KeyEvent| event.name == self.name || event.subject == self.subject;
-        let only_similar = later_events.len() > MAX_LISTED && later_events.iter().any(is_similar);
+        let only_similar = later_events.len() > MAX_LISTED_EVENTS && later_events.iter().any(is_similar);
         let listed_events = later_events
             .iter()
             .filter(|event| !only_similar || is_similar(event));
         let list: String = listed_events
-            .take(MAX_LISTED)
+            .take(MAX_LISTED_EVENTS)
             .map(|event| format!("\n  {}", Pattern::from_event(event)))
             .collect();
         let pattern_text = &self.to_string();

@@ -96,7 +96,7 @@ fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
     for (index, object) in draft.objects().iter().enumerate() {
         for (name, _) in object["metadata"].as_object().into_iter().flatten() {
             if !known_fields.contains(name) && nearest_name(name, &known_fields).is_some() {
-                let field = draft.origin(&format!("objects[{index}].metadata.{name}"));
+                let field = draft.path_in_file(&format!("objects[{index}].metadata.{name}"));
                 warnings.push(LessonError::new(field, |lang| {
                     tr!(lang, lesson_warning_metadata, name = name) + &suggestion(name, &known_fields, lang)
                 }));

@@ -100,7 +100,7 @@ impl ScenarioDraft {
         };
         let mut actions = self.tree["actions"].as_array()?.iter().enumerate();
         actions.find_map(|(index, action)| {
-            Some(self.origin(&format!("actions[{index}].{}.name", matching_verb(action)?)))
+            Some(self.path_in_file(&format!("actions[{index}].{}.name", matching_verb(action)?)))
         })
     }
 
@@ -112,7 +112,11 @@ impl ScenarioDraft {
 
     /// Applies `overrides` as a JSON merge patch, except that `actions` are appended. `field` is the path of the `set`
     /// field in the lesson file.
-    pub(super) fn apply(&mut self, field: String, overrides: &Overrides) -> Result<(), LessonError> {
+    pub(super) fn apply_overrides(
+        &mut self,
+        field: String,
+        overrides: &Overrides,
+    ) -> Result<(), LessonError> {
         for (key, value) in overrides {
             let origin = format!("{field}.{key}");
             match (key.as_str(), value) {
@@ -149,17 +153,23 @@ impl ScenarioDraft {
     }
 
     /// Parses and validates the scenario.
-    pub(super) fn read(&self) -> Result<Scenario, LessonError> {
+    pub(super) fn to_scenario(&self) -> Result<Scenario, LessonError> {
         self.file().read().map_err(|mut error| {
-            error.field = self.origin(&error.field);
+            error.field = self.path_in_file(&error.field);
             error.place.line = 0;
             error.into()
         })
     }
 
+    /// Simulates the scenario to its end. The returned `Story` holds the run's events and draws its pictures.
     pub(super) fn simulate(&self) -> Result<Story, LessonError> {
-        Story::with_appearance(self.file(), self.read()?.into(), self.options, &self.appearance)
-            .map_err(|error| LessonError::new(self.origin(""), |lang| error.describe(lang)))
+        Story::with_appearance(
+            self.file(),
+            self.to_scenario()?.into(),
+            self.options,
+            &self.appearance,
+        )
+        .map_err(|error| LessonError::new(self.path_in_file(""), |lang| error.describe(lang)))
     }
 
     fn file(&self) -> ScenarioFile {
@@ -167,7 +177,7 @@ impl ScenarioDraft {
     }
 
     /// Converts the path of a field in this scenario to the path at which it is written in the lesson file.
-    pub(super) fn origin(&self, field: &str) -> String {
+    pub(super) fn path_in_file(&self, field: &str) -> String {
         let mapped_path = self.origins.iter().rev().find_map(|(path, origin)| {
             let rest = field.strip_prefix(path)?;
             (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{origin}{rest}"))

@@ -179,7 +179,7 @@ pub(super) fn simulate_variants(
         if spec.set.contains_key("actions") {
             draft.remove("actions");
         }
-        draft.apply(format!("lesson.variants[{index}].set"), &spec.set)?;
+        draft.apply_overrides(format!("lesson.variants[{index}].set"), &spec.set)?;
         Cursor::start(draft)
     });
     variants.collect()

@@ -191,7 +191,7 @@ impl Resolver<'_> {
         }
         for (step, index) in event_indexes.into_iter().enumerate() {
             let event = &story.events()[index];
-            state.cursors[0].to = Moment::at_event(index);
+            state.cursors[0].moment = Moment::at_event(index);
             state.cursors[1..]
                 .iter_mut()
                 .for_each(|cursor| advance_to_just_before(cursor, event.time));
@@ -324,8 +324,8 @@ impl Resolver<'_> {
         self.advance(field, next_step, &mut next_cursors)?;
         let action = UserAction::new(format!("{field}.options[{main_index}]"), &options[main_index])?;
         let mut cursor = next_cursors[question_variant].branch(&action)?;
-        if cursors[question_variant].to.event < cursor.to.event {
-            cursor.to = cursors[question_variant].to;
+        if cursors[question_variant].moment.event < cursor.moment.event {
+            cursor.moment = cursors[question_variant].moment;
         }
         Ok(cursor)
     }
@@ -390,16 +390,16 @@ fn seek(
         let events = cursor.story.events();
         // Search after the shown event, but include that event if it is `start` or `end`, because several steps can
         // match those.
-        let start_index = match cursor.to == Moment::default() {
+        let start_index = match cursor.moment == Moment::default() {
             true => 0,
-            false => (cursor.to.event + 1).min(events.len() - 1),
+            false => (cursor.moment.event + 1).min(events.len() - 1),
         };
         let found = (start_index..events.len())
             .filter(|&event_index| pattern.matches(&events[event_index]))
             .nth(nth - 1);
         match found.filter(|_| only_variant.is_none_or(|only_variant| only_variant == index)) {
             Some(event_index) => {
-                (cursor.to, latest_time) = (
+                (cursor.moment, latest_time) = (
                     Moment::at_event(event_index),
                     latest_time.max(Some(events[event_index].time)),
                 )
@@ -409,7 +409,7 @@ fn seek(
     }
     let Some(latest_time) = latest_time else {
         let cursor = &cursors[only_variant.unwrap_or(0)];
-        let (earlier_events, later_events) = cursor.story.events().split_at(cursor.to.event + 1);
+        let (earlier_events, later_events) = cursor.story.events().split_at(cursor.moment.event + 1);
         return Err(cursor.not_found_error(pattern, format!("{field}.at"), earlier_events, later_events));
     };
     unmatched_variants
@@ -422,12 +422,12 @@ fn seek(
 fn advance_to_just_before(cursor: &mut Cursor, time: Time) {
     let preceding_index = cursor.story.events().iter().rposition(|event| event.time < time);
     if let Some(preceding_index) =
-        preceding_index.filter(|&preceding_index| preceding_index > cursor.to.event)
+        preceding_index.filter(|&preceding_index| preceding_index > cursor.moment.event)
     {
-        cursor.to = Moment::at_event(preceding_index);
+        cursor.moment = Moment::at_event(preceding_index);
     }
     // Also advance this variant's clock, so that its countdowns and Lease ages keep pace with the other variants.
-    if cursor.to != cursor.story.last_moment() && time - cursor.event().time > Duration::from_secs(1) {
-        cursor.to = cursor.story.moment_at(Time(time.0 - 1));
+    if cursor.moment != cursor.story.last_moment() && time - cursor.event().time > Duration::from_secs(1) {
+        cursor.moment = cursor.story.moment_at(Time(time.0 - 1));
     }
 }

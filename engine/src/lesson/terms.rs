@@ -5,7 +5,7 @@ use crate::glossary;
 use kubeloupe_formats::text::Lang;
 
 /// Marks the terms in captions, explanations and the hint, and lists their definitions.
-pub(super) fn link(script: &mut Script) {
+pub(super) fn link_glossary_terms(script: &mut Script) {
     for scene in &mut script.scenes {
         link_terms(&mut scene.text, &mut script.terms);
         if let Some(question) = &mut scene.question {

@@ -23,7 +23,7 @@ pub struct Language {
     /// The tag of the lesson's plain strings.
     default_tag: String,
     /// The language of generated text.
-    pub label_lang: Lang,
+    pub generated_text_lang: Lang,
 }
 
 /// Characters with one style. Render `text` as text, never as markup.
@@ -115,7 +115,7 @@ impl Language {
                 default_tag
             }
             .to_owned(),
-            label_lang: Lang::of_tag(requested_tag),
+            generated_text_lang: Lang::of_tag(requested_tag),
         }
     }
 
@@ -146,7 +146,7 @@ impl Language {
         key: Option<&'static str>,
         time: Option<Duration>,
     ) -> RichText {
-        let mut rich = self.rich_text(&Text::generated(self.label_lang, text));
+        let mut rich = self.rich_text(&Text::generated(self.generated_text_lang, text));
         (rich.spans[0].key, rich.spans[0].seconds) = (key, time.map(|time| time.0 as f64 / 1e9));
         rich
     }

@@ -97,7 +97,7 @@ impl KnownNames {
     }
 
     /// Warns about each name in the lesson that matches nothing.
-    pub(super) fn unknown_names(&self, script: &Script) -> Vec<LessonError> {
+    pub(super) fn unknown_name_warnings(&self, script: &Script) -> Vec<LessonError> {
         let mut warnings = Vec::new();
         let challenge = script.challenge.iter();
         let goals = script.scenes.iter().flat_map(|scene| scene.goals.iter());

@@ -1,7 +1,7 @@
 //! The key events of the nodes view.
 
 use super::faults::FaultEvents;
-use super::{Mark, NodeStateFlags, describe_rate, evicted_from, taint_rate};
+use super::{Mark, NodeStateFlags, describe_rate, evicted_pod_node, taint_rate};
 use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
@@ -72,6 +72,7 @@ impl NodeEvents {
             }
             _ => self.faults.observe(timeline, step),
         }
+        // `NodeAction::One` is a single unit of work, which can be one kubelet's heartbeat.
         let has_heartbeats = matches!(
             step.action,
             Action::Nodes(NodeAction::Heartbeats | NodeAction::One(_))
@@ -149,7 +150,7 @@ impl NodeEvents {
                 let importance = if all_down {
                     Importance::Never
                 } else {
-                    Importance::First
+                    Importance::FirstInSeries
                 };
                 let large_zone_threshold = step.world.config().nodes.flags.large_cluster_size_threshold;
                 let event = timeline.add(step, "zoneState", &zone_name(zone, names), importance);
@@ -187,25 +188,27 @@ impl NodeEvents {
                 .add(step, "queued", &node_subject(step, node), Importance::Never)
                 .caption(|lang, name, count| tr!(lang, node_event_queued, name = name, count = count)),
             NodeEffect::MasterDisruptionEntered => {
-                let event = timeline.add(step, "allZonesDown", "", Importance::First);
+                let event = timeline.add(step, "allZonesDown", "", Importance::FirstInSeries);
                 event.caption(|lang, _, _| tr!(lang, node_event_all_down).into());
             }
+            // The controller found a Lease in the API server that is newer than the cached one.
             NodeEffect::LeaseRecorded { node, .. } if !self.breaker_open => {
                 self.breaker_open = true;
                 let event = timeline.add(
                     step,
                     "breakerOpened",
                     &node_subject(step, node),
-                    Importance::First,
+                    Importance::FirstInSeries,
                 );
                 event.caption(|lang, name, _| tr!(lang, node_event_breaker_opened, name = name));
             }
+            // A health check of all nodes ended, and the cache has reached every Lease version that it waited for.
             NodeEffect::Passed { .. }
                 if self.breaker_open
                     && lifecycle.is_some_and(|lifecycle| lifecycle.consistency().is_empty()) =>
             {
                 self.breaker_open = false;
-                let event = timeline.add(step, "breakerClosed", "", Importance::Last);
+                let event = timeline.add(step, "breakerClosed", "", Importance::LastInSeries);
                 event.caption(|lang, _, _| tr!(lang, node_event_breaker_closed).into());
             }
             NodeEffect::EvictionSet { namespace, name, at } => {
@@ -214,7 +217,7 @@ impl NodeEvents {
                 }
                 let delay = at - step.world.now();
                 let subject = format!("Pod {}/{}", names.text(namespace), names.text(name));
-                let event = timeline.add(step, "evictionScheduled", &subject, Importance::First);
+                let event = timeline.add(step, "evictionScheduled", &subject, Importance::FirstInSeries);
                 event.caption(move |lang, name, _| {
                     let time = format_duration(lang, delay);
                     tr!(lang, node_event_scheduled, name = name, time = time)
@@ -252,14 +255,14 @@ impl NodeEvents {
         if new.status() != old.status() {
             match new.status() {
                 Mark::Ready => timeline
-                    .add(step, "nodeReady", &subject, Importance::Last)
+                    .add(step, "nodeReady", &subject, Importance::LastInSeries)
                     .caption(|lang, name, count| tr!(lang, node_event_ready, name = name, count = count)),
                 Mark::NotReady => timeline
-                    .add(step, "nodeNotReady", &subject, Importance::FirstAndLast)
+                    .add(step, "nodeNotReady", &subject, Importance::FirstAndLastInSeries)
                     .detail("False")
                     .caption(|lang, name, count| tr!(lang, node_event_not_ready, name = name, count = count)),
                 _ => timeline
-                    .add(step, "nodeNotReady", &subject, Importance::FirstAndLast)
+                    .add(step, "nodeNotReady", &subject, Importance::FirstAndLastInSeries)
                     .detail("Unknown")
                     .caption(|lang, name, count| tr!(lang, node_event_unknown, name = name, count = count)),
             }
@@ -270,10 +273,10 @@ impl NodeEvents {
             new.has(NodeStateFlags::TAINTED),
         ) {
             (Actor::NodeLifecycle, false, true) => timeline
-                .add(step, "tainted", &subject, Importance::FirstAndLast)
+                .add(step, "tainted", &subject, Importance::FirstAndLastInSeries)
                 .caption(|lang, name, count| tr!(lang, node_event_tainted, name = name, count = count)),
             (Actor::NodeLifecycle, true, false) => timeline
-                .add(step, "untainted", &subject, Importance::Last)
+                .add(step, "untainted", &subject, Importance::LastInSeries)
                 .caption(|lang, name, count| tr!(lang, node_event_untainted, name = name, count = count)),
             _ => {}
         }
@@ -293,10 +296,10 @@ impl NodeEvents {
         if !matches!(after.facts, Facts::Pod(_)) {
             return;
         }
-        if evicted_from(effect).is_some() {
+        if evicted_pod_node(effect).is_some() {
             self.add_pod_event(
                 step,
-                ("evicted", Importance::FirstAndLast),
+                ("evicted", Importance::FirstAndLastInSeries),
                 after,
                 |lang, name, count| tr!(lang, node_event_evicted, name = name, count = count),
             );
@@ -307,16 +310,18 @@ impl NodeEvents {
                 .is_some_and(|pod| ready_since(pod, Name::READY).is_some())
         };
         match (change, actor) {
-            (Change::Deleted, _) => {
-                self.add_pod_event(step, ("removed", Importance::Last), after, |lang, name, count| {
-                    tr!(lang, node_event_removed, name = name, count = count)
-                })
-            }
-            (Change::Added, _) => {
-                self.add_pod_event(step, ("created", Importance::Last), after, |lang, name, count| {
-                    tr!(lang, node_event_created, name = name, count = count)
-                })
-            }
+            (Change::Deleted, _) => self.add_pod_event(
+                step,
+                ("removed", Importance::LastInSeries),
+                after,
+                |lang, name, count| tr!(lang, node_event_removed, name = name, count = count),
+            ),
+            (Change::Added, _) => self.add_pod_event(
+                step,
+                ("created", Importance::LastInSeries),
+                after,
+                |lang, name, count| tr!(lang, node_event_created, name = name, count = count),
+            ),
             (_, Actor::NodeLifecycle) if !self.is_condensed && was_ready() => {
                 self.add_pod_event(
                     step,

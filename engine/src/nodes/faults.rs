@@ -44,7 +44,7 @@ impl FaultEvents {
             .is_some()
         {
             let grace = config.flags.monitor_grace_period;
-            let event = timeline.add(step, "cacheBehind", "", Importance::First);
+            let event = timeline.add(step, "cacheBehind", "", Importance::FirstInSeries);
             event.caption(move |lang, _, _| {
                 tr!(lang, node_event_cache_behind, time = format_duration(lang, grace))
             });
@@ -109,6 +109,7 @@ impl FaultEvents {
         let (interval, grace) = (config.renew_interval, config.flags.monitor_grace_period);
         for (node, kubelet) in kubelets(step) {
             let (next_heartbeat, previously_renewed) =
+                // `kubelet.next` is the time of the next heartbeat, so it changes whenever a heartbeat was due.
                 self.heartbeats.entry(node).or_insert((kubelet.next, None));
             if std::mem::replace(next_heartbeat, kubelet.next) == kubelet.next {
                 continue;
@@ -118,7 +119,7 @@ impl FaultEvents {
                 (None, true) => {
                     let is_first = !std::mem::replace(&mut self.has_reported_heartbeat, true);
                     let importance = if is_first && self.heartbeats.len() <= MAX_NODES_FOR_HEARTBEAT {
-                        Importance::First
+                        Importance::FirstInSeries
                     } else {
                         Importance::Never
                     };
@@ -130,7 +131,7 @@ impl FaultEvents {
                 }
                 (None | Some(true), false) => {
                     let subject = node_subject(step, node);
-                    let event = timeline.add(step, "heartbeatMissed", &subject, Importance::First);
+                    let event = timeline.add(step, "heartbeatMissed", &subject, Importance::FirstInSeries);
                     event.caption(move |lang, name, _| {
                         let time = format_duration(lang, grace);
                         tr!(lang, node_event_missed, name = name, time = time)

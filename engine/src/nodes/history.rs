@@ -30,7 +30,7 @@ pub struct NodeHistory {
     pub(crate) pods: Vec<PodHistory>,
     pub(crate) cache: Track<CacheSample>,
     /// A bit set of the [`Mark`](super::Mark)s that occur in the run.
-    pub(crate) marks: u16,
+    pub(crate) mark_bits: u16,
     /// The moment of every sample.
     pub(crate) moments: Vec<Moment>,
     /// The moments at which anything other than a Lease changed, each with the [`layer`] bits of what changed.
@@ -50,7 +50,7 @@ pub(crate) mod layer {
     pub(crate) const ZONES: u8 = 1 << 1;
     pub(crate) const QUEUES: u8 = 1 << 2;
     /// A node passed its zone's rate limiter.
-    pub(crate) const ADMISSION: u8 = 1 << 3;
+    pub(crate) const RATE_LIMITER: u8 = 1 << 3;
     pub(crate) const PODS: u8 = 1 << 4;
 }
 
@@ -69,9 +69,9 @@ pub struct ZoneSample {
     /// The length of the taint queue.
     pub queue_length: usize,
     /// The number of nodes that have passed the rate limiter so far.
-    pub tainted: usize,
+    pub tainted_count: usize,
     /// The number of Pods that have been evicted so far.
-    pub evicted: usize,
+    pub evicted_count: usize,
     /// The indexes of the first nodes in the taint queue.
     pub(crate) queue: Vec<usize>,
 }
@@ -82,7 +82,7 @@ pub struct NodeCounts {
     pub total: usize,
     pub ready: usize,
     /// The nodes that count towards the zone's health.
-    pub(crate) counted: usize,
+    pub(crate) counted_for_health: usize,
     /// The counted nodes that are not ready.
     pub(crate) unhealthy: usize,
     /// The nodes with a fault that they can recover from.
@@ -103,7 +103,7 @@ pub(crate) struct PodHistory {
     /// The UID of its controller.
     pub owner: Option<Name>,
     /// The index of its node, and its slot in that node's box. `None` if it is never scheduled.
-    pub slot: Option<(usize, usize)>,
+    pub node_and_slot: Option<(usize, usize)>,
     /// Whether it was created during the run.
     pub is_new: bool,
     /// The index of the Pod that it replaces.
@@ -175,7 +175,7 @@ impl NodeHistory {
     pub fn pods_at(&self, node: usize, time: Time) -> impl Iterator<Item = (&str, Option<Time>)> {
         let position = self.moment_at(time).position;
         let pods = self.pods.iter();
-        pods.filter(move |pod| pod.slot.is_some_and(|slot| slot.0 == node))
+        pods.filter(move |pod| pod.node_and_slot.is_some_and(|slot| slot.0 == node))
             .filter_map(move |pod| match *pod.samples.at(position)? {
                 PodSample::Removed => None,
                 PodSample::Tolerating { due, .. } => Some((pod.name.as_str(), Some(due))),

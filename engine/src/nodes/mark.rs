@@ -59,6 +59,7 @@ impl NodeStateFlags {
             name,
         })?);
         let kubelet = world.nodes()?.kubelets()?.get(name)?;
+        // The kubelet does not renew its Lease or does not post its status, or its clock is behind.
         let is_degraded = !kubelet.renews || !kubelet.posts || kubelet.behind != Duration::ZERO;
         let flags = stored_flags
             .with(
@@ -113,7 +114,7 @@ impl NodeStateFlags {
             (self.has(NodeStateFlags::DEGRADED) && !self.has(NodeStateFlags::SILENT))
                 .then(|| tr!(lang, nodes_mark_degraded)),
         );
-        tr!(lang, nodes_described, name = name, marks = labels.join(", "))
+        tr!(lang, nodes_described, name = name, detail = labels.join(", "))
     }
 
     /// Returns flags that hold only this Ready status.

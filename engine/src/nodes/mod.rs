@@ -28,7 +28,7 @@ use kubeloupe_core::sim::{Actor, Effect};
 use kubeloupe_formats::text::Lang;
 
 /// If the effect is the eviction of a pod, that pod's node.
-pub fn evicted_from(effect: &Effect) -> Option<Name> {
+pub fn evicted_pod_node(effect: &Effect) -> Option<Name> {
     let Effect::Written {
         change,
         before: Some(before),

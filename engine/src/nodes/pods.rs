@@ -37,6 +37,7 @@ impl PodTracker {
             .eviction()
             .into_iter()
             .flat_map(|eviction| eviction.timers());
+        // `waiting` holds a timer's start and due times, unless its deletion is already running.
         let timers: Map<PodId, (Time, Time)> = timers
             .filter_map(|timer| Some((timer.pod, timer.waiting?)))
             .collect();
@@ -60,10 +61,10 @@ impl PodTracker {
                 None if facts.phase == PodPhase::Pending => PodSample::Pending,
                 None => PodSample::NotReady,
             };
-            if pods[index].slot.is_none()
-                && let Some(node) = history.roster.find(facts.node)
+            if pods[index].node_and_slot.is_none()
+                && let Some(node) = history.roster.node_index(facts.node)
             {
-                pods[index].slot = Some((node, self.assign_slot(node, index, pods)));
+                pods[index].node_and_slot = Some((node, self.assign_slot(node, index, pods)));
             }
         }
         let mut is_changed = false;
@@ -102,7 +103,7 @@ fn new_pod(world: &World, pod: &Object, is_new: bool) -> PodHistory {
         owner: owners
             .find(|owner| owner.controller == Some(true))
             .map(|owner| owner.uid),
-        slot: None,
+        node_and_slot: None,
         is_new,
         replaces: None,
         is_replaced: false,

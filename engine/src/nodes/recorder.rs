@@ -2,7 +2,7 @@
 
 use super::history::{CacheSample, Moment, NodeCounts, Track, layer};
 use super::pods::PodTracker;
-use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_from};
+use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_pod_node};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Set;
 use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes};
@@ -48,6 +48,7 @@ struct DirtyState {
 }
 
 impl Recorder for NodeRecorder {
+    /// Returns whether the step's effects are needed. Those of a watch event's delivery are not.
     fn before(&mut self, _: &World, action: &Action) -> bool {
         !matches!(action, Action::Nodes(NodeAction::Deliver(_)) | Action::Deliver(_))
     }
@@ -116,7 +117,7 @@ impl NodeRecorder {
                 renew_interval: config.nodes.renew_interval,
                 pods: Vec::new(),
                 cache: Track::default(),
-                marks: 0,
+                mark_bits: 0,
                 moments: Vec::new(),
                 changes: Vec::new(),
             },
@@ -140,6 +141,7 @@ impl NodeRecorder {
             dirty.all_nodes |= self.update_skipped(lifecycle);
             let cache = CacheSample {
                 is_stalled: controllers.stalled().any(|informer| informer == lease_informer),
+                // The circuit breaker waits for the cache to reach these Lease versions.
                 is_paused: !lifecycle.consistency().is_empty(),
             };
             layers |= layer::ZONES * u8::from(self.history.cache.set(self.moment.position, cache));
@@ -172,11 +174,11 @@ impl NodeRecorder {
             Effect::Written { after, .. } => {
                 dirty.pods |= matches!(after.facts, Facts::Pod(_));
                 if matches!(after.facts, Facts::Node(_)) {
-                    dirty.nodes.extend(roster.find(after.meta.name));
+                    dirty.nodes.extend(roster.node_index(after.meta.name));
                 }
-                if let Some(node) = evicted_from(effect).and_then(|node| roster.find(node)) {
+                if let Some(node) = evicted_pod_node(effect).and_then(|node| roster.node_index(node)) {
                     self.draining[node] = true;
-                    self.zones[roster.nodes[node].zone].evicted += 1;
+                    self.zones[roster.nodes[node].zone].evicted_count += 1;
                     dirty.nodes.push(node);
                     dirty.zones = true;
                 }
@@ -184,9 +186,10 @@ impl NodeRecorder {
             Effect::Nodes { effect, .. } => match *effect {
                 NodeEffect::Heartbeats { .. } => {}
                 NodeEffect::EvictionSet { .. } | NodeEffect::EvictionCancelled { .. } => dirty.pods = true,
+                // A queued node used a token of its zone's rate limiter.
                 NodeEffect::Token { node, tainted, .. } => {
-                    if let Some(node) = roster.find(node) {
-                        self.zones[roster.nodes[node].zone].tainted += usize::from(tainted);
+                    if let Some(node) = roster.node_index(node) {
+                        self.zones[roster.nodes[node].zone].tainted_count += usize::from(tainted);
                     }
                     dirty.zones = true;
                 }
@@ -233,7 +236,7 @@ impl NodeRecorder {
             counts.adjust(old, -1);
         }
         counts.adjust(flags, 1);
-        history.marks |= 1 << flags.mark() as u16;
+        history.mark_bits |= 1 << flags.mark() as u16;
         history.nodes[index].set(self.moment.position, flags)
     }
 
@@ -252,7 +255,9 @@ impl NodeRecorder {
             zone.state = controller_zone.and_then(|controller_zone| controller_zone.state);
             zone.limiter = queue.map(|queue| queue.limiter().clone());
             let heap = queue.map_or(&[][..], |queue| queue.queue().heap());
-            let head = heap.first().and_then(|entry| history.roster.find(entry.value));
+            let head = heap
+                .first()
+                .and_then(|entry| history.roster.node_index(entry.value));
             // Sort a long queue only if its length or head has changed. Sorting it at every sample would be slow.
             if (heap.len(), head.as_ref()) != (zone.queue_length, zone.queue.first())
                 || heap.len() <= MAX_QUEUED_NODES
@@ -260,17 +265,17 @@ impl NodeRecorder {
                 let entries = queue.map(|queue| queue.queue().in_order()).unwrap_or_default();
                 let nodes = entries
                     .iter()
-                    .filter_map(|entry| history.roster.find(entry.value));
+                    .filter_map(|entry| history.roster.node_index(entry.value));
                 (zone.queue_length, zone.queue) = (heap.len(), nodes.take(MAX_QUEUED_NODES).collect());
             }
             if let Some(old) = history.zones[index].last() {
-                let is_admission = zone.tainted > old.tainted;
-                let is_limiter_replaced = !is_admission && zone.limiter != old.limiter;
+                let has_new_taint = zone.tainted_count > old.tainted_count;
+                let is_limiter_replaced = !has_new_taint && zone.limiter != old.limiter;
                 layers |= (layer::ZONES * u8::from(zone.state != old.state || is_limiter_replaced))
                     | (layer::QUEUES
                         * u8::from((zone.queue_length, &zone.queue) != (old.queue_length, &old.queue)))
-                    | (layer::ADMISSION * u8::from(is_admission))
-                    | (layer::PODS * u8::from(zone.evicted != old.evicted));
+                    | (layer::RATE_LIMITER * u8::from(has_new_taint))
+                    | (layer::PODS * u8::from(zone.evicted_count != old.evicted_count));
             }
             history.zones[index].set(self.moment.position, zone.clone());
         }
@@ -325,7 +330,7 @@ impl NodeCounts {
         let counters = [
             (&mut self.total, true),
             (&mut self.ready, node.is_ready()),
-            (&mut self.counted, is_counted),
+            (&mut self.counted_for_health, is_counted),
             (&mut self.unhealthy, is_counted && !node.is_ready()),
             (&mut self.faulty, node.is_faulty()),
         ];

@@ -34,7 +34,7 @@ pub struct NodeReport {
     /// Whether the run has ended.
     pub is_complete: bool,
     /// The key steps, as ranges of `log`.
-    steps: Vec<Range<usize>>,
+    key_steps: Vec<Range<usize>>,
     /// The times at which evictions stopped just before a node would have been tainted.
     avoided_taints: Vec<Time>,
 }
@@ -64,7 +64,10 @@ impl NodeReport {
 
     fn new(recorder: &NodeRecorder, world: &World, is_complete: bool) -> Option<Self> {
         recorder.history.moments.last()?;
-        let (history, mut log) = (recorder.history.clone(), recorder.events.timeline.condensed());
+        let (history, mut log) = (
+            recorder.history.clone(),
+            recorder.events.timeline.deduplicated_events(),
+        );
         // Drop the events of the current time, which has no sample yet.
         log.retain(|event| event.time <= history.end());
         let (mut taint_count, mut zone_states) = (0, BTreeSet::new());
@@ -96,13 +99,13 @@ impl NodeReport {
             history,
             log,
             is_complete,
-            steps,
+            key_steps: steps,
         })
     }
 
     /// The times at which stepping stops, in order.
     pub fn key_times(&self) -> impl DoubleEndedIterator<Item = Time> {
-        self.steps.iter().map(|step| self.log[step.end - 1].time)
+        self.key_steps.iter().map(|step| self.log[step.end - 1].time)
     }
 
     /// Describes the key step at `time`. Between key steps, the caption names the next node to be tainted, or else
@@ -112,13 +115,16 @@ impl NodeReport {
         let Some(last) = self.log[..past_count].last() else {
             return tr!(lang, node_event_start).to_owned();
         };
-        let step = self.steps.iter().find(|step| step.contains(&(past_count - 1)));
+        let step = self
+            .key_steps
+            .iter()
+            .find(|step| step.contains(&(past_count - 1)));
         match step.filter(|_| time - last.time <= KEY_STEP_WINDOW) {
             Some(step) => self.step_caption(&self.log[step.start..past_count], time, lang),
             None if self.is_complete && time >= self.history.end() => {
                 let last_samples = || self.history.last_zone_samples();
-                let tainted_count: usize = last_samples().map(|zone| zone.tainted).sum();
-                let evicted_count: usize = last_samples().map(|zone| zone.evicted).sum();
+                let tainted_count: usize = last_samples().map(|zone| zone.tainted_count).sum();
+                let evicted_count: usize = last_samples().map(|zone| zone.evicted_count).sum();
                 self.history.end_caption(tainted_count, evicted_count, lang)
             }
             None => self.next_taint_caption(time, lang).unwrap_or_else(|| {

@@ -86,7 +86,7 @@ impl Roster {
     }
 
     /// The index of a node.
-    pub fn find(&self, node: Name) -> Option<usize> {
+    pub fn node_index(&self, node: Name) -> Option<usize> {
         self.indexes.get(&node).copied()
     }
 }

@@ -156,7 +156,7 @@ impl Group {
     }
 
     /// Adds a gauge in front of the shapes.
-    pub fn dial(&mut self, centre: Point, radius: f64, fraction: f64, stroke: Stroke) -> &mut Self {
+    pub fn gauge(&mut self, centre: Point, radius: f64, fraction: f64, stroke: Stroke) -> &mut Self {
         self.dials.push(Dial {
             x: round_to_half_pixel(centre.x),
             y: round_to_half_pixel(centre.y),
@@ -185,13 +185,13 @@ impl Group {
 
     /// Makes the group move to its position along a quadratic curve. The control point is in the drawing's
     /// coordinates.
-    pub fn via(&mut self, point: Point) -> &mut Self {
+    pub fn curve_via(&mut self, point: Point) -> &mut Self {
         self.via = Some([round_to_half_pixel(point.x), round_to_half_pixel(point.y)]);
         self
     }
 
     /// Makes the group a button, which the app identifies by `id`. The group's label is the button's accessible name.
-    pub fn control(&mut self, id: impl Into<String>) -> &mut Self {
+    pub fn make_button(&mut self, id: impl Into<String>) -> &mut Self {
         self.control = Some(id.into());
         self
     }
@@ -201,7 +201,7 @@ impl Group {
     }
 
     /// Lets the user drag a line between this control and another that has a handle.
-    pub fn handle(&mut self) -> &mut Self {
+    pub fn add_drag_handle(&mut self) -> &mut Self {
         self.handle = true;
         self
     }

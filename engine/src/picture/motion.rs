@@ -100,7 +100,7 @@ impl Clip {
     }
 
     /// The real time that the clip takes, in milliseconds.
-    pub fn millis(&self) -> u32 {
+    pub fn duration_millis(&self) -> u32 {
         self.keyframes.iter().map(|keyframe| keyframe.millis).sum()
     }
 

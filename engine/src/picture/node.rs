@@ -146,6 +146,7 @@ impl NodeStyle {
                 rect.x + rect.width - text_width(tag, 12.0) - 12.0,
                 rect.y - self.tag_height(),
             );
+            // The object will be deleted (`Doomed`), is unaffected (`Plain`) or was deleted (`Gone`).
             let (text_ink, background) = match self.tone {
                 Tone::Doomed => (ink, Ink::DeletedBg),
                 Tone::Plain | Tone::Gone => (Ink::OnAccent, Ink::Virtual),

@@ -80,7 +80,7 @@ impl ReferenceStatus<'_> {
             _ => None,
         };
         EdgeStyle {
-            blocks: reference.is_some_and(|reference| reference.blocks()),
+            blocks: reference.is_some_and(|reference| reference.blocks_owner_deletion()),
             removed: reference.is_none(),
             dotted: false,
             label,

@@ -95,13 +95,13 @@ impl<R: Recorder> Run<R> {
 
     /// A run of a scenario from its initial state.
     pub fn from_scenario(scenario: Arc<Scenario>, recorder: R) -> Self {
-        Run::new(scenario.world(scenario.seed), recorder).playing(scenario)
+        Run::new(scenario.world(scenario.seed), recorder).with_scenario(scenario)
     }
 
     /// Takes the actions, schedule and end from `scenario`. The scenario's names must already be interned in the run's
     /// world.
     #[must_use]
-    pub fn playing(mut self, scenario: Arc<Scenario>) -> Self {
+    pub fn with_scenario(mut self, scenario: Arc<Scenario>) -> Self {
         self.schedule = scenario.schedule;
         self.max_steps = scenario.max_steps;
         self.branch_data[0].progress_at[0].started =
@@ -169,12 +169,14 @@ impl<R: Recorder> Run<R> {
     pub fn act(&mut self, action: &Action) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
         let progress = self.progress();
+        // `progress.acted` is the number of the scenario's actions that have run.
         let next_action = self
             .scenario
             .as_ref()
             .and_then(|scenario| scenario.actions.get(progress.acted));
         let is_due = next_action.is_some_and(|timed_action| {
             timed_action.at <= self.world().now()
+                // `bind_action` resolves `scale` and references to Pods against the current world.
                 && bind_action(self.world(), &timed_action.action) == *action
         });
         let position = self.position;
@@ -194,7 +196,7 @@ impl<R: Recorder> Run<R> {
 
     /// Takes an additional step at the position. If a different step is already recorded there, that step and all later
     /// ones are discarded.
-    pub fn overwrite(&mut self, action: &Action) -> Result<(), HistoryError> {
+    pub fn apply_discarding_later_steps(&mut self, action: &Action) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
         if self
             .history
@@ -336,6 +338,7 @@ impl<R: Recorder> Run<R> {
         Some(match &self.scenario {
             None => self.world().next(self.schedule)?,
             Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, progress) {
+                // A step that the simulation takes by itself, or the scenario's next action.
                 NextStep::Own(action) | NextStep::Asked(action) => action,
                 NextStep::End { sleep, .. } => sleep?,
             },

@@ -32,6 +32,7 @@ impl<R: Recorder> Run<R> {
 
     /// The position after each scenario action that has been simulated.
     pub fn action_positions(&self) -> Vec<usize> {
+        // `progress.acted` is the number of the scenario's actions that have run.
         let position_after = |action_index| {
             self.current_data()
                 .progress_at

@@ -55,6 +55,7 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
         Action::Nodes(action) => {
             let step: NodeStep = action.to_view(cx);
             let mut id = format!("nodes {}", std::fmt::from_fn(|output| step.serialize(output)));
+            // The action processes a single node, Pod or zone, so the id names it.
             if let NodeAction::One(choice) = action {
                 id.extend([" ", &choice_subject(cx.cluster, *choice)]);
                 // Include the node, because Pods with the same name may have run on several nodes.

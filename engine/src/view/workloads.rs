@@ -4,7 +4,7 @@ use super::{Context, EventResult, ExpectationsVerdict, ToView};
 use kubeloupe_core::sim::QueueName;
 use kubeloupe_core::workloads::{self, WorkloadEffect};
 use kubeloupe_formats::result;
-use kubeloupe_formats::text::{sync_error, workload_key};
+use kubeloupe_formats::text::{sync_error_message, workload_key};
 
 struct_view! {
     /// The creations and deletions that a controller has yet to observe (EX-1).
@@ -83,8 +83,8 @@ enum_view! {
             event: EventResult = result::EventResult::of_workload_event(cx.cluster, effect, event, cx.world.now()),
         }
         /// An error was logged, and the sync continued.
-        Reported(error) => "reported" { error: String = sync_error(cx.cluster, cx.epoch, error) }
+        Reported(error) => "reported" { error: String = sync_error_message(cx.cluster, cx.epoch, error) }
         /// The sync failed.
-        Failed(error) => "failed" { error: String = sync_error(cx.cluster, cx.epoch, error) }
+        Failed(error) => "failed" { error: String = sync_error_message(cx.cluster, cx.epoch, error) }
     }
 }

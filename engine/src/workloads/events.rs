@@ -81,7 +81,7 @@ fn add_lost_event(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Obj
         && !object.meta.is_deleting()
         && !cached_pods.any(|pod| pod.meta.name == object.meta.name);
     let subject = subject_of(step.world.cluster(), object);
-    let event = timeline.add(step, "eventLost", &subject, Importance::First);
+    let event = timeline.add(step, "eventLost", &subject, Importance::FirstInSeries);
     event.caption(move |lang, name, _| {
         if is_creation {
             tr!(lang, expectations_event_lost_add, name = name)
@@ -114,7 +114,7 @@ fn add_sync_events(
             earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
         });
     let importance = if is_repeated {
-        Importance::First
+        Importance::FirstInSeries
     } else {
         Importance::StartsPhase
     };
@@ -170,7 +170,7 @@ fn add_sync_events(
         }
         WorkloadEffectKind::Pods { .. } if uses_expectations && sync.verdict == Some(Verdict::Waiting) => {
             timeline
-                .add(step, "syncWaits", &subject, Importance::First)
+                .add(step, "syncWaits", &subject, Importance::FirstInSeries)
                 .detail("expectations")
                 .caption(move |lang, _, _| {
                     tr!(
@@ -181,14 +181,15 @@ fn add_sync_events(
                     )
                 })
         }
+        // The check of expectations at the start of a sync found them expired.
         WorkloadEffectKind::Gate {
             verdict: Verdict::Expired,
             ..
         } if uses_expectations => timeline
-            .add(step, "expired", &subject, Importance::First)
+            .add(step, "expired", &subject, Importance::FirstInSeries)
             .caption(|lang, _, _| tr!(lang, expectations_event_expired).into()),
         WorkloadEffectKind::Failed(error) if matches!(**error, SyncError::Stale(_)) => timeline
-            .add(step, "syncWaits", &subject, Importance::First)
+            .add(step, "syncWaits", &subject, Importance::FirstInSeries)
             .detail("staleCache")
             .caption(|lang, _, _| tr!(lang, expectations_event_stale).into()),
         _ => {}
@@ -222,7 +223,7 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
         "observed",
         &subject,
         if remaining_count > 0 {
-            Importance::First
+            Importance::FirstInSeries
         } else {
             Importance::Never
         },
@@ -236,7 +237,7 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
         )
     });
     if remaining_count == 0 {
-        let event = timeline.add(step, "fulfilled", &subject, Importance::Last);
+        let event = timeline.add(step, "fulfilled", &subject, Importance::LastInSeries);
         event.caption(|lang, name, _| tr!(lang, expectations_event_fulfilled, name = name));
     }
 }
@@ -283,10 +284,10 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
     let (event_name, importance) = match (change, has_controller) {
         _ if !matches!(after.facts, Facts::Pod(_)) => return,
         (Change::Added, _) => ("created", Importance::Never),
-        (Change::Deleted, _) => ("removed", Importance::Last),
-        _ if starts_terminating => ("terminating", Importance::FirstAndLast),
-        (_, [false, true]) => ("adopted", Importance::Last),
-        (_, [true, false]) => ("released", Importance::Last),
+        (Change::Deleted, _) => ("removed", Importance::LastInSeries),
+        _ if starts_terminating => ("terminating", Importance::FirstAndLastInSeries),
+        (_, [false, true]) => ("adopted", Importance::LastInSeries),
+        (_, [true, false]) => ("released", Importance::LastInSeries),
         _ => return,
     };
     let event = timeline.add(
@@ -323,14 +324,14 @@ fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &Syn
         let importance = if rejected_count > 0 || sync.start == step.position {
             Importance::Never
         } else {
-            Importance::First
+            Importance::FirstInSeries
         };
         let event = timeline.add(step, "batch", &subject, importance).detail(size);
         event.caption(move |lang, _, _| tr!(lang, expectations_event_batch, number = number, count = size));
         if rejected_count > 0 {
             let skipped_count = sync.creations - sent_count;
             let event = timeline
-                .add(step, "batchFailed", &subject, Importance::FirstAndLast)
+                .add(step, "batchFailed", &subject, Importance::FirstAndLastInSeries)
                 .detail(rejected_count);
             event.caption(move |lang, _, _| {
                 tr!(

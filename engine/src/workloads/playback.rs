@@ -50,7 +50,7 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
         let text = if key_events_only {
             timeline.caption(run_position, lang)
         } else {
-            timeline.any_caption(run_position, lang)
+            timeline.last_event_caption(run_position, lang)
         }?;
         Some(match index {
             0 => (0, text),
@@ -109,7 +109,7 @@ pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usi
 
 /// A sentence that says what the first ReplicaSet in `scene` is waiting for.
 fn status_text(scene: &Scene, lang: Lang) -> String {
-    let Some(replica_set) = scene.sets.first() else {
+    let Some(replica_set) = scene.replica_sets.first() else {
         return tr!(lang, expectations_status_absent).into();
     };
     let format_time_until = |time: Time| format_duration(lang, time - scene.time);

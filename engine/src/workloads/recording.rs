@@ -156,6 +156,7 @@ impl SyncRecord {
 
     fn record(&mut self, effect: &Effect, position: usize) {
         match effect {
+            // The worker finished the item without requeuing it.
             Effect::Forgotten { .. } => self.end = Some(position),
             Effect::Call(call) => {
                 let kind = match call.request.verb {
@@ -168,6 +169,7 @@ impl SyncRecord {
                 self.requests.push((position, kind, call.response.is_success()));
             }
             Effect::Workload(effect) => match &effect.what {
+                // The sync checked its expectations.
                 WorkloadEffectKind::Gate { verdict, .. } => self.verdict = Some(*verdict),
                 WorkloadEffectKind::Pods { active, desired, .. } => self.counted = Some((*active, *desired)),
                 WorkloadEffectKind::ExpectsCreations(count) => self.creations = *count as usize,

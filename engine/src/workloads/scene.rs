@@ -20,15 +20,15 @@ pub struct Scene {
     pub time: Time,
     /// The ReplicaSet in [`Recording::focus`], and at most one other ReplicaSet that shares its owner or selects its
     /// Pods.
-    pub sets: Vec<SetView>,
-    /// The Pods of `sets` and the namespace's unowned Pods, oldest first.
+    pub replica_sets: Vec<SetView>,
+    /// The Pods of `replica_sets` and the namespace's unowned Pods, oldest first.
     pub pods: Vec<ScenePod>,
     /// The extra watch delay of Pods and of ReplicaSets.
-    pub lags: [Duration; 2],
+    pub watch_delays: [Duration; 2],
     /// The namespace's Pod quota.
     pub quota: Option<u32>,
     /// The Pod watch events that will be dropped.
-    pub losses: Vec<EventLoss>,
+    pub pending_losses: Vec<EventLoss>,
     /// The watch events to draw: first the lost events whose change has not reached the cache, and then the pending
     /// events in order of arrival.
     pub(crate) events: Vec<PodEvent>,
@@ -57,8 +57,8 @@ pub struct ScenePod {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct PodCopy {
     pub state: PodState,
-    /// The index of the owner in [`Scene::sets`].
-    pub set: Option<usize>,
+    /// The index of the owner in [`Scene::replica_sets`].
+    pub replica_set: Option<usize>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -66,16 +66,16 @@ pub(crate) struct PodEvent {
     pub uid: String,
     pub version: u64,
     /// The type of the event, or `Absent` if it was lost.
-    pub kind: PodState,
+    pub event_type: PodState,
     pub sent_at: Time,
     /// `None` if the event was lost.
-    pub due: Option<Time>,
+    pub arrives_at: Option<Time>,
 }
 
 /// The expectations of the ReplicaSet that the controller handled last.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Counters {
-    pub name: String,
+    pub replica_set_name: String,
     pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
     pub verdict: Option<Verdict>,
@@ -131,7 +131,7 @@ impl Scene {
             pods: scene_pods(world, &view),
             events: pod_events(world, recording, &view),
             events_to_drop: pod_informer(world).map_or(0, Informer::events_to_drop),
-            lags: view.lags,
+            watch_delays: view.lags,
             quota: view.quota,
             ..Scene::default()
         };
@@ -157,7 +157,7 @@ impl Scene {
                 .filter(is_past_sync_of_set)
                 .peekable();
             scene.counters = Counters {
-                name: replica_set.name.clone(),
+                replica_set_name: replica_set.name.clone(),
                 expected: replica_set.verdict.and(replica_set.expected),
                 verdict: replica_set.verdict,
                 retry_at: replica_set.retry.map(|retry| retry.0),
@@ -171,7 +171,7 @@ impl Scene {
         } else {
             scene.counters.verdict = world.config().expectations.then_some(Verdict::NothingExpected);
         }
-        (scene.sets, scene.losses) = (view.sets, view.losses);
+        (scene.replica_sets, scene.pending_losses) = (view.sets, view.losses);
         scene
     }
 
@@ -184,13 +184,15 @@ impl Scene {
 
     /// The pending events, with their times of arrival.
     pub(crate) fn pending_events(&self) -> impl Iterator<Item = (&PodEvent, Time)> {
-        self.events.iter().filter_map(|event| Some((event, event.due?)))
+        self.events
+            .iter()
+            .filter_map(|event| Some((event, event.arrives_at?)))
     }
 }
 
 impl PodEvent {
     pub(crate) fn type_name(&self) -> &'static str {
-        match self.kind {
+        match self.event_type {
             PodState::Added => "ADDED",
             PodState::Removed => "DELETED",
             _ => "MODIFIED",
@@ -201,7 +203,7 @@ impl PodEvent {
 impl PodCopy {
     /// Whether a ReplicaSet counts the Pod.
     pub(crate) fn is_active(self) -> bool {
-        self.set.is_some() && matches!(self.state, PodState::Pending | PodState::Ready)
+        self.replica_set.is_some() && matches!(self.state, PodState::Pending | PodState::Ready)
     }
 }
 
@@ -266,13 +268,14 @@ fn scene_pods(world: &World, view: &RunView) -> Vec<ScenePod> {
     let pod_copy = |state, replica_set_index| {
         (state != PodState::Absent).then_some(PodCopy {
             state,
-            set: replica_set_index,
+            replica_set: replica_set_index,
         })
     };
     let pods = view.pods.iter().map(|pod| ScenePod {
         name: pod.name.clone(),
         index: pod.index,
         uid: names.text(pod.uid).to_owned(),
+        // Lane 0 is the API server, and lane 2 is the cache.
         copies: [
             pod_copy(pod.lanes[0], pod.set),
             pod_copy(pod.lanes[2], cached_owner_indexes.get(&pod.uid).copied()),
@@ -296,6 +299,7 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
     let lost_events = view.pods.iter().filter_map(|pod| {
         let mut losses = recording.lost_events.iter();
         let &(_, _, version) = losses.rfind(|loss| loss.0 <= view.position && loss.1 == pod.uid)?;
+        // A Pod that is not cached is stale if it exists in the API server (lane 0).
         let is_cache_stale = cached_versions
             .get(&pod.uid)
             .map_or(pod.lanes[0] != PodState::Absent, |&cached_version| {
@@ -304,9 +308,9 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
         is_cache_stale.then(|| PodEvent {
             uid: names.text(pod.uid).to_owned(),
             version,
-            kind: PodState::Absent,
+            event_type: PodState::Absent,
             sent_at: Time::START,
-            due: None,
+            arrives_at: None,
         })
     });
     let pending_events = pod_informer(world).into_iter().flat_map(Informer::pending);
@@ -315,9 +319,9 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
         .map(|(due, event)| PodEvent {
             uid: names.text(event.object.meta.uid).to_owned(),
             version: event.object.meta.resource_version,
-            kind: event_type(event),
+            event_type: event_type(event),
             sent_at: event.at,
-            due: Some(due),
+            arrives_at: Some(due),
         });
     lost_events.chain(pending_events).collect()
 }

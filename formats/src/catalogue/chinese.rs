@@ -10,7 +10,7 @@ static LINKED: AtomicBool = AtomicBool::new(!cfg!(feature = "chinese-on-demand")
 static SUPPLIED: OnceLock<String> = OnceLock::new();
 
 /// The prefix of each line that names a file in the supplied text.
-const HEADING: &str = "\n### file ";
+const FILE_HEADER_PREFIX: &str = "\n### file ";
 
 /// Keeps the Chinese messages in the compiled program, in spite of the `chinese-on-demand` feature.
 pub fn link() {
@@ -35,6 +35,6 @@ pub fn is_available() -> bool {
 
 /// The content of the file `path` within the text that was passed to [`supply`].
 pub(super) fn supplied_file(path: &str) -> Option<&'static str> {
-    let mut files = SUPPLIED.get()?.split(HEADING);
+    let mut files = SUPPLIED.get()?.split(FILE_HEADER_PREFIX);
     files.find_map(|file| file.strip_prefix(path))
 }

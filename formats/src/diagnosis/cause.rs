@@ -43,15 +43,15 @@ pub(super) struct RootCause {
     /// Finalizers to look up in the table of known finalizers.
     pub(super) finalizers: Vec<Name>,
     /// Indexes of findings, those nearest to the cause first.
-    pub(super) findings: Vec<usize>,
+    pub(super) finding_indexes: Vec<usize>,
     /// The instruction of the `confirm` step.
     pub(super) confirm_instruction: Message,
     /// The read-only commands that confirm the cause.
-    pub(super) checks: Vec<String>,
+    pub(super) confirm_commands: Vec<String>,
     /// In the order in which to try them.
     pub(super) remedies: Vec<Remedy>,
     /// Edits that resolve the cause, for simulating the remedies of related causes. They are never printed.
-    pub(super) resolution: Vec<Edit>,
+    pub(super) resolving_edits: Vec<Edit>,
 }
 
 impl RootCause {
@@ -68,11 +68,11 @@ impl RootCause {
             title,
             evidence: Vec::new(),
             finalizers: Vec::new(),
-            findings: Vec::new(),
+            finding_indexes: Vec::new(),
             confirm_instruction,
-            checks,
+            confirm_commands: checks,
             remedies: Vec::new(),
-            resolution: Vec::new(),
+            resolving_edits: Vec::new(),
         }
     }
 
@@ -81,14 +81,14 @@ impl RootCause {
         self
     }
 
-    /// Appends a remedy. Its edits also become the `resolution` if its goal is to let deletions finish and it either is
-    /// the first remedy or has a `simulated_only_deletion`.
+    /// Appends a remedy. Its edits also become the `resolving_edits` if its goal is to let deletions finish and it
+    /// either is the first remedy or has a `simulated_only_deletion`.
     pub(super) fn with_remedy(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
         if let Some(remedy) = remedy.into() {
             if remedy.goal == FixGoal::Frees
                 && (self.remedies.is_empty() || remedy.simulated_only_deletion.is_some())
             {
-                self.resolution = remedy.to_fix().edits;
+                self.resolving_edits = remedy.to_fix().edits;
             }
             self.remedies.push(remedy);
         }
@@ -109,12 +109,12 @@ pub(super) struct Remedy {
     /// Edits that are printed as commands.
     pub(super) edits: Vec<Edit>,
     /// The remedy is withheld unless the simulation removes this object.
-    pub(super) must_remove: Option<ObjectKey>,
+    pub(super) required_removal: Option<ObjectKey>,
     /// An object that `assumed_edits` deletes only to simulate a repair, such as a webhook configuration. The real
     /// repair keeps it.
     pub(super) simulated_only_deletion: Option<ObjectKey>,
     /// The result of simulating the remedy. `None` if it has not been simulated.
-    pub(super) trial: Option<TrialResult>,
+    pub(super) trial_result: Option<TrialResult>,
 }
 
 impl Remedy {
@@ -127,14 +127,14 @@ impl Remedy {
             goal: FixGoal::Frees,
             assumed_edits,
             edits: Vec::new(),
-            must_remove: None,
+            required_removal: None,
             simulated_only_deletion: None,
-            trial: None,
+            trial_result: None,
         }
     }
 
     /// A repair that consists of commands. Returns `None` if there are no edits.
-    pub(super) fn commands(instruction: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
+    pub(super) fn from_edits(instruction: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
         (!edits.is_empty()).then(|| Remedy {
             risk: Some(risk),
             edits,
@@ -142,11 +142,11 @@ impl Remedy {
         })
     }
 
-    /// Like [`Self::commands`], for edits that bypass the cause instead of repairing it.
-    pub(super) fn force(instruction: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
+    /// Like [`Self::from_edits`], for edits that bypass the cause instead of repairing it.
+    pub(super) fn forced(instruction: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
         Some(Remedy {
             is_forced: true,
-            ..Remedy::commands(instruction, risk, edits)?
+            ..Remedy::from_edits(instruction, risk, edits)?
         })
     }
 

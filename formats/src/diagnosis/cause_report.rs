@@ -4,7 +4,7 @@ use super::cause::{Remedy, RootCause};
 use super::command::edit_command;
 use super::ids::outcome_id;
 use super::{Findings, known_finalizer};
-use crate::reference::reference;
+use crate::reference::object_display_name;
 use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome, Problem, TrialResult};
@@ -128,7 +128,7 @@ impl Findings {
         let mut confirm = StepReport {
             step: "confirm",
             what: cause.confirm_instruction.text(lang),
-            commands: cause.checks.clone(),
+            commands: cause.confirm_commands.clone(),
             risk: None,
             effects: None,
             warnings: Vec::new(),
@@ -137,7 +137,7 @@ impl Findings {
         // Warn in the `confirm` step about the data lost by deletions that need no remedy or have none, because no
         // later step warns about that data.
         let findings = cause
-            .findings
+            .finding_indexes
             .iter()
             .map(|index| &self.diagnosis.findings[*index]);
         let pending_deletions = findings.filter(|finding| {
@@ -162,7 +162,7 @@ impl Findings {
                 .map(|message| message.text(lang))
                 .chain(finalizer_descriptions)
                 .collect(),
-            findings: cause.findings.clone(),
+            findings: cause.finding_indexes.clone(),
             steps: [confirm]
                 .into_iter()
                 .chain(cause.remedies.iter().map(|remedy| self.step_report(remedy, lang)))
@@ -184,7 +184,7 @@ impl Findings {
             warnings: Vec::new(),
             notes: Vec::new(),
         };
-        if let Some(trial) = &remedy.trial {
+        if let Some(trial) = &remedy.trial_result {
             self.add_effects(&mut step, remedy, trial, lang);
         }
         if remedy
@@ -217,7 +217,7 @@ impl Findings {
                 .chain(
                     destroyed_volumes
                         .iter()
-                        .map(|volume| reference(&self.cluster, volume)),
+                        .map(|volume| object_display_name(&self.cluster, volume)),
                 )
                 .collect(),
         );
@@ -244,7 +244,7 @@ impl Findings {
         let display_names = |objects: &mut dyn Iterator<Item = &Arc<Object>>| -> Vec<String> {
             objects
                 .filter(|object| Some(object.key()) != remedy.simulated_only_deletion)
-                .map(|object| reference(&self.cluster, object))
+                .map(|object| object_display_name(&self.cluster, object))
                 .collect()
         };
         let stuck_findings =
@@ -253,6 +253,7 @@ impl Findings {
             });
         let stuck_keys: Set<_> = stuck_findings.map(|finding| finding.object.key()).collect();
         let immediate_deletions = || trial.removed.values().chain(trial.terminating.values());
+        // `later` has the objects that are deleted only once the related causes are fixed too.
         let deleted_objects: Vec<_> = immediate_deletions().chain(trial.later.values()).collect();
         let data_loss = self.add_data_loss_warnings(step, &deleted_objects, &trial.destroyed, lang);
         let effects = EffectsReport {

@@ -101,6 +101,7 @@ pub(super) fn missing_input_command(cluster: &Cluster, finding: &Finding) -> Opt
                 shell_word(cluster.names.text(finding.object.meta.name))
             )
         }
+        // The simulation stopped before the outcome was known, so check the object again.
         Missing::Later => object_args(cluster, finding.object.key()),
     };
     Some(format!("kubectl get {arguments}"))

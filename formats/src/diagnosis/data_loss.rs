@@ -1,10 +1,10 @@
 //! The data that is at risk when an object is deleted. A deletion cannot be undone, so the data is at risk even if the
 //! simulation leaves the object terminating.
 
-use crate::reference::reference;
+use crate::reference::object_display_name;
 use crate::snapshot::view::{FIELD_PARSING_COST, SnapshotView, array_items, str_or_empty};
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, POD, VOLUME};
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::{Map, Set};
 
@@ -19,10 +19,10 @@ pub(super) struct DataAtRisk {
 }
 
 impl DataAtRisk {
-    pub(super) async fn new(view: &SnapshotView<'_>, pace: &mut Pace) -> Self {
+    pub(super) async fn new(view: &SnapshotView<'_>, work_budget: &mut WorkBudget) -> Self {
         let mut at_risk = DataAtRisk::default();
         for claim in view.list(CLAIM) {
-            pace.spend(2 * FIELD_PARSING_COST).await;
+            work_budget.record_work(2 * FIELD_PARSING_COST).await;
             let fields = view.fields(claim);
             let volume = view.get_by_name(VOLUME, "", str_or_empty(&fields["spec"]["volumeName"]));
             let volume_fields = volume.map(|volume| view.fields(volume)).unwrap_or_default();
@@ -31,13 +31,13 @@ impl DataAtRisk {
                 Some((volume, _)) => drop(
                     at_risk
                         .volumes
-                        .insert(claim.key(), reference(view.cluster, volume)),
+                        .insert(claim.key(), object_display_name(view.cluster, volume)),
                 ),
                 None if fields["status"]["phase"] == "Pending" => {}
                 None => drop(
                     at_risk
                         .claims
-                        .insert(claim.key(), vec![reference(view.cluster, claim)]),
+                        .insert(claim.key(), vec![object_display_name(view.cluster, claim)]),
                 ),
             }
         }

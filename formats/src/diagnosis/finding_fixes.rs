@@ -7,10 +7,10 @@ use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 
 /// The remedies that one fix is made of, each as the index of a cause and the index of a remedy of that cause.
-pub(super) type Origins = Vec<(usize, usize)>;
+pub(super) type RemedyIndexes = Vec<(usize, usize)>;
 
-/// Replaces the fixes of every finding, and returns their origins.
-pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<Origins>> {
+/// Replaces the fixes of every finding, and returns the origins of each fix: the remedies that it is made of.
+pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<RemedyIndexes>> {
     // Group the edits by cause index, remedy index and the UID of the edited object. Edits of a webhook configuration
     // or an APIService use the empty UID, because these objects are in no chain of blockers.
     let mut grouped_edits: Map<((usize, usize), Name), Vec<&Edit>> = Map::default();
@@ -28,7 +28,7 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                     .push(edit);
             }
         }
-        for &index in &cause.findings {
+        for &index in &cause.finding_indexes {
             causes_by_finding[index].push(cause_index);
         }
     }
@@ -42,7 +42,7 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                 .iter()
                 .filter_map(|link| Some(link.blocker.target()?.uid));
             let involved_uids: Set<Name> = [Name::EMPTY, uid].into_iter().chain(blocker_uids).collect();
-            let mut fixes: Vec<(Fix, Origins)> = Vec::new();
+            let mut fixes: Vec<(Fix, RemedyIndexes)> = Vec::new();
             // One fix combines a remedy of each cause. It is offered only if every cause has a remedy that removes the
             // object in the simulation.
             let mut combined = (
@@ -50,8 +50,9 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                     aim: FixGoal::Frees,
                     edits: Vec::new(),
                 },
-                Origins::new(),
+                RemedyIndexes::new(),
             );
+            // `more_links` counts the blockers that the chain omits.
             let mut is_complete = finding.more_links == 0;
             for cause_index in cause_indexes {
                 let mut remedies = causes[cause_index].remedies.iter().enumerate();
@@ -74,7 +75,7 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                     continue;
                 }
                 let selected_remedy = remedies.find_map(|(remedy_index, remedy)| {
-                    let trial = remedy.trial.as_ref()?;
+                    let trial = remedy.trial_result.as_ref()?;
                     let relevant_edits: Vec<_> = involved_uids
                         .iter()
                         .filter_map(|uid| grouped_edits.get(&((cause_index, remedy_index), *uid)))

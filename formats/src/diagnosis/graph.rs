@@ -11,9 +11,10 @@ pub(super) struct WaitGraph<'a> {
 }
 
 /// The terminating object that `wait` points to in the graph, if any.
-pub(super) fn successor(wait: &Wait) -> Option<ObjectKey> {
+pub(super) fn terminating_blocker(wait: &Wait) -> Option<ObjectKey> {
     match wait.blocker {
         Blocker::Deadlock(_) => Some(wait.object.key()),
+        // The API server rejects the orphaning of the dependent, whether or not that dependent is terminating.
         Blocker::Refusal { .. } => None,
         _ => wait
             .target
@@ -26,7 +27,10 @@ pub(super) fn successor(wait: &Wait) -> Option<ObjectKey> {
 impl<'a> WaitGraph<'a> {
     pub(super) fn new(waits: &'a [Wait]) -> Self {
         let mut graph = WaitGraph::default();
-        for (wait, to) in waits.iter().filter_map(|wait| Some((wait, successor(wait)?))) {
+        for (wait, to) in waits
+            .iter()
+            .filter_map(|wait| Some((wait, terminating_blocker(wait)?)))
+        {
             graph
                 .outgoing
                 .entry(wait.object.key())
@@ -42,12 +46,12 @@ impl<'a> WaitGraph<'a> {
     }
 
     /// `roots` and everything that waits for them, the nearest first.
-    pub(super) fn blocked_by(&self, roots: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
+    pub(super) fn transitive_waiters(&self, roots: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
         reachable(&self.incoming, roots)
     }
 
     /// `objects` and everything that they wait for.
-    pub(super) fn blocking(&self, objects: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
+    pub(super) fn transitive_blockers(&self, objects: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
         reachable(&self.outgoing, objects)
     }
 
@@ -62,7 +66,7 @@ impl<'a> WaitGraph<'a> {
                 .owner_references
                 .iter();
             wait.object.meta.has_finalizer(Name::FOREGROUND_DELETION)
-                && owners.any(|owner| owner.uid == wait.object.meta.uid && owner.blocks())
+                && owners.any(|owner| owner.uid == wait.object.meta.uid && owner.blocks_owner_deletion())
         };
         // The depth of an object on the current path, or `None` once it is finished.
         let mut depths: Map<ObjectKey, Option<usize>> = Map::default();

@@ -13,14 +13,14 @@ use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Missing, Outcom
 use kubeloupe_core::analyse::{Assumption, Reason};
 use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::Rule;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 
 /// The problem of a pod that remains on a failed node.
-pub(super) const STRANDED: Problem = Problem::Follows(Reason::Evicted);
+pub(super) const STRANDED_POD_PROBLEM: Problem = Problem::Follows(Reason::Evicted);
 
 #[derive(Clone, Debug)]
 pub(super) struct Grouping {
@@ -35,10 +35,13 @@ pub(super) struct Grouping {
 pub(super) async fn group_findings(
     cx: &Context<'_>,
     findings: &mut Vec<Finding>,
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) -> Grouping {
-    let (mut waits, mut stranded_by_node) = (cx.run.waits(pace).await, find_stranded_pods(cx, pace).await);
-    pace.spend(cx.run.world().api().len()).await;
+    let (mut waits, mut stranded_by_node) = (
+        cx.run.waits(work_budget).await,
+        find_stranded_pods(cx, work_budget).await,
+    );
+    work_budget.record_work(cx.run.world().api().len()).await;
     findings.extend(stranded_by_node.values().flatten().map(stranded_finding));
     let total = findings.len();
     if let Some(namespace) = &cx.options.namespace {
@@ -47,7 +50,7 @@ pub(super) async fn group_findings(
             .iter()
             .map(|finding| &finding.object)
             .filter(|object| is_selected(object));
-        let scope = WaitGraph::new(&waits).blocking(selected_objects.map(|object| object.key()));
+        let scope = WaitGraph::new(&waits).transitive_blockers(selected_objects.map(|object| object.key()));
         findings.retain(|finding| scope.contains(&finding.object.key()));
         waits.retain(|wait| scope.contains(&wait.object.key()));
         stranded_by_node
@@ -61,7 +64,7 @@ pub(super) async fn group_findings(
 
     let mut findings_by_object: Map<ObjectKey, Vec<usize>> = Map::default();
     for (index, finding) in findings.iter().enumerate() {
-        if finding.problem == STRANDED || !finding.chain.is_empty() {
+        if finding.problem == STRANDED_POD_PROBLEM || !finding.chain.is_empty() {
             findings_by_object
                 .entry(finding.object.key())
                 .or_default()
@@ -69,7 +72,7 @@ pub(super) async fn group_findings(
         }
     }
     let causes = blocking_causes.into_iter().map(|(cause, objects)| RootCause {
-        findings: objects
+        finding_indexes: objects
             .iter()
             .filter_map(|key| findings_by_object.get(key))
             .flatten()
@@ -77,11 +80,15 @@ pub(super) async fn group_findings(
             .collect(),
         ..cause
     });
-    let mut causes: Vec<RootCause> = causes.filter(|cause| !cause.findings.is_empty()).collect();
-    let assigned_indexes = causes.iter().flat_map(|cause| &cause.findings).copied().collect();
+    let mut causes: Vec<RootCause> = causes.filter(|cause| !cause.finding_indexes.is_empty()).collect();
+    let assigned_indexes = causes
+        .iter()
+        .flat_map(|cause| &cause.finding_indexes)
+        .copied()
+        .collect();
     causes.extend(remaining_causes(cx, findings, &assigned_indexes));
     sort_by_key(&mut causes, |cause| {
-        (urgency(cause), std::cmp::Reverse(cause.findings.len()))
+        (urgency(cause), std::cmp::Reverse(cause.finding_indexes.len()))
     });
     Grouping {
         causes,
@@ -121,7 +128,7 @@ fn urgency(cause: &RootCause) -> u8 {
 fn stranded_finding(stranded_pod: &StrandedPod) -> Finding {
     Finding {
         object: stranded_pod.pod.clone(),
-        problem: STRANDED,
+        problem: STRANDED_POD_PROBLEM,
         rule: Rule(stranded_pod.rule),
         outcome: Outcome::Stays,
         at: None,
@@ -170,7 +177,7 @@ fn add_namespace_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
             at: None,
         });
         finding.chain.splice(..0, links);
-        if let ObstacleKind::UndumpedContent(resources) = obstacle_kind {
+        if let ObstacleKind::ContentNotInDump(resources) = obstacle_kind {
             finding.missing = Some(Missing::Content(
                 resources
                     .iter()
@@ -226,6 +233,7 @@ fn correct_outcomes(
             Problem::Reference { reference, .. } => {
                 is_redacted_uid(reference.uid) || is_redacted_uid(finding.object.meta.uid)
             }
+            // The object is deleted in a cascade, because its owners seem to be absent.
             Problem::Follows(Reason::OwnersAbsent) => {
                 finding.others.iter().any(|owner| is_redacted_uid(owner.uid))
             }
@@ -273,6 +281,7 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned_indexes: &S
         .enumerate()
         .filter(|(index, finding)| !assigned_indexes.contains(index) && reference_group(finding).is_none())
     {
+        // The objects that the finding's explanation mentions, such as its owners.
         let mut related_objects = finding
             .why
             .iter()
@@ -301,7 +310,7 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned_indexes: &S
             Group::InProgress => finalizers::in_progress_cause(cx, &objects),
         };
         RootCause {
-            findings: indexes,
+            finding_indexes: indexes,
             ..cause
         }
     });

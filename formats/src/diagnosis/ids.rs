@@ -7,6 +7,7 @@ use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, FixGoal, Outcome, Proble
 pub(super) fn problem_id(problem: &Problem) -> &'static str {
     match problem {
         Problem::Terminating => "terminating",
+        // `Follows`: the object is deleted in a cascade, for example from its namespace.
         Problem::Follows(Reason::NamespaceDeleted) => "follows-namespace",
         Problem::Follows(Reason::DefinitionDeleted) => "follows-definition",
         Problem::Follows(Reason::ServiceRemoved) => "follows-service",
@@ -16,6 +17,7 @@ pub(super) fn problem_id(problem: &Problem) -> &'static str {
         Problem::TwoControllers => "two-controllers",
         Problem::UidNamedTwice(_) => "uid-named-twice",
         Problem::SharedUid => "shared-uid",
+        // The object is part of an ownership cycle.
         Problem::Circle { blocking: false } => "circle",
         Problem::Circle { blocking: true } => "blocking-circle",
     }

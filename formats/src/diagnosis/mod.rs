@@ -44,7 +44,7 @@ pub struct Findings {
     diagnosis: Diagnosis,
     grouping: grouping::Grouping,
     /// For each fix of each finding, the remedies that it is made of.
-    fix_origins: Vec<Vec<finding_fixes::Origins>>,
+    fix_origins: Vec<Vec<finding_fixes::RemedyIndexes>>,
     data_at_risk: data_loss::DataAtRisk,
     /// Whether the input has timestamps after the time of the snapshot.
     has_future_timestamps: bool,
@@ -109,7 +109,7 @@ impl Findings {
             .grouping
             .stranded_reasons
             .get(&finding.object.key())
-            .filter(|_| finding.problem == grouping::STRANDED);
+            .filter(|_| finding.problem == grouping::STRANDED_POD_PROBLEM);
         stranded_reason.map_or_else(
             || crate::text::problem(finding, &self.cluster, lang),
             |reason| reason.text(lang),
@@ -121,7 +121,7 @@ impl Findings {
         self.grouping
             .causes
             .iter()
-            .position(|cause| cause.findings.contains(&finding_index))
+            .position(|cause| cause.finding_indexes.contains(&finding_index))
     }
 
     /// The edits that simulate a step of a cause. Returns `None` if the step cannot be simulated, as is the case for
@@ -133,7 +133,7 @@ impl Findings {
             .get(cause)?
             .remedies
             .get(step.checked_sub(1)?)?;
-        (remedy.trial.is_some() && remedy.simulated_only_deletion.is_none()).then(|| remedy.to_fix())
+        (remedy.trial_result.is_some() && remedy.simulated_only_deletion.is_none()).then(|| remedy.to_fix())
     }
 
     /// The time of the snapshot in RFC 3339 format, if it is known.

@@ -5,7 +5,7 @@ use super::ids::{OUTCOMES, outcome_symbol};
 use super::report::{awaited_resources, seconds_since_deletion};
 use super::{CauseReport, Findings};
 use crate::forecast::sanitize;
-use crate::reference::reference;
+use crate::reference::object_display_name;
 use crate::text::{Lang, assumption, outcome};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Outcome, Problem};
@@ -181,7 +181,7 @@ fn write_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseRepo
             )
         }));
         let (object, description) = (
-            reference(&findings.cluster, &finding.object),
+            object_display_name(&findings.cluster, &finding.object),
             findings.describe(finding, lang),
         );
         writer.write_line(
@@ -249,6 +249,7 @@ impl Findings {
             self.has_future_timestamps
                 .then(|| tr!(lang, diagnosis_time_too_early).to_owned()),
         );
+        // The garbage collector does not start until it can list every resource.
         if !diagnosis.waits_for_monitors.is_empty() {
             lines.push(tr!(
                 lang,

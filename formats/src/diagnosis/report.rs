@@ -8,7 +8,7 @@ use crate::forecast::{ExplanationStepReport, explanation_step_report};
 use crate::json::serialize_sorted_map;
 use crate::json::to_json;
 use crate::reference::qualified_name;
-use crate::reference::{identity_reference, reference};
+use crate::reference::{identity_display_name, object_display_name};
 use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, edit_without_command, link_text};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Diagnosis, Edit, Finding, Fix, Link, Problem};
@@ -342,7 +342,7 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
     FindingReport {
         id: problem_id(&finding.problem),
         outcome: outcome_id(finding.outcome),
-        reference: reference(cluster, &finding.object),
+        reference: object_display_name(cluster, &finding.object),
         uid: names.text(finding.object.meta.uid).to_owned(),
         rule: finding.rule.0,
         what: findings.describe(finding, lang),
@@ -351,7 +351,7 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
         others: finding
             .others
             .iter()
-            .map(|identity| identity_reference(cluster, identity))
+            .map(|identity| identity_display_name(cluster, identity))
             .collect(),
         owner_reference: match &finding.problem {
             Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => {
@@ -408,10 +408,10 @@ fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
         _ => None,
     };
     LinkReport {
-        of: identity_reference(cluster, &link.of),
+        of: identity_display_name(cluster, &link.of),
         depth: link.depth,
         blocker: blocker_id(&link.blocker),
-        reference: object.map(|object| identity_reference(cluster, object)),
+        reference: object.map(|object| identity_display_name(cluster, object)),
         finalizer,
         what: link_text(link, cluster, lang),
         cause: link.is_cause,
@@ -433,7 +433,7 @@ fn fix_report(cluster: &Cluster, fix: &Fix, lang: Lang) -> FixReport {
 fn edit_report(cluster: &Cluster, edit: &Edit, lang: Lang) -> EditReport {
     EditReport {
         edit: edit_id(edit),
-        reference: edit.object().map(|object| reference(cluster, object)),
+        reference: edit.object().map(|object| object_display_name(cluster, object)),
         command: command_or_instructions(cluster, edit, lang),
     }
 }

@@ -4,7 +4,7 @@ use super::advice::eviction::StrandedPod;
 use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
 use super::advice::{Context, backends, finalizers, jobs, namespaces, nodes, operators, references, storage};
 use super::cause::RootCause;
-use super::graph::{WaitGraph, successor};
+use super::graph::{WaitGraph, terminating_blocker};
 use crate::snapshot::obstacles::{
     JOB_TRACKING_FINALIZER, ObstacleKind, STUCK_THRESHOLD, deletion_age, retrying_job,
 };
@@ -28,7 +28,7 @@ enum Root {
     /// The snapshot controller keeps this finalizer for a VolumeSnapshot that is not ready.
     SnapshotNotReady(Name),
     /// Argo CD keeps its finalizer on this object for a reason that the input shows.
-    ArgoCdWaits(Name, ObjectKey),
+    ArgoCdBlocked(Name, ObjectKey),
     /// No controller removes this entry from a Namespace's `spec.finalizers`.
     SpecFinalizer(Name),
     /// This node has failed, or its kubelet does not finish terminating pods.
@@ -39,7 +39,7 @@ enum Root {
     /// is not terminating.
     ClaimInUse(ObjectKey),
     /// A claim keeps its protection finalizer although no pod in the input uses it.
-    ClaimUsersUnknown { overdue: bool },
+    ClaimUsersUnknown { is_overdue: bool },
     /// A terminating PersistentVolume is still bound to a claim.
     VolumeBound,
     /// Discovery of one group version fails.
@@ -91,7 +91,7 @@ pub(super) fn find_causes(
                 .push(&object_waits[0]);
         }
         for wait in object_waits.iter().filter(|wait| {
-            successor(wait).is_none()
+            terminating_blocker(wait).is_none()
                 && !failing_requests
                     .iter()
                     .any(|(_, request)| request_explains_wait(*request, wait))
@@ -116,7 +116,7 @@ pub(super) fn find_causes(
             Root::Node(node) => stranded_by_node.get(&node).map_or(&[][..], Vec::as_slice),
             _ => &[],
         };
-        let mut blocked_objects = graph.blocked_by(waits.iter().map(|wait| wait.object.key()));
+        let mut blocked_objects = graph.transitive_waiters(waits.iter().map(|wait| wait.object.key()));
         blocked_objects.extend(stranded_pods.iter().map(|stranded_pod| stranded_pod.pod.key()));
         (build_cause(cx, root, &waits, stranded_pods), blocked_objects)
     });
@@ -152,7 +152,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         Blocker::Finalizer(finalizer) => match cx.view.text(finalizer) {
             CLAIM_FINALIZER if pods.next().is_some() => return None,
             CLAIM_FINALIZER => Root::ClaimUsersUnknown {
-                overdue: deletion_age(object) >= STUCK_THRESHOLD,
+                is_overdue: deletion_age(object) >= STUCK_THRESHOLD,
             },
             VOLUME_FINALIZER if object_waits.iter().any(|wait| wait.target.is_some()) => return None,
             VOLUME_FINALIZER
@@ -172,7 +172,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
                 Root::JobRetry(retrying_job(&cx.view, object)?.key())
             }
             _ if operators::argo_cd_blocker(cx, finalizer, object).is_some() => {
-                Root::ArgoCdWaits(finalizer, object.key())
+                Root::ArgoCdBlocked(finalizer, object.key())
             }
             _ if cx.is_finalizing(object) => Root::Finalizing(finalizer),
             _ if !operators::unready_snapshots(cx, finalizer, object).is_empty() => {
@@ -186,6 +186,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
             Root::ClaimInUse(pods.find(|pod| !pod.meta.is_deleting())?.key())
         }
         Blocker::Dependent(_) if cx.view.is_kind(object, VOLUME) => Root::VolumeBound,
+        // The kubelet is unresponsive, or has not confirmed the pod's termination long after its grace period.
         Blocker::SilentNode(node) | Blocker::Unconfirmed(node) => Root::Node(node),
         Blocker::Discovery(failure) => Root::ApiUnavailable(failure),
         Blocker::WholeDiscovery(error) => Root::DiscoveryFailed(error),
@@ -221,7 +222,7 @@ fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded_pods: &[S
             match &obstacle.kind {
                 ObstacleKind::Webhook(webhook) => backends::webhook_cause(cx, obstacle, webhook, &objects),
                 ObstacleKind::ContentError => namespaces::content_error_cause(cx, input_object),
-                ObstacleKind::UndumpedContent(resources) => {
+                ObstacleKind::ContentNotInDump(resources) => {
                     namespaces::missing_content_cause(cx, input_object, resources)
                 }
                 ObstacleKind::StalledController => finalizers::unexplained_deletion_cause(cx, &objects),
@@ -230,7 +231,7 @@ fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded_pods: &[S
         Root::Finalizer(finalizer) => finalizers::abandoned_finalizer_cause(cx, finalizer, &objects),
         Root::Finalizing(finalizer) => finalizers::pending_finalizer_cause(cx, finalizer, &objects),
         Root::SnapshotNotReady(finalizer) => operators::snapshot_not_ready_cause(cx, finalizer, &objects),
-        Root::ArgoCdWaits(finalizer, _) => operators::argo_cd_blocker_cause(cx, finalizer, &objects),
+        Root::ArgoCdBlocked(finalizer, _) => operators::argo_cd_blocker_cause(cx, finalizer, &objects),
         Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer_cause(cx, finalizer, &objects),
         Root::Node(node) => nodes::failed_node_cause(cx, node, &objects, stranded_pods),
         Root::JobRetry(job) => {

@@ -13,7 +13,7 @@ use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Edit, Finding, trial};
-use kubeloupe_core::job::{Job, Pace, RestartableJob, SLICE_STEPS};
+use kubeloupe_core::job::{Job, RestartableJob, SLICE_STEPS, WorkBudget};
 use kubeloupe_core::object::{Duration, Time};
 
 /// What is known about the input of a diagnosis.
@@ -49,7 +49,7 @@ impl DiagnosisOptions {
     }
 
     /// An error message if there is no object to diagnose. An empty report would look like a healthy cluster.
-    pub fn check(&self, input: &Forecaster, lang: Lang) -> Option<String> {
+    pub fn empty_input_message(&self, input: &Forecaster, lang: Lang) -> Option<String> {
         if input.objects().next().is_none() {
             return Some(tr!(lang, diagnosis_nothing_read).to_owned());
         }
@@ -107,6 +107,7 @@ impl DiagnosisRun {
 
     /// Takes up to `steps` steps, and returns the result when there is one. Do not call it again after that.
     pub fn advance(&mut self, steps: u64) -> Option<Findings> {
+        // First copy the state that is shared with other runs, one part per call, so that no call takes long.
         if self.baseline.unshare() || !self.baseline.advance(steps.min(SLICE_STEPS)) {
             return None;
         }
@@ -117,9 +118,9 @@ impl DiagnosisRun {
                 self.obstacles.clone(),
             );
             Job::new(async move {
-                let pace = &mut Pace::default();
-                let mut findings = analyse(&run, options, obstacles, pace).await;
-                simulate_remedies(&run, &mut findings, pace).await;
+                let work_budget = &mut WorkBudget::default();
+                let mut findings = analyse(&run, options, obstacles, work_budget).await;
+                simulate_remedies(&run, &mut findings, work_budget).await;
                 findings
             })
         })
@@ -127,9 +128,10 @@ impl DiagnosisRun {
 }
 
 /// Simulates every remedy, and removes the commands that do not work.
-async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace: &mut Pace) {
+async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, work_budget: &mut WorkBudget) {
     let (causes, api) = (&mut findings.grouping.causes, baseline.world().api());
-    let needs_simulation = |remedy: &&Remedy| remedy.trial.is_none() && !remedy.to_fix().edits.is_empty();
+    let needs_simulation =
+        |remedy: &&Remedy| remedy.trial_result.is_none() && !remedy.to_fix().edits.is_empty();
     for cause_index in 0..causes.len() {
         while let Some(fix) = causes[cause_index]
             .remedies
@@ -138,7 +140,7 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace
             .map(Remedy::to_fix)
         {
             let related_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
-            let result = trial(baseline, &fix, &related_edits, pace).await;
+            let result = trial(baseline, &fix, &related_edits, work_budget).await;
             // Reuse the result for all remedies with the same edits. Removing a finalizer by hand, for example, is the
             // same edit as the one that simulates a repair of its controller.
             for remedy in causes[cause_index]
@@ -146,12 +148,12 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace
                 .iter_mut()
                 .filter(|remedy| remedy.to_fix() == fix)
             {
-                remedy.trial = Some(result.clone());
+                remedy.trial_result = Some(result.clone());
             }
             vetting::vet_after_trial(&mut causes[cause_index], |key| {
                 api.get(&key).is_some_and(|object| !object.meta.is_deleting())
             });
-            pace.end_slice().await;
+            work_budget.end_slice().await;
         }
     }
     findings.fix_origins = finding_fixes::assign_fixes(&mut findings.diagnosis.findings, causes);
@@ -163,17 +165,18 @@ async fn analyse(
     run: &ForecastRun,
     mut options: DiagnosisOptions,
     obstacles: Option<Vec<Obstacle>>,
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) -> Findings {
     let cluster = run.initial_cluster();
     let object_count = run.world().api().len();
+    // The kinds of which the snapshot is known to contain every object.
     let listed_kinds = run
         .world()
         .gaps()
         .map(|gaps| gaps.listed.clone())
         .unwrap_or_default();
     let view = SnapshotView::new(&cluster, run.objects(), &listed_kinds);
-    pace.spend(object_count).await;
+    work_budget.record_work(object_count).await;
     // A recently renewed Lease confirms the time of the snapshot, because kubelets and leaders renew theirs every few
     // seconds. An older Lease is abandoned and confirms nothing.
     options.time_is_known |= view
@@ -184,13 +187,13 @@ async fn analyse(
     options.time_is_known |= !run.world().config().is_snapshot();
     let is_original_snapshot = obstacles.is_none() && run.world().config().is_snapshot();
     let obstacles = if is_original_snapshot {
-        obstacles::find(&view)
+        obstacles::find_obstacles(&view)
     } else {
         obstacles.unwrap_or_default()
     };
-    pace.spend(object_count).await;
-    let mut diagnosis = run.diagnosis_in_slices(options.coverage, pace).await;
-    pace.spend(object_count).await;
+    work_budget.record_work(object_count).await;
+    let mut diagnosis = run.diagnosis_in_slices(options.coverage, work_budget).await;
+    work_budget.record_work(object_count).await;
     let cx = Context {
         view,
         run,
@@ -199,11 +202,11 @@ async fn analyse(
         inventories: Default::default(),
         operator_blockers: Default::default(),
     };
-    let mut grouping = grouping::group_findings(&cx, &mut diagnosis.findings, pace).await;
-    pace.spend(object_count).await;
+    let mut grouping = grouping::group_findings(&cx, &mut diagnosis.findings, work_budget).await;
+    work_budget.record_work(object_count).await;
     let view = &cx.view;
     vetting::vet_before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
-    let data_at_risk = DataAtRisk::new(view, pace).await;
+    let data_at_risk = DataAtRisk::new(view, work_budget).await;
     let has_future_timestamps = is_original_snapshot
         && view.objects().any(|object| {
             object.meta.creation_timestamp.max(
@@ -229,13 +232,13 @@ async fn analyse(
 /// include removing the finalizers of operators that are still working.
 fn related_cause_edits(causes: &[RootCause], cause_index: usize, findings: &[Finding]) -> Vec<Edit> {
     let blocked_objects: Set<_> = causes[cause_index]
-        .findings
+        .finding_indexes
         .iter()
         .map(|index| findings[*index].object.key())
         .collect();
     let related_causes = causes.iter().filter(|cause| {
         cause
-            .findings
+            .finding_indexes
             .iter()
             .any(|index| blocked_objects.contains(&findings[*index].object.key()))
     });
@@ -246,6 +249,6 @@ fn related_cause_edits(causes: &[RootCause], cause_index: usize, findings: &[Fin
     related_causes
         .into_iter()
         .filter(|cause| !is_excluded(cause))
-        .flat_map(|cause| cause.resolution.iter().cloned())
+        .flat_map(|cause| cause.resolving_edits.iter().cloned())
         .collect()
 }

@@ -2,7 +2,7 @@
 //! simulation on a copy of the cluster, and some after.
 
 use super::cause::{Message, Remedy, RootCause, message};
-use super::grouping::STRANDED;
+use super::grouping::STRANDED_POD_PROBLEM;
 use crate::dump::is_redacted;
 use crate::snapshot::view::SnapshotView;
 use kubeloupe_core::Set;
@@ -29,7 +29,7 @@ pub(super) fn vet_before_trials(
     for cause in causes {
         let has_redacted_uid =
             |index: &usize| is_redacted(&view.cluster.names, findings[*index].object.meta.uid);
-        let is_verified = !cause.findings.iter().any(has_redacted_uid);
+        let is_verified = !cause.finding_indexes.iter().any(has_redacted_uid);
         retain_edits(cause, message!(advice_withheld_unverified), |_, edit| {
             let changes_owners = matches!(edit, Edit::References { .. });
             let (Edit::RemoveFinalizers { object, .. }
@@ -57,10 +57,11 @@ pub(super) fn vet_before_trials(
                     .get(key)
                     .is_some_and(|input_object| input_object.meta.is_deleting())
         };
-        let mut affected_findings = cause.findings.iter().map(|index| &findings[*index]);
+        let mut affected_findings = cause.finding_indexes.iter().map(|index| &findings[*index]);
         let (has_started_in_input, is_webhook) = (
-            affected_findings
-                .any(|finding| finding.problem == STRANDED || deletion_has_started(finding.object.key())),
+            affected_findings.any(|finding| {
+                finding.problem == STRANDED_POD_PROBLEM || deletion_has_started(finding.object.key())
+            }),
             cause.id == "webhook",
         );
         retain_edits(cause, message!(advice_withheld_not_started), |remedy, edit| {
@@ -72,7 +73,7 @@ pub(super) fn vet_before_trials(
                 || has_started_in_input
                     && forced_key
                         .into_iter()
-                        .chain(remedy.must_remove)
+                        .chain(remedy.required_removal)
                         .all(deletion_has_started)
         });
         if cause
@@ -94,7 +95,11 @@ pub(super) fn vet_before_trials(
 /// Removes the commands that failed in the simulation. The rest of their remedy must then be simulated again.
 pub(super) fn vet_after_trial(cause: &mut RootCause, survives_without_remedy: impl Fn(ObjectKey) -> bool) {
     retain_edits(cause, message!(advice_withheld_failed), |remedy, edit| {
-        let Some(trial) = &remedy.trial else { return true };
+        let Some(trial) = &remedy.trial_result else {
+            return true;
+        };
+        // `later` has the objects that are deleted once the related causes are fixed too. `saved` has those that are
+        // deleted only without the remedy.
         let is_removed = |key| trial.removed.contains_key(&key) || trial.later.contains_key(&key);
         let is_kept = |key| {
             (survives_without_remedy(key) || trial.saved.contains(&key))
@@ -104,7 +109,7 @@ pub(super) fn vet_after_trial(cause: &mut RootCause, survives_without_remedy: im
         let edit_succeeds =
             |key| !trial.refused.contains(&key) && (remedy.goal != FixGoal::Keeps || is_kept(key));
         trial.complete
-            && remedy.must_remove.is_none_or(is_removed)
+            && remedy.required_removal.is_none_or(is_removed)
             && edit.object().is_none_or(|object| edit_succeeds(object.key()))
     });
 }
@@ -118,7 +123,7 @@ fn retain_edits(cause: &mut RootCause, reason: Message, keep: impl Fn(&Remedy, &
         let original_len = edits.len();
         edits.retain_mut(|edit| keep(remedy, edit));
         any_withheld |= edits.len() < original_len;
-        remedy.trial.take_if(|_| edits.len() < original_len);
+        remedy.trial_result.take_if(|_| edits.len() < original_len);
         remedy.edits = edits;
         original_len == 0 || !remedy.edits.is_empty()
     });

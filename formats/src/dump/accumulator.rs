@@ -51,7 +51,7 @@ pub(crate) struct Accumulator {
     /// For each reason to skip a file: the first such file, and the count.
     skipped_files: Vec<(FileSkipReason, String, u64)>,
     /// The indexes of the first note and of the first draft that may still need a line number.
-    first_without_line: (usize, usize),
+    first_indexes_without_line: (usize, usize),
 }
 
 /// A dump of the garbage collector's graph that was found in a source.
@@ -93,7 +93,7 @@ impl Accumulator {
 
     pub(crate) fn begin_source(&mut self, name: &str) {
         self.sources.push(name.to_owned());
-        self.first_without_line = (self.notes.len(), self.drafts.len());
+        self.first_indexes_without_line = (self.notes.len(), self.drafts.len());
         self.source_notes = SourceNotes::default();
         self.document_number = 0;
         self.partial_document = None;
@@ -125,11 +125,11 @@ impl Accumulator {
         self.list_count = checkpoint.lists;
         self.pages.truncate(checkpoint.pages);
         self.notes.truncate(checkpoint.notes);
-        self.first_without_line.0 = self.first_without_line.0.min(checkpoint.notes);
+        self.first_indexes_without_line.0 = self.first_indexes_without_line.0.min(checkpoint.notes);
         self.skipped_count = checkpoint.skipped;
         self.skipped_without_note = checkpoint.skipped_without_note;
         self.newest_timestamp = checkpoint.newest_timestamp;
-        self.source_notes.forget_from(checkpoint.notes);
+        self.source_notes.forget_notes_from(checkpoint.notes);
     }
 
     pub(crate) fn skip_file(&mut self, error: LoadError) {
@@ -153,7 +153,7 @@ impl Accumulator {
         self.document_number = number;
     }
 
-    pub(crate) fn count_list(&mut self) {
+    pub(crate) fn increment_list_count(&mut self) {
         self.list_count += 1;
     }
 
@@ -167,7 +167,7 @@ impl Accumulator {
         self.list_count > start.lists || self.drafts.len() > start.objects || self.graphs.len() > start.graphs
     }
 
-    pub(super) fn origin(&self, item: u32) -> Origin {
+    pub(super) fn origin_of_item(&self, item: u32) -> Origin {
         Origin {
             source: u32::try_from(self.sources.len())
                 .unwrap_or(u32::MAX)
@@ -178,7 +178,7 @@ impl Accumulator {
         }
     }
 
-    pub(super) fn place(&self, origin: Origin) -> Place {
+    pub(super) fn place_of_origin(&self, origin: Origin) -> Place {
         Place {
             source: self
                 .sources
@@ -191,7 +191,7 @@ impl Accumulator {
         }
     }
 
-    pub(super) fn skip(&mut self, origin: Origin, reason: Skipped) {
+    pub(super) fn record_skipped_value(&mut self, origin: Origin, reason: Skipped) {
         self.skipped_count += 1;
         if self.skipped_count > MAX_SKIPPED_NOTES {
             self.skipped_without_note += 1;
@@ -199,7 +199,7 @@ impl Accumulator {
         }
         let item = origin.item.checked_sub(1);
         self.notes.push(Note::Skipped {
-            place: self.place(origin),
+            place: self.place_of_origin(origin),
             item,
             why: reason,
         });
@@ -213,7 +213,7 @@ impl Accumulator {
         let tail = self.notes.split_off(first_note);
         self.notes
             .extend(tail.into_iter().filter(|note| !is_skipped(&note)));
-        self.first_without_line.0 = self.first_without_line.0.min(first_note);
+        self.first_indexes_without_line.0 = self.first_indexes_without_line.0.min(first_note);
     }
 
     /// Removes the drafts from index `first_draft` on, with their watch events.
@@ -224,7 +224,7 @@ impl Accumulator {
             .pop_if(|(index, _)| *index >= first_draft)
             .is_some()
         {}
-        self.first_without_line.1 = self.first_without_line.1.min(first_draft);
+        self.first_indexes_without_line.1 = self.first_indexes_without_line.1.min(first_draft);
     }
 
     /// Counts a file that was not opened.
@@ -260,18 +260,18 @@ impl Accumulator {
     /// Whether a line number is still missing from a note, or from a draft that may get a note later. Each note and
     /// draft is examined only once.
     pub(super) fn needs_line(&mut self) -> bool {
-        let (first_note, first_draft) = self.first_without_line;
+        let (first_note, first_draft) = self.first_indexes_without_line;
         let any_lacks_line = self.notes.iter().skip(first_note).any(lacks_line)
             || self.drafts.iter().skip(first_draft).any(Draft::is_incomplete);
         if !any_lacks_line {
-            self.first_without_line = (self.notes.len(), self.drafts.len());
+            self.first_indexes_without_line = (self.notes.len(), self.drafts.len());
         }
         any_lacks_line
     }
 
     /// Sets the line number of the notes and drafts that have none.
     pub(super) fn set_line(&mut self, line: u64) {
-        let (first_note, first_draft) = self.first_without_line;
+        let (first_note, first_draft) = self.first_indexes_without_line;
         for note in self.notes.iter_mut().skip(first_note) {
             if lacks_line(note)
                 && let Note::Skipped { place, .. } = note
@@ -285,7 +285,7 @@ impl Accumulator {
                 draft.origin.line = line;
             }
         }
-        self.first_without_line = (self.notes.len(), self.drafts.len());
+        self.first_indexes_without_line = (self.notes.len(), self.drafts.len());
     }
 }
 

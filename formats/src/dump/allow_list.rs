@@ -7,7 +7,7 @@ use kubeloupe_core::controllers::{annotations_read, fields_read};
 use std::sync::LazyLock;
 
 /// The keys of large collections. Controllers read only a few fields in them, and only within a pod template.
-pub(super) const UNREAD_KEYS: &[&str] = &[
+pub(super) const PRUNABLE_KEYS: &[&str] = &[
     "containers",
     "containerStatuses",
     "images",
@@ -26,8 +26,8 @@ pub(super) struct Filter {
     presence_only: bool,
     /// This field alone does not cause the enclosing array element to be kept.
     incidental: bool,
-    /// The field is one of [`UNREAD_KEYS`] or lies within one. It is omitted unless it contains an allowed value.
-    sparse: bool,
+    /// The field is one of [`PRUNABLE_KEYS`] or lies within one. It is omitted unless it contains an allowed value.
+    omit_if_empty: bool,
     /// The whole value is allowed, even if other paths name parts of it.
     allows_whole_value: bool,
 }
@@ -108,12 +108,12 @@ impl Filter {
     fn allow(&mut self, path: &'static str) {
         let mut node = self;
         for key in path.trim_end_matches(['!', '?']).split('.') {
-            let sparse = node.sparse || UNREAD_KEYS.contains(&key);
+            let sparse = node.omit_if_empty || PRUNABLE_KEYS.contains(&key);
             node = node.get_or_insert(key);
             if node.allows_whole_value {
                 return;
             }
-            node.sparse = sparse;
+            node.omit_if_empty = sparse;
         }
         (node.presence_only, node.incidental) = (path.ends_with('!'), path.ends_with('?'));
         node.allows_whole_value = !node.presence_only;
@@ -231,7 +231,7 @@ impl Seed for FilteredCopy<'_> {
             };
             let start = json.len();
             write_key(json, &key);
-            if map.read(FilteredCopy(child, json))? || !child.sparse {
+            if map.read(FilteredCopy(child, json))? || !child.omit_if_empty {
                 keep |= !child.incidental;
             } else {
                 json.truncate(start);
@@ -255,7 +255,7 @@ impl Seed for FilteredCopy<'_> {
             write_separator(json);
             let keep_element = list.read(FilteredCopy(filter, json))?;
             if keep_element == Some(true) {
-                keep |= filter.sparse;
+                keep |= filter.omit_if_empty;
             } else {
                 json.truncate(start);
             }
@@ -273,7 +273,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn allowed_paths_under_unread_keys_contain_a_template_marker() {
+    fn allowed_paths_under_prunable_keys_contain_a_template_marker() {
         for (_, path) in fields_read() {
             // A key that ends with `!` is only tested for presence.
             let mut keys = path.split('.').map(|key| key.trim_end_matches('?'));
@@ -281,7 +281,7 @@ mod tests {
                 .iter()
                 .any(|marker| path.contains(marker));
             assert!(
-                !keys.any(|key| UNREAD_KEYS.contains(&key))
+                !keys.any(|key| PRUNABLE_KEYS.contains(&key))
                     || has_template_marker && path.contains(".template."),
                 "{path}"
             );

@@ -23,7 +23,7 @@ pub(super) fn is_error_list(path: &str) -> bool {
 }
 
 /// Sets the kind of the objects that have none, where the path of their file shows it.
-pub(super) fn complete_kinds(accumulator: &mut Accumulator, names: &Names, kinds: &Kinds) {
+pub(super) fn fill_in_kinds_from_paths(accumulator: &mut Accumulator, names: &Names, kinds: &Kinds) {
     // The index of the last source, and the kind that its path implies.
     let mut cached_source_kind = None;
     for draft in accumulator
@@ -45,7 +45,7 @@ pub(super) fn complete_kinds(accumulator: &mut Accumulator, names: &Names, kinds
         let Some((_, Some(kind))) = cached_source_kind else {
             continue;
         };
-        (draft.kind, draft.api_version) = (kind.kind, kind.preferred());
+        (draft.kind, draft.api_version) = (kind.kind, kind.preferred_api_version());
         if let DraftFacts::KindUnknown(body) = std::mem::take(&mut draft.facts) {
             draft.facts = body.into_facts_for_kind(kind.kind, names);
         }

@@ -103,7 +103,7 @@ fn namespace_facts(draft: DraftNamespace, deleting: bool, epoch: Epoch, names: &
     let mut conditions: Vec<ConditionFact> = draft.conditions;
     for condition in &mut conditions {
         condition.last_transition = condition.last_transition.map(|time| epoch.time(time.0));
-        crate::condition::recognise(names, condition);
+        crate::condition::parse_raw_message(names, condition);
     }
     NamespaceFacts {
         spec_finalizers: List::from(draft.spec_finalizers),

@@ -1,7 +1,7 @@
 //! Reads each JSON or YAML document as an object, a list of objects or a watch event.
 
 use super::accumulator::{Accumulator, Graph};
-use super::allow_list::{Filter, UNREAD_KEYS};
+use super::allow_list::{Filter, PRUNABLE_KEYS};
 use super::body::{KindClass, ObjectBody};
 use super::draft::{Draft, DraftFields};
 use super::metadata::Metadata;
@@ -11,11 +11,11 @@ use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{
-    Checkpoint, Context, Documents, Excerpt, Input, MapReader, Mapping, ReadError, Seed, Segment, SeqReader,
-    SingleValueMap, SourceDiagnostic, Text, Token,
+    Checkpoint, Context, Documents, Input, MapReader, Mapping, ReadError, Seed, Segment, SeqReader,
+    SingleValueMap, SourceDiagnostic, Text, TextPrefix, Token,
 };
 use crate::limits::Limit;
-use kubeloupe_core::controllers::HELM_POLICY;
+use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
 use kubeloupe_core::object::Name;
 
 /// Passes whole documents to [`Document`], and those that arrive field by field to [`PartialDocument`].
@@ -47,10 +47,10 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     fn unused_keys(&self, item: &str) -> &'static [&'static str] {
         // Parse the whole item if its pod template may be hashed, or if it mentions the annotation
         // `helm.sh/resource-policy`, whose field manager must be looked up in `managedFields`.
-        let needs_whole_item = self.context.keep_workloads
-            || item.contains(HELM_POLICY)
+        let needs_whole_item = self.context.keep_workload_fields
+            || item.contains(HELM_POLICY_ANNOTATION)
             || self.accumulator.templates.may_sample(item);
-        if needs_whole_item { &[] } else { UNREAD_KEYS }
+        if needs_whole_item { &[] } else { PRUNABLE_KEYS }
     }
 
     fn checkpoint(&self) -> Checkpoint {
@@ -81,13 +81,17 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.accumulator.note_skipped_file(name, reason);
     }
 
-    fn graph(&mut self, text: &[u8]) {
-        let source = self.accumulator.place(self.accumulator.origin(0)).source;
+    fn read_graph(&mut self, text: &[u8]) {
+        let source = self
+            .accumulator
+            .place_of_origin(self.accumulator.origin_of_item(0))
+            .source;
         let text = text.to_vec();
         self.accumulator.graphs.push(Graph { source, text });
     }
 
-    fn begin(&mut self, number: u32, is_array: bool) -> bool {
+    // Returns `true` to receive the document's fields and elements one at a time.
+    fn begin_split_document(&mut self, number: u32, is_array: bool) -> bool {
         self.accumulator.begin_document(number);
         self.accumulator.partial_document = Some(PartialDocument::new(
             self.accumulator,
@@ -110,7 +114,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     fn begin_items(&mut self) {
         if let Some(partial) = &mut self.accumulator.partial_document {
             partial.has_items = true;
-            partial.assumed_kind = assumed_kind(self.context.names.text(partial.kind));
+            partial.assumed_kind = assumed_element_class(self.context.names.text(partial.kind));
         }
     }
 
@@ -126,7 +130,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         .read(input)
     }
 
-    fn end(&mut self) -> Result<(), ReadError> {
+    fn end_split_document(&mut self) -> Result<(), ReadError> {
         match self.accumulator.partial_document.take() {
             Some(partial) if partial.is_array => {
                 partial.finish_array(self.accumulator, 0);
@@ -137,11 +141,11 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         }
     }
 
-    fn needs_line(&mut self) -> bool {
+    fn has_notes_without_line(&mut self) -> bool {
         self.accumulator.needs_line()
     }
 
-    fn set_line(&mut self, line: u64) {
+    fn set_missing_note_lines(&mut self, line: u64) {
         self.accumulator.set_line(line);
     }
 }
@@ -170,7 +174,7 @@ impl<'c, 'n> Document<'c, 'n> {
     }
 
     /// A reader for the list element at position `number`, counted from 1.
-    pub(crate) fn element(
+    pub(crate) fn for_list_element(
         context: &'c mut Context<'n>,
         accumulator: &'c mut Accumulator,
         number: u32,
@@ -188,7 +192,7 @@ impl Seed for Document<'_, '_> {
     fn token(self, token: Token<'_>) -> Result<(), ReadError> {
         if !matches!(token, Token::Null) {
             self.accumulator
-                .skip(self.accumulator.origin(self.item), Skipped::Scalar);
+                .record_skipped_value(self.accumulator.origin_of_item(self.item), Skipped::Scalar);
         }
         Ok(())
     }
@@ -291,7 +295,9 @@ impl PartialDocument {
                 self.metadata = Metadata::default();
                 map.read(Mapping::strict(context, &mut self.metadata))?;
             }
-            "type" if self.lacks_type_and_name() => self.event = WatchEvent::from_type(&map.read(Excerpt)?),
+            "type" if self.lacks_type_and_name() => {
+                self.event = WatchEvent::from_type(&map.read(TextPrefix)?)
+            }
             "object" if self.lacks_type_and_name() => {
                 self.has_object = true;
                 let depth = self.depth + 1;
@@ -301,10 +307,12 @@ impl PartialDocument {
                     ..Document::new(context, accumulator)
                 })?;
             }
-            "message" if context.names.text(self.kind) == "Status" => self.message = Some(map.read(Excerpt)?),
+            "message" if context.names.text(self.kind) == "Status" => {
+                self.message = Some(map.read(TextPrefix)?)
+            }
             "items" => {
                 self.has_items = true;
-                let assumed_kind = assumed_kind(context.names.text(self.kind));
+                let assumed_kind = assumed_element_class(context.names.text(self.kind));
                 let depth = self.depth + 1;
                 context.check_limit(Limit::Depth, depth as usize)?;
                 map.read(Items {
@@ -314,10 +322,11 @@ impl PartialDocument {
                     depth,
                 })?;
             }
+            // Sample ReplicaSet templates to infer the Kubernetes version. Only a dump, not a scenario, has `repairs_uids` set.
             "spec"
                 if self.body.class == KindClass::Workload
                     && accumulator.repairs_uids
-                    && !context.keep_workloads
+                    && !context.keep_workload_fields
                     && let Some(label) = accumulator
                         .templates
                         .label_to_sample(context.names, &self.metadata.meta) =>
@@ -360,7 +369,7 @@ impl PartialDocument {
     fn finish_array(self, accumulator: &mut Accumulator, item: u32) {
         if accumulator.drafts.len() == self.first_draft {
             accumulator.remove_skipped_notes(self.first_note);
-            accumulator.skip(accumulator.origin(item), Skipped::List);
+            accumulator.record_skipped_value(accumulator.origin_of_item(item), Skipped::List);
         }
     }
 
@@ -378,7 +387,7 @@ impl PartialDocument {
             .event
             .filter(|_| self.has_object && self.lacks_type_and_name() && object_count <= 1)
         {
-            if event == WatchEvent::Other {
+            if event == WatchEvent::BookmarkOrError {
                 accumulator.remove_skipped_notes(self.first_note);
             }
             accumulator.record_watch_event((object_count == 1).then_some(self.first_draft), event);
@@ -389,7 +398,10 @@ impl PartialDocument {
             return Ok(());
         }
         let is_top_level_list = self.has_items && !has_name && (self.depth, item) == (0, 0);
-        if context.is_yaml && is_top_level_list && is_cut_off(context.names.text(self.api_version), kind) {
+        if context.is_yaml
+            && is_top_level_list
+            && is_truncated_list(context.names.text(self.api_version), kind)
+        {
             // A cut-off list is an error in a dump, and `repairs_uids` is set only while a dump is read. In a file that
             // a scenario lists, it is only a warning, because a hand-written list may omit its kind.
             if accumulator.repairs_uids {
@@ -399,7 +411,7 @@ impl PartialDocument {
         }
         let is_list = !has_name && (kind.ends_with("List") || (kind.is_empty() && self.has_items));
         if is_list {
-            accumulator.count_list();
+            accumulator.increment_list_count();
             let Metadata {
                 meta,
                 has_continue_token,
@@ -423,10 +435,10 @@ impl PartialDocument {
         if self.has_items || self.has_object {
             accumulator.remove_skipped_notes(self.first_note);
         }
-        let origin = accumulator.origin(item);
+        let origin = accumulator.origin_of_item(item);
         if !has_name {
             let lacks_type = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
-            accumulator.skip(
+            accumulator.record_skipped_value(
                 origin,
                 if lacks_type {
                     Skipped::NoKind
@@ -494,7 +506,7 @@ impl PartialDocument {
             let validation = crate::wire::check_workload(context.names, class == KindClass::Pod, full_json);
             validation.map_err(|error| context.fail(Problem::Patch(error.to_string())))?;
         }
-        if class == KindClass::Node && context.keep_nodes {
+        if class == KindClass::Node && context.keep_node_fields {
             accumulator.node_count += 1;
             context.check_limit(Limit::Nodes, accumulator.node_count)?;
             body.ensure_node_fields();
@@ -517,12 +529,12 @@ impl PartialDocument {
 }
 
 /// Whether a YAML document with `items` lacks the end of its `kind: List`, which kubectl prints after the items.
-pub(crate) fn is_cut_off(api_version: &str, kind: &str) -> bool {
+pub(crate) fn is_truncated_list(api_version: &str, kind: &str) -> bool {
     !api_version.is_empty() && kind != "List" && "List".starts_with(kind)
 }
 
 /// The kind to assume for the elements of a list of kind `list_kind`.
-fn assumed_kind(list_kind: &str) -> KindClass {
+fn assumed_element_class(list_kind: &str) -> KindClass {
     element_kind(list_kind).map_or(KindClass::Any, KindClass::from_kind_name)
 }
 

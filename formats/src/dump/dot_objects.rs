@@ -15,9 +15,9 @@ pub(crate) fn drafts_from_graph(graph: &DotGraph, names: &mut Names, now: Option
     for edge in &graph.edges {
         owners.entry(&edge.dependent).or_default().push(&edge.owner);
     }
-    let observed = graph.vertices.iter();
-    let observed = observed.filter(|(_, vertex)| !vertex.is_virtual && !vertex.is_missing);
-    observed
+    let observed_vertices = graph.vertices.iter();
+    let observed_vertices = observed_vertices.filter(|(_, vertex)| !vertex.is_virtual && !vertex.is_missing);
+    observed_vertices
         .map(|(uid, vertex)| {
             let references = owners.get(uid.as_str()).into_iter().flatten().map(|owner| {
                 let owner_vertex = graph.vertices.get(*owner).cloned().unwrap_or_default();

@@ -1,13 +1,13 @@
 //! Finds the clients that set the annotation `helm.sh/resource-policy` on an object. Nothing else in `managedFields` is
 //! kept.
 
-use kubeloupe_core::controllers::HELM_POLICY;
+use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
 use serde_json::{Value, json};
 
 /// Returns, as JSON, the entries of `managed_fields` whose manager owns the annotation. Each keeps only its manager and
 /// that annotation. Returns `None` if there are no such entries.
 pub(super) fn helm_policy_owners(managed_fields: &Value) -> Option<String> {
-    let field = format!("f:{HELM_POLICY}");
+    let field = format!("f:{HELM_POLICY_ANNOTATION}");
     let owners = managed_fields
         .as_array()?
         .iter()

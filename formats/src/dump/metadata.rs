@@ -1,11 +1,11 @@
 use super::allow_list::Filter;
 use crate::error::Expected;
 use crate::input::{
-    Bool, Context, Element, Elements, Excerpt, Fields, Integer, LenientInteger, MapReader, Mapping,
-    ReadError, Seed, Text, Timestamp, Token,
+    Bool, Context, Element, Elements, Fields, Integer, LenientInteger, MapReader, Mapping, ReadError, Seed,
+    Text, TextPrefix, Timestamp, Token,
 };
 use crate::limits::Limit;
-use kubeloupe_core::controllers::HELM_POLICY;
+use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
 use kubeloupe_core::object::{Name, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::sort_by;
 use serde::Deserializer;
@@ -83,11 +83,11 @@ impl Fields for Metadata {
                 map.read(Mapping::lenient(context, &mut Annotations(&mut self.annotations)))?;
             }
             // The API server and kubectl both write `annotations` before `managedFields`.
-            "managedFields" if self.annotations.contains_key(HELM_POLICY) => {
+            "managedFields" if self.annotations.contains_key(HELM_POLICY_ANNOTATION) => {
                 self.helm_policy_owners = super::managed_fields::helm_policy_owners(&map.read_json_value()?);
             }
             // The official JavaScript client renames this field.
-            "continue" | "_continue" => self.has_continue_token = !map.read(Excerpt)?.is_empty(),
+            "continue" | "_continue" => self.has_continue_token = !map.read(TextPrefix)?.is_empty(),
             "remainingItemCount" => {
                 self.remaining_item_count = map.read(LenientInteger)?.unwrap_or(0).unsigned_abs()
             }
@@ -107,7 +107,7 @@ impl Fields for Annotations<'_> {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
-        if context.keep_workloads && crate::wire::is_workload_annotation(key)
+        if context.keep_workload_fields && crate::wire::is_workload_annotation(key)
             || Filter::annotations().get(key).is_some()
         {
             self.0.insert(key.to_owned(), map.read_json_value()?);

@@ -36,11 +36,11 @@ pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress};
 
 pub(crate) use accumulator::Accumulator;
-pub(crate) use assemble::{Assembled, assemble};
+pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;
 pub(crate) use convert::{allowed_fields, draft_to_object, intern_draft_fields};
 pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
-pub(crate) use document::{Document, is_cut_off};
+pub(crate) use document::{Document, is_truncated_list};
 pub(crate) use draft::{Draft, DraftFacts};
 pub(crate) use shared_uids::is_redacted;
 pub(crate) use watch::{WatchEvent, keep_flags_after_events};

@@ -69,7 +69,7 @@ impl NodeControllerFields {
     }
 
     pub(crate) fn into_node_facts(self, epoch: Epoch, names: &Names) -> NodeFacts {
-        let to_stored_time = |timestamp: i64| epoch.time(timestamp).as_stored();
+        let to_stored_time = |timestamp: i64| epoch.time(timestamp).truncate_to_seconds();
         let taints = self.taints.into_iter().map(|taint| Taint {
             time_added: taint.time_added.map(|timestamp| to_stored_time(timestamp.0)),
             ..taint
@@ -96,7 +96,7 @@ impl NodeControllerFields {
             message: condition.message,
             last_transition: condition
                 .last_transition
-                .map(|timestamp| epoch.time(timestamp).as_stored()),
+                .map(|timestamp| epoch.time(timestamp).truncate_to_seconds()),
             observed_generation: 0,
         });
         PodDetail {

@@ -1,12 +1,12 @@
 use super::assemble::assemble_in_slices;
 use super::document::Reader;
-use super::{Accumulator, Assembled, Dump, Options, bundle};
+use super::{Accumulator, AssembledObjects, Dump, Options, bundle};
 use crate::dump::inference::InferredVersion;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{Context, Feed};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::job::{Pace, complete};
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::builtin_kinds;
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -117,6 +117,7 @@ impl<'a> DumpReader<'a> {
         Ok(Progress {
             read,
             added,
+            // A draft is a parsed object whose kind is not resolved yet.
             objects: self.accumulator.drafts.len(),
             done,
         })
@@ -131,8 +132,8 @@ impl<'a> DumpReader<'a> {
         }
         let names = Arc::make_mut(&mut self.cluster.names);
         let mut context = Context::new(names, self.options.limits);
-        context.keep_nodes = self.options.nodes;
-        context.keep_workloads = self.options.workloads;
+        context.keep_node_fields = self.options.nodes;
+        context.keep_workload_fields = self.options.workloads;
         operation(
             &mut self.feed,
             &mut Reader::new(&mut context, &mut self.accumulator),
@@ -147,7 +148,7 @@ impl<'a> DumpReader<'a> {
     /// Infers the Kubernetes version from the Nodes and ReplicaSets. If they indicate a version, the cluster's minor
     /// and kinds become those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
     pub fn infer_version(&mut self) -> Option<InferredVersion> {
-        bundle::complete_kinds(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
+        bundle::fill_in_kinds_from_paths(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
         let version = super::node_status::infer_version(&self.cluster.names, &self.accumulator)?;
         self.cluster.minor = version.minor;
         self.cluster.kinds = Arc::new(builtin_kinds(
@@ -160,14 +161,17 @@ impl<'a> DumpReader<'a> {
     /// Reads any remaining input, and returns the cluster and the objects. After an error, the cluster's kinds are
     /// unchanged.
     pub fn finish(self) -> (Cluster, Result<Dump, LoadError>) {
-        complete(self.finish_in_slices(&mut Pace::default()))
+        run_to_completion(self.finish_in_slices(&mut WorkBudget::default()))
     }
 
     /// Like [`Self::finish`], but pauses regularly so that the caller stays responsive; see
     /// [`Job`](kubeloupe_core::job::Job). It pauses only after all input is read.
-    pub async fn finish_in_slices(mut self, pace: &mut Pace) -> (Cluster, Result<Dump, LoadError>) {
+    pub async fn finish_in_slices(
+        mut self,
+        work_budget: &mut WorkBudget,
+    ) -> (Cluster, Result<Dump, LoadError>) {
         let result = self.with_reader(|feed, reader| feed.finish(reader));
-        bundle::complete_kinds(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
+        bundle::fill_in_kinds_from_paths(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
         self.accumulator.replay_watch_events();
         self.accumulator.note_missing_pages();
         let names = Arc::make_mut(&mut self.cluster.names);
@@ -182,12 +186,13 @@ impl<'a> DumpReader<'a> {
             let newest = super::node_status::newest_condition_time(names, drafts);
             self.accumulator.newest_timestamp = self.accumulator.newest_timestamp.max(newest);
             // Count a chunk with Nodes as more work towards the next pause, because each Node's status is parsed.
-            pace.spend(drafts.len() * if newest.is_some() { 32 } else { 1 })
+            work_budget
+                .record_work(drafts.len() * if newest.is_some() { 32 } else { 1 })
                 .await;
         }
         self.accumulator.add_summary_notes();
         let kinds = Arc::make_mut(&mut self.cluster.kinds);
-        let Assembled {
+        let AssembledObjects {
             objects,
             notes,
             epoch,
@@ -196,7 +201,7 @@ impl<'a> DumpReader<'a> {
             graphs,
             silent_nodes,
             guessed_owners,
-        } = assemble_in_slices(names, kinds, self.accumulator, self.options.epoch, pace).await;
+        } = assemble_in_slices(names, kinds, self.accumulator, self.options.epoch, work_budget).await;
         self.cluster.discovery_failure = discovery_failure;
         let dump = Dump {
             objects,

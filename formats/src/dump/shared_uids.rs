@@ -4,7 +4,7 @@
 //! several API groups serve), or had their uids overwritten when the dump was anonymized.
 
 use super::Note;
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindSource, Kinds, Name, Names, Object};
 use kubeloupe_core::{Map, Set};
 
@@ -21,7 +21,7 @@ pub(super) async fn repair(
     kinds: &Kinds,
     objects: &mut Vec<Object>,
     fields: &mut Vec<Option<Name>>,
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) -> Vec<Note> {
     let mut retained_index_by_uid: Map<Name, usize> = Map::default();
     let (mut aliased_uids, mut overwritten_uids): (Set<Name>, Set<Name>) = Default::default();
@@ -30,7 +30,7 @@ pub(super) async fn repair(
         .enumerate()
         .filter(|(_, object)| object.meta.uid != Name::EMPTY)
     {
-        pace.spend(2).await;
+        work_budget.record_work(2).await;
         let (uid, retained_index) = (
             object.meta.uid,
             retained_index_by_uid.entry(object.meta.uid).or_insert(index),
@@ -77,13 +77,13 @@ pub(super) async fn repair(
 
     let mut redacted_keys = Vec::new();
     for object in objects {
-        pace.spend(4).await;
+        work_budget.record_work(4).await;
         let namespace = object.meta.namespace;
         // Derive the new uid from the group, kind, namespace and name, so that a reference and its owner get the same
         // one.
         let mut derive_uid = |api_version, kind, name| {
             let namespaced = kinds
-                .known(api_version, kind)
+                .find_by_api_version(api_version, kind)
                 .is_none_or(|kind| kinds.get(kind).is_namespaced());
             let (group, _) = names.text(api_version).split_once('/').unwrap_or_default();
             let path =
@@ -92,17 +92,19 @@ pub(super) async fn repair(
         };
         if overwritten_uids.contains(&object.meta.uid) {
             let kind = kinds.get(object.kind);
-            object.meta.uid = derive_uid(kind.preferred(), kind.kind, object.meta.name);
+            object.meta.uid = derive_uid(kind.preferred_api_version(), kind.kind, object.meta.name);
             redacted_keys.push(object.key());
         }
         let mut owners = object.meta.owner_references.to_vec();
         for owner in &mut owners {
             if overwritten_uids.contains(&owner.uid) {
                 owner.uid = derive_uid(owner.api_version, owner.kind, owner.name);
-            } else if alias_uids_and_kinds.contains(&(owner.uid, kinds.known(owner.api_version, owner.kind)))
-            {
+            } else if alias_uids_and_kinds.contains(&(
+                owner.uid,
+                kinds.find_by_api_version(owner.api_version, owner.kind),
+            )) {
                 let kind = kinds.get(retained_keys[&owner.uid].kind);
-                (owner.api_version, owner.kind) = (kind.preferred(), kind.kind);
+                (owner.api_version, owner.kind) = (kind.preferred_api_version(), kind.kind);
             }
         }
         object.meta.owner_references = owners.into();

@@ -30,7 +30,7 @@ pub(super) struct SourceNotes {
 
 impl SourceNotes {
     /// Forgets the notes from index `first_removed` on, which were removed.
-    pub(super) fn forget_from(&mut self, first_removed: usize) {
+    pub(super) fn forget_notes_from(&mut self, first_removed: usize) {
         self.failure_notes.retain(|_, index| *index < first_removed);
         self.watch_note.take_if(|index| *index >= first_removed);
     }
@@ -72,7 +72,7 @@ impl Accumulator {
 
     /// Records a watch event. `index` is the position of its object in `drafts`, or `None` if no object was read.
     pub(crate) fn record_watch_event(&mut self, index: Option<usize>, event: WatchEvent) {
-        self.count_list();
+        self.increment_list_count();
         if self.source_notes.watch_note.is_none() {
             self.source_notes.watch_note = Some(self.notes.len());
             let place = Place {
@@ -209,6 +209,8 @@ impl Accumulator {
         }
     }
 
+    /// Adds a warning about a file that was read. Warnings are stored as [`Note::FileSkipped`]; see
+    /// [`Note::is_warning`].
     fn warn(&mut self, place: Place, problem: Problem) {
         self.notes
             .push(Note::FileSkipped(LoadError::for_document(place, problem)));
@@ -217,7 +219,7 @@ impl Accumulator {
     fn place_at(&self, line: u64) -> Place {
         Place {
             line,
-            ..self.place(self.origin(0))
+            ..self.place_of_origin(self.origin_of_item(0))
         }
     }
 }

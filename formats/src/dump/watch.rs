@@ -8,7 +8,7 @@ pub(crate) enum WatchEvent {
     Changed,
     Deleted,
     /// A bookmark or an error, which carries no stored object.
-    Other,
+    BookmarkOrError,
 }
 
 impl WatchEvent {
@@ -16,7 +16,7 @@ impl WatchEvent {
         match text {
             "ADDED" | "MODIFIED" => Some(WatchEvent::Changed),
             "DELETED" => Some(WatchEvent::Deleted),
-            "BOOKMARK" | "ERROR" => Some(WatchEvent::Other),
+            "BOOKMARK" | "ERROR" => Some(WatchEvent::BookmarkOrError),
             _ => None,
         }
     }

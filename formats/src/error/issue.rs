@@ -94,7 +94,7 @@ impl Issue {
 
     pub(crate) fn describe(self, lang: Lang) -> String {
         match self {
-            Issue::DescribeOutput => tr!(lang, error_description).to_owned(),
+            Issue::DescribeOutput => tr!(lang, error_describe_output).to_owned(),
             Issue::Table => tr!(lang, error_table).to_owned(),
             Issue::ErrorMessage(message) => tr!(lang, error_only_error, message = message),
             Issue::NoResources => tr!(lang, error_no_resources).to_owned(),
@@ -104,7 +104,7 @@ impl Issue {
             Issue::TerminalColours => tr!(lang, error_colours).to_owned(),
             Issue::ListCutOff | Issue::ListMayBeCutOff => tr!(lang, error_list_cut_off).to_owned(),
             Issue::RepeatedKey(key) => tr!(lang, error_repeated_key, key = key),
-            Issue::DocumentTooLarge(max) => tr!(lang, error_piece_too_large, max = max),
+            Issue::DocumentTooLarge(max) => tr!(lang, error_document_too_large, max = max),
             Issue::ZipTooLarge(max) => tr!(lang, error_zip_too_large, max = max),
             Issue::FixedSwitch(name) => tr!(lang, error_fixed_switch, name = name),
             Issue::DuplicateKey(key) => tr!(lang, note_duplicate_key, key = key),

@@ -120,6 +120,7 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::NodesNotSimulated { fault } => tr!(lang, error_nodes_not_simulated, fault = fault),
         Problem::NoSuchNode { name } => tr!(lang, error_no_such_node, name = name),
         Problem::NoSuchZone { name } => tr!(lang, error_no_such_zone, name = name),
+        // A scenario action must have exactly one verb, such as `create` or `delete`.
         Problem::OneVerb => tr!(lang, error_one_verb).to_owned(),
         Problem::Patch(detail) => tr!(lang, error_patch, detail = detail),
         Problem::SecondDocument => tr!(lang, error_second_document).to_owned(),

@@ -71,24 +71,25 @@ impl DeletionAnalysis {
     /// Whether a target, or an object that the deletion reaches, is stuck under any of the policies, either before or
     /// after operators remove their finalizers.
     pub fn leaves_stuck(&self) -> bool {
-        !self.policies_meeting("stuck").is_empty()
+        !self.policies_meeting_condition("stuck").is_empty()
     }
 
     /// The cascading policies under which `condition` is met. `condition` is a value of the CLI's `--fail-on` option:
     /// `data-loss`, `stuck`, `outage` or `not-simulated`.
     #[doc(hidden)]
-    pub fn policies_meeting(&self, condition: &str) -> Vec<&'static str> {
+    pub fn policies_meeting_condition(&self, condition: &str) -> Vec<&'static str> {
         let meets_condition = |impact: &&Impact| match condition {
             "data-loss" => Summary::of(impact).loses_data(),
             "stuck" => impact
                 .relevant_verdicts()
                 .any(|verdict| verdict.fate == ObjectOutcome::Stuck),
             "outage" => !impact.outages.is_empty(),
-            "not-simulated" => !impact.limits.is_empty(),
+            "not-simulated" => !impact.simulation_limits.is_empty(),
             _ => false,
         };
         let impacts = self.impacts.iter().filter(meets_condition);
         impacts
+            // `question` is the delete request that the forecast is for.
             .map(|impact| cascade_id(impact.forecast.question.cascade))
             .collect()
     }
@@ -173,7 +174,9 @@ impl DeletionAnalysisRun {
         namespace: Option<&str>,
         cascades: &[Cascade],
     ) -> Result<Self, TargetError> {
-        let keys = targets.iter().map(|target| forecaster.object(target, namespace));
+        let keys = targets
+            .iter()
+            .map(|target| forecaster.resolve_target(target, namespace));
         Ok(Self::of_keys(keys.collect::<Result<_, _>>()?, cascades))
     }
 

@@ -10,7 +10,7 @@ use crate::version_choice::older_minor_note;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Baseline, Cascade, Forecast, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::job::{Job, Pace, SLICE_STEPS, complete};
+use kubeloupe_core::job::{Job, SLICE_STEPS, WorkBudget, run_to_completion};
 use kubeloupe_core::object::{DefaultPolicy, KindId, Name, Object, ObjectKey, builtin_kinds};
 use kubeloupe_core::sim::{Config, World};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -47,12 +47,12 @@ impl Forecaster {
 
     /// Like [`Self::read`], for objects in memory.
     pub fn new(cluster: Cluster, objects: Vec<Arc<Object>>, config: Config) -> Self {
-        complete(prepare(cluster, objects, Set::default(), config, Arc::default()))
+        run_to_completion(prepare(cluster, objects, Set::default(), config, Arc::default()))
     }
 
     /// Resolves a target of the form `KIND[.GROUP]/[NAMESPACE/]NAME`. A target without a namespace is looked up in
     /// `namespace`, or in all namespaces if that is `None`.
-    pub fn object(&self, text: &str, namespace: Option<&str>) -> Result<ObjectKey, TargetError> {
+    pub fn resolve_target(&self, text: &str, namespace: Option<&str>) -> Result<ObjectKey, TargetError> {
         resolve(&self.initial_world, &self.short_names, text, namespace)
     }
 
@@ -175,17 +175,18 @@ impl Preparation {
         let (listed_kinds, progress) = (listed_kinds.clone(), steps.clone());
         let job = Job::new(async move {
             let version_note = older_minor_note(config.minor);
-            let config = dump.config(config);
-            let (mut objects, mut pace) = (Vec::with_capacity(dump.objects.len()), Pace::default());
+            let extend_config = dump.config(config);
+            let (mut objects, mut work_budget) =
+                (Vec::with_capacity(dump.objects.len()), WorkBudget::default());
             for object in dump.objects {
                 objects.push(Arc::new(object));
-                pace.spend(1).await;
+                work_budget.record_work(1).await;
             }
             Forecaster {
                 notes: version_note.into_iter().chain(dump.notes).collect(),
                 epoch: dump.epoch,
                 short_names: dump.short_names,
-                ..prepare(cluster, objects, listed_kinds, config, progress).await
+                ..prepare(cluster, objects, listed_kinds, extend_config, progress).await
             }
         });
         Preparation {
@@ -234,24 +235,24 @@ async fn prepare(
     config: Config,
     progress: Arc<AtomicU64>,
 ) -> Forecaster {
-    let pace = &mut Pace::default();
+    let work_budget = &mut WorkBudget::default();
     let Snapshot {
         mut world,
         objects,
         assumed: placeholders,
-    } = Snapshot::in_slices(cluster, objects, &listed_kinds, config, 1, pace).await;
+    } = Snapshot::in_slices(cluster, objects, &listed_kinds, config, 1, work_budget).await;
     if !objects
         .iter()
         .any(|object| world.cluster().is_kind(object.kind, ("", "Namespace")))
     {
         world.assume_namespaces();
     }
-    world.load_in_slices(objects, pace).await;
+    world.load_in_slices(objects, work_budget).await;
     while let Some(action) = world.next_startup_action()
         && world.apply_silently(&action).is_ok()
     {
         progress.store(world.steps(), Ordering::Relaxed);
-        pace.spend(4).await;
+        work_budget.record_work(4).await;
     }
     let no_deletion = ForecastQuery {
         delete: Vec::new(),
@@ -267,16 +268,16 @@ async fn prepare(
     // `unshare` copies large state that is shared with a clone. Pause after each copy, because it is slow.
     while settled_run.unshare() || !settled_run.settle_for(SLICE_STEPS) {
         report_progress(&settled_run);
-        pace.end_slice().await;
+        work_budget.end_slice().await;
     }
     let mut baseline = settled_run.clone();
     while baseline.unshare() || !baseline.advance(SLICE_STEPS) {
         report_progress(&baseline);
-        pace.end_slice().await;
+        work_budget.end_slice().await;
     }
     report_progress(&baseline);
     Forecaster {
-        baseline: baseline.baseline_in_slices(pace).await,
+        baseline: baseline.baseline_in_slices(work_budget).await,
         initial_world: world,
         settled_run,
         placeholders,

@@ -1,7 +1,7 @@
 //! Formats the warnings and assumptions ([`Caveat`]) about objects that Argo CD, Flux or Helm does not delete.
 
 use super::summary::abbreviated_list;
-use crate::reference::key_reference;
+use crate::reference::key_display_name;
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Caveat, Concern};
 use kubeloupe_core::apiserver::Cluster;
@@ -10,11 +10,16 @@ use kubeloupe_core::controllers::Exemption;
 /// Formats a caveat as a sentence. Returns `None` if it does not concern Argo CD, Flux or Helm.
 pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option<String> {
     let (exemption, owner, objects) = match caveat {
-        Caveat::Exempt(exemption, owner, objects) => (exemption, key_reference(cluster, *owner), objects),
-        Caveat::About(concern, key) => return describe_concern(*concern, key_reference(cluster, *key), lang),
+        Caveat::Exempt(exemption, owner, objects) => (exemption, key_display_name(cluster, *owner), objects),
+        Caveat::About(concern, key) => {
+            return describe_concern(*concern, key_display_name(cluster, *key), lang);
+        }
         _ => return None,
     };
-    let names: Vec<String> = objects.iter().map(|key| key_reference(cluster, *key)).collect();
+    let names: Vec<String> = objects
+        .iter()
+        .map(|key| key_display_name(cluster, *key))
+        .collect();
     let objects = abbreviated_list(&names, lang);
     let sentence = match exemption {
         Exemption::HelmPolicy => tr!(lang, gitops_helm_policy, owner = owner, objects = objects),
@@ -35,7 +40,8 @@ pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option
         _ => return None,
     };
     // Some exemptions only delay the deletion. Name the objects that are deleted once it continues.
-    let deletes_later = exemption.blocks() && exemption.is_doubtful() && !names.is_empty();
+    let deletes_later =
+        exemption.blocks_finalization() && exemption.may_not_prevent_deletion() && !names.is_empty();
     Some(if deletes_later {
         tr!(lang, gitops_then_deletes, sentence = sentence, objects = objects)
     } else {
@@ -45,7 +51,7 @@ pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option
 
 fn describe_concern(concern: Concern, object: String, lang: Lang) -> Option<String> {
     Some(match concern {
-        Concern::ApplicationReleased => tr!(lang, gitops_application_released, object = object),
+        Concern::ApplicationRetained => tr!(lang, gitops_application_retained, object = object),
         Concern::HelmWouldKeep => tr!(lang, gitops_helm_would_keep, object = object),
         Concern::HelmKeeps => tr!(lang, gitops_helm_keeps, object = object),
         Concern::HelmIgnoresPolicy => tr!(lang, gitops_helm_ignores_policy, object = object),

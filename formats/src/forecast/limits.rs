@@ -2,7 +2,7 @@
 //! that is not simulated but can change the outcome, such as a ResourceQuota.
 
 use super::summary::abbreviated_list;
-use crate::reference::key_reference;
+use crate::reference::key_display_name;
 use crate::text::Lang;
 use kubeloupe_core::analyse::Impact;
 use serde::Serialize;
@@ -18,11 +18,11 @@ pub(super) struct LimitReport {
 }
 
 pub(super) fn limit_reports(impact: &Impact) -> Vec<LimitReport> {
-    let reports = impact.limits.iter().map(|(limit, keys)| LimitReport {
+    let reports = impact.simulation_limits.iter().map(|(limit, keys)| LimitReport {
         limit,
         refs: keys
             .iter()
-            .map(|key| key_reference(&impact.cluster, *key))
+            .map(|key| key_display_name(&impact.cluster, *key))
             .collect(),
     });
     reports.collect()
@@ -33,7 +33,7 @@ pub(super) fn limit_reports(impact: &Impact) -> Vec<LimitReport> {
 #[doc(hidden)]
 pub fn limit_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
     let names = impact
-        .limits
+        .simulation_limits
         .iter()
         .map(|(limit, _)| tr!(lang, limit_name, limit = limit));
     let names: Vec<String> = names.collect();

@@ -1,7 +1,7 @@
 //! Reports what stops working after a deletion.
 
 use super::summary::abbreviated_list;
-use crate::reference::key_reference;
+use crate::reference::key_display_name;
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Impact, Outage};
 use kubeloupe_core::object::ObjectKey;
@@ -30,9 +30,9 @@ pub(super) struct OutageReport {
 
 pub(super) fn outage_reports(impact: &Impact) -> Vec<OutageReport> {
     let report = |outage: &Outage| OutageReport {
-        reference: key_reference(&impact.cluster, outage.object),
+        reference: key_display_name(&impact.cluster, outage.object),
         reason: outage.reason,
-        missing: outage.missing.map(|key| key_reference(&impact.cluster, key)),
+        missing: outage.missing.map(|key| key_display_name(&impact.cluster, key)),
     };
     impact.outages.iter().map(report).collect()
 }
@@ -42,7 +42,7 @@ pub(super) fn outage_reports(impact: &Impact) -> Vec<OutageReport> {
 pub fn stopped_objects(impact: &Impact) -> Vec<String> {
     let keys: Set<ObjectKey> = impact.outages.iter().map(|outage| outage.object).collect();
     keys.iter()
-        .map(|key| key_reference(&impact.cluster, *key))
+        .map(|key| key_display_name(&impact.cluster, *key))
         .collect()
 }
 
@@ -71,11 +71,11 @@ pub fn describe_outages(impact: &Impact, lang: Lang) -> Vec<String> {
     // object.
     let mut referrers: Map<(String, &str, bool), Vec<String>> = Map::new();
     for outage in &impact.outages {
-        let object = key_reference(&impact.cluster, outage.object);
+        let object = key_display_name(&impact.cluster, outage.object);
         match outage.missing {
             Some(missing) => {
                 let key = (
-                    key_reference(&impact.cluster, missing),
+                    key_display_name(&impact.cluster, missing),
                     outage.reason,
                     outage.is_deleted,
                 );

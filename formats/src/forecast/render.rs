@@ -12,7 +12,7 @@ use super::symbol::outcome_symbol;
 use super::tree::{Row, format_rounded_time, tree_rows};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
-use crate::reference::reference;
+use crate::reference::object_display_name;
 use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_notes};
 use kubeloupe_core::analyse::{Impact, ObjectOutcome};
@@ -44,7 +44,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
     }
     let target_names: Vec<String> = targets
         .iter()
-        .map(|object| reference(&first.cluster, object))
+        .map(|object| object_display_name(&first.cluster, object))
         .collect();
     writer.write_paragraph(
         "## ",
@@ -192,6 +192,7 @@ fn merge_policy_sentences(
 }
 
 fn policy_id(impact: &Impact) -> &'static str {
+    // `question` is the delete request that the forecast is for.
     cascade_id(impact.forecast.question.cascade)
 }
 
@@ -232,14 +233,14 @@ fn request_warnings(targets: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec
             tr!(
                 lang,
                 forecast_deletion_refused,
-                object = reference(&impact.cluster, object)
+                object = object_display_name(&impact.cluster, object)
             )
         })
         .chain(already_terminating.map(|object| {
             tr!(
                 lang,
                 forecast_already_terminating,
-                object = reference(&impact.cluster, object),
+                object = object_display_name(&impact.cluster, object),
                 cascade = policy_id(impact)
             )
         }))
@@ -320,6 +321,7 @@ impl ReportWriter {
                 .map(|summary| summary.claims_at_risk.len().to_string());
             add_row(tr!(self.lang, forecast_volumes_at_risk), cells.collect());
         }
+        // For each policy, the counts before and after operators remove their finalizers.
         let counts: Vec<_> = summaries
             .iter()
             .map(|summary| (summary.built_in.counts(), summary.if_finalized.counts()))

@@ -3,9 +3,9 @@
 use crate::dump::Note;
 use crate::json::serialize_sorted_map;
 use crate::json::to_json;
-use crate::reference::{identity_reference, reference};
+use crate::reference::{identity_display_name, object_display_name};
 use crate::skipped_input::SkippedInput;
-use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
+use crate::text::{Lang, assumption, blocker_text, describe_note, explanation};
 use crate::versions::overridden_switches;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Cascade, ExplanationStep, Forecast, ObjectOutcome, Verdict, WaitsFor};
@@ -133,7 +133,10 @@ pub(super) fn build_report(
         kubeloupe: "v1",
         kubernetes: format!("1.{}", cluster.minor),
         switches: overridden_switches(cluster),
-        delete: targets.iter().map(|object| reference(cluster, object)).collect(),
+        delete: targets
+            .iter()
+            .map(|object| object_display_name(cluster, object))
+            .collect(),
         forecasts: impacts
             .iter()
             .map(|impact| {
@@ -188,6 +191,7 @@ pub(super) fn policy_report<O>(
         *counts.entry(outcome_id(verdict.fate)).or_default() += 1;
     }
     ForecastReport {
+        // `question` is the delete request that the forecast is for.
         cascade: cascade_id(forecast.question.cascade),
         quiescent: forecast.quiescent,
         time: forecast.end.to_string(),
@@ -195,12 +199,12 @@ pub(super) fn policy_report<O>(
         digest: format!("{:032x}", forecast.digest),
         counts,
         refused: rejected_targets(targets, forecast)
-            .map(|object| reference(cluster, object))
+            .map(|object| object_display_name(cluster, object))
             .collect(),
         unchanged: targets
             .iter()
             .filter(|object| forecast.unchanged.contains(&object.key()))
-            .map(|object| reference(cluster, object))
+            .map(|object| object_display_name(cluster, object))
             .collect(),
         objects,
     }
@@ -224,7 +228,7 @@ fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) 
         fate: outcome_id(verdict.fate),
         at: verdict.at.map(|at| at.to_string()),
         why: causes.collect(),
-        waits_for: blockers(cluster, verdict, Lang::En),
+        waits_for: describe_blockers(cluster, verdict, Lang::En),
         assumes: verdict
             .assumes
             .iter()
@@ -235,11 +239,11 @@ fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) 
 }
 
 /// What an object waits for. A namespace also waits for every group version whose discovery fails (NS-12).
-pub(super) fn blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<String> {
+pub(super) fn describe_blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<String> {
     let mut blockers: Vec<String> = verdict
         .waits_for
         .iter()
-        .map(|blocker| waits_for(blocker, &cluster.names, lang))
+        .map(|blocker| blocker_text(blocker, &cluster.names, lang))
         .collect();
     if let Some(DiscoveryFailure::Groups(groups)) = &cluster.discovery_failure
         && verdict.waits_for.contains(&WaitsFor::NamespaceContent)
@@ -261,13 +265,16 @@ pub(crate) fn explanation_step_report(
     lang: Lang,
 ) -> ExplanationStepReport {
     ExplanationStepReport {
-        of: step.of.as_ref().map(|owner| identity_reference(cluster, owner)),
+        of: step
+            .of
+            .as_ref()
+            .map(|owner| identity_display_name(cluster, owner)),
         rule: step.rule.0,
         because: explanation(step, lang),
         refs: step
             .refs
             .iter()
-            .map(|identity| identity_reference(cluster, identity))
+            .map(|identity| identity_display_name(cluster, identity))
             .collect(),
         at: step.at.to_string(),
     }
@@ -283,14 +290,16 @@ impl References {
     pub(super) fn new(cluster: &Cluster, verdicts: &[Verdict]) -> Self {
         let mut ambiguous: Map<String, usize> = Map::default();
         for verdict in verdicts {
-            *ambiguous.entry(reference(cluster, &verdict.object)).or_default() += 1;
+            *ambiguous
+                .entry(object_display_name(cluster, &verdict.object))
+                .or_default() += 1;
         }
         ambiguous.retain(|_, count| *count > 1);
         References { ambiguous }
     }
 
     pub(super) fn format(&self, cluster: &Cluster, object: &Object) -> String {
-        let text = reference(cluster, object);
+        let text = object_display_name(cluster, object);
         if self.ambiguous.contains_key(&text) {
             format!("{text}#{}", cluster.names.text(object.meta.uid))
         } else {

@@ -8,12 +8,12 @@ use super::{Forecaster, TargetError, describe_target_error};
 use crate::dump::note::{Note, Skipped};
 use crate::error::message::describe_error;
 use crate::live::Access;
-use crate::snapshot::view::fields;
+use crate::snapshot::view::manifest_fields;
 use crate::text::Lang;
 use crate::{LoadError, Source};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Caveat, Concern};
-use kubeloupe_core::controllers::HELM_POLICY;
+use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
 use kubeloupe_core::object::{KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::sorted::sort_by_key;
 
@@ -112,7 +112,7 @@ impl Selection<'_> {
                 self.add_matching(forecaster, target, selector, &mut keys)?;
                 continue;
             }
-            let found = forecaster.object(target, self.namespace);
+            let found = forecaster.resolve_target(target, self.namespace);
             if let Err(TargetError::NotFound { .. }) = found {
                 self.check_target_was_read(forecaster, target, self.namespace)?;
             }
@@ -216,7 +216,7 @@ impl Selection<'_> {
         let namespace = entry.namespace.as_deref().or(self.namespace);
         let target = format!("{}.{}/{}", entry.kind, entry.group, entry.name);
         let cluster = forecaster.cluster();
-        match forecaster.object(&target, namespace) {
+        match forecaster.resolve_target(&target, namespace) {
             // A target may give only a prefix of its API group, but a manifest's group must match exactly.
             Ok(key) if cluster.names.text(cluster.kinds.get(key.kind).group) == entry.group => {
                 return Ok(Some(key));
@@ -243,15 +243,15 @@ impl Selection<'_> {
         entry: &ManifestEntry,
         key: ObjectKey,
     ) -> Option<Concern> {
-        if entry.annotations[HELM_POLICY].is_string() {
+        if entry.annotations[HELM_POLICY_ANNOTATION].is_string() {
             return Some(if self.helm_uninstall {
                 Concern::HelmKeeps
             } else {
                 Concern::HelmWouldKeep
             });
         }
-        let live = fields(&forecaster.cluster().names, forecaster.world().api().get(&key)?);
-        live["metadata"]["annotations"][HELM_POLICY]
+        let live = manifest_fields(&forecaster.cluster().names, forecaster.world().api().get(&key)?);
+        live["metadata"]["annotations"][HELM_POLICY_ANNOTATION]
             .is_string()
             .then_some(Concern::HelmIgnoresPolicy)
     }

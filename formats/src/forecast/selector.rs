@@ -84,7 +84,7 @@ impl<'t> Parser<'t> {
 
     /// A label value, which may be empty.
     fn value(&mut self) -> &'t str {
-        self.take_token_if(is_name).unwrap_or_default()
+        self.take_token_if(is_label_value).unwrap_or_default()
     }
 
     fn values(&mut self) -> Option<Vec<&'t str>> {
@@ -97,7 +97,7 @@ impl<'t> Parser<'t> {
     }
 
     fn number(&mut self) -> Option<i64> {
-        self.take_token_if(|token| is_name(token) && token.parse::<i64>().is_ok())?
+        self.take_token_if(|token| is_label_value(token) && token.parse::<i64>().is_ok())?
             .parse()
             .ok()
     }
@@ -122,15 +122,16 @@ impl<'t> Parser<'t> {
 
 fn is_label_key(text: &str) -> bool {
     let Some((prefix, name)) = text.split_once('/') else {
-        return is_name(text);
+        return is_label_value(text);
     };
     prefix.len() <= 253
         && !prefix.contains(|c: char| c.is_ascii_uppercase())
         && prefix.split('.').all(|part| is_alphanumeric_with(part, "-"))
-        && is_name(name)
+        && is_label_value(name)
 }
 
-fn is_name(text: &str) -> bool {
+/// Whether `text` is a valid non-empty label value. The part of a label key after its prefix has the same syntax.
+fn is_label_value(text: &str) -> bool {
     text.len() <= 63 && is_alphanumeric_with(text, "-_.")
 }
 

@@ -5,7 +5,7 @@
 
 use super::limits::{LimitReport, limit_headline, limit_reports, limit_warnings};
 use super::outages::{OutageReport, outage_headline, outage_reports};
-use crate::reference::{identity_reference, key_reference, reference};
+use crate::reference::{identity_display_name, key_display_name, object_display_name};
 use crate::text::{Lang, assumption};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Impact, ObjectOutcome, Verdict};
@@ -75,7 +75,7 @@ impl Totals {
         let volumes = |predicate: fn(&Verdict) -> bool| {
             relevant_verdicts()
                 .filter(|verdict| predicate(verdict))
-                .map(|verdict| reference(&impact.cluster, &verdict.object))
+                .map(|verdict| object_display_name(&impact.cluster, &verdict.object))
                 .collect()
         };
         Totals {
@@ -137,7 +137,7 @@ impl Summary {
         let references = |key_of: fn(&Caveat) -> Option<ObjectKey>| {
             let keys: Set<ObjectKey> = impact.caveats.iter().filter_map(key_of).collect();
             keys.iter()
-                .map(|key| key_reference(&impact.cluster, *key))
+                .map(|key| key_display_name(&impact.cluster, *key))
                 .collect()
         };
         Summary {
@@ -180,7 +180,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
                     .first()
             });
         claims
-            .map(|claim| without_kind(&identity_reference(&impact.cluster, claim)))
+            .map(|claim| without_kind(&identity_display_name(&impact.cluster, claim)))
             .collect()
     };
     let with_names = |count: String, names: Vec<String>| {
@@ -348,7 +348,7 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
         return Some(tr!(
             lang,
             gitops_helm_policy_bypassed,
-            object = key_reference(cluster, key)
+            object = key_display_name(cluster, key)
         ));
     }
     if let Some(sentence) = super::gitops::describe(cluster, caveat, lang) {
@@ -362,13 +362,13 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
         } => tr!(
             lang,
             forecast_operator_removed,
-            operator = reference(cluster, operator),
+            operator = object_display_name(cluster, operator),
             finalizer = cluster.names.text(*finalizer),
-            object = reference(cluster, object)
+            object = object_display_name(cluster, object)
         ),
         Caveat::NodeControllersIgnored => tr!(lang, forecast_node_controllers_ignored).to_owned(),
         Caveat::About(concern, key) => {
-            let object = key_reference(cluster, *key);
+            let object = key_display_name(cluster, *key);
             match concern {
                 Concern::DiscoveryBroken => tr!(lang, forecast_discovery_broken, object = object),
                 Concern::DataLossDeferred => tr!(lang, forecast_data_loss_deferred, object = object),
@@ -384,8 +384,8 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
                 Concern::ConfigurationMissing => tr!(lang, outage_configuration_missing, object = object),
                 Concern::TemplateUnready => tr!(lang, outage_template_stalled, object = object),
                 Concern::VolumeMayBeLocal => tr!(lang, outage_volume_may_be_local, object = object),
-                Concern::NamespaceStuck => tr!(lang, forecast_data_loss_in_namespace, object = object),
-                Concern::VolumeStranded => tr!(lang, outage_volume_stranded, object = object),
+                Concern::ClaimInStuckNamespace => tr!(lang, forecast_data_loss_in_namespace, object = object),
+                Concern::VolumeOnDeletedNode => tr!(lang, outage_volume_stranded, object = object),
                 Concern::OperatorMayDeleteClaim => {
                     tr!(lang, outage_operator_may_delete_claim, object = object)
                 }

@@ -1,8 +1,8 @@
 //! Arranges the outcomes of objects ([`Verdict`]s) in a tree by what caused them. Replicas share one row.
 
-use super::report::blockers;
+use super::report::describe_blockers;
 use super::summary::abbreviated_list;
-use crate::reference::{identity_reference, reference};
+use crate::reference::{identity_display_name, object_display_name};
 use crate::text::{Lang, explanation, object_outcome_text};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Impact, ObjectOutcome, Reason, Verdict};
@@ -77,6 +77,7 @@ pub(super) fn tree_rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Ve
 }
 
 fn has_reason(verdict: &Verdict, reason: Reason) -> bool {
+    // `why` is the chain of causes. A step whose `of` is `None` describes the object itself, not one of its owners.
     verdict
         .why
         .iter()
@@ -157,11 +158,11 @@ fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> 
 
 fn build_row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
     let first = group[0];
-    let mut label = reference(cluster, &first.object);
+    let mut label = object_display_name(cluster, &first.object);
     if group.len() > 1 {
         // Shorten the label to the longest common prefix that ends at a separator.
         for other in group {
-            let other = reference(cluster, &other.object);
+            let other = object_display_name(cluster, &other.object);
             while !other.starts_with(&label) || !label.ends_with([' ', '/', '-']) {
                 label.pop();
             }
@@ -181,7 +182,7 @@ fn build_row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) ->
     {
         Some(at) => tr!(
             lang,
-            forecast_fate_after,
+            forecast_outcome_after,
             outcome = outcome_label,
             duration = format_rounded_time(at)
         ),
@@ -198,7 +199,7 @@ fn build_row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) ->
 
 fn explain(cluster: &Cluster, verdict: &Verdict, is_nested: bool, lang: Lang) -> Option<String> {
     if !verdict.waits_for.is_empty() {
-        let blocker_texts = blockers(cluster, verdict, lang);
+        let blocker_texts = describe_blockers(cluster, verdict, lang);
         return Some(tr!(
             lang,
             forecast_row_waits,
@@ -211,7 +212,8 @@ fn explain(cluster: &Cluster, verdict: &Verdict, is_nested: bool, lang: Lang) ->
     } else if verdict.fate == ObjectOutcome::Changed {
         own_steps.next_back()
     } else if matches!(verdict.fate, ObjectOutcome::Deleted | ObjectOutcome::Orphaned) {
-        // Rank these reasons last: they explain only why the garbage collector had not acted earlier.
+        // Rank these reasons last: they explain only why the garbage collector had not acted earlier. `SolidOwner`
+        // means that the object still had a live owner.
         own_steps.min_by_key(|step| {
             matches!(
                 step.reason,
@@ -235,7 +237,7 @@ fn explain(cluster: &Cluster, verdict: &Verdict, is_nested: bool, lang: Lang) ->
     let refs: Vec<String> = step
         .refs
         .iter()
-        .map(|identity| identity_reference(cluster, identity))
+        .map(|identity| identity_display_name(cluster, identity))
         .collect();
     let reason = explanation(step, lang);
     Some(

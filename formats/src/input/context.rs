@@ -14,9 +14,9 @@ pub(crate) struct Context<'n> {
     /// The input is YAML, where the type of a plain scalar depends on the type that the reader requests.
     pub(crate) is_yaml: bool,
     /// Keep the fields that the workload controllers read.
-    pub(crate) keep_workloads: bool,
+    pub(crate) keep_workload_fields: bool,
     /// Keep the fields of Nodes, pods and Leases that the node controllers read.
-    pub(crate) keep_nodes: bool,
+    pub(crate) keep_node_fields: bool,
     pub(crate) error: PendingError,
 }
 
@@ -88,8 +88,8 @@ pub(crate) trait Documents<'n> {
         &[]
     }
 
-    /// The current state. A reader whose [`Documents::begin`] returns `true`, or that reads folders, must implement
-    /// this.
+    /// The current state. A reader whose [`Documents::begin_split_document`] returns `true`, or that reads folders, must
+    /// implement this.
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint::default()
     }
@@ -116,13 +116,13 @@ pub(crate) trait Documents<'n> {
     fn note_skipped_file(&mut self, _name: String, _reason: FileSkipReason) {}
 
     /// Receives a dump of the garbage collector's graph in DOT format, which extends to the end of the source.
-    fn graph(&mut self, _text: &[u8]) {}
+    fn read_graph(&mut self, _text: &[u8]) {}
 
     /// Announces a document that is a mapping, or an array if `_is_list` is true.
     ///
-    /// Return `true` to receive its fields and elements one at a time, followed by [`Documents::end`]. Return `false`
-    /// to receive all of it in [`Documents::document`].
-    fn begin(&mut self, _number: u32, _is_list: bool) -> bool {
+    /// Return `true` to receive its fields and elements one at a time, followed by [`Documents::end_split_document`].
+    /// Return `false` to receive all of it in [`Documents::document`].
+    fn begin_split_document(&mut self, _number: u32, _is_list: bool) -> bool {
         false
     }
 
@@ -140,17 +140,17 @@ pub(crate) trait Documents<'n> {
     }
 
     /// Finishes the current document.
-    fn end(&mut self) -> Result<(), ReadError> {
+    fn end_split_document(&mut self) -> Result<(), ReadError> {
         Ok(())
     }
 
     /// Whether any note still lacks its line number.
-    fn needs_line(&mut self) -> bool {
+    fn has_notes_without_line(&mut self) -> bool {
         false
     }
 
     /// Sets the line number of the notes that have none.
-    fn set_line(&mut self, _line: u64) {}
+    fn set_missing_note_lines(&mut self, _line: u64) {}
 }
 
 impl<'n> Context<'n> {
@@ -159,8 +159,8 @@ impl<'n> Context<'n> {
             names,
             limits,
             is_yaml: false,
-            keep_workloads: false,
-            keep_nodes: false,
+            keep_workload_fields: false,
+            keep_node_fields: false,
             error: PendingError::default(),
         }
     }

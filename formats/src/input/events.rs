@@ -153,6 +153,7 @@ fn fault_to_problem(fault: Fault<'_>, limits: &Limits) -> Problem {
         Fault::Aliases => limit_exceeded(Limit::Aliases),
         Fault::Expansion => limit_exceeded(Limit::AliasExpansion),
         Fault::Number => not_a_string(Found::Number),
+        // A boolean or null.
         Fault::Word => not_a_string(Found::Bool),
         Fault::Truncated => Problem::Truncated,
         Fault::Syntax(message) => Problem::Syntax(message.to_owned()),

@@ -165,7 +165,7 @@ impl OpenDocument {
             return Ok(false);
         }
         documents
-            .end()
+            .end_split_document()
             .map_err(|error| cursor.syntax_error(&error.to_string()))?;
         Ok(true)
     }

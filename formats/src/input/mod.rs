@@ -38,7 +38,7 @@ pub use parser::{YamlParser, use_yaml_parser};
 #[cfg(test)]
 pub(crate) use prune::TEMPLATE_MARKERS;
 pub(crate) use scalar::{
-    Bool, BoundedInteger, Excerpt, Integer, LenientBool, LenientInteger, LenientText, OwnedString, Text,
+    Bool, BoundedInteger, Integer, LenientBool, LenientInteger, LenientText, OwnedString, Text, TextPrefix,
     Timestamp,
 };
 pub(crate) use seed::{MapReader, ReadError, Seed, SeqReader, SerdeAdapter, SingleValueMap, Token};

@@ -13,7 +13,7 @@ pub(super) enum NonYamlBlock {
     /// The chart's notes after Helm's manifests.
     HelmNotes,
     /// The output of `kubectl describe`.
-    Description,
+    DescribeOutput,
     /// The output of `kubectl get` without `-o`, or with `-o name`.
     Table,
 }
@@ -27,7 +27,7 @@ impl NonYamlBlock {
         } else if line == b"NOTES:" {
             Some(NonYamlBlock::HelmNotes)
         } else if line.starts_with(b"Name:  ") || line.starts_with(b"Name:\t") {
-            Some(NonYamlBlock::Description)
+            Some(NonYamlBlock::DescribeOutput)
         } else {
             (is_table_header(line) || is_resource_name(line)).then_some(NonYamlBlock::Table)
         }
@@ -39,7 +39,7 @@ impl NonYamlBlock {
             NonYamlBlock::Prose => line.starts_with(b"apiVersion: ") || line.starts_with(b"{"),
             NonYamlBlock::HelmHeader => has_marker(line, b"---"),
             NonYamlBlock::HelmNotes => line.starts_with(b"NAME: ") || has_prompt_sign(line),
-            NonYamlBlock::Description => has_prompt_sign(line),
+            NonYamlBlock::DescribeOutput => has_prompt_sign(line),
             NonYamlBlock::Table => {
                 line.trim_ascii().is_empty() || is_prompt(line) || may_be_yaml(line) || line.starts_with(b"{")
             }
@@ -49,7 +49,7 @@ impl NonYamlBlock {
     /// Why a file with only this block cannot be used.
     pub(super) fn issue(self) -> Option<Issue> {
         match self {
-            NonYamlBlock::Description => Some(Issue::DescribeOutput),
+            NonYamlBlock::DescribeOutput => Some(Issue::DescribeOutput),
             NonYamlBlock::Table => Some(Issue::Table),
             NonYamlBlock::Prose | NonYamlBlock::HelmHeader | NonYamlBlock::HelmNotes => None,
         }

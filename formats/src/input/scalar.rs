@@ -48,9 +48,9 @@ pub(crate) struct LenientText<'c, 'n> {
 }
 
 /// The beginning of a string, not interned. A value of any other type gives the empty string.
-pub(crate) struct Excerpt;
+pub(crate) struct TextPrefix;
 
-impl Seed for Excerpt {
+impl Seed for TextPrefix {
     type Value = String;
 
     fn token(self, token: Token<'_>) -> Result<String, ReadError> {

@@ -92,7 +92,7 @@ impl Stream {
                 State::Yaml(_) => self.read_yaml(input, documents, end_position)?,
                 State::NonYamlBlock(block) => self.skip_block_line(block, input, documents),
                 State::Graph if input.is_closed() => {
-                    documents.graph(input.unread());
+                    documents.read_graph(input.unread());
                     input.consume(input.unread().len());
                     Step::End
                 }
@@ -289,7 +289,7 @@ impl Stream {
         (self.after_json, self.json_seen) = (true, true);
         let bracket = input.unread()[0];
         self.state = State::WholeJson;
-        if documents.begin(self.document_count, bracket == b'[') {
+        if documents.begin_split_document(self.document_count, bracket == b'[') {
             self.state = State::Json(OpenDocument::new(bracket), self.lines.line(input));
             input.consume(1);
         }
@@ -317,10 +317,12 @@ impl Stream {
         match outcome {
             Ok(true) => {
                 if let State::Json(_, line) = std::mem::take(&mut self.state) {
-                    documents.set_line(line);
+                    documents.set_missing_note_lines(line);
                 }
             }
-            Ok(false) if documents.needs_line() => documents.set_line(self.lines.line(input)),
+            Ok(false) if documents.has_notes_without_line() => {
+                documents.set_missing_note_lines(self.lines.line(input))
+            }
             Ok(false) => {}
             Err(error) if error.problem == Problem::Truncated && !input.is_closed() => {
                 documents.context().error = Default::default();
@@ -444,7 +446,7 @@ impl Stream {
             if at_fence && !self.in_fence && document.is_prose() {
                 self.document_count -= 1;
                 document
-                    .lines()
+                    .line_numbers()
                     .for_each(|line| documents.report(line, SourceDiagnostic::UnrecognizedLine));
             } else {
                 document.finish(documents)?;

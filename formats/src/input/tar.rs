@@ -2,7 +2,7 @@
 
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
-use super::unpack::{CHUNK_BYTES, UnpackStep, is_archive_entry};
+use super::unpack::{CHUNK_BYTES, UnpackStep, should_read_entry};
 use crate::error::Problem;
 use tar::EntryType;
 
@@ -106,7 +106,7 @@ impl Tar {
                 self.pending_record = Some(header);
                 return Ok(UnpackStep::More);
             }
-            Kind::File if is_archive_entry(&header.name) => {
+            Kind::File if should_read_entry(&header.name) => {
                 (self.bytes_to_copy, self.bytes_to_skip) = (Some(size), padding(size));
                 let name = header.name;
                 return Ok(UnpackStep::File { name, size });

@@ -93,7 +93,7 @@ pub fn is_dump_file(name: &str) -> bool {
 }
 
 /// Like [`is_dump_file`], for an archive entry. Nested archives are read too, because CI systems wrap their artifacts.
-pub(super) fn is_archive_entry(name: &str) -> bool {
+pub(super) fn should_read_entry(name: &str) -> bool {
     is_dump_file(name) || has_extension(name, &[".tar", ".tgz", ".zip"])
 }
 

@@ -89,7 +89,7 @@ impl YamlDocument {
     }
 
     /// The line numbers of the text that is not parsed yet.
-    pub(super) fn lines(&self) -> std::ops::Range<u64> {
+    pub(super) fn line_numbers(&self) -> std::ops::Range<u64> {
         self.place.line..self.next_line
     }
 
@@ -145,7 +145,7 @@ impl YamlDocument {
                 || content.trim_ascii_end() == b"NOTES:"
                 || self.seen_keys[API_VERSION]
                     && (is_plain_text(content)
-                        || NonYamlBlock::starting_at(content) == Some(NonYamlBlock::Description))
+                        || NonYamlBlock::starting_at(content) == Some(NonYamlBlock::DescribeOutput))
                 || is_prompt(content)
         };
         let ends_document = has_marker(content, b"---")
@@ -211,7 +211,7 @@ impl YamlDocument {
             let piece = self.standalone_piece(parsed_bytes, end)?;
             // Stop splitting at an anchor, because a later item may refer to it.
             if events::has_anchors(&piece, documents)
-                || next_item_index == 0 && !documents.begin(self.place.document, false)
+                || next_item_index == 0 && !documents.begin_split_document(self.place.document, false)
             {
                 self.list_position = ListPosition::Unsplit;
                 self.items.clear();
@@ -256,7 +256,7 @@ impl YamlDocument {
         let piece = self.standalone_piece(0, self.text.len())?;
         if self.parsed_item_count.is_some() {
             self.read_piece(&piece, documents)?;
-            documents.end().map_err(|error| {
+            documents.end_split_document().map_err(|error| {
                 let place = Place {
                     line: self.next_line - 1,
                     column: 0,
@@ -271,7 +271,7 @@ impl YamlDocument {
                 documents.document(number, Input::Yaml(input))
             })?;
         }
-        documents.set_line(first_line);
+        documents.set_missing_note_lines(first_line);
         Ok(())
     }
 
@@ -313,8 +313,8 @@ impl YamlDocument {
                 outcome.inspect_err(|_| documents.context().add_to_path(Segment::Field(key.to_owned())))
             })
         })?;
-        if documents.needs_line() {
-            documents.set_line(self.place.line);
+        if documents.has_notes_without_line() {
+            documents.set_missing_note_lines(self.place.line);
         }
         Ok(index)
     }

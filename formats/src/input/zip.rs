@@ -1,6 +1,6 @@
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
-use super::unpack::{CHUNK_BYTES, UnpackStep, is_archive_entry};
+use super::unpack::{CHUNK_BYTES, UnpackStep, should_read_entry};
 use crate::error::Issue;
 use crate::error::Problem;
 use crate::limits::{Limit, Limits};
@@ -136,7 +136,7 @@ fn read_directory(bytes: &[u8], limits: &Limits) -> Result<VecDeque<Entry>, Prob
         let deflated = method == CompressionMethod::DEFLATE;
         entries.push_back(if record.mode().is_symlink() {
             Entry::Skipped(name, FileSkipReason::Link)
-        } else if !is_archive_entry(&name) {
+        } else if !should_read_entry(&name) {
             Entry::Skipped(name, FileSkipReason::Name)
         } else if record.flags().is_encrypted() || !deflated && method != CompressionMethod::STORE {
             return Err(Problem::Compressed);

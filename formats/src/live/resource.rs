@@ -126,6 +126,7 @@ pub(super) fn register_kinds(
                 resource: plural,
                 scope,
                 versions,
+                // The kind is known from discovery, not from a CRD or from its objects.
                 known_from: KindSource::Stated,
             };
             let mut kind = custom_kind.into_kind();

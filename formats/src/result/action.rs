@@ -41,6 +41,7 @@ fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
         Action::Drop(informer) => format!("drop {}", informer_text(cluster, *informer)),
         Action::Graph => "graph".to_owned(),
         Action::Discover => "discover".to_owned(),
+        // `Attempt` processes a worker's next item. `Take` only dequeues it, and `Call` then sends one request at a time.
         Action::Attempt(worker) => worker_text("attempt", *worker),
         Action::Take(worker) => worker_text("take", *worker),
         Action::Call { worker, answer: None } => worker_text("call", *worker),
@@ -108,6 +109,7 @@ fn describe_node_action(cluster: &Cluster, action: NodeAction) -> String {
         NodeAction::EvictionTimers => "eviction timers".to_owned(),
         NodeAction::TaintTick => "taint loop".to_owned(),
         NodeAction::Pass => "monitor nodes".to_owned(),
+        // A single unit of work of a node controller or a kubelet.
         NodeAction::One(choice) => {
             let label = match choice {
                 NodeChoice::Beat(_) => "heartbeat",
@@ -118,6 +120,7 @@ fn describe_node_action(cluster: &Cluster, action: NodeAction) -> String {
                 NodeChoice::Timer(_) => "eviction timer",
                 NodeChoice::Zone(_) => "taint loop",
                 NodeChoice::BeginPass => "monitor nodes: begin",
+                // The health check starts on one node.
                 NodeChoice::TakeUp(_) => "monitor nodes: take up",
                 NodeChoice::Evaluate(_) => "monitor nodes: evaluate",
                 NodeChoice::EvaluateBriefly(_) => "monitor nodes: evaluate with six tries",

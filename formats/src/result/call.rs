@@ -1,5 +1,5 @@
 use crate::json::to_json;
-use crate::reference::identity_reference;
+use crate::reference::identity_display_name;
 use crate::wire;
 use kubeloupe_core::apiserver::{Cluster, DeleteOptions, Verb};
 use kubeloupe_core::gc::Identity;
@@ -119,7 +119,7 @@ fn target_reference(cluster: &Cluster, call: &Call) -> String {
         name,
         uid: Name::EMPTY,
     };
-    identity_reference(cluster, &identity)
+    identity_display_name(cluster, &identity)
 }
 
 /// The id of an actor in results.

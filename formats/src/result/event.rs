@@ -1,5 +1,5 @@
 use crate::json::to_json;
-use crate::reference::identity_reference;
+use crate::reference::identity_display_name;
 use crate::text::{event_message, workload_event, workload_key};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
@@ -43,7 +43,7 @@ impl EventResult {
             at: at.to_string(),
             event_type,
             reason,
-            reference: identity_reference(cluster, &record.regarding),
+            reference: identity_display_name(cluster, &record.regarding),
             message: event_message(&cluster.names, record),
         }
     }

@@ -1,6 +1,6 @@
 use crate::forecast::outcome_id;
 use crate::scenario::Expectation;
-use crate::text::{Lang, waits_for};
+use crate::text::{Lang, blocker_text};
 use kubeloupe_core::analyse::{ObjectOutcome, Observer, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
@@ -119,7 +119,7 @@ fn describe_verdict(cluster: &Cluster, verdict: &Verdict) -> String {
     parts.extend(verdict.at.map(|at| format!("at {at}")));
     let blockers = verdict.waits_for.iter();
     parts.extend(
-        blockers.map(|blocker| format!("waits for {}", waits_for(blocker, &cluster.names, Lang::En))),
+        blockers.map(|blocker| format!("waits for {}", blocker_text(blocker, &cluster.names, Lang::En))),
     );
     parts.join(", ")
 }

@@ -154,6 +154,7 @@ impl From<QueueMetrics> for QueueResult {
             delayed: metrics.delayed,
             adds: metrics.counts.adds,
             retries: metrics.counts.retries,
+            // The number of items that workers dequeued.
             attempts: metrics.counts.taken,
         }
     }

@@ -215,6 +215,7 @@ impl<'s> ScenarioRun<'s> {
             self.schedule,
             &mut self.progress,
         ) {
+            // `Own` is a step that the simulation takes by itself, and `Asked` is an action from the scenario file.
             NextStep::Own(action) => self.apply(&action),
             NextStep::Asked(action) => {
                 self.last_action_at = self.world.now();
@@ -250,7 +251,7 @@ impl<'s> ScenarioRun<'s> {
                 Effect::Call(call) => {
                     self.calls.push(|| {
                         let result = CallResult::of(cluster, call, at);
-                        let details = self.world.last_details();
+                        let details = self.world.last_effect_details();
                         let caller = details.iter().find_map(|detail| match *detail {
                             (effect_index, EffectDetail::Caller(name)) if effect_index == index => Some(name),
                             _ => None,

@@ -1,7 +1,7 @@
 use super::action::describe_action;
 use super::call::actor_id;
 use crate::reference::ObjectRef;
-use crate::reference::identity_reference;
+use crate::reference::identity_display_name;
 use crate::text::{Lang, node_effect_id, sentence, workload_key};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
@@ -60,10 +60,10 @@ impl StepResult {
 
 impl EffectResult {
     pub fn of(cluster: &Cluster, effect: &Effect) -> Self {
-        let identity_text = |identity| Some(identity_reference(cluster, identity));
+        let identity_text = |identity| Some(identity_display_name(cluster, identity));
         let item_text = |item: &Item| match item {
             Item::Node { identity, .. } | Item::GraphChange { identity, .. } => {
-                identity_reference(cluster, identity)
+                identity_display_name(cluster, identity)
             }
             Item::Namespace { name } => format!("Namespace {}", cluster.names.text(*name)),
             Item::Key { queue, key } => workload_key(&cluster.names, *queue, *key),
@@ -82,6 +82,7 @@ impl EffectResult {
                 Some(ObjectRef::of(cluster, object).to_string()),
                 None,
             ),
+            // An informer cached a batch of events before it called its handlers.
             Effect::TakenIn { .. } => ("takenIn", None, None, None),
             Effect::Dropped { object, .. } => (
                 "dropped",

@@ -90,6 +90,7 @@ readers! {
             }
             Ok(())
         };
+        // Read each key of the mapping as an `ActionField`.
         Variants(None, &mut add).read(input)?;
         Ok(DraftAction { at, verb: only_verb(verbs)? })
     }

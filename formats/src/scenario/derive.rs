@@ -24,8 +24,8 @@ use std::{fmt, iter, mem};
 struct ReadState {
     names: Names,
     limits: Limits,
-    /// The context's `yaml`, `keep_workloads` and `keep_nodes`.
-    options: (bool, bool, bool),
+    /// The context's `is_yaml`, `keep_workload_fields` and `keep_node_fields`.
+    context_flags: (bool, bool, bool),
     error: PendingError,
     objects: ParsedObjects,
 }
@@ -46,7 +46,11 @@ pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut ParsedObject
     STATE.with_borrow_mut(|state| {
         let state = state.as_mut().expect("called inside read_document");
         let mut context = Context::new(&mut state.names, state.limits);
-        (context.is_yaml, context.keep_workloads, context.keep_nodes) = state.options;
+        (
+            context.is_yaml,
+            context.keep_workload_fields,
+            context.keep_node_fields,
+        ) = state.context_flags;
         context.error = mem::take(&mut state.error);
         let result = run(&mut context, &mut state.objects);
         state.error = context.error;
@@ -145,7 +149,11 @@ impl<'n> Documents<'n> for SingleDocumentReader<'_, 'n> {
         STATE.set(Some(ReadState {
             names: mem::take(context.names),
             limits: context.limits,
-            options: (context.is_yaml, context.keep_workloads, context.keep_nodes),
+            context_flags: (
+                context.is_yaml,
+                context.keep_workload_fields,
+                context.keep_node_fields,
+            ),
             error: PendingError::default(),
             objects: mem::take(&mut self.objects),
         }));

@@ -143,6 +143,7 @@ impl ExpectedWait {
                 .eq([names.text(*api_version), names.text(*kind)]),
             (
                 ExpectedWait::Object(expected),
+                // A blocking dependent, a custom resource of a terminating CRD, or a dependent that cannot be orphaned.
                 WaitsFor::Dependent(identity) | WaitsFor::Instance(identity) | WaitsFor::Refusal(identity),
             ) => refers_to(expected, identity, names),
             _ => false,

@@ -47,6 +47,7 @@ readers! {
             faults.push(fault);
             Ok(())
         };
+        // Read each key of the mapping as a `DraftFault`.
         Variants(Some(Vocabulary::Fault), &mut add).read(input)?;
         only_verb(faults)
     }

@@ -56,8 +56,8 @@ pub(super) fn read(
     let limits = limits.for_scenario();
     let mut context = Context::new(&mut names, limits);
     // Keep all fields, because `controllers` may come after `objects`.
-    context.keep_workloads = true;
-    context.keep_nodes = true;
+    context.keep_workload_fields = true;
+    context.keep_node_fields = true;
     let mut file = ScenarioFile::read(source, &mut context)?;
     if file.controllers.is_some() || file.is_snapshot {
         let controller_names =
@@ -72,8 +72,9 @@ pub(super) fn read(
     if !allow_reconcilers {
         file.config.disable_reconcilers();
     }
-    context.keep_workloads = file.config.runs_workloads() && !file.is_snapshot;
-    context.keep_nodes = file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.is_snapshot;
+    context.keep_workload_fields = file.config.runs_workloads() && !file.is_snapshot;
+    context.keep_node_fields =
+        file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.is_snapshot;
     let place = Place {
         source: source.name.to_owned(),
         document: 1,
@@ -99,14 +100,14 @@ pub(super) fn read_action(
     epoch: Epoch,
     limits: Limits,
 ) -> Result<Action, LoadError> {
-    let (keep_workloads, keep_nodes) = (
+    let (keep_workload_fields, keep_node_fields) = (
         world.config().runs_workloads() && !world.config().is_snapshot(),
         world.config().nodes.is_on() || world.config().runs_reconcilers(),
     );
     let cluster = world.cluster_mut();
     let mut context = Context::new(Arc::make_mut(&mut cluster.names), limits);
-    context.keep_workloads = keep_workloads;
-    context.keep_nodes = keep_nodes;
+    context.keep_workload_fields = keep_workload_fields;
+    context.keep_node_fields = keep_node_fields;
     let mut action = None;
     read_document(source, &mut context, &mut |input| {
         OneAction::read(input).map(|draft| action = Some(draft))
@@ -171,7 +172,7 @@ impl ScenarioFile {
             let has_duplicate_key =
                 matches!(&error.problem, Problem::Syntax(text) if text.starts_with("duplicate field"));
             let bytes = &has_duplicate_key
-                .then(|| super::repeated_keys::blank_overridden(source.bytes))
+                .then(|| super::repeated_keys::blank_overridden_entries(source.bytes))
                 .flatten()
                 .ok_or(error)?;
             Self::read_once(Source { bytes, ..source }, context)
@@ -181,6 +182,7 @@ impl ScenarioFile {
     fn read_once(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         let mut file = ScenarioFile::default();
         file.accumulator = read_document(source, context, &mut |input| {
+            // Read each top-level key as a `ScenarioField`.
             Variants(None, &mut |_, field| file.apply_field(field)).read(input)
         })?;
         Ok(file)

@@ -33,6 +33,7 @@ impl NodeSettings {
         let node_config = &mut config.nodes;
         set_if_some(&mut node_config.renew_interval, self.lease_renew_interval);
         set_if_some(&mut node_config.report_interval, self.status_report_interval);
+        // `found_running`: the node controllers were already running when the dump was taken.
         set_if_some(&mut node_config.found_running, self.from_dump);
     }
 }

@@ -5,7 +5,7 @@ use serde_json::Deserializer;
 use std::collections::BTreeMap;
 
 /// Replaces each overridden entry of a nested object with spaces, so that error positions stay the same.
-pub(super) fn blank_overridden(json: &[u8]) -> Option<Vec<u8>> {
+pub(super) fn blank_overridden_entries(json: &[u8]) -> Option<Vec<u8>> {
     let mut blanked = json.to_vec();
     // For each open object: the offset of each entry, and the index of each key's latest entry.
     let mut open_objects: Vec<(Vec<usize>, BTreeMap<String, usize>)> = Vec::new();

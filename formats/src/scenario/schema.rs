@@ -144,7 +144,7 @@ readers! {
     OneObject(input) -> () {
         with_state(|context, objects| {
             objects.count = objects.count.saturating_add(1);
-            Document::element(context, &mut objects.accumulator, objects.count).read(input)
+            Document::for_list_element(context, &mut objects.accumulator, objects.count).read(input)
         })
     }
     FileNames(input) -> Vec<String> { ListOf(&PlainString, Limit::Actions).read(input) }

@@ -35,6 +35,7 @@ pub(super) fn settle(scenario: &mut Scenario) {
             Schedule::Fair,
             &mut progress,
         ) {
+            // `Own` is a step that the simulation takes by itself, and `Asked` is an action from the scenario file.
             NextStep::Own(Action::Advance) if only_evictions_remain => break,
             NextStep::Own(action) if world.apply_silently(&action).is_ok() => {}
             NextStep::Own(_) | NextStep::Asked(_) | NextStep::End { .. } => break,

@@ -49,7 +49,10 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
                 .discovery_failure
                 .as_ref()
                 .is_some_and(|failure| failure.affects(api_version));
-            if discovery_fails || kind == Name::EMPTY || cluster.kinds.known(api_version, kind).is_some() {
+            if discovery_fails
+                || kind == Name::EMPTY
+                || cluster.kinds.find_by_api_version(api_version, kind).is_some()
+            {
                 continue;
             }
             let names = Arc::make_mut(&mut cluster.names);
@@ -65,6 +68,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
                 .find_by_group(group, kind)
                 .map(|id| cluster.kinds.get(id))
             {
+                // The kind was only inferred from its objects, so it may have more versions.
                 Some(existing_kind) if existing_kind.known_from == KindSource::Objects => {
                     existing_kind.clone()
                 }

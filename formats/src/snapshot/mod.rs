@@ -17,7 +17,7 @@ use kubeloupe_core::analyse::assumed_owners;
 use kubeloupe_core::apiserver::{Cluster, FailingRequest};
 use kubeloupe_core::controllers::Gaps;
 use kubeloupe_core::controllers::kinds::NODE;
-use kubeloupe_core::job::{Pace, complete};
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
 use std::sync::Arc;
@@ -46,17 +46,17 @@ impl Snapshot {
         config: Config,
         seed: u64,
     ) -> Self {
-        complete(Self::in_slices(
+        run_to_completion(Self::in_slices(
             cluster,
             objects,
             listed_kinds,
             config,
             seed,
-            &mut Pace::default(),
+            &mut WorkBudget::default(),
         ))
     }
 
-    /// Like [`Snapshot::new`], but pauses regularly so that it can run as a [`Job`](kubeloupe_core::job::Job). `pace`
+    /// Like [`Snapshot::new`], but pauses regularly so that it can run as a [`Job`](kubeloupe_core::job::Job). `work_budget`
     /// counts the work done and decides when to pause.
     pub async fn in_slices(
         mut cluster: Cluster,
@@ -64,24 +64,25 @@ impl Snapshot {
         listed_kinds: &Set<KindId>,
         mut config: Config,
         seed: u64,
-        pace: &mut Pace,
+        work_budget: &mut WorkBudget,
     ) -> Self {
         let is_snapshot = config.is_snapshot();
         if is_snapshot && listed_kinds.is_empty() {
             implied::serve_owner_kinds(&mut cluster, &objects);
         }
-        pace.spend(objects.len()).await;
+        work_budget.record_work(objects.len()).await;
         let mut obstacles = Vec::new();
         if is_snapshot {
             let view = view::SnapshotView::new(&cluster, objects.iter(), listed_kinds);
-            pace.spend(objects.len()).await;
-            obstacles = obstacles::find(&view);
-            pace.spend(objects.len()).await;
+            work_budget.record_work(objects.len()).await;
+            obstacles = obstacles::find_obstacles(&view);
+            work_budget.record_work(objects.len()).await;
             for node in view.list(NODE) {
                 if view.ready_condition(node)["status"] == "Unknown" {
+                    // The node's kubelet is unresponsive.
                     config.silent_nodes.insert(node.meta.name);
                 }
-                pace.spend(view::FIELD_PARSING_COST).await;
+                work_budget.record_work(view::FIELD_PARSING_COST).await;
             }
             // If a webhook rejects the final DELETE of a pod, do not also treat its kubelet as unresponsive.
             for (pod, _) in obstacles
@@ -93,7 +94,7 @@ impl Snapshot {
             }
         }
         let mut placeholders = assumed_owners(&cluster, &objects);
-        pace.spend(objects.len()).await;
+        work_budget.record_work(objects.len()).await;
         if is_snapshot {
             implied::link_replica_sets(&cluster, &objects, &mut placeholders);
             implied::add_namespaces(&mut cluster, &objects, &mut placeholders);
@@ -101,12 +102,13 @@ impl Snapshot {
         placeholders.retain(|object| !listed_kinds.contains(&object.kind));
         let assumed_uids: Set<Name> = placeholders.iter().map(|object| object.meta.uid).collect();
         objects.append(&mut placeholders);
-        pace.spend(objects.len()).await;
+        work_budget.record_work(objects.len()).await;
+        // What the snapshot lacks. The controllers skip work that depends on it.
         let mut gaps = Gaps::default();
         if is_snapshot && (config.manages_replica_sets() || config.runs_reconcilers()) {
-            gaps = workloads::prepare(&mut cluster, &mut objects, listed_kinds, pace).await;
-            gaps.stalled = stalled::stalled_pods(&cluster, &objects);
-            pace.spend(objects.len()).await;
+            gaps = workloads::prepare_workloads(&mut cluster, &mut objects, listed_kinds, work_budget).await;
+            gaps.stalled_pods_by_controller = stalled::stalled_pods(&cluster, &objects);
+            work_budget.record_work(objects.len()).await;
         }
         let mut world = World::new(config, cluster, seed);
         if is_snapshot {

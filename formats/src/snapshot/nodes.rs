@@ -1,6 +1,6 @@
 //! Converts the fields that were kept from a dump ([`Names::fields`]) into the data that the node controllers read.
 
-use super::view::{array_items, fields, str_or_empty};
+use super::view::{array_items, manifest_fields, str_or_empty};
 use super::workloads::workload_reader;
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::wire::read_pod;
@@ -21,7 +21,7 @@ pub struct NodeSnapshot {
     /// Whether all pods get the default tolerations, because none in the dump has any.
     pub assumes_tolerations: bool,
     epoch: Epoch,
-    /// Parsed pod details, keyed by [`Names::fields_name`] so that pods with equal fields share one.
+    /// Parsed pod details, keyed by [`Names::interned_fields`] so that pods with equal fields share one.
     details: Map<Option<Name>, Option<Arc<PodDetail>>>,
 }
 
@@ -61,9 +61,9 @@ impl NodeSnapshot {
             (.., Facts::Pod(pod)) => {
                 let detail = self
                     .details
-                    .entry(names.fields_name(object.meta.uid))
+                    .entry(names.interned_fields(object.meta.uid))
                     .or_insert_with(|| {
-                        let mut fields = fields(names, object);
+                        let mut fields = manifest_fields(names, object);
                         if self.assumes_tolerations {
                             fields["spec"]["tolerations"] = default_tolerations(300);
                         }
@@ -77,16 +77,16 @@ impl NodeSnapshot {
                 }))
             }
             ("", "Node", _) if self.assumes_ready => Some(ready_node_facts()),
-            ("", "Node", _) => Some(self.read_node_facts(&fields(names, object), names)),
+            ("", "Node", _) => Some(self.read_node_facts(&manifest_fields(names, object), names)),
             ("coordination.k8s.io", "Lease", Facts::None) => Some(Facts::Lease(LeaseFacts {
-                renew_time: self.parse_time(&fields(names, object)["spec"]["renewTime"]),
+                renew_time: self.parse_time(&manifest_fields(names, object)["spec"]["renewTime"]),
             })),
             _ => None,
         }
     }
 
     fn read_node_facts(&self, fields: &Value, names: &mut Names) -> Facts {
-        let time = |value| self.parse_time(value).map(Time::as_stored);
+        let time = |value| self.parse_time(value).map(Time::truncate_to_seconds);
         let taints = array_items(&fields["spec"]["taints"]).iter().map(|taint| Taint {
             key: names.intern(str_or_empty(&taint["key"])),
             value: names.intern(str_or_empty(&taint["value"])),

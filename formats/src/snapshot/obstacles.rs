@@ -6,7 +6,7 @@ use super::view::{SnapshotView, array_items, str_or_empty};
 pub(crate) use super::webhooks::{BackendFailure, Webhook};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::FailingRequest;
-use kubeloupe_core::controllers::kinds::{ATTACHMENT, JOB, NAMESPACE, POD, VOLUME};
+use kubeloupe_core::controllers::kinds::{JOB, NAMESPACE, POD, VOLUME, VOLUME_ATTACHMENT};
 use kubeloupe_core::object::{
     ConditionFact, ConditionMessage, Duration, Facts, KindId, KindSource, Name, Object, ResourceCount, Time,
 };
@@ -32,7 +32,7 @@ pub(crate) enum ObstacleKind {
     /// A namespace's conditions report that deleting its content failed, for a reason other than a failed webhook call.
     ContentError,
     /// A namespace's conditions report remaining objects of these resources, which were not dumped.
-    UndumpedContent(Vec<ResourceCount>),
+    ContentNotInDump(Vec<ResourceCount>),
     /// A released volume, a VolumeAttachment or a stopped pod still has a finalizer that a simulated controller would remove.
     StalledController,
 }
@@ -47,8 +47,8 @@ impl Obstacle {
     }
 }
 
-pub(crate) fn find(view: &SnapshotView<'_>) -> Vec<Obstacle> {
-    let mut obstacles = super::webhooks::find(view);
+pub(crate) fn find_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
+    let mut obstacles = super::webhooks::find_webhook_obstacles(view);
     let mut add = |kind, object: &Arc<Object>, request| {
         obstacles.push(Obstacle {
             kind,
@@ -113,7 +113,7 @@ pub(crate) fn find(view: &SnapshotView<'_>) -> Vec<Obstacle> {
             .collect();
         if !undumped_resources.is_empty() {
             add(
-                ObstacleKind::UndumpedContent(undumped_resources),
+                ObstacleKind::ContentNotInDump(undumped_resources),
                 namespace,
                 FailingRequest::Finalize,
             );
@@ -138,7 +138,7 @@ pub(crate) fn find(view: &SnapshotView<'_>) -> Vec<Obstacle> {
         .list(POD)
         .filter(|pod| pod.meta.grace_period_is_zero() && retrying_job(view, pod).is_none());
     for object in stopped_pods
-        .chain(view.list(ATTACHMENT))
+        .chain(view.list(VOLUME_ATTACHMENT))
         .filter(|object| deletion_age(object) >= STUCK_THRESHOLD)
     {
         add(

@@ -19,6 +19,7 @@ impl SimulatedGraph {
     pub fn of_dump(cluster: Cluster, dump: Dump, config: Config) -> Self {
         let mut world = World::new(config, cluster, 1);
         world.load(dump.objects.into_iter().map(Arc::new));
+        // Deliver the informers' initial lists, from which the garbage collector builds its graph.
         warm_up(&mut world);
         let nodes = dot_nodes(world.gc().graph());
         SimulatedGraph {

@@ -1,6 +1,6 @@
 //! Finds the pod templates in a snapshot whose pods do not become ready, as in a stalled rollout.
 
-use super::view::{array_items, fields};
+use super::view::{array_items, manifest_fields};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::{have_same_template, is_healthy};
 use kubeloupe_core::object::{Facts, Name, Object};
@@ -40,7 +40,7 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
             .iter()
             .any(|other| have_same_template(cluster, pod, other))
         {
-            let status = &fields(&cluster.names, pod)["status"];
+            let status = &manifest_fields(&cluster.names, pod)["status"];
             let has_reason = array_items(&status["conditions"])
                 .iter()
                 .any(|condition| condition["reason"].is_string());

@@ -9,11 +9,11 @@ use std::iter::Copied;
 use std::slice;
 use std::sync::{Arc, OnceLock};
 
-/// The work of one call of [`fields`], as counted by a [`Pace`](kubeloupe_core::job::Pace) to decide when to pause.
+/// The work of one call of [`manifest_fields`], as counted by a [`WorkBudget`](kubeloupe_core::job::WorkBudget) to decide when to pause.
 pub(crate) const FIELD_PARSING_COST: usize = 64;
 
 /// The fields that were kept from an object's manifest; `null` if only its metadata is known.
-pub(crate) fn fields(names: &Names, object: &Object) -> Value {
+pub(crate) fn manifest_fields(names: &Names, object: &Object) -> Value {
     names
         .fields(object.meta.uid)
         .and_then(|json| serde_json::from_str(json).ok())
@@ -104,7 +104,7 @@ impl<'a> SnapshotView<'a> {
     }
 
     pub(crate) fn fields(&self, object: &Object) -> Value {
-        fields(&self.cluster.names, object)
+        manifest_fields(&self.cluster.names, object)
     }
 
     /// The `Ready` condition of a Node or pod; `null` if it has none.

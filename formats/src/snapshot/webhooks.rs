@@ -68,7 +68,7 @@ pub(super) fn webhook_names_in_error(error: &str) -> impl Iterator<Item = &str> 
         .filter_map(|rest| rest.split('"').next())
 }
 
-pub(super) fn find(view: &SnapshotView<'_>) -> Vec<Obstacle> {
+pub(super) fn find_webhook_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
     let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
     let terminating: Map<Name, _> = terminating.map(|object| (object.meta.name, object)).collect();
     let affected_objects: Vec<_> = view

@@ -4,16 +4,16 @@
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
 //! current ReplicaSet, and the hasher's state is recovered from that ReplicaSet's `pod-template-hash`.
 
-use super::view::{FIELD_PARSING_COST, array_items, fields};
+use super::view::{FIELD_PARSING_COST, array_items, manifest_fields};
 use crate::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, TemplateHasher, WorkloadReader, is_workload_annotation, read_deployment, read_pod,
-    read_replica_set, with_defaults,
+    read_replica_set, with_deployment_defaults,
 };
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::{Gaps, fields_read};
 use kubeloupe_core::hash::{Fnv1a, safe_decode};
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{
     Facts, KindId, List, Name, Names, NodeFacts, Object, PodDetail, PodTemplate, ReplicaSetFacts, Taint,
 };
@@ -24,11 +24,11 @@ use std::sync::Arc;
 
 /// Sets the typed `spec` and `status` fields ([`Facts`]) of the Nodes, pods, ReplicaSets and Deployments. Returns what
 /// the dump lacks.
-pub(super) async fn prepare(
+pub(super) async fn prepare_workloads(
     cluster: &mut Cluster,
     objects: &mut [Arc<Object>],
     listed_kinds: &Set<KindId>,
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) -> Gaps {
     let [pod_kind, replica_set_kind, deployment_kind, stateful_set_kind] = [
         ("", "Pod"),
@@ -46,12 +46,13 @@ pub(super) async fn prepare(
     let names = Arc::make_mut(&mut cluster.names);
     for node in objects.iter_mut().filter(|object| Some(object.kind) == node_kind) {
         Arc::make_mut(node).facts = node_facts(names, node);
-        pace.spend(FIELD_PARSING_COST).await;
+        work_budget.record_work(FIELD_PARSING_COST).await;
     }
     let mut gaps = Gaps::default();
 
-    let pod_counts = prepare_pods(names, objects, pace).await;
+    let pod_counts = prepare_pods(names, objects, work_budget).await;
     if pod_counts.is_empty() && !pod_kind.is_some_and(|kind| listed_kinds.contains(&kind)) {
+        // Record the namespaces in which the dump may lack pods that use PersistentVolumeClaims.
         gaps.missing_pods = objects.iter().map(|object| object.meta.namespace).collect();
     }
     // The ReplicaSets of each Deployment, keyed by its UID. An incomplete ReplicaSet is `None`.
@@ -60,8 +61,8 @@ pub(super) async fn prepare(
         .iter_mut()
         .filter(|object| pod_owner_kinds.contains(&object.kind))
     {
-        pace.spend(2 * FIELD_PARSING_COST).await;
-        let (uid, fields) = (object.meta.uid, fields(names, object));
+        work_budget.record_work(2 * FIELD_PARSING_COST).await;
+        let (uid, fields) = (object.meta.uid, manifest_fields(names, object));
         let (spec, status) = (&fields["spec"], &fields["status"]);
         let dumped_count = pod_counts.get(&uid).copied().unwrap_or(0);
         let status_count = ["replicas", "currentNumberScheduled", "active"]
@@ -107,7 +108,7 @@ pub(super) async fn prepare(
         .iter_mut()
         .filter(|object| Some(object.kind) == deployment_kind)
     {
-        pace.spend(2 * FIELD_PARSING_COST).await;
+        work_budget.record_work(2 * FIELD_PARSING_COST).await;
         let owned_replica_sets: Option<Vec<_>> = replica_sets
             .remove(&object.meta.uid)
             .and_then(|sets| sets.into_iter().collect());
@@ -127,6 +128,7 @@ pub(super) fn workload_reader(
     WorkloadReader {
         names,
         epoch: Epoch::DEFAULT,
+        // The function that hashes a template. `state` is the FNV hasher's state after the template.
         template: move |_: &Value| {
             Some(HashedTemplate {
                 state: 0,
@@ -138,7 +140,11 @@ pub(super) fn workload_reader(
 }
 
 /// Sets each pod's `Ready` condition. Returns the number of pods of each controller, keyed by its UID.
-async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut Pace) -> Map<Name, u64> {
+async fn prepare_pods(
+    names: &mut Names,
+    objects: &mut [Arc<Object>],
+    work_budget: &mut WorkBudget,
+) -> Map<Name, u64> {
     let mut counts: Map<Name, u64> = Map::default();
     let mut details: Map<Option<Name>, Option<Arc<PodDetail>>> = Map::default();
     for pod in objects
@@ -149,20 +155,23 @@ async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut
             .entry(controller_of(pod).map_or(Name::EMPTY, |owner| owner.uid))
             .or_default() += 1;
         let cached_count = details.len();
-        let detail = details.entry(names.fields_name(pod.meta.uid)).or_insert_with(|| {
-            let fields = fields(names, pod);
-            let detail = read_pod(&mut workload_reader(names, Name::EMPTY), &fields)
-                .ok()?
-                .detail?;
-            Some(Arc::new(PodDetail {
-                conditions: List::from_iter(detail.condition(Name::READY).copied()),
-                ..PodDetail::clone(&detail)
-            }))
-        });
+        let detail = details
+            .entry(names.interned_fields(pod.meta.uid))
+            .or_insert_with(|| {
+                let fields = manifest_fields(names, pod);
+                let detail = read_pod(&mut workload_reader(names, Name::EMPTY), &fields)
+                    .ok()?
+                    .detail?;
+                Some(Arc::new(PodDetail {
+                    conditions: List::from_iter(detail.condition(Name::READY).copied()),
+                    ..PodDetail::clone(&detail)
+                }))
+            });
         if let Facts::Pod(facts) = &mut Arc::make_mut(pod).facts {
             facts.detail.clone_from(detail);
         }
-        pace.spend(2 + FIELD_PARSING_COST * (details.len() - cached_count))
+        work_budget
+            .record_work(2 + FIELD_PARSING_COST * (details.len() - cached_count))
             .await;
     }
     counts
@@ -170,7 +179,7 @@ async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut
 
 /// The fields of a Node that the scheduler reads.
 fn node_facts(names: &mut Names, node: &Object) -> Facts {
-    let spec = &fields(names, node)["spec"];
+    let spec = &manifest_fields(names, node)["spec"];
     let taints = spec["taints"].as_array().into_iter().flatten().map(|taint| {
         let [key, value, effect] =
             ["key", "value", "effect"].map(|field| names.intern(taint[field].as_str().unwrap_or_default()));
@@ -193,9 +202,10 @@ fn deployment_facts(
     object: &Object,
     replica_sets: &[Arc<ReplicaSetFacts>],
 ) -> Option<Facts> {
-    let fields = Some(fields(names, object)).filter(|fields| fields["spec"]["template"].is_object())?;
+    let fields =
+        Some(manifest_fields(names, object)).filter(|fields| fields["spec"]["template"].is_object())?;
     let facts = read_deployment(&mut workload_reader(names, Name::EMPTY), &fields).ok()?;
-    let mut facts = with_defaults(names, facts);
+    let mut facts = with_deployment_defaults(names, facts);
     let lookup = |pairs: &[(Name, Name)], key: &str| {
         pairs
             .iter()

@@ -1,7 +1,7 @@
 //! Finds the objects with pod templates in documents.
 
 use super::collection::Templates;
-use crate::dump::{Accumulator, FileSkipReason, WatchEvent, is_cut_off, resource_from_bundle_path};
+use crate::dump::{Accumulator, FileSkipReason, WatchEvent, is_truncated_list, resource_from_bundle_path};
 use crate::error::Issue;
 use crate::error::{self, Expected, LoadError, Problem};
 use crate::input::{
@@ -69,7 +69,7 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
         DocumentSeed::new(self.context, self.state, None).read(input)
     }
 
-    fn begin(&mut self, number: u32, _: bool) -> bool {
+    fn begin_split_document(&mut self, number: u32, _: bool) -> bool {
         self.state.accumulator.begin_document(number);
         self.state.partial_document = Some(PartialDocument::new(self.context, self.state));
         true
@@ -92,7 +92,7 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
         DocumentSeed::new(self.context, self.state, assumed_kind).read(input)
     }
 
-    fn end(&mut self) -> Result<(), ReadError> {
+    fn end_split_document(&mut self) -> Result<(), ReadError> {
         match self.state.partial_document.take() {
             Some(document) => document.finish(self.context, self.state, None),
             None => Ok(()),
@@ -223,7 +223,7 @@ impl PartialDocument {
         }
         let (api_version, kind) = (self.text("apiVersion"), self.text("kind"));
         if let Some(item_count) = self.item_count {
-            if context.is_yaml && assumed_kind.is_none() && is_cut_off(api_version, kind) {
+            if context.is_yaml && assumed_kind.is_none() && is_truncated_list(api_version, kind) {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }
             self.finish_list(state, item_count);
@@ -268,7 +268,8 @@ impl ReaderState {
         let previous_count = self.templates.objects().len();
         self.templates.add(&object, self.accumulator.source_name());
         if self.templates.objects().len() > previous_count || object.get("kind").is_some() {
-            self.accumulator.count_list();
+            // Record that the source has Kubernetes data, as for an empty list, so that it is not reported as having none.
+            self.accumulator.increment_list_count();
         }
     }
 

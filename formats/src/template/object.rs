@@ -79,7 +79,8 @@ impl TemplateObject {
         })
     }
 
-    /// The name of the Deployment that the template belongs to. For a ReplicaSet, this is its name without the hash.
+    /// The name of the Deployment that the template belongs to. For a ReplicaSet, this is its name without the hash. A
+    /// template without a name gets the placeholder `web`.
     pub fn deployment(&self) -> &str {
         let label = self.hash_label.as_deref().unwrap_or_default();
         let deployment_name = self

@@ -320,6 +320,7 @@ impl TemplateReport {
             self.dump = Some(hash_input(minor, explanation));
         }
         if let Some(label) = &object.hash_label {
+            // Search the versions, and the collision counts up to `options.most`, for those that reproduce the label.
             let sources = find_hash_sources(&template, Form::Stored, label, options.most)?;
             self.label = Some(LabelReport {
                 label: label.clone(),
@@ -360,6 +361,7 @@ fn hash_row(object: &TemplateObject, prepared: &PreparedTemplate, collision_coun
         certain: prepared.certainty() == Certainty::Certain,
         depends_on_zone: prepared.depends_on_time_zone(),
         unknown_fields: prepared.unknown.clone(),
+        // The fields that a disabled feature gate drops or rewrites.
         dropped_fields: prepared.gated.clone(),
     }
 }

@@ -139,6 +139,7 @@ fn compare_fields(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<Fiel
         let prepare_object =
             |object: &TemplateObject| prepare(object.template.as_ref().ok()?, object.form, minor).ok();
         let (before, after) = (prepare_object(from)?, prepare_object(to)?);
+        // `unknown` lists the fields that this version does not have.
         if before.unknown.is_empty() && after.unknown.is_empty() {
             return Some(field_changes(&before, &after));
         }

@@ -165,7 +165,8 @@ impl StatusFormatter<'_> {
             }
         }
         match messages.as_slice() {
-            // An invalid pod update without causes is a forbidden change to the spec, which `Field` cannot name.
+            // An invalid pod update without causes is a forbidden change to the spec, which `Field` cannot name. Only pods
+            // have `graceful` deletion.
             [] if self.kind.graceful && matches!(self.request.verb, Verb::Update(_)) => format!(
                 "{subject} is invalid: spec: Forbidden: pod updates may not change spec.nodeName or \
                  spec.terminationGracePeriodSeconds, and may only add to spec.tolerations or change tolerationSeconds"

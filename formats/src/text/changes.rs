@@ -156,17 +156,23 @@ impl Changes<'_> {
         };
         self.add_references(
             |list| parts!(lang, step_change_owners_block, [owners = list]),
-            changed_references(|before, after| !before.blocks() && after.blocks()),
+            changed_references(|before, after| {
+                !before.blocks_owner_deletion() && after.blocks_owner_deletion()
+            }),
             namespace,
         );
         self.add_references(
             |list| parts!(lang, step_change_owners_unblocked, [owners = list]),
-            changed_references(|before, after| before.blocks() && !after.blocks()),
+            changed_references(|before, after| {
+                before.blocks_owner_deletion() && !after.blocks_owner_deletion()
+            }),
             namespace,
         );
         self.add_references(
             |list| parts!(lang, step_change_owners_other, [owners = list]),
-            changed_references(|before, after| before.blocks() == after.blocks()),
+            changed_references(|before, after| {
+                before.blocks_owner_deletion() == after.blocks_owner_deletion()
+            }),
             namespace,
         );
     }

@@ -47,6 +47,7 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
                 )
             }
         }
+        // `Follows`: the object is deleted in a cascade, for example from its owner, namespace or CRD.
         Problem::Follows(Reason::NamespaceDeleted) => tr!(lang, finding_problem_follows_namespace).to_owned(),
         Problem::Follows(Reason::DefinitionDeleted) => tr!(lang, finding_problem_follows_crd).to_owned(),
         Problem::Follows(Reason::ServiceRemoved) if finding.rule.is_reconciler_rule() => {
@@ -188,6 +189,7 @@ pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
             let cycle: Vec<String> = cycle.iter().map(name_of).collect();
             tr!(lang, finding_blocker_deadlock, objects = cycle.join(lang.comma()))
         }
+        // The API server rejects the patch that would orphan the dependent.
         Blocker::Refusal { dependent, causes } => {
             let causes: Vec<&str> = causes.iter().map(|cause| cause_text(cause, lang)).collect();
             tr!(
@@ -290,6 +292,7 @@ pub fn missing_data_text(missing_data: &Missing, cluster: &Cluster, lang: Lang) 
                 .collect();
             tr!(lang, fix_missing_content, resources = resources.join(","))
         }
+        // The run reached its time limit or step limit before the outcome was known.
         Missing::Later => tr!(lang, fix_missing_later).to_owned(),
     }
 }
@@ -322,7 +325,7 @@ fn kind_text(cluster: &Cluster, api_version: Name, kind: Name) -> String {
 fn identity_list(identities: &[Identity], cluster: &Cluster, lang: Lang) -> String {
     let texts: Vec<String> = identities
         .iter()
-        .map(|identity| crate::reference::identity_reference(cluster, identity))
+        .map(|identity| crate::reference::identity_display_name(cluster, identity))
         .collect();
     join_truncated(&texts, lang.comma(), lang)
 }

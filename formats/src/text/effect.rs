@@ -101,6 +101,7 @@ impl Formatter<'_> {
                     }
                 }
             }
+            // An informer cached a batch of events before it called any handler.
             Effect::TakenIn { informer, count } => parts!(
                 self.lang,
                 step_watch_batch,
@@ -339,7 +340,7 @@ impl Formatter<'_> {
         let kind = self.kinds.get(kind);
         [identifier(format!(
             "{} {}",
-            self.names.text(kind.preferred()),
+            self.names.text(kind.preferred_api_version()),
             self.names.text(kind.kind)
         ))]
     }
@@ -377,7 +378,7 @@ impl Formatter<'_> {
 
     fn object_part(&self, object: &Object) -> [Part; 1] {
         let kind = self.kinds.get(object.kind);
-        self.identity_part(Identity::of(object, kind.preferred(), kind.kind))
+        self.identity_part(Identity::of(object, kind.preferred_api_version(), kind.kind))
     }
 
     fn item_parts(&self, queue_item: &Item) -> Vec<Part> {
@@ -419,6 +420,7 @@ fn event_text(change: GraphChangeKind, lang: Lang) -> &'static str {
 fn discovery_round_text(round: Round, lang: Lang) -> &'static str {
     match round {
         Round::NothingFound => tr!(lang, step_discovery_finds_nothing),
+        // `Resting` means that no discovery round was due.
         Round::Unchanged | Round::Resting => tr!(lang, step_discovery_unchanged),
         Round::MonitorsFailed => tr!(lang, step_discovery_monitors_fail),
         Round::Waiting => tr!(lang, step_discovery_waits),

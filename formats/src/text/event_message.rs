@@ -1,7 +1,7 @@
 //! Reproduces the messages of the Events that controllers record.
 
 use crate::epoch::Epoch;
-use crate::wire::workload_message::{MessageContext, sync_error};
+use crate::wire::workload_message::{MessageContext, sync_error_message};
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{EventReason, EventRecord};
 use kubeloupe_core::workloads::WorkloadEvent;
@@ -57,7 +57,7 @@ pub fn workload_event(
     event: &WorkloadEvent,
 ) -> (&'static str, &'static str, String) {
     let name_text = |name: Name| context.names.text(name);
-    let error_text = |error| sync_error(context, Epoch::DEFAULT, error);
+    let error_text = |error| sync_error_message(context, Epoch::DEFAULT, error);
     match event {
         WorkloadEvent::Pod(PodEvent::Created(pod)) => (
             "Normal",

@@ -21,7 +21,7 @@ mod workload_effect;
 pub use crate::catalogue::Lang;
 pub use crate::compat::renamed::text::*;
 pub use crate::error::message::describe_error;
-pub use crate::wire::workload_message::{MessageContext, condition_message, sync_error};
+pub use crate::wire::workload_message::{MessageContext, condition_message, sync_error_message};
 pub use api_message::status_message;
 pub use changes::taint_text;
 pub use diagnosis::{
@@ -34,6 +34,6 @@ pub use note::{describe_note, describe_notes, rejection_note};
 pub use part::{Part, join};
 pub use request::describe_request;
 pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
-pub use switch::switch;
-pub use verdict::{assumption, explanation, object_outcome_text, reason, reason_sentence, waits_for};
+pub use switch::describe_switch;
+pub use verdict::{assumption, blocker_text, explanation, object_outcome_text, reason, reason_sentence};
 pub use workload_effect::workload_key;

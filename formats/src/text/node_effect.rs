@@ -18,10 +18,12 @@ pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) 
         ))]
     };
     match effect {
+        // A monitor pass, the periodic health check of all nodes, ended.
         NodeEffect::Passed { nodes, skipped: 0 } => parts!(lang, node_checked, [], count = nodes),
         NodeEffect::Passed { nodes, skipped } => {
             parts!(lang, node_checked_some, [], count = nodes, skipped = skipped)
         }
+        // The node sent no heartbeat within the grace period.
         NodeEffect::Silent {
             node: name,
             since,
@@ -63,6 +65,7 @@ pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) 
             node_unqueued,
             [node = node_part(name), zone = zone_part(key)]
         ),
+        // A token of the zone's rate limiter was spent on the node.
         NodeEffect::Token {
             zone: key,
             node: name,

@@ -1,7 +1,7 @@
 //! Describes each [`Note`], which reports what was skipped, assumed or ignored in an input.
 
 use super::Lang;
-use super::switch::switch;
+use super::switch::describe_switch;
 use crate::dump::NoteKind;
 use crate::dump::note::NotListed;
 use crate::dump::{Note, Skipped};
@@ -56,6 +56,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             note_shared_uid,
             objects = object_list_text(cluster, keys, lang)
         ),
+        // The objects had no UID, so one was generated.
         Note::UidMadeUp(keys) => tr!(
             lang,
             note_uid_generated,
@@ -98,7 +99,11 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             } else {
                 tr!(lang, note_cluster_scoped)
             };
-            let text = format!("{} {}", names.text(kind.preferred()), names.text(kind.kind));
+            let text = format!(
+                "{} {}",
+                names.text(kind.preferred_api_version()),
+                names.text(kind.kind)
+            );
             tr!(
                 lang,
                 note_kind_assumed,
@@ -257,6 +262,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
                 changes = nodes
             )
         }
+        // The namespace's conditions report a discovery failure.
         Note::DiscoveryFailureTold(namespace) => {
             tr!(
                 lang,
@@ -295,7 +301,7 @@ fn older_minor_text(minor: u32, lang: Lang) -> String {
     let differences = changes_between(*COMPARED_MINORS.start(), minor)
         .into_iter()
         .filter(|change| change.switch.is_simulated())
-        .map(|change| switch(change.switch, change.on, lang).to_owned())
+        .map(|change| describe_switch(change.switch, change.on, lang).to_owned())
         .reduce(|first, second| tr!(lang, common_sentences, first = first, second = second));
     match differences {
         Some(differences) => tr!(lang, note_older_minor, minor = minor, differences = differences),

@@ -71,7 +71,7 @@ pub fn reason_sentence(step: &ExplanationStep, names: &Names, lang: Lang) -> Vec
 }
 
 /// Describes what an object waits for. The English text is also the syntax of scenario files and results.
-pub fn waits_for(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
+pub fn blocker_text(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
     match blocker {
         WaitsFor::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
@@ -79,6 +79,7 @@ pub fn waits_for(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
         WaitsFor::Dependent(identity) | WaitsFor::Instance(identity) => {
             join(&[object_part(names, *identity)])
         }
+        // The API server rejects the patch that would orphan this dependent.
         WaitsFor::Refusal(dependent) => {
             tr!(
                 lang,
@@ -104,7 +105,7 @@ pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: L
     match assumption {
         Assumption::KindFromObjects(kind) => {
             let kind = kinds.get(*kind);
-            let kind = kind_text(names, kind.preferred(), kind.kind);
+            let kind = kind_text(names, kind.preferred_api_version(), kind.kind);
             tr!(lang, verdict_assumes_kind_from_objects, kind = kind)
         }
         Assumption::KindNotServed { api_version, kind } => tr!(

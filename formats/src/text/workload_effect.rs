@@ -4,7 +4,7 @@ use super::effect::Formatter;
 use super::event_message::workload_event;
 use super::part::{Part, identifier, join_parts, object_part, parts, text};
 use crate::epoch::Epoch;
-use crate::wire::workload_message::{MessageContext, sync_error};
+use crate::wire::workload_message::{MessageContext, sync_error_message};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::QueueName;
@@ -30,8 +30,9 @@ impl Formatter<'_> {
     pub(super) fn workload_effect_parts(&self, effect: &WorkloadEffect) -> Vec<Part> {
         let key = self.key_part(effect.queue, effect.key);
         let number_part = |number: &dyn ToString| [text(number.to_string())];
-        let error_part = |error| [text(sync_error(self.context(), Epoch::DEFAULT, error))];
+        let error_part = |error| [text(sync_error_message(self.context(), Epoch::DEFAULT, error))];
         match &effect.what {
+            // The expectations check at the start of a sync.
             WorkloadEffectKind::Gate { verdict, expected } => {
                 let pending = self.counters_text(expected.as_ref());
                 // Show the expectation counters only for `Waiting`. In the other cases, the sync may already have
@@ -145,6 +146,7 @@ impl Formatter<'_> {
                 [object = key, pod = self.pod_part(*pod)],
                 pending = self.counters_text(pending.as_ref())
             ),
+            // The sync computed the name of the new ReplicaSet.
             WorkloadEffectKind::Named {
                 name,
                 collision_count,
@@ -193,6 +195,7 @@ impl Formatter<'_> {
                     [object = key, message = [text(format!("{reason}: {message}"))]]
                 )
             }
+            // An error that is logged without causing a retry.
             WorkloadEffectKind::Reported(cause) => {
                 parts!(
                     self.lang,

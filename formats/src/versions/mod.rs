@@ -9,7 +9,7 @@ pub use crate::version_choice::VersionChoice;
 pub use table::{changes_text, table_text};
 
 use crate::json::to_json;
-use crate::text::{Lang, switch as describe_switch};
+use crate::text::{Lang, describe_switch};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::SortedMap;
 use kubeloupe_core::versions::{

@@ -49,6 +49,7 @@ pub fn field(field: Field) -> Cow<'static, str> {
         Field::OwnerKind(index) => owner(index, ".kind"),
         Field::OwnerName(index) => owner(index, ".name"),
         Field::OwnerUid(index) => owner(index, ".uid"),
+        // The `AnyOwner*` fields are the same paths without the list index.
         Field::AnyOwnerApiVersion => "metadata.ownerReferences.apiVersion".into(),
         Field::AnyOwnerKind => "metadata.ownerReferences.kind".into(),
         Field::AnyOwnerName => "metadata.ownerReferences.name".into(),

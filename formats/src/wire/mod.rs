@@ -29,7 +29,7 @@ pub use patch::read_patch;
 pub use request::{read_delete_options, read_request, resolve_kind};
 pub use status::status;
 pub use template::{HashedTemplate, TemplateHasher, hash_template, read_template, to_hashable_value};
-pub(crate) use workload::{MINOR_KEY, selector_matches, with_defaults};
+pub(crate) use workload::{MINOR_KEY, selector_matches, with_deployment_defaults};
 pub use workload::{
     WorkloadReader, check_workload, conditions, is_workload_annotation, read_deployment, read_pod,
     read_replica_set, selector, workload_facts,

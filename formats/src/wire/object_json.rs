@@ -82,6 +82,7 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name],
         | Facts::RevisedSet(_)
         | Facts::Revision(_) => {}
     }
+    // Add the manifest fields that were kept when the object was loaded.
     if let Some(fields) = names
         .fields(object.meta.uid)
         .and_then(|json| serde_json::from_str(json).ok())
@@ -100,7 +101,7 @@ pub fn object_metadata_json(cluster: &Cluster, epoch: Epoch, object: &Object) ->
         fields.insert("creationTimestamp".to_owned(), timestamp(creation_time));
     }
     json!({
-        "apiVersion": cluster.names.text(kind.preferred()),
+        "apiVersion": cluster.names.text(kind.preferred_api_version()),
         "kind": cluster.names.text(kind.kind),
         "metadata": metadata,
     })
@@ -112,7 +113,7 @@ pub fn kind_declaration(cluster: &Cluster, kind: &Kind) -> Option<Value> {
         return None;
     }
     Some(json!({
-        "apiVersion": cluster.names.text(kind.preferred()),
+        "apiVersion": cluster.names.text(kind.preferred_api_version()),
         "kind": cluster.names.text(kind.kind),
         "resource": cluster.names.text(kind.resource),
         "namespaced": kind.scope == Scope::Namespaced,

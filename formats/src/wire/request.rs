@@ -95,7 +95,7 @@ pub fn resolve_kind(
     let mut candidates = cluster.kinds.ids().filter_map(|id| {
         let kind = cluster.kinds.get(id);
         let version = match api_version {
-            None => kind.preferred(),
+            None => kind.preferred_api_version(),
             Some(text) => {
                 let name = cluster.names.find(text)?;
                 kind.versions

@@ -359,7 +359,7 @@ fn read_facts(
         )?))),
         ("apps", "Deployment") => {
             let deployment = read_deployment(&mut reader, object)?;
-            Some(Facts::Deployment(Arc::new(with_defaults(
+            Some(Facts::Deployment(Arc::new(with_deployment_defaults(
                 reader.names,
                 deployment,
             ))))
@@ -375,7 +375,10 @@ fn read_facts(
 }
 
 /// Applies the API server's defaults to a Deployment. Real controllers only see Deployments that have these defaults.
-pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) -> DeploymentFacts {
+pub(crate) fn with_deployment_defaults(
+    names: &mut Names,
+    mut deployment: DeploymentFacts,
+) -> DeploymentFacts {
     let spec = &mut deployment.spec;
     if spec.strategy.kind == StrategyKind::RollingUpdate {
         let default_limit = IntOrPercent::Text(names.intern("25%"));

@@ -31,7 +31,7 @@ pub fn condition_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, me
     };
     match message {
         Message::Text(name) => text(*name).to_owned(),
-        Message::Error(error) => sync_error(cx, epoch, error),
+        Message::Error(error) => sync_error_message(cx, epoch, error),
         Message::MinimumAvailability => "Deployment has minimum availability.".to_owned(),
         Message::NoMinimumAvailability => "Deployment does not have minimum availability.".to_owned(),
         Message::Paused => "Deployment is paused".to_owned(),
@@ -41,7 +41,7 @@ pub fn condition_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, me
         Message::FailedToCreate(name, error) => format!(
             "Failed to create new replica set \"{}\": {}",
             text(*name),
-            sync_error(cx, epoch, error)
+            sync_error_message(cx, epoch, error)
         ),
         Message::Progressed(subject) => format!("{} has successfully progressed.", subject_name(*subject)),
         Message::Progressing(subject) => format!("{} is progressing.", subject_name(*subject)),
@@ -50,7 +50,7 @@ pub fn condition_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, me
 }
 
 /// The message of a sync error.
-pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &SyncError) -> String {
+pub fn sync_error_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &SyncError) -> String {
     let cx: MessageContext<'_> = cx.into();
     let text = |name: Name| cx.names.text(name);
     match error {
@@ -71,8 +71,12 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
             text(*uid),
             cannot_adopt_message(cx, epoch, cause)
         ),
+        // The aggregated errors of adopting and releasing dependents.
         SyncError::Claim(errors) => {
-            let messages: Vec<String> = errors.iter().map(|error| sync_error(cx, epoch, error)).collect();
+            let messages: Vec<String> = errors
+                .iter()
+                .map(|error| sync_error_message(cx, epoch, error))
+                .collect();
             match messages.as_slice() {
                 [message] => message.clone(),
                 _ => format!("[{}]", messages.join(", ")),
@@ -139,6 +143,7 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
         SyncError::UnsupportedStrategy(strategy) => {
             format!("deployment type {} isn't supported", text(*strategy))
         }
+        // `maxSurge` is missing or invalid.
         SyncError::Surge(None) => "nil value for IntOrString".to_owned(),
         SyncError::Surge(Some(IntOrPercent::Int(number))) => number.to_string(),
         SyncError::Surge(Some(IntOrPercent::Text(value))) => {

@@ -107,7 +107,7 @@ expectations_figure_active = { $count ->
     [one] { $count } Pod
    *[other] { $count } Pods
     }
-expectations_figure_others = { $look ->
+expectations_figure_others = { $state ->
     [extra] { $count } too many
     [terminating] +{ $count } terminating
    *[unowned] +{ $count } unowned

@@ -1,5 +1,5 @@
 kubectl_supported = The simulation supports these commands:
-kubectl_unsupported = { $what } is not supported here.
+kubectl_unsupported = { $feature } is not supported here.
 kubectl_too_long = A command can have at most { $count } bytes.
 kubectl_open_quote = The command has an unclosed quote or ends with a backslash.
 kubectl_shell = This prompt is not a shell. Enter one command, without pipes or redirection.

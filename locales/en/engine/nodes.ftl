@@ -165,7 +165,7 @@ nodes_no_zone = (no zone)
 ## Labels
 
 nodes_mark_evicted = Pods evicted
-nodes_described = { $name }: { $marks }
+nodes_described = { $name }: { $detail }
 nodes_mark_excluded = Excluded from zone health
 nodes_mark_silent = No heartbeats
 nodes_mark_skipped = Health check skipped

@@ -3,7 +3,7 @@
 gitops_helm_policy = { $owner } keeps { $objects } only if the release's manifest has the annotation helm.sh/resource-policy, because Helm ignores it on live objects. Check with helm get manifest.
 gitops_helm_policy_not_from_chart = { $owner } probably deletes { $objects } despite the annotation helm.sh/resource-policy. Helm reads it only from the release's manifest, and managedFields shows that Helm did not set it. Add it to the chart, and upgrade the release first.
 gitops_application_option = Argo CD is version 3.4 or later. Older versions ignore Delete=false in the syncOptions of { $owner }, and delete { $objects }.
-gitops_application_released = { $object } remains because of its ApplicationSet's applicationsSync policy. It is deleted if the ApplicationSet controller overrides that policy with --policy.
+gitops_application_retained = { $object } remains because of its ApplicationSet's applicationsSync policy. It is deleted if the ApplicationSet controller overrides that policy with --policy.
 gitops_approval_required = { $owner } stays terminating until its deletion is approved, because a resource has the sync option Delete=confirm.
 gitops_project_missing = { $owner } stays terminating until its AppProject exists again.
 gitops_then_deletes = { $sentence } Argo CD then deletes { $objects }.

@@ -80,7 +80,7 @@ expectations_figure_replicas = 副本数：{ $count }
 expectations_figure_scale = 将 { $name } 扩缩到 { $count }
 expectations_figure_quota = 配额：{ $count }
 expectations_figure_active = { $count } 个 Pod
-expectations_figure_others = { $look ->
+expectations_figure_others = { $state ->
     [extra] 多出 { $count } 个
     [terminating] 另有 { $count } 个终止中
    *[unowned] 另有 { $count } 个无属主

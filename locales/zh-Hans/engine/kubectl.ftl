@@ -1,5 +1,5 @@
 kubectl_supported = 模拟支持以下命令：
-kubectl_unsupported = 此处不支持 { $what }。
+kubectl_unsupported = 此处不支持 { $feature }。
 kubectl_too_long = 命令最多只能有 { $count } 字节。
 kubectl_open_quote = 命令中有未闭合的引号，或以反斜杠结尾。
 kubectl_shell = 此提示符不是 shell。请只输入一条命令，不要使用管道或重定向。

@@ -164,7 +164,7 @@ nodes_no_zone = （无可用区）
 ## Labels
 
 nodes_mark_evicted = Pod 已驱逐
-nodes_described = { $name }：{ $marks }
+nodes_described = { $name }：{ $detail }
 nodes_mark_excluded = 不计入可用区健康状况
 nodes_mark_silent = 没有心跳
 nodes_mark_skipped = 已跳过健康检查

@@ -63,7 +63,7 @@ impl Card {
         };
         let mut rows: Vec<StyledText> = object.meta.finalizers.iter().map(finalizer_row).collect();
         let reconciled_name = &game.level.vocabulary.name;
-        if object.key() != cluster.object {
+        if object.key() != cluster.object_key {
             rows = vec![match object.meta.owner_references.is_empty() {
                 true if !cluster.is_child(object) => styled(tr!(lang, note_foreign), Ink::Orphaned),
                 true => styled(tr!(lang, note_no_owner), Ink::Heading),
@@ -83,7 +83,7 @@ impl Card {
         }
         rows.extend(
             resource
-                .status
+                .status_bucket
                 .map(|bucket| styled(format!("status: {}", bucket.name(reconciled_name)), Ink::Heading)),
         );
         let is_stale = is_cached && state.is_stale(resource);
@@ -205,7 +205,7 @@ pub(super) fn memory_rows(game: Game<'_>, state: &State, lang: Lang) -> Vec<(Str
             version_text(reconcile.and_then(|variables| variables.object.as_ref())),
         ),
     ];
-    if has_statement(|statement| matches!(statement, Statement::Find(_))) {
+    if has_statement(|statement| matches!(statement, Statement::FindChild(_))) {
         rows.push((
             "child".into(),
             version_text(reconcile.and_then(|variables| variables.child.as_ref())),
@@ -219,7 +219,7 @@ pub(super) fn memory_rows(game: Game<'_>, state: &State, lang: Lang) -> Vec<(Str
         ));
     }
     if has_statement(|statement| {
-        statement == Statement::Expect || statement.condition() == Some(Condition::ExpectationsPending)
+        statement == Statement::ExpectChild || statement.condition() == Some(Condition::ExpectationsPending)
     }) {
         let pending = state
             .expects_child

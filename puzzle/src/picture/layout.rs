@@ -8,7 +8,7 @@ const NARROW_WIDTH: f64 = 600.0;
 
 /// The space for the picture, in CSS pixels.
 #[derive(Clone, Copy, Deserialize)]
-pub struct Stage {
+pub struct Viewport {
     pub(crate) width: f64,
     pub(crate) height: Option<f64>,
 }
@@ -23,7 +23,7 @@ pub(super) struct Layout {
     /// The operator's queue and variables.
     pub memory: Rect,
     /// The rectangle of the oldest watch event, and the offset of each later one.
-    pub event: Rect,
+    pub oldest_event: Rect,
     pub event_step: Point,
     /// The font size of ordinary text.
     pub font_size: f64,
@@ -48,8 +48,8 @@ pub(super) struct ContentSize {
 }
 
 impl Layout {
-    pub(super) fn new(stage: Stage, content: ContentSize) -> Self {
-        let width = stage.width.clamp(280.0, 4000.0);
+    pub(super) fn new(viewport: Viewport, content: ContentSize) -> Self {
+        let width = viewport.width.clamp(280.0, 4000.0);
         let is_narrow = width < NARROW_WIDTH;
         let (font_size, row_height, padding, heading_height, mut top_margin, spacing) = match is_narrow {
             true => (13.0, 17.0, 6.0, 24.0, 36.0, 16.0),
@@ -61,7 +61,7 @@ impl Layout {
             top_margin + object_space + content.children as f64 * child_space - spacing + padding + 10.0;
         let memory_height = content.memory_rows as f64 * row_height + 14.0;
         let has_cloud = content.buckets > 0;
-        let (api, cache, cloud, memory, event, event_step, height);
+        let (api, cache, cloud, memory, oldest_event, event_step, height);
         if is_narrow {
             let column_width = (width - 10.0) / 2.0;
             api = Rect::new(1.0, 1.0, column_width, boxes_height);
@@ -69,7 +69,7 @@ impl Layout {
                 x: column_width + 9.0,
                 ..api
             };
-            event = Rect::new(width / 2.0 - 90.0, boxes_height + 8.0, 180.0, 24.0);
+            oldest_event = Rect::new(width / 2.0 - 90.0, boxes_height + 8.0, 180.0, 24.0);
             event_step = Point::new(-10.0, 0.0);
             let lower_area = Rect::new(cache.x, boxes_height + 40.0, column_width, memory_height);
             let cloud_height = top_margin + content.buckets as f64 * (heading_height + 6.0 + padding);
@@ -90,7 +90,7 @@ impl Layout {
             height = lower_area.y + cloud.unwrap_or(lower_area).height + 1.0;
         } else {
             let min_height = boxes_height + memory_height + padding;
-            height = stage
+            height = viewport
                 .height
                 .unwrap_or(0.0)
                 .clamp(0.0, 2000.0)
@@ -118,7 +118,7 @@ impl Layout {
                 column_width - 2.0 * padding,
                 memory_height,
             );
-            event = Rect::new(column_width + 6.0, top_margin + 44.0, gap - 10.0, 42.0);
+            oldest_event = Rect::new(column_width + 6.0, top_margin + 44.0, gap - 10.0, 42.0);
             event_step = Point::new(0.0, 48.0);
         }
         Layout {
@@ -129,7 +129,7 @@ impl Layout {
             cache,
             cloud,
             memory,
-            event,
+            oldest_event,
             event_step,
             font_size,
             row_height,

@@ -16,7 +16,7 @@ use kubeloupe_engine::picture::{
     Clip, Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, Tone, Transition, fit, text_width,
 };
 use kubeloupe_formats::text::Lang;
-pub use layout::Stage;
+pub use layout::Viewport;
 use layout::{ContentSize, Layout};
 
 /// The key of the group from which the operator's requests start.
@@ -42,14 +42,14 @@ struct RequestBadge {
 
 impl<'a> Painter<'a> {
     /// The layout has enough space for each of `states`.
-    pub(crate) fn new(game: Game<'a>, stage: Stage, states: &[&State], lang: Lang) -> Self {
+    pub(crate) fn new(game: Game<'a>, viewport: Viewport, states: &[&State], lang: Lang) -> Self {
         let (level, cluster) = (game.level, &game.level.cluster);
         let has_statement =
             |is_match: fn(Statement) -> bool| game.program.0.iter().any(|line| is_match(line.statement));
         let initial_finalizers = level
-            .start
+            .initial_state
             .api
-            .get(&cluster.object)
+            .get(&cluster.object_key)
             .into_iter()
             .flat_map(|object| object.meta.finalizers.iter());
         let max_finalizers = 1
@@ -77,11 +77,11 @@ impl<'a> Painter<'a> {
             state
                 .api
                 .objects()
-                .filter(|object| object.key() != cluster.object)
+                .filter(|object| object.key() != cluster.object_key)
                 .count()
         });
         let max_children = child_counts
-            .chain([usize::from(cluster.child.is_some()) + usize::from(generates_names)])
+            .chain([usize::from(cluster.child_key.is_some()) + usize::from(generates_names)])
             .max();
         let generates_ids =
             has_statement(|statement| statement == Statement::CreateBucket { idempotent: false });
@@ -89,9 +89,9 @@ impl<'a> Painter<'a> {
             object_rows,
             children: max_children.unwrap_or(0),
             buckets: usize::from(level.spec.bucket.is_some()) + usize::from(generates_ids),
-            memory_rows: boxes::memory_rows(game, &level.start, lang).len(),
+            memory_rows: boxes::memory_rows(game, &level.initial_state, lang).len(),
         };
-        let layout = Layout::new(stage, content);
+        let layout = Layout::new(viewport, content);
         Painter { game, lang, layout }
     }
 
@@ -118,7 +118,7 @@ impl<'a> Painter<'a> {
         if badge.is_some() {
             push(before, None, false, Transition::Change(450));
         }
-        let events_changed = after.events.len() != before.events.len();
+        let events_changed = after.pending_events.len() != before.pending_events.len();
         push(
             after,
             Some(before),
@@ -168,10 +168,10 @@ impl<'a> Painter<'a> {
             } else {
                 tr!(lang, place_cache)
             };
-            let is_child = |resource: &&Resource| resource.object.key() != cluster.object;
+            let is_child = |resource: &&Resource| resource.object.key() != cluster.object_key;
             if resources.iter().all(|resource| is_child(&resource)) {
                 let group = drawing.group(format!("{panel_key}-object"), 0.0, 0.0);
-                Card::for_deleted(cluster, cluster.object, lang).draw(
+                Card::for_deleted(cluster, cluster.object_key, lang).draw(
                     layout,
                     title,
                     layout.slot(panel, 0),
@@ -213,7 +213,7 @@ impl<'a> Painter<'a> {
                 kind: tr!(lang, place_bucket).to_owned(),
                 name: bucket.name(&self.game.level.vocabulary.name),
                 is_changed: !previous.buckets.contains(bucket),
-                tone: if state.api.get(&cluster.object).is_none() || index > 0 {
+                tone: if state.api.get(&cluster.object_key).is_none() || index > 0 {
                     Tone::Stuck
                 } else {
                     Tone::Plain
@@ -234,7 +234,7 @@ impl<'a> Painter<'a> {
     }
 
     fn group_key(&self, panel_key: &str, object: &Object) -> String {
-        match object.key() == self.game.level.cluster.object {
+        match object.key() == self.game.level.cluster.object_key {
             true => format!("{panel_key}-object"),
             false => format!("{panel_key}-{}", object.meta.uid.index()),
         }
@@ -242,7 +242,7 @@ impl<'a> Painter<'a> {
 
     /// The reconciled object has slot 0. Any other object that is not among `resources` has slot 1.
     fn slot_index(&self, resources: &[Resource], object: &Object) -> usize {
-        let reconciled_key = self.game.level.cluster.object;
+        let reconciled_key = self.game.level.cluster.object_key;
         let mut children = resources
             .iter()
             .filter(|resource| resource.object.key() != reconciled_key);
@@ -285,7 +285,7 @@ impl<'a> Painter<'a> {
 
     fn draw_watch(&self, drawing: &mut Drawing, state: &State) {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
-        let (first_event, watch_label) = (layout.event, tr!(self.lang, place_watch));
+        let (first_event, watch_label) = (layout.oldest_event, tr!(self.lang, place_watch));
         let group = drawing.group("watch", 0.0, 0.0);
         let (line, arrowhead) = if layout.is_narrow {
             let (left, right) = (layout.api.x + 24.0, layout.cache.x + layout.cache.width - 24.0);
@@ -331,7 +331,7 @@ impl<'a> Painter<'a> {
         );
         group.path(&polyline(&arrowhead), Some(Ink::Kind), None);
 
-        for (index, (change, Resource { object, .. })) in state.events.iter().enumerate().rev() {
+        for (index, (change, Resource { object, .. })) in state.pending_events.iter().enumerate().rev() {
             let change = captions::event_type(*change);
             let (kind, step) = (cluster.kind_name(object.key()), index as f64);
             let key = format!("event-{}", object.meta.resource_version);
@@ -373,9 +373,9 @@ impl<'a> Painter<'a> {
 
     fn request_badge(&self, before: &State, after: &State, report: &MoveReport) -> Option<RequestBadge> {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
-        let sender_key = matches!(report.event, MoveEvent::Ran { .. }).then_some(OPERATOR_MEMORY_KEY);
+        let sender_key = matches!(report.event, MoveEvent::LineRan { .. }).then_some(OPERATOR_MEMORY_KEY);
         let Some(call) = &report.call else {
-            let MoveEvent::Ran { line, result, .. } = report.event else {
+            let MoveEvent::LineRan { line, result, .. } = report.event else {
                 return None;
             };
             let text = match self.game.program.0[line].statement {
@@ -383,7 +383,7 @@ impl<'a> Painter<'a> {
                 Statement::CreateBucket { idempotent: false } => "Create",
                 Statement::DeleteBucket => "Delete",
                 Statement::Get(_) => return Some(self.cache_read_badge("Get", 0)),
-                Statement::Find(_) => return Some(self.cache_read_badge("Find", 1)),
+                Statement::FindChild(_) => return Some(self.cache_read_badge("Find", 1)),
                 _ => return None,
             };
             let is_error = result == LineResult::Error;
@@ -409,7 +409,7 @@ impl<'a> Painter<'a> {
                 self.slot_index(&after.stored_resources(cluster), object)
             }
             Some(object) => self.slot_index(&before.stored_resources(cluster), object),
-            None => usize::from(call.request.target.kind != cluster.object.kind),
+            None => usize::from(call.request.target.kind != cluster.object_key.kind),
         };
         Some(RequestBadge {
             text: method.to_owned(),

@@ -53,7 +53,7 @@ fn each_goal_takes_the_expected_number_of_moves() {
         let mut search = Search::new(
             level.clone(),
             level.program.clone(),
-            level.start.clone(),
+            level.initial_state.clone(),
             Some(goal),
             Lang::En,
         );

@@ -2,15 +2,15 @@
 
 use super::{built_in_puzzles, level, lines, puzzle_text, source};
 use crate::view::Outcome;
-use crate::{Move, Puzzle, Stage};
+use crate::{Move, Puzzle, Viewport};
 use kubeloupe_engine::picture::Drawing;
 use std::collections::BTreeSet;
 
-const WIDE: Stage = Stage {
+const WIDE: Viewport = Viewport {
     width: 805.0,
     height: Some(480.0),
 };
-const NARROW: Stage = Stage {
+const NARROW: Viewport = Viewport {
     width: 358.0,
     height: None,
 };
@@ -19,7 +19,7 @@ fn open_puzzle(text: &str, language: &str) -> (Puzzle, Vec<String>) {
     let level = level(text);
     (
         Puzzle::read(source(text), language).unwrap(),
-        level.vocabulary.lines(&level.program),
+        level.vocabulary.program_lines(&level.program),
     )
 }
 
@@ -40,11 +40,11 @@ fn assert_well_formed(drawing: &Drawing) {
 #[test]
 fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
     for text in built_in_puzzles() {
-        for (language, stage) in [("en", WIDE), ("zh-Hans", NARROW)] {
+        for (language, viewport) in [("en", WIDE), ("zh-Hans", NARROW)] {
             let (puzzle, program) = open_puzzle(&text, language);
             let (mut moves, mut heights) = (Vec::new(), BTreeSet::new());
             loop {
-                let turn = puzzle.play(&program, &moves, stage).unwrap();
+                let turn = puzzle.play(&program, &moves, viewport).unwrap();
                 for drawing in turn.clip.drawings() {
                     assert_well_formed(&drawing);
                     heights.insert(drawing.height as u32);
@@ -134,11 +134,11 @@ fn every_statement_has_its_own_text_and_every_argument_can_be_reached() {
     while let Some(&statement) = reached.get(index) {
         assert_eq!(
             vocabulary
-                .parse_statement(&vocabulary.text(statement), "")
+                .parse_statement(&vocabulary.statement_text(statement), "")
                 .unwrap(),
             statement
         );
-        let parts = 0..vocabulary.parts(statement).len();
+        let parts = 0..vocabulary.statement_parts(statement).len();
         for other in parts.flat_map(|part| vocabulary.alternatives(statement, part)) {
             if !reached.contains(&other) {
                 reached.push(other);

@@ -23,7 +23,7 @@ fn search(level: &Rc<Level>, program: &Program) -> Search {
     Search::new(
         level.clone(),
         program.clone(),
-        level.start.clone(),
+        level.initial_state.clone(),
         None,
         Lang::En,
     )
@@ -153,21 +153,21 @@ impl Explorer {
             *earlier,
             behaviour,
             "{:#?}",
-            game.level.vocabulary.lines(game.program)
+            game.level.vocabulary.program_lines(game.program)
         );
         shortest
     }
 }
 
 fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: usize) {
-    let shortest = Explorer::default().explore(Game { level, program }, &level.start, depth);
+    let shortest = Explorer::default().explore(Game { level, program }, &level.initial_state, depth);
     let verdict = search(level, program).finish();
     let shortest_with_merging = (verdict.result == SearchResult::Fails).then_some(verdict.moves.len());
     assert_eq!(
         shortest,
         shortest_with_merging.filter(|&length| length <= depth),
         "{:#?}",
-        level.vocabulary.lines(program)
+        level.vocabulary.program_lines(program)
     );
 }
 

@@ -19,7 +19,10 @@ pub fn empty_cluster() -> Cluster {
 pub fn builtin_kind(cluster: &mut Cluster, api_version: &str, kind: &str) -> KindId {
     let names = Arc::make_mut(&mut cluster.names);
     let (api_version, kind) = (names.intern(api_version), names.intern(kind));
-    cluster.kinds.known(api_version, kind).expect("a built-in kind")
+    cluster
+        .kinds
+        .find_by_api_version(api_version, kind)
+        .expect("a built-in kind")
 }
 
 /// Generates a ReplicationController that owns `dependents` ConfigMaps, each with `blockOwnerDeletion`.

@@ -22,9 +22,9 @@ pub struct CollectionCost {
 
 /// Measures the background cascading deletion of an owner that has `objects` dependents, without latency or rate
 /// limits.
-pub fn measure_collection(objects: u32) -> CollectionCost {
+pub fn measure_collection(dependent_count: u32) -> CollectionCost {
     let mut cluster = empty_cluster();
-    let stored = owner_with_dependents(&mut cluster, objects);
+    let stored = owner_with_dependents(&mut cluster, dependent_count);
     let config = Config {
         watch_latency: Duration::ZERO,
         api_latency: Duration::ZERO,
@@ -41,12 +41,15 @@ pub fn measure_collection(objects: u32) -> CollectionCost {
     let warm_up_seconds = start.elapsed().as_secs_f64();
     let bytes_per_object = match (memory_before, resident_memory()) {
         (Some((before, _)), Some((after, _))) => {
-            Some(after.saturating_sub(before) as f64 / f64::from(objects))
+            Some(after.saturating_sub(before) as f64 / f64::from(dependent_count))
         }
         _ => None,
     };
     let start = Instant::now();
-    let target = Target::object(owner, world.cluster().kinds.get(owner.kind).preferred());
+    let target = Target::object(
+        owner,
+        world.cluster().kinds.get(owner.kind).preferred_api_version(),
+    );
     let options = DeleteOptions {
         policy: Some(Policy::Background),
         ..DeleteOptions::default()
@@ -62,7 +65,7 @@ pub fn measure_collection(objects: u32) -> CollectionCost {
     let seconds = start.elapsed().as_secs_f64();
     assert!(idle && world.api().is_empty(), "everything was collected");
     CollectionCost {
-        objects,
+        objects: dependent_count,
         seconds,
         steps: world.steps() - steps_before,
         warm_up_seconds,

@@ -38,7 +38,7 @@ pub fn measure_dump(deployments: u32, pods: u32) -> DumpCost {
         .map(|((before, _), (after, _))| after.saturating_sub(before));
     let objects = forecaster.objects().count();
     let key = forecaster
-        .object("deployment/bench/d0", None)
+        .resolve_target("deployment/bench/d0", None)
         .expect("the first Deployment exists");
     let start = Instant::now();
     let forecast = forecaster.forecast(&[key], Cascade::Background);

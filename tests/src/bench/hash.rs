@@ -10,9 +10,9 @@ pub struct HashCost {
     /// The length of the hashed text in the newest version.
     pub dump_bytes: usize,
     /// Hashes of the stored template per second, in the newest version.
-    pub stored_per_second: f64,
+    pub stored_hashes_per_second: f64,
     /// Hashes of the manifest per second, including defaulting.
-    pub manifest_per_second: f64,
+    pub manifest_hashes_per_second: f64,
     /// The time to hash the stored template in all versions.
     pub all_versions_seconds: f64,
     /// The time to search every version and 22 collision counts for a label that matches none of them.
@@ -32,7 +32,7 @@ pub fn measure_hashing(id: &str) -> HashCost {
     let manifest = crate::replay::template_from_json(&row.expect("the template exists")["rawTemplate"])
         .expect("the template is valid");
     let prepared = prepare(&manifest, Form::Manifest, NEWEST_MINOR).expect("the template is valid");
-    let stored = Template::new(prepared.encoded()).expect("the template is valid");
+    let stored = Template::new(prepared.to_api_value()).expect("the template is valid");
     let hashes_per_second = |work: &dyn Fn() -> u32| {
         // Keep the fastest run, which other processes disturbed the least.
         let run = || {
@@ -56,11 +56,11 @@ pub fn measure_hashing(id: &str) -> HashCost {
     };
     HashCost {
         dump_bytes: prepared.dump().len(),
-        stored_per_second: hashes_per_second(&|| {
+        stored_hashes_per_second: hashes_per_second(&|| {
             let hash = pod_template_hash(&stored, NEWEST_MINOR, None);
             hash.expect("the template is valid").sum
         }),
-        manifest_per_second: hashes_per_second(&|| {
+        manifest_hashes_per_second: hashes_per_second(&|| {
             let prepared = prepare(&manifest, Form::Manifest, NEWEST_MINOR);
             prepared.expect("the template is valid").hash(None).sum
         }),

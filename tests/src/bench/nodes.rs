@@ -70,6 +70,7 @@ pub fn measure_outage(outage: Outage) -> OutageCost {
         load_seconds,
         seconds,
         steps: world.steps() - steps_before,
+        // `passes()` returns the start time of the next pass and the number of completed passes.
         passes: nodes.passes().1,
         tainted_nodes: zones.iter().map(|zone| zone.metrics.evictions).sum(),
         deleted_pods: nodes.eviction().expect("the controller is enabled").deletions(),

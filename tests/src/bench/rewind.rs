@@ -28,7 +28,15 @@ pub fn measure_rewind(target_steps: usize) -> RewindCost {
     let mut history = History::new(world);
     let start = Instant::now();
     for key in owners {
-        let target = Target::object(key, history.world().cluster().kinds.get(key.kind).preferred());
+        let target = Target::object(
+            key,
+            history
+                .world()
+                .cluster()
+                .kinds
+                .get(key.kind)
+                .preferred_api_version(),
+        );
         let options = DeleteOptions {
             policy: Some(Policy::Background),
             ..DeleteOptions::default()

@@ -123,7 +123,7 @@ fn hash_row(id: &str) -> String {
     .map(format_time);
     format!(
         "{id} | {:.0} | {:.0} | {all_versions} | {label_search} | {collision}",
-        cost.stored_per_second, cost.manifest_per_second
+        cost.stored_hashes_per_second, cost.manifest_hashes_per_second
     )
 }
 

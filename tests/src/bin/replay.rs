@@ -2,7 +2,7 @@
 //!
 //! It prints one line per file, and the first difference of each failed recording. It exits with 1 if any failed.
 
-use kubeloupe_tests::replay::{Report, recordings_in, replay_file};
+use kubeloupe_tests::replay::{Report, find_recording_files, replay_file};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -12,7 +12,7 @@ fn main() -> ExitCode {
         eprintln!("usage: replay PATH…");
         return ExitCode::from(2);
     }
-    let files = match recordings_in(&paths) {
+    let files = match find_recording_files(&paths) {
         Ok(files) => files,
         Err(error) => {
             eprintln!("{error}");
@@ -49,7 +49,7 @@ fn print_report(file: &Path, report: &Report) {
         "{} ({formats}): {} of {} recordings passed, {} failed, {} calls compared",
         file.display(),
         report.passed,
-        report.recordings(),
+        report.recording_count(),
         report.failures.len(),
         report.comparisons
     );

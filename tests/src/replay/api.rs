@@ -1,6 +1,6 @@
 //! Replays recordings of client requests to an API server with no controllers running.
 
-use super::exchange::{compare_exchange, recorded_object};
+use super::exchange::{compare_exchange, render_object};
 use super::finalizer_order::apply_recorded_finalizer_order;
 use super::{SymbolTable, minor_of};
 use crate::recording_cluster;
@@ -61,7 +61,7 @@ impl Replay {
             });
             self.send(&create)?;
         }
-        let events = self.api.take_log();
+        let events = self.api.take_watch_events();
         self.apply_events(&events);
         Ok(events)
     }
@@ -81,7 +81,7 @@ impl Replay {
         let mut response = self.send(&request)?;
         let mut events = earlier_events;
         let first_new_index = events.len();
-        events.extend(self.api.take_log());
+        events.extend(self.api.take_watch_events());
         if recorded["kind"] == "Namespace" && recorded["verb"] == "delete" {
             apply_recorded_finalizer_order(
                 &self.cluster,
@@ -128,7 +128,7 @@ impl Replay {
         let stored = self.api.list(&self.cluster.names, kind, Name::EMPTY);
         let stored = stored
             .iter()
-            .map(|object| recorded_object(&self.cluster, object))
+            .map(|object| render_object(&self.cluster, object))
             .collect();
         self.symbols.compare("final", &sorted_objects(recorded), &stored)
     }

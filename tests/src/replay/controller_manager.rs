@@ -3,7 +3,7 @@
 //! Each step is a batch of client requests, after which the simulation must have the same objects as the recording. The
 //! controllers' writes are compared too if they were the same in two runs of the real controllers.
 
-use super::{SymbolTable, minor_of, recorded_object};
+use super::{SymbolTable, minor_of, render_object};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{PatchForm, Verb};
 use kubeloupe_core::object::{Duration, Name, Time};
@@ -158,6 +158,7 @@ impl Replay {
                 .next_action()
                 .filter(|action| *action != Action::Advance || self.has_work_due_by(quiet_deadline));
             let Some(action) = next else {
+                // Advance the clock to the deadline without running anything.
                 self.apply(&Action::Fault(Fault::Sleep(quiet_deadline)))?;
                 return Ok(writes);
             };
@@ -215,7 +216,7 @@ impl Replay {
             .world
             .api()
             .objects()
-            .map(|object| recorded_object(cluster, object));
+            .map(|object| render_object(cluster, object));
         let stored: Vec<Value> = stored.filter(|object| object["kind"] != "Namespace").collect();
         let recorded = recorded.as_array().cloned().unwrap_or_default();
         self.comparisons += recorded.len();

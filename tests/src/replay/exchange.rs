@@ -7,24 +7,24 @@ use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
 /// Renders metadata in the format of the recordings, where a `deletionTimestamp` is `true` instead of a time.
-pub fn recorded_metadata(cluster: &Cluster, object: &Object) -> Value {
+pub fn render_metadata(cluster: &Cluster, object: &Object) -> Value {
     wire::metadata(&cluster.names, &object.meta, |_| Value::Bool(true))
 }
 
 /// Renders an object in the format of the recordings: its kind and metadata.
-pub fn recorded_object(cluster: &Cluster, object: &Object) -> Value {
+pub fn render_object(cluster: &Cluster, object: &Object) -> Value {
     let kind = cluster.names.text(cluster.kinds.get(object.kind).kind);
-    json!({ "kind": kind, "metadata": recorded_metadata(cluster, object) })
+    json!({ "kind": kind, "metadata": render_metadata(cluster, object) })
 }
 
 /// Renders a watch event in the format of the recordings.
-pub fn recorded_event(cluster: &Cluster, event: &WatchEvent) -> Value {
+pub fn render_watch_event(cluster: &Cluster, event: &WatchEvent) -> Value {
     let change = match event.change {
         Change::Added => "ADDED",
         Change::Modified => "MODIFIED",
         Change::Deleted => "DELETED",
     };
-    let mut rendered = recorded_object(cluster, &event.object);
+    let mut rendered = render_object(cluster, &event.object);
     rendered["type"] = change.into();
     rendered
 }
@@ -40,7 +40,7 @@ pub fn compare_exchange(
     compare_status(recorded, response)?;
     let events: Vec<Value> = events
         .iter()
-        .map(|event| recorded_event(cluster, event))
+        .map(|event| render_watch_event(cluster, event))
         .collect();
     compare_result(symbols, cluster, recorded, response, &events)?;
     let no_events = Value::Array(Vec::new());
@@ -84,7 +84,7 @@ fn compare_result(
 ) -> Result<(), String> {
     let simulated = response
         .as_object()
-        .map(|object| recorded_metadata(cluster, object));
+        .map(|object| render_metadata(cluster, object));
     match (recorded.get("result"), simulated) {
         (None, None) => Ok(()),
         (Some(recorded), Some(simulated)) => symbols.compare("result", recorded, &simulated),

@@ -30,22 +30,22 @@ pub struct Failure {
 
 impl Report {
     /// Returns the number of recordings in the file.
-    pub fn recordings(&self) -> usize {
+    pub fn recording_count(&self) -> usize {
         self.passed + self.failures.len()
     }
 }
 
 /// Replaces each folder in `paths` with the `.jsonl` and `.jsonl.gz` files below it, in sorted order.
-pub fn recordings_in(paths: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
+pub fn find_recording_files(paths: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for path in paths {
         if path.is_dir() {
             let mut entries: Vec<PathBuf> = fs::read_dir(path)?
                 .map(|entry| Ok(entry?.path()))
                 .collect::<io::Result<_>>()?;
-            entries.retain(|path| path.is_dir() || is_recording(path));
+            entries.retain(|path| path.is_dir() || is_recording_file(path));
             entries.sort();
-            found.extend(recordings_in(&entries)?);
+            found.extend(find_recording_files(&entries)?);
         } else {
             found.push(path.clone());
         }
@@ -53,7 +53,7 @@ pub fn recordings_in(paths: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-fn is_recording(path: &Path) -> bool {
+fn is_recording_file(path: &Path) -> bool {
     let name = path
         .file_name()
         .map(|name| name.to_string_lossy())

@@ -20,8 +20,8 @@ mod workqueue;
 pub use api::replay_api;
 pub use check::check_recordings;
 pub use controller_manager::{Order, replay_controller_manager, replay_controller_manager_in_order};
-pub use exchange::{compare_exchange, recorded_event, recorded_metadata, recorded_object};
-pub use files::{Failure, Report, read_recordings, recordings_in, replay_file};
+pub use exchange::{compare_exchange, render_metadata, render_object, render_watch_event};
+pub use files::{Failure, Report, find_recording_files, read_recordings, replay_file};
 pub use finalizer_order::apply_recorded_finalizer_order;
 pub use garbage_collector::replay_garbage_collector;
 pub use hash::{

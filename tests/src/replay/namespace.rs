@@ -1,6 +1,6 @@
 //! Replays recordings of the namespace deleter, in which deletion passes alternate with client requests.
 
-use super::exchange::{compare_exchange, recorded_event, recorded_metadata};
+use super::exchange::{compare_exchange, render_metadata, render_watch_event};
 use super::finalizer_order::apply_recorded_finalizer_order;
 use super::{SymbolTable, minor_of};
 use crate::recording_cluster;
@@ -89,7 +89,7 @@ impl Replay {
             send(&mut cluster, &mut api, Time::START, &create)?;
         }
         Ok(Replay {
-            initial_events: api.take_log(),
+            initial_events: api.take_watch_events(),
             controller: NamespaceController::new(&config),
             pods_first: config.minor >= 33,
             cluster,
@@ -112,7 +112,7 @@ impl Replay {
     /// Compares the initial state of the namespace.
     fn compare_initial_state(&mut self, step: &Value) -> Result<(), String> {
         let stored = self.stored_namespace().ok_or("no namespace")?.clone();
-        let metadata = recorded_metadata(&self.cluster, &stored);
+        let metadata = render_metadata(&self.cluster, &stored);
         self.symbols.compare("metadata", &step["metadata"], &metadata)?;
         self.symbols
             .compare("spec", &step["spec"], &self.render_namespace(&stored)["spec"])
@@ -132,7 +132,7 @@ impl Replay {
             spec["finalizers"] = finalizers.collect();
         }
         json!({
-            "metadata": recorded_metadata(&self.cluster, namespace),
+            "metadata": render_metadata(&self.cluster, namespace),
             "spec": spec,
             "status": self.render_status(facts.phase, &facts.conditions),
         })
@@ -146,14 +146,14 @@ impl Replay {
         let names = &self.cluster.names;
         let by_type: BTreeMap<&str, Value> = conditions
             .iter()
-            .map(|fact| {
+            .map(|condition| {
                 let rendered = json!({
-                    "type": names.text(fact.kind),
-                    "status": names.text(fact.status),
-                    "reason": names.text(fact.reason),
-                    "message": condition::message(names, "a", fact),
+                    "type": names.text(condition.kind),
+                    "status": names.text(condition.status),
+                    "reason": names.text(condition.reason),
+                    "message": condition::message(names, "a", condition),
                 });
-                (names.text(fact.kind), rendered)
+                (names.text(condition.kind), rendered)
             })
             .collect();
         let mut status = json!({ "phase": format!("{phase:?}") });
@@ -175,7 +175,7 @@ impl Replay {
         if targets_namespace {
             events.append(&mut self.initial_events);
         }
-        events.extend(self.api.take_log());
+        events.extend(self.api.take_watch_events());
         if targets_namespace && recorded["verb"] == "delete" {
             apply_recorded_finalizer_order(
                 &self.cluster,
@@ -198,6 +198,7 @@ impl Replay {
         self.now = deleted_at.unwrap_or(self.now) + Duration::from_secs(seconds_since_deletion);
         let discovery_fails = step["discoveryFails"] == true;
         let error = Arc::make_mut(&mut self.cluster.names).intern(BROKEN_DISCOVERY);
+        // Fail the whole discovery call, not only some API groups.
         self.cluster.discovery_failure = discovery_fails.then_some(DiscoveryFailure::Whole(error));
         let mut fx = Effects::default();
         self.start_worker(&mut fx)?;
@@ -259,10 +260,10 @@ impl Replay {
             };
             self.controller.handle_response(WORKER, &response, &mut cx);
         }
-        let log = self.api.take_log();
+        let log = self.api.take_watch_events();
         let events = log
             .iter()
-            .map(|event| recorded_event(&self.cluster, event))
+            .map(|event| render_watch_event(&self.cluster, event))
             .collect();
         (calls, events)
     }

@@ -4,4 +4,4 @@ mod data;
 mod render;
 
 pub use data::{Definition, FieldDefinition, Tables, read_tables};
-pub use render::render;
+pub use render::render_table_source;

@@ -30,7 +30,7 @@ impl TypeIndexes {
 }
 
 /// Returns the Rust source of the type and field tables, covering all versions in `tables`.
-pub fn render(tables: &Tables) -> String {
+pub fn render_table_source(tables: &Tables) -> String {
     let mut indexes = TypeIndexes::default();
     indexes.index_of("core.PodTemplateSpec");
     let (mut types, mut fields, mut field_count) = (String::new(), String::new(), 0);

@@ -19,7 +19,7 @@
 //! | `take` | Takes the first item of a queue, and stops before the first API call. |
 //! | `call` | Makes the next `times` calls of the worker for the queue `of`. `answer` injects an error response. |
 //! | `finish` | Makes the worker's remaining calls. |
-//! | `request` | Sends a client request; see [`requests`](super::requests). |
+//! | `request` | Sends a client request; see [`requests`]. |
 //! | `deliver`, `drop` | Delivers or drops the next watch event of a kind. |
 //! | `deliverAll` | Delivers and processes all pending events, or only those of the listed kinds. |
 //! | `advance` | Advances the clock to the next timer. |
@@ -27,7 +27,7 @@
 //! | `settle` | Runs until the cluster is idle, or for the given duration. |
 //! | `restart` | Restarts the controllers. |
 //! | `repeat` | Repeats steps: `{"times": n, "steps": […]}`. |
-//! | `assert` | Checks the state; see [`expect`](super::expect). |
+//! | `assert` | Checks the state; see [`expect`]. |
 
 use super::notation::{ObjectTable, build_cluster};
 use super::{calls, expect, for_each_step, parse_duration_ns, requests, strings, view};
@@ -103,7 +103,7 @@ fn parse_kind(cluster: &Cluster, text: &str) -> Result<KindId, String> {
     let find_name = |text: &str| cluster.names.find(text).ok_or(format!("{text} is unknown"));
     cluster
         .kinds
-        .known(find_name(api_version)?, find_name(kind)?)
+        .find_by_api_version(find_name(api_version)?, find_name(kind)?)
         .ok_or(format!("{text} is unknown"))
 }
 
@@ -154,6 +154,7 @@ impl Harness {
             "update" => self.observe(Change::Modified, args, true)?,
             "del" => self.observe(Change::Deleted, args, true)?,
             "observe" => self.observe(Change::Added, &args["add"], false)?,
+            // Process one item of the `graphChanges` queue.
             "run" if args == "G" => self.apply(Action::Graph)?,
             "run" => self.apply(Action::Attempt(WorkerId {
                 queue: parse_queue_name(args)?,

@@ -21,7 +21,7 @@ use serde_json::Value;
 use std::path::{Path, PathBuf};
 
 /// Reads the vectors in the `.json` files of `directory`. Each is returned with a `file: id` label for messages.
-pub fn discover(directory: &Path) -> Result<Vec<(String, Value)>, String> {
+pub fn read_vectors(directory: &Path) -> Result<Vec<(String, Value)>, String> {
     let mut files: Vec<PathBuf> = Vec::new();
     let entries =
         std::fs::read_dir(directory).map_err(|error| format!("{}: {error}", directory.display()))?;

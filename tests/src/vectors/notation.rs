@@ -62,6 +62,7 @@ pub(super) fn build_cluster(vector: &Value, minor: u32) -> Result<Cluster, Strin
                 } else {
                     Scope::Namespaced
                 },
+                // The kind is declared explicitly, as discovery would list it.
                 known_from: KindSource::Stated,
                 custom: true,
                 default_policy: DefaultPolicy::DeleteDependents,
@@ -141,7 +142,10 @@ impl ObjectTable {
                 return name.clone();
             }
         }
-        self.format_identity(cluster, &Identity::of(object, kind.preferred(), kind.kind))
+        self.format_identity(
+            cluster,
+            &Identity::of(object, kind.preferred_api_version(), kind.kind),
+        )
     }
 
     pub(super) fn parse_reference(
@@ -222,7 +226,7 @@ impl ObjectTable {
         let identity = self.resolve_identity(cluster, name)?;
         let kind = cluster
             .kinds
-            .known(identity.api_version, identity.kind)
+            .find_by_api_version(identity.api_version, identity.kind)
             .ok_or(format!("{name}: unknown kind"))?;
         let field = |name: &str| fields.get(name).unwrap_or(&Value::Null);
         let owner_references = self.parse_references(cluster, field("owners"))?;
@@ -279,7 +283,7 @@ impl ObjectTable {
                 let (api_version, kind) = defined_kind.split_once(' ').ok_or("defines: apiVersion Kind")?;
                 let (api_version, kind) = (names.intern(api_version), names.intern(kind));
                 Facts::Crd(CrdFacts {
-                    defines: cluster.kinds.known(api_version, kind),
+                    defines: cluster.kinds.find_by_api_version(api_version, kind),
                 })
             }
             _ => Facts::None,

@@ -26,7 +26,7 @@ pub(super) fn read(table: &ObjectTable, cluster: &mut Cluster, args: &Value) -> 
     let verb = verb.ok_or(format!("{args} is not a valid request"))?;
     if verb == "create" {
         let (_, object) = table.build_object(cluster, &args[verb])?;
-        let api_version = cluster.kinds.get(object.kind).preferred();
+        let api_version = cluster.kinds.get(object.kind).preferred_api_version();
         let target = Target {
             kind: object.kind,
             api_version,
@@ -44,7 +44,7 @@ pub(super) fn read(table: &ObjectTable, cluster: &mut Cluster, args: &Value) -> 
     )?;
     let kind = cluster
         .kinds
-        .known(identity.api_version, identity.kind)
+        .find_by_api_version(identity.api_version, identity.kind)
         .ok_or("unknown kind")?;
     let name = if verb == "deletecollection" {
         Name::EMPTY

@@ -1,4 +1,6 @@
 //! Blocked deletions are traced to their causes.
+//!
+//! The `steps` of a cause are its advice: a read-only confirmation first, then any steps that fix or bypass the cause.
 
 use super::*;
 
@@ -57,6 +59,7 @@ fn data_loss_that_needs_both_of_two_fixes_is_reported_for_each_fix() {
     assert_eq!(cause_ids(&report), ["finalizer", "finalizer"]);
     for cause in &report.causes {
         let effects = cause.steps[2].effects.as_ref().unwrap();
+        // This step alone neither unblocks nor deletes any object.
         assert!(effects.frees.is_empty() && effects.deletes.is_empty());
         assert!(effects.deletes_later.contains(&"Pod a/p".to_owned()));
         assert_eq!(effects.data_loss, ["PersistentVolume c"]);
@@ -164,6 +167,7 @@ fn conditions_name_the_finalizer_of_content_that_was_not_dumped() {
         report.causes[0].steps[0].commands,
         ["kubectl get routes.edge.example.com -n edge"]
     );
+    // The finding says what to add to the dump in order to verify it.
     assert_contains(finding.missing.as_ref().unwrap(), "-n edge");
     assert!(mutating_commands(&report).is_empty() && !report.to_json().contains("\"Namespace \""));
 }

@@ -138,7 +138,7 @@ fn an_unused_claim_does_not_block_its_namespace() {
             .into_iter()
             .chain([pod]),
     );
-    let forecast = dump.forecast(&[dump.object("ns/a", None).unwrap()], Cascade::Background);
+    let forecast = dump.forecast(&[dump.resolve_target("ns/a", None).unwrap()], Cascade::Background);
     assert_eq!(
         forecast
             .verdicts

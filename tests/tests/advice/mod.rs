@@ -146,7 +146,7 @@ fn outcomes(report: &FullReport) -> Vec<&str> {
         .collect()
 }
 
-/// Every command that changes the cluster.
+/// Every command that changes the cluster. The first step of each cause is skipped, because it only reads.
 fn mutating_commands(report: &FullReport) -> Vec<&String> {
     report
         .causes

@@ -6,6 +6,7 @@ use super::*;
 fn a_toleration_keeps_a_pod_on_a_failed_node() {
     let report = diagnose_input("79-pod-never-leaves-a-dead-node.yaml");
     let finding = &report.report.findings[0];
+    // The first related object of the finding is the pod's node.
     assert_eq!(
         (finding.id, &*finding.others[0]),
         ("pod-on-failed-node", "Node w3")

@@ -25,6 +25,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
         "{text}"
     );
     let mut fixes = report.report.findings.iter().flat_map(|finding| &finding.fixes);
+    // Every fix lists its risks and the read-only commands to run first.
     assert!(
         fixes.all(|fix| !fix.confirm.is_empty() && !fix.risks.is_empty()),
         "{text}"
@@ -94,6 +95,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                     has_finding || may_change_healthy_object,
                     "a healthy object is changed: {text}"
                 );
+                // If a kind was inferred from its objects, its plural is a guess, which commands must not use.
                 let plural = format!(" {}.", names.text(kind.resource));
                 assert!(
                     kind.known_from != KindSource::Objects || !step.commands.concat().contains(&plural),
@@ -136,6 +138,7 @@ fn check_effects(dump: &Forecaster, baseline: &World, fixed_world: &World, step:
         ]
         .map(|part| cluster.names.text(part));
         let name = format!("{kind} {namespace}/{name}").replace(" /", " ");
+        // `frees` lists the stuck objects that the step removes.
         if effects.frees.contains(&name) {
             assert_eq!(
                 deletion_progress(fixed_world, object),

@@ -82,7 +82,7 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
     };
     let widget = json!({ "metadata": { "namespace": "a", "name": "w" } });
     assert_eq!(server.create("Widget", widget.clone()).code, 201);
-    server.api.take_log();
+    server.api.take_watch_events();
 
     let dry_run_response = delete(
         &mut server,
@@ -114,7 +114,7 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
     let second_widget = json!({ "metadata": { "namespace": "a", "name": "v" } });
     assert_eq!(server.create("Widget", second_widget).code, 405);
     assert_eq!(server.delete("Widget", "a", "w", json!({})).code, 200);
-    server.api.take_log();
+    server.api.take_watch_events();
     let clear_finalizers = json!({ "metadata": { "finalizers": null } });
     server.patch(
         "CustomResourceDefinition",

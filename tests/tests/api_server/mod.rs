@@ -10,7 +10,7 @@ use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, ObjectMeta,
 use kubeloupe_core::sim::{Actor, Effects};
 use kubeloupe_formats::wire;
 use kubeloupe_tests::recording_cluster;
-use kubeloupe_tests::replay::recorded_metadata;
+use kubeloupe_tests::replay::render_metadata;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ impl Server {
         for name in ["a", "b"] {
             server.create("Namespace", json!({ "metadata": { "name": name } }));
         }
-        server.api.take_log();
+        server.api.take_watch_events();
         server
     }
 
@@ -96,7 +96,7 @@ impl Server {
         let key = self.key(kind, namespace, name);
         self.api
             .get(&key)
-            .map_or(Value::Null, |object| recorded_metadata(&self.cluster, object))
+            .map_or(Value::Null, |object| render_metadata(&self.cluster, object))
     }
 
     /// Inserts an object into storage without validation, as loading a dump does.
@@ -121,7 +121,7 @@ impl Server {
 
     /// The watch events since the last call, as `TYPE name`.
     fn take_watch_events(&mut self) -> Vec<String> {
-        let log = self.api.take_log();
+        let log = self.api.take_watch_events();
         let format_event = |event: &WatchEvent| {
             let change = match event.change {
                 Change::Added => "ADDED",

@@ -63,7 +63,7 @@ fn namespace_is_removed_with_its_last_spec_finalizer() {
     let mut server = Server::new(37);
     let target = server.target("Namespace", "", "a");
     server.delete("Namespace", "", "a", json!({}));
-    server.api.take_log();
+    server.api.take_watch_events();
     let finalize = |resource_version| Request {
         target,
         verb: Verb::Finalize(Box::new(Finalize {
@@ -86,7 +86,7 @@ fn system_namespaces_cannot_be_deleted() {
     let mut server = Server::new(37);
     for name in ["default", "kube-system", "kube-public"] {
         server.create("Namespace", json!({ "metadata": { "name": name } }));
-        server.api.take_log();
+        server.api.take_watch_events();
         assert_eq!(server.delete("Namespace", "", name, json!({})).code, 403);
         assert_eq!(server.take_watch_events(), [""; 0]);
     }

@@ -116,7 +116,7 @@ fn patches_of_unmodeled_fields_count_as_writes() {
         "ConfigMap",
         json!({ "metadata": { "namespace": "a", "name": "x" } }),
     );
-    server.api.take_log();
+    server.api.take_watch_events();
     for (patch, events) in [
         (
             json!({ "metadata": { "annotations": { "k": "v" } } }),

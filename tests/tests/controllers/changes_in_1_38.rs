@@ -71,7 +71,7 @@ actions:
 - {{at: 102s, create: {node}}}
 - {{at: 102s, fault: {{nodeOutage: {{node: n1}}}}}}"
     );
-    let second_of_unknown_status = |result: ScenarioResult| {
+    let unknown_since_seconds = |result: ScenarioResult| {
         let change = result
             .nodes
             .iter()
@@ -79,10 +79,7 @@ actions:
             .unwrap();
         change.at.split('.').next().unwrap().to_owned()
     };
-    assert_eq!(
-        run_in_1_37_and_1_38(&body, second_of_unknown_status),
-        ["105", "155"]
-    );
+    assert_eq!(run_in_1_37_and_1_38(&body, unknown_since_seconds), ["105", "155"]);
 }
 
 #[test]

@@ -8,6 +8,7 @@ use kubeloupe_formats::scenario::read_tree;
 
 const CASE: &str = "forecasts/102-version-of-a-dump-without-nodes.yaml";
 
+/// Returns the inferred minor version with the field that it was inferred from, and the loaded dump.
 fn load_with_inferred_version(bytes: &[u8]) -> (Option<(u32, &'static str)>, Forecaster) {
     let mut reader = DumpReader::new(built_in_cluster(37), Options::default());
     reader.add("dump", bytes);

@@ -370,5 +370,8 @@ metadata: {name: system-node-critical, uid: p}",
         "priorityclass/system-node-critical",
         &[Cascade::Background],
     );
-    assert_eq!(analysis.policies_meeting("not-simulated"), ["background"]);
+    assert_eq!(
+        analysis.policies_meeting_condition("not-simulated"),
+        ["background"]
+    );
 }

@@ -319,6 +319,7 @@ fn values_of_environment_variables_are_discarded_when_a_dump_is_loaded() {
     let image = "        - image: example/api:1\n";
     let env = "          env: [{name: A, value: hunter2}, {name: B, valueFrom: {secretKeyRef: {name: keys, key: b}}}]\n";
     let dump = load_case_with(REFERENCED_OBJECT_CASE, &[(image, &format!("{image}{env}"))]);
+    // The manifest fields that were retained for each object, as JSON.
     let mut stored_fields = dump
         .objects()
         .filter_map(|object| dump.cluster().names.fields(object.meta.uid));
@@ -448,8 +449,8 @@ fn fail_on_outage_is_met_only_under_the_orphan_policy() {
         "deploy/api cm/settings",
         &Cascade::ALL,
     );
-    assert_eq!(analysis.policies_meeting("outage"), ["orphan"]);
-    assert!(analysis.policies_meeting("not-simulated").is_empty());
+    assert_eq!(analysis.policies_meeting_condition("outage"), ["orphan"]);
+    assert!(analysis.policies_meeting_condition("not-simulated").is_empty());
 }
 
 #[test]

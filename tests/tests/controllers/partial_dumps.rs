@@ -93,6 +93,7 @@ fn missing_namespace_objects_block_no_deletion_under_any_policy() {
 fn a_kind_that_was_not_dumped_is_assumed_to_be_served() {
     let dump = load_case("80-kind-not-dumped-is-called-not-served");
     assert_eq!(forecast(&dump, "deploy/web")["counts"], json!({ "deleted": 3 }));
+    // A baseline run is a simulation in which no deletion is requested.
     let diagnosis = Findings::of_run(&dump.run_baseline(), Coverage::Dump).text(Lang::En);
     assert!(
         diagnosis.contains("kubectl get HelmChart.helm.cattle.io")

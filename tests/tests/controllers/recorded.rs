@@ -84,6 +84,7 @@ fn the_order_of_fields_does_not_matter() {
 fn controllers_write_nothing_to_a_healthy_dump() {
     for name in ["everything", "readme-command"] {
         let dump = load_dump(read_full_cluster_file(name).to_string().as_bytes());
+        // A baseline run requests no deletion. Any write would raise the API server's latest resourceVersion.
         assert_eq!(
             dump.run_baseline().world().api().last_version(),
             dump.world().api().last_version(),

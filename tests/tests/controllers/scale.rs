@@ -166,6 +166,7 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
     }];
     let dump = read_dump(&sources, &mut cluster, &Options::default()).expect("a valid dump");
 
+    // A `Preparation` builds a `Forecaster` in slices.
     let mut preparation = Preparation::new(cluster, dump, config);
     while preparation.steps() == 0 {
         assert!(!preparation.advance(u64::MAX));

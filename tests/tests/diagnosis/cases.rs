@@ -117,7 +117,7 @@ fn diagnose_after_deletion(name: &str, target: &str, minor: u32) -> DiagnosedWor
     };
     let source = Source { name, bytes: &bytes };
     let forecaster = Forecaster::read(&[source], config, &Options::default()).expect(name);
-    let key = forecaster.object(target, None).expect(target);
+    let key = forecaster.resolve_target(target, None).expect(target);
     let run = forecaster.run(&[key], Cascade::Background);
     DiagnosedWorld {
         name: format!("{name}, after the deletion of {target} in 1.{minor}"),

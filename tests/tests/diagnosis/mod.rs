@@ -142,6 +142,8 @@ fn stored_object<'w>(world: &'w World, object: &Object) -> Option<&'w Object> {
     (stored.meta.uid == object.meta.uid).then_some(stored)
 }
 
+/// Formats a finding as `outcome id object: root causes`. Each root cause has the blocked object, the type of the
+/// blocker, and the finalizer or object that blocks it.
 fn summary_line(finding: &FindingReport) -> String {
     let mut causes: Vec<String> = finding
         .waits_for

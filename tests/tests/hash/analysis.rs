@@ -21,6 +21,7 @@ fn explanation_maps_the_hash_input_to_fields() {
     let input_template = template("nginx");
     let prepared = prepare(&input_template, Form::Manifest, 37).unwrap();
     let explanation = explain(&prepared, &input_template).unwrap();
+    // The dump of a template is the text that is hashed.
     assert_eq!(explanation.text, prepared.dump());
     let origin_and_text = |field: &str| {
         let part = explanation.parts.iter().find(|part| part.field == field).unwrap();
@@ -53,6 +54,7 @@ fn explanation_maps_the_hash_input_to_fields() {
         enclosing_ends.truncate(part.depth);
         assert_eq!(enclosing_ends.len(), part.depth);
         let limit = enclosing_ends.last().copied().unwrap_or(explanation.text.len());
+        // A failure prints the Go path of the field.
         assert!(part.start < part.end && part.end <= limit, "{}", part.go);
         if part.is_leaf {
             assert!(part.start >= last_end, "{}", part.go);
@@ -72,6 +74,7 @@ fn comparisons_name_the_fields_that_differ() {
     let differences = compare(&explain_for_version(&old, 37), &explain_for_version(&new, 37));
     assert_eq!(differences.len(), 1);
     assert_eq!(differences[0].field, "spec.containers[0].image");
+    // The field's text in each of the two hash inputs.
     assert_eq!(
         differences[0].dumped,
         DumpedTexts::Both("Image:(string)nginx:1".into(), "Image:(string)nginx:2".into())
@@ -124,7 +127,12 @@ fn hash_label_identifies_versions_and_collision_count() {
         "spec": { "containers": [{ "name": "nginx", "image": "nginx" }] },
     }))
     .unwrap();
-    let stored = Template::new(prepare(&input_template, Form::Manifest, 22).unwrap().encoded()).unwrap();
+    let stored = Template::new(
+        prepare(&input_template, Form::Manifest, 22)
+            .unwrap()
+            .to_api_value(),
+    )
+    .unwrap();
     let replica_set_template = stored.with_hash_label("6799fc88d8");
     let sources = find_hash_sources(&replica_set_template, Form::Stored, "6799fc88d8", 5).unwrap();
     let expected = [22, 21, 20, 19].map(|minor| HashSource {

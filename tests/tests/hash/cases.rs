@@ -11,7 +11,7 @@ use kubeloupe_core::hash::{
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{
     Controller, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LabelledPod, Parent, Revision,
-    SelectedRevisions, construct, list, select_revisions,
+    SelectedRevisions, construct_history, list_revisions, select_revisions,
 };
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
@@ -52,7 +52,7 @@ fn case_52_collision_increments_the_count_and_changes_the_name() {
     let name_for_count = |count| replica_set_name("cats", &colliding.hash(count).encoded(), true);
     let existing_name = replica_set_name("cats", &existing.hash(None).encoded(), true);
     assert_eq!(name_for_count(None), existing_name);
-    // The Deployment owns the ReplicaSet, but the templates differ, so this is a collision.
+    // The Deployment owns the ReplicaSet, but the templates differ. This is a collision, so `collisionCount` becomes 1.
     assert!(!colliding.equals_ignoring_hash(&existing));
     let outcome = deployment_collision(None, ExistingReplicaSet::Other);
     assert_eq!(outcome, DeploymentCollision::Count(1));
@@ -93,11 +93,17 @@ fn parent(
     }
 }
 
-fn revision(set: &Parent, name: &str, created_s: i64, data: &str, defaulted_data: Option<&str>) -> Revision {
+fn revision(
+    workload: &Parent,
+    name: &str,
+    created_s: i64,
+    data: &str,
+    defaulted_data: Option<&str>,
+) -> Revision {
     Revision {
         name: name.to_owned(),
-        labels: set.selector.clone(),
-        controller: Some(set.reference.clone()),
+        labels: workload.selector.clone(),
+        controller: Some(workload.reference.clone()),
         created_s: Some(created_s),
         data: data.into(),
         rebuilt: defaulted_data.map(Into::into),
@@ -108,14 +114,19 @@ fn revision(set: &Parent, name: &str, created_s: i64, data: &str, defaulted_data
 
 /// Runs [`select_revisions`] against an API server that accepts every call. Returns the result and the calls.
 fn run_select_revisions(
-    set: &Parent,
+    workload: &Parent,
     revisions: &[Revision],
     compare_semantically: bool,
 ) -> (SelectedRevisions, Vec<HistoryCall>) {
     let (mut responses, mut calls) = (Vec::new(), Vec::new());
     loop {
         let mut context = HistoryContext::new(&responses);
-        let outcome = select_revisions(set, &list(set, revisions), compare_semantically, &mut context);
+        let outcome = select_revisions(
+            workload,
+            &list_revisions(workload, revisions),
+            compare_semantically,
+            &mut context,
+        );
         match (context.pending_call(), outcome) {
             (Some(call), Err(HistoryError::Pending)) => {
                 responses.push(HistoryResponse::Done);
@@ -130,20 +141,20 @@ fn run_select_revisions(
 #[test]
 fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
     let objects = read_case("54-twin-revisions-same-number.yaml");
-    let mut set = parent(&objects[0], Some(0), "db-7c9d", 37);
+    let mut workload = parent(&objects[0], Some(0), "db-7c9d", 37);
     let duplicates = [
-        revision(&set, "db-7c9f", 500, &set.data, None),
-        revision(&set, "db-7c9d", 100, &set.data, None),
+        revision(&workload, "db-7c9f", 500, &workload.data, None),
+        revision(&workload, "db-7c9d", 100, &workload.data, None),
     ];
-    let (first, calls) = run_select_revisions(&set, &duplicates, true);
+    let (first, calls) = run_select_revisions(&workload, &duplicates, true);
     assert_eq!(
         (first.update.name.as_str(), first.current.name.as_str()),
         ("db-7c9f", "db-7c9d")
     );
     assert_eq!(calls, []);
     // After the rollout the newer revision is also the current one, and remains so.
-    set.current_revision = first.update.name;
-    let (second, calls) = run_select_revisions(&set, &duplicates, true);
+    workload.current_revision = first.update.name;
+    let (second, calls) = run_select_revisions(&workload, &duplicates, true);
     assert_eq!(
         (second.update.name.as_str(), second.current.name.as_str()),
         ("db-7c9f", "db-7c9f")
@@ -154,23 +165,23 @@ fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
 #[test]
 fn case_56_null_timestamp_creates_a_revision_unless_compared_semantically() {
     let objects = read_case("56-null-timestamp-in-revision-data.yaml");
-    let set = parent(&objects[0], None, "cache-84d9", 37);
+    let workload = parent(&objects[0], None, "cache-84d9", 37);
     let data_from_1_33 = revision_data(&stored_template(&objects[0], 33), Integers::Float64);
     assert!(data_from_1_33.contains("\"creationTimestamp\":null"));
-    assert_ne!(*data_from_1_33, *set.data);
+    assert_ne!(*data_from_1_33, *workload.data);
     let revisions = [revision(
-        &set,
+        &workload,
         "cache-84d9",
         100,
         &data_from_1_33,
-        Some(&set.data),
+        Some(&workload.data),
     )];
-    let (bytewise_result, calls) = run_select_revisions(&set, &revisions, false);
+    let (bytewise_result, calls) = run_select_revisions(&workload, &revisions, false);
     assert_eq!(bytewise_result.update.number, 2);
     assert!(
         matches!(&calls[..], [HistoryCall::Create(created)] if created.name == bytewise_result.update.name)
     );
-    let (semantic_result, calls) = run_select_revisions(&set, &revisions, true);
+    let (semantic_result, calls) = run_select_revisions(&workload, &revisions, true);
     assert_eq!(
         (semantic_result.update.name.as_str(), calls.len()),
         ("cache-84d9", 0)
@@ -188,22 +199,22 @@ fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
         (34, "444", false),
         (37, "444", false),
     ] {
-        let mut set = parent(&objects[0], Some(0), "db-1", minor);
+        let mut workload = parent(&objects[0], Some(0), "db-1", minor);
         let mut count = 0;
         let numeric_hash = loop {
-            let hash = revision_hash(&set.data, Some(count));
+            let hash = revision_hash(&workload.data, Some(count));
             if hash.parse::<i32>().is_ok() {
                 break hash;
             }
             count += 1;
         };
-        set.collision_count = Some(count);
+        workload.collision_count = Some(count);
         assert_ne!(numeric_hash, label);
-        let mut existing = revision(&set, "db-1", 100, &set.data, None);
+        let mut existing = revision(&workload, "db-1", 100, &workload.data, None);
         existing
             .labels
             .insert(REVISION_HASH_LABEL.to_owned(), label.to_owned());
-        let (_, calls) = run_select_revisions(&set, &[existing], false);
+        let (_, calls) = run_select_revisions(&workload, &[existing], false);
         let creates = matches!(&calls[..], [HistoryCall::Create(_)]);
         assert_eq!(creates, expect_create, "1.{minor} {label}: {calls:?}");
     }
@@ -214,12 +225,16 @@ fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
 fn revision_owner_must_match_by_name_since_1_36() {
     let objects = read_case("54-twin-revisions-same-number.yaml");
     for (minor, expected_count) in [(35, 1), (36, 0)] {
-        let set = parent(&objects[0], None, "", minor);
-        let mut existing = revision(&set, "db-1", 100, &set.data, None);
+        let workload = parent(&objects[0], None, "", minor);
+        let mut existing = revision(&workload, "db-1", 100, &workload.data, None);
         if let Some(controller) = &mut existing.controller {
             controller.name = "renamed".to_owned();
         }
-        assert_eq!(list(&set, &[existing]).len(), expected_count, "1.{minor}");
+        assert_eq!(
+            list_revisions(&workload, &[existing]).len(),
+            expected_count,
+            "1.{minor}"
+        );
     }
 }
 
@@ -228,10 +243,10 @@ fn revision_owner_must_match_by_name_since_1_36() {
 fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
     let objects = read_case("54-twin-revisions-same-number.yaml");
     for (minor, expected) in [(30, "pod delete pod delete"), (31, "pod delete delete")] {
-        let mut set = parent(&objects[0], None, "", minor);
-        set.reference.kind = "DaemonSet".to_owned();
+        let mut workload = parent(&objects[0], None, "", minor);
+        workload.reference.kind = "DaemonSet".to_owned();
         let labelled_revision = |name: &str, number| {
-            let mut labelled = revision(&set, name, 100, &set.data, None);
+            let mut labelled = revision(&workload, name, 100, &workload.data, None);
             labelled
                 .labels
                 .insert(CONTROLLER_REVISION_HASH_LABEL.to_owned(), name.to_owned());
@@ -246,12 +261,13 @@ fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
         let pods = [LabelledPod {
             name: "p".to_owned(),
             hash: Some("a".to_owned()),
+            // The pod is assigned to a node.
             has_target: true,
         }];
         let (mut responses, mut calls) = (Vec::new(), Vec::new());
         let current_name = loop {
             let mut context = HistoryContext::new(&responses);
-            let outcome = construct(&set, &revisions, &pods, &mut context);
+            let outcome = construct_history(&workload, &revisions, &pods, &mut context);
             match (context.pending_call(), outcome) {
                 (Some(HistoryCall::LabelPod { .. }), _) => calls.push("pod"),
                 (Some(HistoryCall::Delete(_)), _) => calls.push("delete"),

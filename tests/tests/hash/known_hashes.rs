@@ -6,13 +6,13 @@ use kubeloupe_core::hash::{
     Form, HashError, QuantityError, Template, form_of, pod_template_hash, prepare, revision_hash,
     safe_encode, truncates_replica_set_names, unknown_fields,
 };
-use kubeloupe_tests::replay::{recordings_in, replay_file, template_from_json};
+use kubeloupe_tests::replay::{find_recording_files, replay_file, template_from_json};
 use serde_json::{Value, json};
 
 #[test]
 fn hashes_match_recordings() {
     let (mut passed, mut compared) = (0, 0);
-    for file in recordings_in(&[data_path("recordings/hash")]).unwrap() {
+    for file in find_recording_files(&[data_path("recordings/hash")]).unwrap() {
         let report = replay_file(&file).expect("the recordings are readable");
         let failures = report
             .failures
@@ -65,7 +65,7 @@ fn hashes_of_edge_cases_match_vectors() {
     }
 }
 
-/// Test vectors HV-1 to HV-8. Recordings also cover the ReplicaSet names of HV-6.
+/// Checks fixed examples of hash encoding, revision hashes, ReplicaSet names and collision counts.
 #[test]
 fn hashes_and_names_match_specification_vectors() {
     assert_eq!(safe_encode("2355974484"), "6799fc88d8");
@@ -147,6 +147,7 @@ fn fields_of_disabled_gates_are_dropped() {
                 let field = field.as_str().unwrap();
                 let template = template_from_json(&template_with_field(field)).unwrap();
                 let prepared = prepare(&template, Form::Manifest, minor).unwrap();
+                // Skip fields that this version does not have.
                 if !prepared.unknown.is_empty() {
                     continue;
                 }
@@ -226,6 +227,7 @@ fn unhashable_templates_and_unknown_versions_are_rejected() {
     };
     let template_with_cpu_limit =
         |text: &str| json!({ "spec": { "containers": [{ "resources": { "limits": { "cpu": text } } }] } });
+    // These quantities have exponents that are out of range.
     for extreme in ["1e2147483648", "1e-2147483648", "1e-2147483647"] {
         match hash_error(template_with_cpu_limit(extreme), 37) {
             HashError::Quantity { field, text, error } => {
@@ -250,6 +252,6 @@ fn manifests_are_distinguished_from_stored_templates() {
     let manifest =
         template_from_json(&json!({ "spec": { "containers": [{ "name": "c", "image": "a" }] } })).unwrap();
     assert_eq!(form_of(&manifest), Form::Manifest);
-    let stored = Template::new(prepare(&manifest, Form::Manifest, 37).unwrap().encoded()).unwrap();
+    let stored = Template::new(prepare(&manifest, Form::Manifest, 37).unwrap().to_api_value()).unwrap();
     assert_eq!(form_of(&stored), Form::Stored);
 }

@@ -19,6 +19,7 @@ fn report(input: String) -> HashReport {
         minors: vec![38],
         collision_count: None,
         explain: false,
+        // The largest collisionCount to try when reproducing a hash label.
         most: 20,
     };
     HashReport::of_templates(&templates, &options, |error| describe_hash_error(error, Lang::En))
@@ -32,6 +33,7 @@ fn dump() -> String {
 fn hash_label_of_a_1_38_replica_set_is_reproduced() {
     let report = report(dump());
     let text = report.text(Lang::En);
+    // A report is explained if every hash label was reproduced or cannot be checked.
     assert!(
         report.is_explained() && text.contains("label fdd549969: matches Kubernetes 1.38,"),
         "{text}"

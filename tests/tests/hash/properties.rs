@@ -13,6 +13,7 @@ fn random_value(
     depth: usize,
 ) -> Value {
     let mut pick = |bound: usize| usize::from(choices.next().unwrap_or(0)) % bound;
+    // Some types have their own JSON form. Match them by their Go names.
     match ty.printed {
         "resource.Quantity" => {
             let texts = [
@@ -77,6 +78,7 @@ fn random_fields(
     fields: &mut Vec<(Box<str>, Value)>,
 ) {
     for field in schema::fields(ty, minor) {
+        // `field.of` is the index of the field's type in the table of Go types.
         if field.is_inline() {
             random_fields(type_at(field.of), minor, choices, depth, fields);
         } else if field.json != "managedFields" && choices.next().unwrap_or(0).is_multiple_of(4) && depth < 12
@@ -89,6 +91,7 @@ fn random_fields(
     }
 }
 
+/// Generates a `v1.PodTemplateSpec`, the root type of the schema.
 fn random_template(minor: u32, choices: &[u8]) -> Template {
     Template::new(random_value(
         type_at(ROOT),
@@ -109,13 +112,14 @@ proptest! {
     ) {
         let manifest = random_template(minor, &choices);
         let prepared = prepare(&manifest, Form::Manifest, minor).unwrap();
-        let stored = Template::new(prepared.encoded()).unwrap();
+        let stored = Template::new(prepared.to_api_value()).unwrap();
         let prepared_again = prepare(&stored, Form::Stored, minor).unwrap();
+        // The dump of a template is the text that is hashed.
         prop_assert_eq!(prepared_again.dump(), prepared.dump());
         prop_assert_eq!(prepared_again.hash(Some(3)), prepared.hash(Some(3)));
         // Defaulting is idempotent.
         let defaulted_twice = prepare(&stored, Form::Manifest, minor).unwrap();
-        prop_assert_eq!(defaulted_twice.encoded(), prepared.encoded());
+        prop_assert_eq!(defaulted_twice.to_api_value(), prepared.to_api_value());
         prop_assert!(prepared_again.equals_ignoring_hash(&prepared));
         prop_assert_eq!(prepared_again.content_digest(), prepared.content_digest());
     }

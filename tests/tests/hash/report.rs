@@ -20,6 +20,7 @@ fn report(files: &[(&str, &str)], versions: Option<&str>, explain: bool, lang: L
         minors: parse_minors(versions).unwrap(),
         collision_count: None,
         explain,
+        // The largest collisionCount to try when reproducing a hash label.
         most: 20,
     };
     let objects = read_templates(&sources, Limits::default()).unwrap();
@@ -109,6 +110,7 @@ fn reports_explain_labels_fields_and_differences() {
          "spec":{"containers":[{"name":"nginx","image":"nginx","imagePullPolicy":"Always","terminationMessagePath":"/dev/termination-log","terminationMessagePolicy":"File","resources":{}}],
          "restartPolicy":"Always","terminationGracePeriodSeconds":30,"dnsPolicy":"ClusterFirst","securityContext":{},"schedulerName":"default-scheduler"}}}}]}"#;
     let actual = report(&[("rs.json", stored)], None, false, Lang::En);
+    // A report is explained if every hash label was reproduced or cannot be checked.
     assert!(actual.is_explained() && !actual.has_errors());
     assert_report_text(
         &actual,

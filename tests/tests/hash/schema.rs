@@ -4,7 +4,7 @@ use crate::support::data_path;
 use kubeloupe_core::hash::schema::{
     Field, Kind, NEWEST_MINOR, OLDEST_MINOR, Package, ROOT, Type, fields, type_at,
 };
-use kubeloupe_tests::schema::{Definition, FieldDefinition, read_tables, render};
+use kubeloupe_tests::schema::{Definition, FieldDefinition, read_tables, render_table_source};
 use std::collections::BTreeMap;
 
 /// The compact table is generated from one table per minor version.
@@ -14,6 +14,7 @@ fn the_compact_table_reproduces_the_table_of_every_version() {
     assert_eq!(tables.len(), (NEWEST_MINOR - OLDEST_MINOR + 1) as usize);
     for (&minor, table) in &tables {
         let mut actual = BTreeMap::new();
+        // Start from `v1.PodTemplateSpec`.
         collect_types(type_at(ROOT), minor, &mut actual);
         let names = |table: &BTreeMap<String, Definition>| table.keys().cloned().collect::<Vec<_>>();
         assert_eq!(names(&actual), names(table), "types of 1.{minor}");
@@ -27,7 +28,7 @@ fn the_compact_table_reproduces_the_table_of_every_version() {
         }
     }
     let source = std::fs::read_to_string(data_path("../core/src/hash/schema/table.rs")).unwrap();
-    assert!(source == render(&tables), "run `cargo xtask schema`");
+    assert!(source == render_table_source(&tables), "run `cargo xtask schema`");
 }
 
 /// Returns the name that the tables use for a type. Unlike the printed name, it distinguishes core/v1 from meta/v1.
@@ -79,6 +80,7 @@ fn collect_types(ty: &'static Type, minor: u32, table: &mut BTreeMap<String, Def
                 .map(|field| FieldDefinition {
                     go_name: field.go.to_owned(),
                     json_name: field.json.to_owned(),
+                    // `field.of` is the index of the field's type.
                     go_type: type_name(field.of),
                     printed_type: type_at(field.of).printed.to_owned(),
                     flags: [Field::EMBEDDED, Field::INLINE, Field::OMITEMPTY, Field::EXPORTED]

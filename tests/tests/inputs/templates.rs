@@ -25,6 +25,7 @@ fn hashes(name: &str, bytes: &[u8]) -> Result<(Vec<String>, Vec<String>), String
         minors: vec![37],
         collision_count: None,
         explain: false,
+        // The largest collisionCount to try when reproducing a hash label.
         most: 0,
     };
     let report = HashReport::of_templates(&templates, &options, |error| format!("{error:?}"));

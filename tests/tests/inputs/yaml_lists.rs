@@ -5,7 +5,7 @@ use crate::support::data_path;
 use kubeloupe_formats::dump::{DumpReader, Options};
 use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::text::{Lang, describe_notes};
-use kubeloupe_tests::replay::recorded_metadata;
+use kubeloupe_tests::replay::render_metadata;
 
 /// Reads the YAML list `text` twice, element by element and as a whole document, and describes both results. Adding
 /// an unused anchor forces the reader to parse the whole document.
@@ -29,7 +29,7 @@ fn read_by_element_and_whole(text: &str) -> [String; 2] {
                     let notes = describe_notes(&dump.notes, &cluster, Lang::En).join("\n");
                     let objects = dump.objects.iter().map(|object| {
                         let kind = cluster.names.text(cluster.kinds.get(object.kind).kind);
-                        format!("{kind} {}\n", recorded_metadata(&cluster, object))
+                        format!("{kind} {}\n", render_metadata(&cluster, object))
                     });
                     format!("{}{notes}", objects.collect::<String>())
                 }

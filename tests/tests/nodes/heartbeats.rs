@@ -6,7 +6,7 @@ use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
 
 #[test]
 fn lease_renewals_alone_keep_a_node_ready_but_status_updates_alone_do_not() {
-    // Test vector V14: status updates stop, and Lease renewals continue.
+    // Vector V14 in `tests/vectors/nodes.jsonl`: status updates stop, and Lease renewals continue.
     let text = scenario_yaml(
         &format!("{CONTROLLERS}\nactions: [{{at: 10s, fault: {{statusStops: {{node: a}}}}}}]\nuntil: 20m"),
         &["a", "b"],
@@ -228,5 +228,6 @@ fn recreated_node_has_one_heartbeat_per_interval() {
     while !run.advance(10_000) {}
     let nodes = run.world().nodes().expect("the node controllers run");
     let kubelets = nodes.kubelets().expect("there are kubelets");
+    // Count all scheduled heartbeats.
     assert_eq!(kubelets.due_at(Time(i64::MAX)).count(), 1);
 }

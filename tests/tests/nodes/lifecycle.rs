@@ -95,7 +95,8 @@ fn failed_lease_read_delays_marking_the_node_unknown() {
     };
     let (baseline, delayed) = (unknown_times(fault), unknown_times(&format!("{fault}, {errors}")));
     assert_eq!((baseline.len(), delayed.len()), (1, 1));
-    // Test vector V59: the four failed reads make four passes skip node `a`. Passes start just over five seconds apart.
+    // Vector V59 in `tests/vectors/nodes.jsonl`: the four failed reads make four passes skip node `a`. Passes start
+    // just over five seconds apart.
     let delay = delayed[0] - baseline[0];
     assert!((20.0..20.1).contains(&delay), "{delay}");
 }

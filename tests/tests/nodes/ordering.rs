@@ -148,6 +148,7 @@ impl Driver {
         self.apply(action)
     }
 
+    /// Runs a single step of the node controllers, instead of the next step in their default order.
     fn choose(&mut self, choice: NodeChoice) -> Step {
         self.apply_enabled(Action::Nodes(NodeAction::One(choice)))
     }
@@ -316,6 +317,7 @@ fn nd_3_zone_order_decides_whether_a_zone_with_only_excluded_nodes_is_removed() 
             orders.push(order);
         }
     }
+    // The bit mask selects the zones that the pass visits last.
     assert_eq!(orders, [ZoneOrder::Late(0), ZoneOrder::Late(1)]);
     let mut other = driver.clone();
     driver.choose(NodeChoice::EndPass(orders[0]));
@@ -400,6 +402,7 @@ fn nd_5_seventh_update_attempt_can_succeed() {
     assert_eq!(fair.ready_status("a"), Some(ConditionStatus::Unknown));
     assert_eq!(fair.lifecycle().skipped().len(), 0);
     driver.choose(NodeChoice::BeginPass);
+    // Evaluate the node with six attempts to update its status instead of seven.
     driver.choose(NodeChoice::EvaluateBriefly(driver.name("a")));
     driver.finish_pass();
     assert_eq!(driver.ready_status("a"), Some(ConditionStatus::True));
@@ -466,6 +469,7 @@ fn nd_6_lease_renewals_can_be_observed_a_pass_later() {
 fn nd_6_one_of_two_renewals_may_be_seen_a_pass_earlier() {
     // Use a version before 1.35, whose informers add one event at a time to the store instead of a whole batch.
     let (mut driver, [first, second]) = cluster_with_simultaneous_renewals("kubernetes: \"1.30\"");
+    // The first node's kubelet sends its heartbeat before the others that are due.
     driver.choose(NodeChoice::Beat(driver.name(&first)));
     driver.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
     let informer = driver.informer(|driver| driver.kinds().lease);
@@ -575,7 +579,7 @@ fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
         busy_workers, 7,
         "the eighth worker is left to evaluate the next node"
     );
-    let overdue_node = driver.lifecycle().unevaluated().iter().find(|node| {
+    let overdue_node = driver.lifecycle().unclaimed_nodes().iter().find(|node| {
         let health = driver.lifecycle().health(node.meta.name).flatten();
         health.is_some_and(|health| driver.0.now() > health.probe + Duration::from_secs(50))
     });

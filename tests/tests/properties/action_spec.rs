@@ -30,7 +30,7 @@ pub(crate) enum ActionSpec {
     /// A client replaces an object's finalizers.
     Finalizers {
         object: usize,
-        /// The new finalizers, as a bit mask for [`finalizers`].
+        /// The new finalizers, as a bit mask for [`finalizers_from_bits`].
         bits: u8,
     },
     /// A client replaces an object's owner references.
@@ -148,7 +148,10 @@ fn pick(mut actions: Vec<Action>, choice: usize) -> Option<Action> {
 fn request(world: &World, object_index: usize, verb: Verb) -> Option<Action> {
     let objects: Vec<&Arc<Object>> = world.api().objects().collect();
     let object = objects.get(object_index % objects.len().max(1))?;
-    let target = Target::object(object.key(), world.cluster().kinds.get(object.kind).preferred());
+    let target = Target::object(
+        object.key(),
+        world.cluster().kinds.get(object.kind).preferred_api_version(),
+    );
     Some(Action::Client(Box::new(Request { target, verb })))
 }
 

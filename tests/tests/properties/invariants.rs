@@ -100,7 +100,7 @@ fn check_call(before: &World, action: &Action, call: &Call) -> Result<(), String
 /// not in foreground deletion (GC-40).
 fn solid_owner<'w>(world: &'w World, object: &Object, reference: &OwnerReference) -> Option<&'w Object> {
     let kinds = &world.cluster().kinds;
-    let kind = kinds.served(reference.api_version, reference.kind)?;
+    let kind = kinds.find_served(reference.api_version, reference.kind)?;
     let namespace = if kinds.get(kind).is_namespaced() {
         object.meta.namespace
     } else {
@@ -138,7 +138,7 @@ fn check_finalizer_removal(
         let owners = graph[*dependent].owners().iter();
         owners
             .filter(|owner| owner.uid == object.meta.uid)
-            .any(OwnerReference::blocks)
+            .any(OwnerReference::blocks_owner_deletion)
     };
     match graph.dependents(node).find(blocks_owner) {
         Some(dependent) => Err(format!(

@@ -165,9 +165,11 @@ proptest! {
         };
         let corrected = read(DotForm::Corrected)?;
         prop_assert_eq!(&corrected.vertices, &simulated.vertices);
+        // No node is defined twice.
         prop_assert_eq!(corrected.repeated, 0);
         let differences = dot::diff(&corrected, &simulated);
         prop_assert!(differences.is_empty(), "{}", differences.text(Lang::En));
+        // No edge needed a correction.
         prop_assert_eq!(differences.edges_put_right, 0);
         let upstream = read(DotForm::Upstream)?;
         let differences = dot::diff(&upstream, &simulated);

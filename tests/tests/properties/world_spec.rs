@@ -151,7 +151,7 @@ impl WorldSpec {
         }
         let kind_id = cluster
             .kinds
-            .known(names.intern(api_version), names.intern(kind))
+            .find_by_api_version(names.intern(api_version), names.intern(kind))
             .expect("the kind is in the table");
         let is_namespaced = cluster.kinds.get(kind_id).is_namespaced();
         let meta = ObjectMeta {

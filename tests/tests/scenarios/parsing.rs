@@ -21,7 +21,7 @@ actions: [{at: 0s, delete: {kind: Canary, namespace: shop, name: b}}]
     );
     assert_eq!(scenario.objects.len(), 4);
     let names = &scenario.cluster.names;
-    let database = scenario.cluster.kinds.known(
+    let database = scenario.cluster.kinds.find_by_api_version(
         names.find("db.example.com/v1beta1").unwrap(),
         names.find("Database").unwrap(),
     );

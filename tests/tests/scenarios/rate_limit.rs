@@ -21,6 +21,7 @@ fn owner_with_dependents(dependent_count: u32, flags: &str) -> String {
 #[test]
 fn garbage_collector_is_limited_to_forty_calls_per_second() {
     let result = run(&owner_with_dependents(1_000, ""));
+    // `stored` lists the objects that still exist at the end of the run.
     assert!(result.quiescent && result.stored.is_empty());
     // One GET and one DELETE per dependent, as the owner is known to be absent. The burst covers 30 of the 2,000 calls.
     assert_eq!(result.calls.len(), 2_001);

@@ -43,6 +43,7 @@ expect:
             .any(|call| call.by == "client" && call.code == 200)
     );
     assert!(result.calls.iter().any(|call| call.by == "kubelet"));
+    // Only the unrelated ConfigMap still exists.
     assert_eq!(result.stored.len(), 1);
 }
 
@@ -215,7 +216,7 @@ actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, prop
         full.calls.len() - 2,
         full.steps - 2
     );
-    let (note, earlier_notes) = truncated.notes.split_last().expect("there is a note");
+    let (note, earlier_notes) = truncated.notes.split_last().expect("the truncation adds a note");
     assert!(note.contains(&omitted_counts), "{note}");
     assert_eq!(earlier_notes, full.notes);
 }

@@ -39,7 +39,7 @@ impl Case {
             .map(|id| kinds.get(id));
         Case {
             api_version: builtin.map_or(format!("{group}/v1"), |builtin| {
-                names.text(builtin.preferred()).to_owned()
+                names.text(builtin.preferred_api_version()).to_owned()
             }),
             kind,
             namespaced: builtin.is_none_or(|builtin| builtin.is_namespaced()),
@@ -396,6 +396,7 @@ actions:
         note.contains("actions[1].patch") && note.contains("does not apply status"),
         "{note}"
     );
+    // An unapplied field does not count as skipped input.
     assert_eq!(result.left_out, []);
 }
 

@@ -39,6 +39,7 @@ fn final_state(world: &World) -> FinalState {
     };
     for object in world.api().objects() {
         match &object.facts {
+            // A StatefulSet or DaemonSet.
             Facts::RevisedSet(facts) => {
                 let status = facts.status;
                 state.status = Some((

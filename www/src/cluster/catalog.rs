@@ -4,7 +4,7 @@ use super::natural::natural;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{Kinds, Name, Names, Object, ObjectKey, OwnerReference};
 use std::sync::Arc;
 
@@ -51,13 +51,18 @@ pub struct Catalog {
 }
 
 impl Catalog {
-    pub async fn new(objects: &[Arc<Object>], names: Arc<Names>, kinds: Arc<Kinds>, pace: &mut Pace) -> Self {
+    pub async fn new(
+        objects: &[Arc<Object>],
+        names: Arc<Names>,
+        kinds: Arc<Kinds>,
+        work_budget: &mut WorkBudget,
+    ) -> Self {
         let mut entries: Vec<ObjectEntry> = Vec::with_capacity(objects.len());
         let mut by_uid: Map<Name, ObjectId> = Map::default();
         let mut duplicates: Map<Name, Vec<ObjectId>> = Map::default();
         let mut by_key = Map::default();
         for object in objects {
-            pace.spend(3).await;
+            work_budget.record_work(3).await;
             let id = ObjectId(number(entries.len()));
             let kind = kinds.get(object.kind);
             by_key.insert(object.key(), id);
@@ -66,7 +71,7 @@ impl Catalog {
             }
             entries.push(ObjectEntry {
                 object: Some(object.clone()),
-                identity: Identity::of(object, kind.preferred(), kind.kind),
+                identity: Identity::of(object, kind.preferred_api_version(), kind.kind),
                 owners: Vec::new(),
                 dependents: Vec::new(),
             });
@@ -76,7 +81,9 @@ impl Catalog {
             let Some(object) = entries[dependent].object.clone() else {
                 continue;
             };
-            pace.spend(1 + object.meta.owner_references.len()).await;
+            work_budget
+                .record_work(1 + object.meta.owner_references.len())
+                .await;
             let dependent_id = ObjectId(number(dependent));
             for &reference in &object.meta.owner_references {
                 let first = *by_uid.entry(reference.uid).or_insert_with(|| {
@@ -197,7 +204,7 @@ impl Catalog {
         let kind = self.kinds.get(object.kind);
         self.entries.push(ObjectEntry {
             object: Some(object.clone()),
-            identity: Identity::of(object, kind.preferred(), kind.kind),
+            identity: Identity::of(object, kind.preferred_api_version(), kind.kind),
             owners,
             dependents: Vec::new(),
         });
@@ -227,7 +234,7 @@ impl Catalog {
     /// The entry of an object, in any of its states.
     pub fn of_object(&self, object: &Object) -> Option<ObjectId> {
         let kind = self.kinds.get(object.kind);
-        self.by_identity(&Identity::of(object, kind.preferred(), kind.kind))
+        self.by_identity(&Identity::of(object, kind.preferred_api_version(), kind.kind))
     }
 
     /// The entry with the UID of a reference from an object in `namespace`.

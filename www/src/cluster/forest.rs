@@ -1,7 +1,7 @@
 //! The owner graph as trees.
 
 use super::catalog::{Catalog, ObjectId};
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Name;
 
 /// An object's parent is its controller, or else its first owner, among the owners in its namespace. One object of
@@ -16,13 +16,13 @@ pub struct Forest {
 }
 
 impl Forest {
-    pub async fn new(catalog: &Catalog, pace: &mut Pace) -> Self {
+    pub async fn new(catalog: &Catalog, work_budget: &mut WorkBudget) -> Self {
         // Absent owners have ids too.
         let count = catalog.entry_count();
         let mut parents: Vec<Option<ObjectId>> = vec![None; count];
         for id in catalog.objects() {
             parents[id.0 as usize] = parent_of(catalog, id);
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
         }
         break_cycles(&mut parents);
         let mut children: Vec<Vec<ObjectId>> = vec![Vec::new(); count];
@@ -30,7 +30,7 @@ impl Forest {
             .objects()
             .map(|id| catalog.get(id).identity.namespace)
             .collect();
-        pace.spend(count).await;
+        work_budget.record_work(count).await;
         namespaces.sort_unstable();
         namespaces.dedup();
         // Cluster-scoped objects come last.
@@ -46,7 +46,7 @@ impl Forest {
             .map(|(index, &namespace)| (namespace, index))
             .collect();
         for id in catalog.objects() {
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
             match parents[id.0 as usize] {
                 Some(parent) => children[parent.0 as usize].push(id),
                 None => roots[index_of[&catalog.get(id).identity.namespace]].push(id),
@@ -54,7 +54,7 @@ impl Forest {
         }
         for list in children.iter_mut().chain(roots.iter_mut()) {
             list.sort_by(|&left, &right| catalog.compare(left, right));
-            pace.spend(4 * list.len()).await;
+            work_budget.record_work(4 * list.len()).await;
         }
         let below = count_below(&parents);
         // Owners come before objects without dependents.

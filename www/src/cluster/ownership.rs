@@ -56,7 +56,7 @@ fn look_up(world: &World, catalog: &Catalog, object: &Object, reference: &OwnerR
         rule,
     };
     let kinds = &world.cluster().kinds;
-    let Some(kind) = kinds.served(reference.api_version, reference.kind) else {
+    let Some(kind) = kinds.find_served(reference.api_version, reference.kind) else {
         return found(None, OwnerState::UnknownKind, "GC-38");
     };
     let namespaced = kinds.get(kind).is_namespaced();

@@ -5,7 +5,7 @@ use super::forest::Forest;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::{Pace, complete};
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::versions::InferredVersion;
@@ -86,12 +86,12 @@ impl Sample {
 
 impl Source {
     pub fn new(name: String, objects: &[Arc<Object>], cluster: &Cluster, notes: Vec<Note>) -> Self {
-        complete(Source::in_slices(
+        run_to_completion(Source::in_slices(
             name,
             objects,
             cluster,
             notes,
-            &mut Pace::default(),
+            &mut WorkBudget::default(),
         ))
     }
 
@@ -101,7 +101,7 @@ impl Source {
         Source {
             name: self.name.clone(),
             forest: if has_grown {
-                complete(Forest::new(&catalog, &mut Pace::default()))
+                run_to_completion(Forest::new(&catalog, &mut WorkBudget::default()))
             } else {
                 self.forest.clone()
             },
@@ -120,10 +120,10 @@ impl Source {
         objects: &[Arc<Object>],
         cluster: &Cluster,
         notes: Vec<Note>,
-        pace: &mut Pace,
+        work_budget: &mut WorkBudget,
     ) -> Self {
-        let catalog = Catalog::new(objects, cluster.names.clone(), cluster.kinds.clone(), pace).await;
-        let forest = Forest::new(&catalog, pace).await;
+        let catalog = Catalog::new(objects, cluster.names.clone(), cluster.kinds.clone(), work_budget).await;
+        let forest = Forest::new(&catalog, work_budget).await;
         Source {
             name,
             catalog,

@@ -219,7 +219,7 @@ impl Graph {
                 let edge = |dependent, covered| Edge {
                     owner,
                     dependent,
-                    blocks: link.reference.blocks(),
+                    blocks: link.reference.blocks_owner_deletion(),
                     count: 1,
                     covered,
                 };

@@ -1,7 +1,7 @@
 //! Places the boxes of a graph, from the innermost frames outwards.
 
 use super::{Graph, Group, GroupKey, Node};
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_engine::picture::{
     Layered, Layout, Point, Rect, Size, Tidy, find_root, pack_grid, pack_rows, preferred_row_width, route,
 };
@@ -24,7 +24,11 @@ struct Subgraph {
 }
 
 /// Returns a rectangle for each box, and a line from owner to dependent for each edge. A covered edge has no points.
-pub(super) async fn layout(graph: &Graph, sizes: Vec<Size>, pace: &mut Pace) -> (Vec<Rect>, Vec<Vec<Point>>) {
+pub(super) async fn layout(
+    graph: &Graph,
+    sizes: Vec<Size>,
+    work_budget: &mut WorkBudget,
+) -> (Vec<Rect>, Vec<Vec<Point>>) {
     let count = graph.boxes.len();
     let mut rects: Vec<Rect> = sizes
         .iter()
@@ -42,7 +46,7 @@ pub(super) async fn layout(graph: &Graph, sizes: Vec<Size>, pace: &mut Pace) -> 
             } else {
                 place_component(component, count <= MAX_LAYERED, &mut rects, &mut bends)
             });
-            pace.spend(16 * component.boxes.len()).await;
+            work_budget.record_work(16 * component.boxes.len()).await;
         }
         let width = preferred_row_width(sizes.iter().copied(), GAP);
         let (origins, _, size) = pack_rows(&sizes, &vec![None; sizes.len()], width, GAP);

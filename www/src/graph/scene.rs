@@ -3,7 +3,7 @@ use super::label::{box_size, label};
 use super::layout::{HEADING_HEIGHT, layout};
 use super::spatial::SpatialIndex;
 use crate::cluster::Source;
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_engine::picture::{Label, Point, Rect};
 use kubeloupe_formats::text::Lang;
 
@@ -31,15 +31,15 @@ pub enum Direction {
 }
 
 impl Scene {
-    pub async fn new(graph: Graph, source: &Source, lang: Lang, pace: &mut Pace) -> Self {
+    pub async fn new(graph: Graph, source: &Source, lang: Lang, work_budget: &mut WorkBudget) -> Self {
         let (mut labels, mut sizes) = (Vec::new(), Vec::new());
         for (index, item) in graph.boxes.iter().enumerate() {
             let label = label(lang, source, &graph, index);
             sizes.push(box_size(source, item.node, &label));
             labels.push(label);
-            pace.spend(8).await;
+            work_budget.record_work(8).await;
         }
-        let (rects, lines) = layout(&graph, sizes, pace).await;
+        let (rects, lines) = layout(&graph, sizes, work_budget).await;
         let line_bounds: Vec<Option<Rect>> = lines
             .iter()
             .map(|line| union(line.iter().map(|point| Rect::new(point.x, point.y, 0.0, 0.0))))

@@ -1,7 +1,7 @@
 use super::*;
 use crate::cluster::{ObjectId, Source};
 use crate::state::{DumpParser, Inputs};
-use kubeloupe_core::job::{Pace, complete};
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_engine::picture::{self, Rect, Shape};
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
@@ -56,11 +56,11 @@ fn cluster(namespaces: usize, deployments: usize, pods: usize) -> Rc<Source> {
 }
 
 fn scene(source: &Source, focus: &[ObjectId], expansion: &Expansion) -> Scene {
-    complete(Scene::new(
+    run_to_completion(Scene::new(
         Graph::new(source, focus, expansion, None),
         source,
         Lang::En,
-        &mut Pace::default(),
+        &mut WorkBudget::default(),
     ))
 }
 

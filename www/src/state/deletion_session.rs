@@ -45,7 +45,7 @@ impl DeletionSession {
     /// Plays a scenario in a world whose controllers took `startup` steps to fill their caches.
     pub fn from_scenario(world: World, source: &Rc<Source>, scenario: Arc<Scenario>, startup: u64) -> Self {
         let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::default());
-        let mut run = Run::new(world, recorder).playing(scenario);
+        let mut run = Run::new(world, recorder).with_scenario(scenario);
         run.max_steps = run.max_steps.saturating_sub(startup);
         Self::from_run(run)
     }

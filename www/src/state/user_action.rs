@@ -87,7 +87,7 @@ fn original(source: &Source, id: ObjectId) -> Result<&Object, Rejection> {
 fn manifest(world: &World, kind: KindId, draft: &Draft) -> Result<Value, Rejection> {
     let (names, kind) = (&world.cluster().names, world.cluster().kinds.get(kind));
     let mut object = json!({
-        "apiVersion": names.text(kind.preferred()),
+        "apiVersion": names.text(kind.preferred_api_version()),
         "kind": names.text(kind.kind),
         "metadata": { "name": draft.name },
     });

@@ -8,7 +8,7 @@ use crate::cluster::{ObjectId, Outcomes};
 use crate::state::{Busy, IndexedFindings, OpenScenario, RevisedForecast, Workspace};
 use crate::ui::{Job, JobSlot};
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use std::rc::Rc;
 
 /// The forecast for each policy, in the order of [`Cascade::ALL`]. `None` until it has been computed.
@@ -209,7 +209,10 @@ impl ForecastStore {
             while !run.advance(BATCH_STEPS.into()) {
                 job.checkpoint().await?;
             }
-            baseline = Some(job.run(run.baseline_in_slices(&mut Pace::default())).await?);
+            baseline = Some(
+                job.run(run.baseline_in_slices(&mut WorkBudget::default()))
+                    .await?,
+            );
         }
         let mut policies = PolicyForecasts::default();
         for cascade in Cascade::ALL {

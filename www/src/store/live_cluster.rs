@@ -121,5 +121,5 @@ fn now() -> Epoch {
         reason = "the current time in nanoseconds fits"
     )]
     let unix_ns = (js_sys::Date::now() * 1e6) as i64;
-    Epoch::not_before(unix_ns)
+    Epoch::from_unix_ns_rounded_up(unix_ns)
 }

@@ -13,7 +13,7 @@ use crate::state::{Busy, DumpParser, Inputs, ParsedDump, ScenarioPreview, Scenar
 use crate::ui::{Job, JobSlot, paint};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::sim::Schedule;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -156,14 +156,16 @@ impl Loader {
         if minor.is_none() {
             parser.infer_version();
         }
-        let read = job.run(parser.finish_in_slices(&mut Pace::default())).await?;
+        let read = job
+            .run(parser.finish_in_slices(&mut WorkBudget::default()))
+            .await?;
         self.index(job, self.or_report(read)?).await
     }
 
     /// Builds and prepares the workspace of a parsed dump.
     pub(super) async fn index(&self, job: &mut Job, read: ParsedDump) -> Option<Workspace> {
         self.show_progress(Busy::WarmingUp);
-        let workspace = job.run(read.into_workspace(&mut Pace::default())).await?;
+        let workspace = job.run(read.into_workspace(&mut WorkBudget::default())).await?;
         self.prepare(job, workspace).await
     }
 
@@ -203,7 +205,7 @@ impl Loader {
                 self.show_progress(Busy::Forecasting(run.steps()));
             }
         }
-        job.run(workspace.set_baseline(&run, &mut Pace::default()))
+        job.run(workspace.set_baseline(&run, &mut WorkBudget::default()))
             .await?;
         let mut diagnosis = workspace.diagnose(run);
         while workspace.findings().is_none() {

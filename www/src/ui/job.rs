@@ -52,7 +52,7 @@ impl Job {
         (!self.cancelled.get()).then_some(())
     }
 
-    /// Runs a computation that pauses with a [`Pace`](kubeloupe_core::job::Pace).
+    /// Runs a computation that pauses with a [`WorkBudget`](kubeloupe_core::job::WorkBudget).
     pub async fn run<T>(&mut self, work: impl Future<Output = T>) -> Option<T> {
         let mut work = pin!(work);
         loop {

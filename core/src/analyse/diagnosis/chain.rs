@@ -31,6 +31,7 @@ impl Chain {
     /// run. An example is a wait for a controller that is about to act.
     pub(super) fn remove_transient(&mut self, final_chain: &Chain) {
         let should_keep = |link: &Link| {
+            // `of` is the waiting object, and `at` is the time at which the wait ends.
             let is_same_wait = |other: &Link| other.of == link.of && other.blocker == link.blocker;
             link.at.is_some() || final_chain.links.iter().any(is_same_wait)
         };
@@ -245,7 +246,7 @@ impl ChainBuilder<'_, '_> {
     fn unresolvable_reference(&self, dependent: &Object) -> Option<OwnerReference> {
         let is_unresolvable = |reference: &OwnerReference| {
             let kinds = &self.context.index.cluster.kinds;
-            let kind = kinds.served(reference.api_version, reference.kind);
+            let kind = kinds.find_served(reference.api_version, reference.kind);
             kind.is_none_or(|kind| kinds.get(kind).is_namespaced() && dependent.meta.namespace == Name::EMPTY)
         };
         let references = dependent.meta.owner_references.iter();
@@ -254,7 +255,7 @@ impl ChainBuilder<'_, '_> {
 
     fn is_served(&self, reference: &OwnerReference) -> bool {
         let kinds = &self.context.index.cluster.kinds;
-        kinds.served(reference.api_version, reference.kind).is_some()
+        kinds.find_served(reference.api_version, reference.kind).is_some()
     }
 
     fn explain_orphaning(&mut self, object: &Object) {
@@ -264,6 +265,7 @@ impl ChainBuilder<'_, '_> {
             return self.add_cause(Blocker::Controller(Name::ORPHAN));
         }
         for rejected_patch in rejected_patches {
+            // The API server rejects the patch that would orphan this dependent.
             self.add_cause(Blocker::Refusal {
                 dependent: rejected_patch.dependent,
                 causes: rejected_patch.causes.clone(),

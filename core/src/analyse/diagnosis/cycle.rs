@@ -1,12 +1,12 @@
 //! Finds cycles of owner references.
 
 use super::index::ObjectIndex;
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::sorted::sort;
 use alloc::vec::Vec;
 
 /// Returns the ownership cycles, each as a sorted list of positions in `index`.
-pub(super) async fn find_cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<u32>> {
+pub(super) async fn find_cycles(index: &ObjectIndex<'_>, work_budget: &mut WorkBudget) -> Vec<Vec<u32>> {
     let count = index.objects.len();
     let owners = |position: u32| {
         let object = index.object_at(position);
@@ -18,7 +18,7 @@ pub(super) async fn find_cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec
     let mut ready: Vec<u32> = Vec::new();
     let mut edges: Vec<(u32, u32)> = Vec::new();
     for position in 0..count as u32 {
-        pace.spend(1).await;
+        work_budget.record_work(1).await;
         for owner in owners(position) {
             edges.push((owner, position));
             pending_owners[position as usize] += 1;
@@ -28,9 +28,9 @@ pub(super) async fn find_cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec
         }
     }
     sort(&mut edges);
-    pace.spend(count).await;
+    work_budget.record_work(count).await;
     while let Some(owner) = ready.pop() {
-        pace.spend(1).await;
+        work_budget.record_work(1).await;
         let first_edge = edges.partition_point(|edge| edge.0 < owner);
         for &(_, dependent) in edges[first_edge..].iter().take_while(|edge| edge.0 == owner) {
             let pending = &mut pending_owners[dependent as usize];

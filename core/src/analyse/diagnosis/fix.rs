@@ -129,7 +129,7 @@ impl Edit {
             Some(None) => return,
             Some(Some(current)) => current,
         };
-        let api_version = world.cluster().kinds.get(current.kind).preferred();
+        let api_version = world.cluster().kinds.get(current.kind).preferred_api_version();
         let target = Target::object(current.key(), api_version);
         let mut send = |target, verb| actions.push(Action::Client(Box::new(Request { target, verb })));
         match self {

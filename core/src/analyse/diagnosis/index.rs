@@ -1,5 +1,5 @@
 use super::Coverage;
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::model::{Cluster, Identity};
 use crate::object::{Facts, KindId, Name, Object, ObjectKey, OwnerReference};
 use crate::{Map, Set};
@@ -34,7 +34,7 @@ impl<'a> ObjectIndex<'a> {
         mut objects: Vec<&'a Arc<Object>>,
         assumed_uids: &'a Set<Name>,
         coverage: Coverage,
-        pace: &mut Pace,
+        work_budget: &mut WorkBudget,
     ) -> Self {
         objects.retain(|object| !assumed_uids.contains(&object.meta.uid));
         let mut index = ObjectIndex {
@@ -50,11 +50,11 @@ impl<'a> ObjectIndex<'a> {
             has_crds: objects.iter().any(|object| matches!(object.facts, Facts::Crd(_))),
             objects,
         };
-        index.fill(pace).await;
+        index.fill(work_budget).await;
         index
     }
 
-    async fn fill(&mut self, pace: &mut Pace) {
+    async fn fill(&mut self, work_budget: &mut WorkBudget) {
         let namespace_kind = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
         for object in self.objects.iter().filter(|object| object.meta.is_deleting()) {
             if Some(object.kind) == namespace_kind {
@@ -68,7 +68,7 @@ impl<'a> ObjectIndex<'a> {
         }
         // Insert in reverse, so that each UID's linked list starts with its first object.
         for (position, object) in self.objects.iter().enumerate().rev() {
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
             let position = position as u32;
             if let Some(next_position) = self.by_uid.insert(object.meta.uid, position) {
                 self.next_with_same_uid[position as usize] = next_position;
@@ -76,7 +76,7 @@ impl<'a> ObjectIndex<'a> {
         }
         for (position, object) in self.objects.iter().enumerate() {
             let position = position as u32;
-            pace.spend(2).await;
+            work_budget.record_work(2).await;
             self.by_key.insert(object.key(), position);
             if let Some(content) = self.namespace_content.get_mut(&object.meta.namespace) {
                 content.push(position);
@@ -87,7 +87,7 @@ impl<'a> ObjectIndex<'a> {
             // An object that the garbage collector does not watch cannot block its owner.
             let is_watched = self.cluster.kinds.get(object.kind).monitored;
             let references = object.meta.owner_references.iter();
-            for reference in references.filter(|reference| is_watched && reference.blocks()) {
+            for reference in references.filter(|reference| is_watched && reference.blocks_owner_deletion()) {
                 let dependents = self.blocking_dependents.entry(reference.uid).or_default();
                 if dependents.last() != Some(&position) {
                     dependents.push(position);
@@ -138,7 +138,10 @@ impl<'a> ObjectIndex<'a> {
     /// Returns the key of the owner that `reference` names, for a dependent in `namespace`. Returns `None` if the kind
     /// is not served, or if the kind is namespaced and the dependent is cluster-scoped.
     pub(super) fn owner_key(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
-        let kind = self.cluster.kinds.served(reference.api_version, reference.kind)?;
+        let kind = self
+            .cluster
+            .kinds
+            .find_served(reference.api_version, reference.kind)?;
         let namespaced = self.cluster.kinds.get(kind).is_namespaced();
         if namespaced && namespace == Name::EMPTY {
             return None;
@@ -158,6 +161,6 @@ impl<'a> ObjectIndex<'a> {
 
     pub(super) fn identity(&self, object: &Object) -> Identity {
         let kind = self.cluster.kinds.get(object.kind);
-        Identity::of(object, kind.preferred(), kind.kind)
+        Identity::of(object, kind.preferred_api_version(), kind.kind)
     }
 }

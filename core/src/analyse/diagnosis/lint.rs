@@ -114,12 +114,13 @@ pub(super) fn cycle_lint(index: &ObjectIndex<'_>, cycle: &[u32]) -> Lint {
                     .owner_position(reference, object.meta.namespace)
                     .is_some_and(|owner| in_cycle.contains(&owner))
             })
-            .any(OwnerReference::blocks)
+            .any(OwnerReference::blocks_owner_deletion)
     });
     let rule = if is_blocking { Rule("GC-42") } else { Rule("GC-41") };
     let related_objects = cycle[1..]
         .iter()
         .map(|&position| index.identity(index.object_at(position)));
+    // An ownership cycle.
     simple_lint(
         Problem::Circle {
             blocking: is_blocking,
@@ -159,10 +160,10 @@ fn missing_information(
     let discovery_failure = index.cluster.discovery_failure.as_ref();
     match fault {
         ReferenceFault::NotInDump => kinds
-            .served(reference.api_version, reference.kind)
+            .find_served(reference.api_version, reference.kind)
             .map(Missing::Kind),
         // A served kind needs no further information. For any other custom kind, only the CRDs can say if it exists.
-        _ if kinds.served(reference.api_version, reference.kind).is_some() => None,
+        _ if kinds.find_served(reference.api_version, reference.kind).is_some() => None,
         _ if discovery_failure.is_some_and(|failure| failure.affects(reference.api_version)) => {
             Some(Missing::GroupVersion(reference.api_version))
         }
@@ -194,6 +195,7 @@ impl Lint {
             }
             Problem::UidNamedTwice(_) => self.keep_fix(object).into_iter().collect(),
             Problem::TwoControllers => {
+                // Set `controller` to false on every controller reference but the first.
                 let changes = extra_controller_references(object)
                     .map(|reference| (reference, ReferenceChange::Uncontrol));
                 let edits = alloc::vec![Edit::References {

@@ -25,7 +25,7 @@ use super::derive_verdicts::derive_verdicts;
 use super::object_id::ObjectId;
 use super::run::{ForecastRun, relative_time};
 use super::{ObjectOutcome, Reason, Verdict};
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::model::Identity;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Object, Time};
 use crate::sim::{Rule, Watcher, World};
@@ -50,7 +50,11 @@ pub(super) fn live_object<'w>(world: &'w World, object: &Object) -> Option<&'w A
 }
 
 /// Diagnoses the cluster from a finished run in which the user deleted nothing.
-pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut Pace) -> Diagnosis {
+pub(super) async fn diagnose(
+    run: &ForecastRun,
+    coverage: Coverage,
+    work_budget: &mut WorkBudget,
+) -> Diagnosis {
     let view = run.view();
     let (world, log, assumed_uids) = (view.world, view.log, view.assumed_uids);
     let quiescent = view.quiescent;
@@ -59,17 +63,17 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
         view.initial_objects.iter().collect(),
         assumed_uids,
         coverage,
-        pace,
+        work_budget,
     )
     .await;
     let pods_first = world.config().switches().has(Switch::NamespacePodsFirst);
-    let verdicts = derive_verdicts(&view, view.started_at, None, pace).await;
+    let verdicts = derive_verdicts(&view, view.started_at, None, work_budget).await;
     let verdicts_by_id: Map<ObjectId, &Verdict> = verdicts
         .iter()
         .map(|verdict| (ObjectId::from_object(&verdict.object), verdict))
         .collect();
     let storage_users = &storage::storage_users(world);
-    let is_unresponsive = &|node| world.is_silent(node);
+    let is_unresponsive = &|node| world.is_kubelet_down(node);
     let before = ChainContext {
         index,
         storage_users,
@@ -85,7 +89,7 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
             world.api().objects().collect(),
             assumed_uids,
             coverage,
-            pace,
+            work_budget,
         )
         .await,
         storage_users,
@@ -101,7 +105,7 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
         verdicts_by_id,
         quiescent,
     };
-    let findings = diagnoser.findings(pace).await;
+    let findings = diagnoser.findings(work_budget).await;
     let objects = &diagnoser.before.index.objects;
     Diagnosis {
         findings,
@@ -147,17 +151,17 @@ struct Diagnoser<'a> {
 }
 
 impl Diagnoser<'_> {
-    async fn findings(&self, pace: &mut Pace) -> Vec<Finding> {
+    async fn findings(&self, work_budget: &mut WorkBudget) -> Vec<Finding> {
         let index = &self.before.index;
         let mut cycles_by_first_position: Map<u32, Vec<u32>> = Map::default();
-        for cycle in find_cycles(index, pace).await {
+        for cycle in find_cycles(index, work_budget).await {
             if let Some(&first) = cycle.first() {
                 cycles_by_first_position.insert(first, cycle);
             }
         }
         let mut findings = Vec::new();
         for (position, object) in index.objects.iter().enumerate() {
-            pace.spend(4).await;
+            work_budget.record_work(4).await;
             let mut lints = lint_object(index, object);
             // A cycle of terminating objects is reported in their wait chains instead.
             let own_cycle = cycles_by_first_position
@@ -226,6 +230,7 @@ impl Diagnoser<'_> {
         if outcome != Outcome::Stuck {
             missing = self.missing_content(object);
             if outcome == Outcome::Slow && at.is_none() && !self.quiescent {
+                // The object is removed, if at all, only after the run's time or step limit.
                 missing = missing.or(Some(Missing::Later));
             }
             if missing.is_some() {
@@ -300,6 +305,7 @@ impl Diagnoser<'_> {
             at,
             ..self.finding(
                 object,
+                // The object is deleted in a cascade, for this reason.
                 Problem::Follows(step.reason),
                 step.rule,
                 outcome,

@@ -24,7 +24,7 @@ pub(super) fn find_fault<'a>(
             .and_then(|key| index.get(&key));
         return Some((ReferenceFault::NoUid, name_match));
     }
-    let Some(kind) = kinds.served(reference.api_version, reference.kind) else {
+    let Some(kind) = kinds.find_served(reference.api_version, reference.kind) else {
         return Some(match uid_match {
             None => (ReferenceFault::UnknownKind, None),
             Some(owner) if kinds.get(owner.kind).kind == reference.kind => {
@@ -103,7 +103,7 @@ pub(super) fn corrected_reference(
     let kind = index.cluster.kinds.get(owner.kind);
     let reachable = owner.meta.namespace == Name::EMPTY || owner.meta.namespace == object.meta.namespace;
     (reachable && kind.is_served()).then(|| OwnerReference {
-        api_version: kind.preferred(),
+        api_version: kind.preferred_api_version(),
         kind: kind.kind,
         name: owner.meta.name,
         uid: owner.meta.uid,

@@ -85,6 +85,7 @@ fn push_merged(edits: &mut Vec<Edit>, edit: Edit) {
 
 /// Returns the edit that resolves the link's blocker, if there is one.
 pub(super) fn edit_for_link(index: &ObjectIndex<'_>, link: &Link) -> Option<Edit> {
+    // `link.of` identifies the waiting object.
     let waiter = find_object(index, &link.of)?;
     let delete_again = |force| Edit::Delete {
         object: waiter.clone(),
@@ -103,6 +104,7 @@ pub(super) fn edit_for_link(index: &ObjectIndex<'_>, link: &Link) -> Option<Edit
         Blocker::UnmappedKind { dependent, .. } | Blocker::ScopeMismatch(dependent) => {
             unblock_edit(find_object(index, dependent)?, waiter.meta.uid)?
         }
+        // The API server rejects the patch that would orphan this dependent.
         Blocker::Refusal { dependent, .. } => repair_invalid_references(find_object(index, dependent)?)?,
         Blocker::Discovery(failure) => Edit::RepairDiscovery(*failure),
         Blocker::WholeDiscovery(_) => Edit::RepairWholeDiscovery,
@@ -164,7 +166,7 @@ fn unblock_edit(dependent: Arc<Object>, owner_uid: Name) -> Option<Edit> {
         return None;
     };
     let changes: Vec<(OwnerReference, ReferenceChange)> = reference
-        .blocks()
+        .blocks_owner_deletion()
         .then_some((*reference, ReferenceChange::Unblock))
         .into_iter()
         .collect();
@@ -193,6 +195,7 @@ fn repair_invalid_references(object: Arc<Object>) -> Option<Edit> {
         .filter(|reference| is_invalid(reference))
         .map(|&reference| (reference, ReferenceChange::Remove))
         .collect();
+    // Set `controller` to false on every controller reference but the first.
     changes.extend(
         extra_controller_references(&object).map(|reference| (reference, ReferenceChange::Uncontrol)),
     );
@@ -208,7 +211,10 @@ pub(super) fn extra_controller_references(object: &Object) -> impl Iterator<Item
 }
 
 pub(super) fn find_object(index: &ObjectIndex<'_>, identity: &Identity) -> Option<Arc<Object>> {
-    let kind = index.cluster.kinds.known(identity.api_version, identity.kind)?;
+    let kind = index
+        .cluster
+        .kinds
+        .find_by_api_version(identity.api_version, identity.kind)?;
     let key = ObjectKey {
         kind,
         namespace: identity.namespace,

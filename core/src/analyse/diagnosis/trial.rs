@@ -3,7 +3,7 @@
 use super::{Edit, Fix, FixGoal, live_object};
 use crate::analyse::ForecastRun;
 use crate::analyse::object_id::ObjectId;
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::model::{Effect, Policy, Rule};
 use crate::object::{Object, ObjectKey};
 use crate::{Map, Set};
@@ -39,45 +39,46 @@ pub async fn trial(
     baseline: &ForecastRun,
     fix: &Fix,
     related_edits: &[Edit],
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) -> TrialResult {
     // If the fix should keep an object that the baseline deletes, apply the fix to the initial state instead.
     let is_deleted = |object: &Arc<Object>| {
         live_object(baseline.world(), object).is_none_or(|stored| stored.meta.is_deleting())
     };
+    // Every goal other than `Frees`, which removes the object, is meant to keep it.
     let needs_restart =
         fix.aim != FixGoal::Frees && fix.edits.iter().filter_map(Edit::object).any(is_deleted);
     let mut run = if needs_restart {
-        baseline.restarted(pace).await
+        baseline.restarted(work_budget).await
     } else {
         baseline.clone()
     };
     let mut result = TrialResult {
-        refused: apply_edits(&mut run, &fix.edits, pace).await,
+        refused: apply_edits(&mut run, &fix.edits, work_budget).await,
         ..TrialResult::default()
     };
-    run.run_in_slices(pace).await;
-    record_differences(&mut result, baseline, &run, true, pace).await;
+    run.run_in_slices(work_budget).await;
+    record_differences(&mut result, baseline, &run, true, work_budget).await;
 
-    apply_edits(&mut run, related_edits, pace).await;
+    apply_edits(&mut run, related_edits, work_budget).await;
     if baseline.world().config().is_snapshot() {
         let stuck_objects = baseline
             .world()
             .api()
             .objects()
             .filter(|object| object.meta.is_deleting());
-        run.resume()
+        run.world_mut()
             .start_operators(stuck_objects.map(|object| object.meta.uid).collect());
     }
     loop {
-        run.run_in_slices(pace).await;
-        record_differences(&mut result, baseline, &run, false, pace).await;
+        run.run_in_slices(work_budget).await;
+        record_differences(&mut result, baseline, &run, false, work_budget).await;
         result.complete = run.view().quiescent;
         let (force_deletes, version_before) = (
             force_delete_edits(baseline, &run),
             run.world().api().last_version(),
         );
-        apply_edits(&mut run, &force_deletes, pace).await;
+        apply_edits(&mut run, &force_deletes, work_budget).await;
         if run.world().api().last_version() == version_before {
             return result;
         }
@@ -105,12 +106,12 @@ async fn record_differences(
     baseline: &ForecastRun,
     run: &ForecastRun,
     first_stage: bool,
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) {
     result.destroyed.clear();
     let view = baseline.view();
     for object in view.initial_objects {
-        pace.spend(3).await;
+        work_budget.record_work(3).await;
         if view.assumed_uids.contains(&object.meta.uid) {
             continue;
         }
@@ -151,13 +152,13 @@ fn destroys_storage(run: &ForecastRun, volume: &Object) -> bool {
 }
 
 /// Applies the edits, and returns the objects whose edits were rejected.
-async fn apply_edits(run: &mut ForecastRun, edits: &[Edit], pace: &mut Pace) -> Set<ObjectKey> {
+async fn apply_edits(run: &mut ForecastRun, edits: &[Edit], work_budget: &mut WorkBudget) -> Set<ObjectKey> {
     let mut rejected_keys = Set::default();
-    while !edits.is_empty() && run.resume().unshare() {
-        pace.end_slice().await;
+    while !edits.is_empty() && run.world_mut().unshare() {
+        work_budget.end_slice().await;
     }
     for edit in edits {
-        pace.spend(32).await;
+        work_budget.record_work(32).await;
         for action in edit.actions(run.world()) {
             let is_failed_call =
                 |effect: &Effect| matches!(effect, Effect::Call(call) if !call.response.is_success());

@@ -8,7 +8,7 @@ use super::{Blocker, Coverage, Edit, storage};
 use crate::Map;
 use crate::analyse::ForecastRun;
 use crate::controllers::operators;
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::object::{Object, ObjectKey};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -47,18 +47,25 @@ impl Blocker {
 
 impl ForecastRun {
     /// The direct waits of every object that is still terminating.
-    pub async fn waits(&self, pace: &mut Pace) -> Vec<Wait> {
+    pub async fn waits(&self, work_budget: &mut WorkBudget) -> Vec<Wait> {
         let (view, world) = (self.view(), self.world());
         if !world.api().objects().any(|object| object.meta.is_deleting()) {
             return Vec::new();
         }
         let objects = world.api().objects().collect();
         let context = ChainContext {
-            index: ObjectIndex::new(world.cluster(), objects, view.assumed_uids, Coverage::Dump, pace).await,
+            index: ObjectIndex::new(
+                world.cluster(),
+                objects,
+                view.assumed_uids,
+                Coverage::Dump,
+                work_budget,
+            )
+            .await,
             storage_users: &storage::storage_users(world),
             log: view.log,
             config: world.config(),
-            is_unresponsive: &|node| world.is_silent(node),
+            is_unresponsive: &|node| world.is_kubelet_down(node),
             time_origin: view.started_at,
             pods_first: false,
         };

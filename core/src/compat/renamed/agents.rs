@@ -10,6 +10,12 @@ pub type Ask<'a> = SendRequest<'a>;
 
 impl Agents {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `next_timer`")]
+    pub fn next(&self) -> Option<(Time, Agent)> {
+        self.next_timer()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `suspend`")]
     pub fn hold(&mut self, agent: Agent, node: Name) {
         self.suspend(agent, node);

@@ -1,7 +1,9 @@
 //! Former names of items in [`crate::apiserver`].
 
-use crate::apiserver::NameForm;
+use crate::apiserver::{ApiServer, NameForm};
+use crate::model::WatchEvent;
 use crate::object::Names;
+use alloc::vec::Vec;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `FailingRequest`")]
@@ -24,5 +26,13 @@ impl NameForm {
     #[deprecated(note = "renamed to `has_valid_syntax`")]
     pub fn accepts(self, name: &str) -> bool {
         self.has_valid_syntax(name)
+    }
+}
+
+impl ApiServer {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `take_watch_events`")]
+    pub fn take_log(&mut self) -> Vec<WatchEvent> {
+        self.take_watch_events()
     }
 }

@@ -1,7 +1,7 @@
 //! Former names of items in [`crate::gc`].
 
 use crate::gc::{
-    DeletableResources, Discovery, DotNode, GarbageCollector, GcContext, Graph, Node, ResourceSync,
+    DeletableResources, Discovery, DotNode, GarbageCollector, GcContext, Graph, Node, Resource, ResourceSync,
     connected_nodes,
 };
 use crate::model::{Identity, NodeId, Response, Round, WorkerId};
@@ -53,6 +53,24 @@ impl Graph {
 }
 
 impl ResourceSync {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `start_round_if_due`")]
+    pub fn round(
+        &mut self,
+        names: &Names,
+        discovered: &DeletableResources,
+        is_mapped: impl FnMut(Resource) -> bool,
+        now: Time,
+    ) -> Round {
+        self.start_round_if_due(names, discovered, is_mapped, now)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `monitor_wait_deadline`")]
+    pub fn waits_until(&self) -> Option<Time> {
+        self.monitor_wait_deadline()
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `poll_monitors`")]
     pub fn look(&mut self, now: Time) -> Round {

@@ -58,6 +58,12 @@ pub use crate::hash::LocalTimeZone as Zone;
 
 impl PreparedTemplate {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `to_api_value`")]
+    pub fn encoded(&self) -> Value {
+        self.to_api_value()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `depends_on_time_zone`")]
     pub fn depends_on_zone(&self) -> bool {
         self.depends_on_time_zone()

@@ -1,14 +1,34 @@
 //! Former names of items in [`crate::informer`].
 
 use crate::informer::{Delivery, DeliveryMode, Informer, Informers};
-use crate::model::InformerId;
-use crate::object::Time;
+use crate::model::{InformerId, WatchEvent};
+use crate::object::{Object, Time};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `DeliveryMode`")]
 pub type Intake = DeliveryMode;
 
 impl Informers {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `send_listed_object`")]
+    pub fn list(&mut self, event: &WatchEvent, due: Time) {
+        self.send_listed_object(event, due)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `next_arrival`")]
+    pub fn next(&self) -> Option<(Time, InformerId)> {
+        self.next_arrival()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `send_initial_list`")]
+    pub fn list_for(&mut self, id: InformerId, objects: Vec<Arc<Object>>, now: Time, due: Time) {
+        self.send_initial_list(id, objects, now, due)
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `fail_watch`")]
     pub fn break_off(&mut self, id: InformerId) {

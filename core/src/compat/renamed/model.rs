@@ -1,7 +1,7 @@
 //! Former names of items in [`crate::model`].
 
 use crate::model::{
-    Config, ControlleeExpectations, InjectedError, NodeFlags, Response, Rule, Watcher, ZoneState,
+    Config, ControlleeExpectations, InjectedError, NodeFlags, Response, RestMapper, Rule, Watcher, ZoneState,
 };
 use crate::object::{ApiError, Cause, KindId, Name, Reason};
 use crate::versions::Switches;
@@ -16,6 +16,12 @@ pub use crate::model::QueueReason as Why;
 pub use crate::model::WorkloadEffectKind as WorkloadWhat;
 
 impl Config {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `set_default_pod_start`")]
+    pub fn start_pods_by_default(&mut self) {
+        self.set_default_pod_start()
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `manages_replica_sets`")]
     pub fn makes_pods(&self) -> bool {
@@ -90,3 +96,11 @@ impl ZoneState {
 #[doc(hidden)]
 #[deprecated(note = "renamed to `ControlleeExpectations`")]
 pub type Expected = ControlleeExpectations;
+
+impl RestMapper {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `find_served`")]
+    pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
+        self.find_served(api_version, kind)
+    }
+}

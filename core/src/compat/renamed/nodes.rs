@@ -2,10 +2,10 @@
 
 use crate::model::{Cluster, NodeAction, NodeFault, PodId, WatchEvent, ZoneKey};
 use crate::nodes::{
-    Kubelets, NodeEnvironment, NodeLifecycle, NodeWrites, Nodes, RateLimitedQueue, TaintEviction, TryOutcome,
-    UniqueQueue, names_for_comparison,
+    Kubelets, NodeContext, NodeEnvironment, NodeLifecycle, NodeWrites, Nodes, RateLimitedQueue,
+    TaintEviction, TryOutcome, UniqueQueue, names_if_comparison_operators_enabled,
 };
-use crate::object::{Name, Names, Object, Time};
+use crate::object::{Duration, Name, Names, Object, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -22,12 +22,36 @@ pub type Surroundings<'a> = NodeEnvironment<'a>;
 pub type Written = NodeWrites;
 
 #[doc(hidden)]
-#[deprecated(note = "renamed to `names_for_comparison`")]
+#[deprecated(note = "renamed to `names_if_comparison_operators_enabled`")]
 pub fn comparing(cluster: &Cluster) -> Option<&Names> {
-    names_for_comparison(cluster)
+    names_if_comparison_operators_enabled(cluster)
 }
 
 impl NodeLifecycle {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `halt_on_crash`")]
+    pub fn strict(self) -> Self {
+        self.halt_on_crash()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `next_pod_retry_time`")]
+    pub fn next_due_pod(&self) -> Option<Time> {
+        self.next_pod_retry_time()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `pod_queue_len`")]
+    pub fn pods_waiting(&self) -> usize {
+        self.pod_queue_len()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `unclaimed_nodes`")]
+    pub fn unevaluated(&self) -> &[Arc<Object>] {
+        self.unclaimed_nodes()
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `node_names`")]
     pub fn listed(&self) -> &[Name] {
@@ -48,6 +72,12 @@ impl NodeLifecycle {
 }
 
 impl Nodes {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `change_count`")]
+    pub fn changes(&self) -> u64 {
+        self.change_count()
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `next_ready_action`")]
     pub fn next_now(&self, now: Time) -> Option<NodeAction> {
@@ -108,6 +138,24 @@ impl UniqueQueue {
 }
 
 impl TaintEviction {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `queued_pods`")]
+    pub fn pod_items(&self) -> impl ExactSizeIterator<Item = (PodId, Name)> {
+        self.queued_pods()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `queued_nodes`")]
+    pub fn node_items(&self) -> impl ExactSizeIterator<Item = Name> {
+        self.queued_nodes()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `run_started_deletion`")]
+    pub fn run_started(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
+        self.run_started_deletion(cx)
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `scheduled_deletions`")]
     pub fn due(&self) -> impl Iterator<Item = (Time, PodId)> {

@@ -1,8 +1,9 @@
 //! Former names of items in [`crate::object`].
 
 use crate::object::{
-    ConditionStatus, DiscoveryFailure, Expression, GroupFailure, KindId, Kinds, LabelSelector, Name, Names,
-    ObjectMeta, Operator, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus, TolerationOperator,
+    ConditionStatus, DiscoveryFailure, Expression, GroupFailure, Kind, KindId, Kinds, LabelSelector, Name,
+    Names, ObjectMeta, Operator, OwnerReference, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus,
+    Time, TolerationOperator,
 };
 
 #[doc(hidden)]
@@ -61,6 +62,18 @@ impl DiscoveryFailure {
 
 impl Kinds {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `find_served`")]
+    pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
+        self.find_served(api_version, kind)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `find_by_api_version`")]
+    pub fn known(&self, api_version: Name, kind: Name) -> Option<KindId> {
+        self.find_by_api_version(api_version, kind)
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `declare_missing_from`")]
     pub fn declare_later(&mut self, newer: &Kinds) {
         self.declare_missing_from(newer)
@@ -86,5 +99,37 @@ impl LabelSelector {
     #[deprecated(note = "renamed to `invalid_expression`")]
     pub fn invalid(&self) -> Option<&Expression> {
         self.invalid_expression()
+    }
+}
+
+impl Kind {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `preferred_api_version`")]
+    pub fn preferred(&self) -> Name {
+        self.preferred_api_version()
+    }
+}
+
+impl Time {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `truncate_to_seconds`")]
+    pub const fn as_stored(self) -> Self {
+        self.truncate_to_seconds()
+    }
+}
+
+impl OwnerReference {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `blocks_owner_deletion`")]
+    pub fn blocks(&self) -> bool {
+        self.blocks_owner_deletion()
+    }
+}
+
+impl Names {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `interned_fields`")]
+    pub fn fields_name(&self, uid: Name) -> Option<Name> {
+        self.interned_fields(uid)
     }
 }

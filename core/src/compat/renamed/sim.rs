@@ -1,7 +1,8 @@
 //! Former names of items in [`crate::sim`].
 
 use crate::apiserver::FailingRequest;
-use crate::object::{Duration, ObjectKey, Time};
+use crate::gc::ResourceSync;
+use crate::object::{Duration, Name, ObjectKey, Time};
 use crate::sim::{Action, BranchId, DiscoveryState, History, Throttle, World};
 
 #[doc(hidden)]
@@ -9,6 +10,12 @@ use crate::sim::{Action, BranchId, DiscoveryState, History, Throttle, World};
 pub type Discovering = DiscoveryState;
 
 impl World {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_kubelet_down`")]
+    pub fn is_silent(&self, node: Name) -> bool {
+        self.is_kubelet_down(node)
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `inject_failure`")]
     pub fn hold(&mut self, object: ObjectKey, requests: FailingRequest, source: Option<ObjectKey>) {
@@ -47,5 +54,13 @@ impl Throttle {
     #[deprecated(note = "renamed to `time_until_full`")]
     pub fn fills_in(&self, now: Time) -> Duration {
         self.time_until_full(now)
+    }
+}
+
+impl DiscoveryState {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `resource_sync`")]
+    pub fn sync(&self) -> &ResourceSync {
+        self.resource_sync()
     }
 }

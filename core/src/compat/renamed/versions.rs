@@ -1,6 +1,8 @@
 //! Former names of items in [`crate::versions`].
 
-use crate::versions::{COMPARED_MINORS, Evidence, SUPPORTED_MINORS, SwitchChange, changes_between};
+use crate::versions::{
+    COMPARED_MINORS, Evidence, Overrides, SUPPORTED_MINORS, Switch, SwitchChange, Switches, changes_between,
+};
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
 
@@ -29,3 +31,19 @@ impl Evidence {
 #[doc(hidden)]
 #[deprecated(note = "renamed to `GateError`")]
 pub use crate::versions::GateError as GateRefused;
+
+impl Overrides {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `effective_switches`")]
+    pub fn applied(self, minor: u32) -> Switches {
+        self.effective_switches(minor)
+    }
+}
+
+impl Switch {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `source_file`")]
+    pub fn read_in(self) -> Option<&'static str> {
+        self.source_file()
+    }
+}

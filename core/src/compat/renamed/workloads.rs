@@ -9,11 +9,15 @@ use alloc::sync::Arc;
 
 pub(crate) mod root {
     use crate::object::{KindId, Name, Stale, Time};
-    use crate::workloads::{ConsistencyStore, age_bucket};
+    use crate::workloads::{ConsistencyStore, WorkloadContext, Workloads, age_bucket};
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `WorkloadEffectKind`")]
     pub use crate::model::WorkloadEffectKind as WorkloadWhat;
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `ControlleeExpectations`")]
+    pub type Expected = crate::workloads::ControlleeExpectations;
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `ResponseBatch`")]
@@ -53,6 +57,14 @@ pub(crate) mod root {
     #[deprecated(note = "renamed to `age_bucket`")]
     pub fn bucket(now: Time, timestamp: Time) -> i32 {
         age_bucket(now, timestamp)
+    }
+
+    impl Workloads {
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `enqueue_due_keys`")]
+        pub fn advance(&mut self, cx: &mut WorkloadContext<'_>) {
+            self.enqueue_due_keys(cx)
+        }
     }
 }
 
@@ -185,9 +197,11 @@ pub(crate) mod deployment {
 pub(crate) mod history {
     use crate::object::{Name, SyncError, Time};
     use crate::workloads::history::{
-        ControllerEvent, HistoryContext, HistoryController, HistoryError, Parent, Revision,
-        SelectedRevisions, completed_revision_names, select_revisions,
+        ControllerEvent, DaemonSetHistory, HistoryContext, HistoryController, HistoryError, LabelledPod,
+        Parent, Revision, SelectedRevisions, completed_revision_names, construct_history, list_revisions,
+        select_revisions,
     };
+    use alloc::vec::Vec;
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `ControllerEvent`")]
@@ -242,6 +256,23 @@ pub(crate) mod history {
     #[deprecated(note = "renamed to `completed_revision_names`")]
     pub fn next_status(selection: &SelectedRevisions) -> (&str, &str) {
         completed_revision_names(selection)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `list_revisions`")]
+    pub fn list(parent: &Parent, cached_revisions: &[Revision]) -> Vec<Revision> {
+        list_revisions(parent, cached_revisions)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `construct_history`")]
+    pub fn construct(
+        parent: &Parent,
+        cached_revisions: &[Revision],
+        pods: &[LabelledPod],
+        cx: &mut HistoryContext<'_>,
+    ) -> Result<DaemonSetHistory, HistoryError> {
+        construct_history(parent, cached_revisions, pods, cx)
     }
 }
 

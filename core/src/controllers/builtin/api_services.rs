@@ -13,7 +13,7 @@ use serde_json::json;
 pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
     name: "crd-registration",
     actor: Actor::ApiServer,
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts else {
             return Vec::from_iter(cx.is_kind(object.kind, API_SERVICE).then(|| object.key()));
         };
@@ -28,8 +28,8 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
         let api_service = cx.last_known(key).filter(|api_service| {
             cx.label(api_service, "kube-aggregator.kubernetes.io/automanaged") == Some("true")
         })?;
-        cx.related_including_deleted(key).next()?;
-        match (cx.related(key).next(), cx.gone_since(key)) {
+        cx.objects_indexed_under_including_deleted(key).next()?;
+        match (cx.objects_indexed_under(key).next(), cx.gone_since(key)) {
             (None, None) => cx.delete(Rule("CTL-22"), api_service),
             (Some(_), Some(_)) => cx.recreate(Rule("CTL-22"), api_service),
             _ => {}
@@ -47,7 +47,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
         (SERVICE, &["spec.selector"]),
     ],
     // An APIService is indexed under its Service's namespace, by a Service key with an empty name.
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         if !cx.is_kind(object.kind, API_SERVICE) {
             return Vec::new();
         }
@@ -64,7 +64,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
             .filter(|_| is_watched);
         namespace_key
             .into_iter()
-            .flat_map(|key| cx.related(key))
+            .flat_map(|key| cx.objects_indexed_under(key))
             .map(Object::key)
             .collect()
     },

@@ -19,7 +19,7 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
     name: "attachdetach",
     reads: &[
         (
-            ATTACHMENT,
+            VOLUME_ATTACHMENT,
             &[
                 "spec.attacher",
                 "spec.nodeName",
@@ -29,8 +29,8 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
         (VOLUME, &["spec.csi.driver"]),
     ],
     finalizers: &[ATTACHER_FINALIZER],
-    keys: |cx, object| {
-        if !cx.is_kind(object.kind, ATTACHMENT) {
+    workload_keys: |cx, object| {
+        if !cx.is_kind(object.kind, VOLUME_ATTACHMENT) {
             return Vec::new();
         }
         let fields = cx.fields(object);
@@ -48,14 +48,19 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
 
 /// The key under which the attachments of a driver are indexed.
 fn driver_key(cx: &mut ReconcileContext<'_>, driver: &Value) -> Option<ObjectKey> {
-    cx.key_named(ATTACHMENT, Name::EMPTY, driver.as_str()?)
+    cx.key_named(VOLUME_ATTACHMENT, Name::EMPTY, driver.as_str()?)
 }
 
 /// Maps a scheduled pod or a new claim to its volumes. Pods are not indexed, so that loading them costs nothing.
 fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let is_relevant = pods::node_name(object) != Name::EMPTY
         || cx.is_kind(object.kind, CLAIM) && !cx.is_from_snapshot(object);
-    if !is_relevant || cx.list_including_deleted(ATTACHMENT, None).next().is_none() {
+    if !is_relevant
+        || cx
+            .list_including_deleted(VOLUME_ATTACHMENT, None)
+            .next()
+            .is_none()
+    {
         return Vec::new();
     }
     let claims = volumes::claim_keys(cx, object);
@@ -75,10 +80,10 @@ fn pods_using_volume<'a>(
 ) -> Option<Vec<&'a Object>> {
     let claim = cx.referenced_key(CLAIM, &spec["claimRef"])?;
     let pods_indexed_under =
-        |cx: &ReconcileContext<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
+        |cx: &ReconcileContext<'a>, claim| cx.pods_indexed_by_reconciler(volumes::PVC_PROTECTION.name, claim);
     let fields = cx.fields(cx.last_known(claim)?);
     if cx
-        .gaps
+        .snapshot_gaps
         .is_some_and(|gaps| gaps.missing_pods.contains(&claim.namespace))
         // Pods with unknown volumes are indexed under the empty claim name.
         || pods_indexed_under(
@@ -122,7 +127,10 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if !cx.is_kind(key.kind, VOLUME) {
         return None;
     }
-    for attachment in cx.related(key).filter(|attachment| attachment.meta.is_deleting()) {
+    for attachment in cx
+        .objects_indexed_under(key)
+        .filter(|attachment| attachment.meta.is_deleting())
+    {
         cx.remove_finalizers(Rule("CTL-32"), attachment, |finalizer| {
             finalizer.starts_with(ATTACHER_FINALIZER)
         });
@@ -131,13 +139,16 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let spec = &fields["spec"];
     // A migrated in-tree volume has no `spec.csi.driver`, so first look for the driver in the volume's own
     // VolumeAttachments.
-    let driver_attachment = cx.related_including_deleted(key).next().or_else(|| {
-        let driver = driver_key(cx, &spec["csi"]["driver"])?;
-        cx.related_including_deleted(driver).next()
-    })?;
+    let driver_attachment = cx
+        .objects_indexed_under_including_deleted(key)
+        .next()
+        .or_else(|| {
+            let driver = driver_key(cx, &spec["csi"]["driver"])?;
+            cx.objects_indexed_under_including_deleted(driver).next()
+        })?;
     let consumer_pods = pods_using_volume(cx, key, spec)?;
     let mut waiting_pods = consumer_pods.clone();
-    for attachment in cx.related(key) {
+    for attachment in cx.objects_indexed_under(key) {
         let node = node_of(cx, attachment);
         waiting_pods.retain(|pod| !is_on_node(cx, pod, node));
         if consumer_pods.iter().any(|pod| is_on_node(cx, pod, node)) {
@@ -146,6 +157,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let node_deleted_at = node
             .filter(|node| cx.last_known(*node).is_some())
             .and_then(|node| cx.gone_since(node));
+        // If the node was deleted, wait for the unmount timeout. `wait_until` returns `Some` once the time has passed.
         if node_deleted_at.is_none_or(|deleted_at| {
             cx.wait_until(deleted_at + pod_gc::ORPHAN_DELETION_DELAY + UNMOUNT_TIMEOUT)
                 .is_some()
@@ -156,13 +168,13 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let allows_multi_attach = items(&spec["accessModes"])
         .iter()
         .any(|mode| text(mode).ends_with("Many"));
-    if !allows_multi_attach && cx.related(key).next().is_some() {
+    if !allows_multi_attach && cx.objects_indexed_under(key).next().is_some() {
         return None;
     }
     // A snapshot may omit VolumeAttachments, so for a pod from the snapshot, attach the volume only if it was
     // detached during the run.
     let was_detached = cx
-        .related_including_deleted(key)
+        .objects_indexed_under_including_deleted(key)
         .any(|attachment| cx.get(attachment.key()).is_none());
     let pod = waiting_pods
         .into_iter()
@@ -185,11 +197,11 @@ fn attach(cx: &mut ReconcileContext<'_>, volume: &Object, pod: &Object, driver: 
     // The name of an attachment is a hash of its volume and node, so reuse the name of an earlier attachment of this
     // volume to this node.
     let previous_attachment = cx
-        .related_including_deleted(volume.key())
+        .objects_indexed_under_including_deleted(volume.key())
         .find(|attachment| node_of(cx, attachment) == Some(node));
     let key = previous_attachment
         .map(Object::key)
-        .or_else(|| cx.key_named(ATTACHMENT, Name::EMPTY, "csi-"))?;
+        .or_else(|| cx.key_named(VOLUME_ATTACHMENT, Name::EMPTY, "csi-"))?;
     let finalizer = format!("{ATTACHER_FINALIZER}{}", driver.replace('.', "-"));
     let fields = json!({
         "metadata": { "finalizers": [finalizer] },

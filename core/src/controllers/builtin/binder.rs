@@ -49,7 +49,7 @@ pub(super) const BINDER: Reconciler = Reconciler {
     ],
     annotations: &[DEFAULT_CLASS_ANNOTATION, PROVISIONED_BY],
     finalizers: FINALIZERS,
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         // A pod matters here only because it triggers provisioning, which has already happened for the pods of a
         // snapshot.
         if cx.is_kind(object.kind, POD) && cx.is_from_snapshot(object) {
@@ -61,7 +61,7 @@ pub(super) const BINDER: Reconciler = Reconciler {
         let fields = cx.fields(object);
         let claim = cx.referenced_key(CLAIM, &fields["spec"]["claimRef"]);
         Vec::from_iter(claim.or_else(|| {
-            volume_matching::unreserved_key(cx).filter(|_| fields["status"]["phase"] == "Available")
+            volume_matching::unreserved_volumes_key(cx).filter(|_| fields["status"]["phase"] == "Available")
         }))
     },
     fan_out: |cx, object| {
@@ -87,7 +87,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         return None;
     }
     let (volumes, pods): (Vec<&Object>, Vec<&Object>) = cx
-        .related(key)
+        .objects_indexed_under(key)
         .partition(|object| cx.is_kind(object.kind, VOLUME));
     let mut is_bound = false;
     for &volume in &volumes {
@@ -122,7 +122,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let is_new = !cx.is_from_snapshot(claim);
     if fields["status"]["phase"] == "Pending" || is_new && fields["status"]["phase"].is_null() {
         let unreserved_volumes = cx
-            .related(volume_matching::unreserved_key(cx)?)
+            .objects_indexed_under(volume_matching::unreserved_volumes_key(cx)?)
             .filter(|_| !is_bound);
         if let Some(volume) = volume_matching::best_volume(
             cx,

@@ -27,7 +27,7 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
         (REVISION, &["revision"]),
     ],
     creates_pods: true,
-    keys: |cx, object| pods::keys(cx, object, DAEMON_SET),
+    workload_keys: |cx, object| pods::workload_keys(cx, object, DAEMON_SET),
     fan_out: |cx, object| {
         if cx.is_kind(object.kind, NODE) {
             cx.list(DAEMON_SET, None).map(Object::key).collect()
@@ -42,7 +42,8 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (daemon_set, fields) = pods::workload_to_sync(cx, key)?;
     let revision = match &daemon_set.facts {
-        Facts::RevisedSet(facts) => Some(cx.related(key).find(
+        // A DaemonSet whose ControllerRevisions are simulated.
+        Facts::RevisedSet(facts) => Some(cx.objects_indexed_under(key).find(
             |object| matches!(&object.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
         )?),
         _ => newest_revision(cx, daemon_set),
@@ -109,7 +110,7 @@ fn pods_by_node<'a>(
     // DaemonSet's pods. That is more reliable than evaluating the scheduling constraints, which are only partly
     // simulated.
     let snapshot_pod_nodes = cx
-        .related_including_deleted(daemon_set.key())
+        .objects_indexed_under_including_deleted(daemon_set.key())
         .filter(|pod| cx.is_kind(pod.kind, POD) && cx.is_from_snapshot(pod))
         .map(pods::node_name);
     let other_candidates = cx
@@ -131,10 +132,10 @@ fn pods_by_node<'a>(
         let Some(node) = cx.get(key) else {
             return cx.gone_since(key).is_none();
         };
-        if placement::fits(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {
+        if placement::pod_fits_node(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {
             return true;
         }
-        if cx.gaps.is_none() && !placement::fits(cx, spec, node, &[Name::NO_EXECUTE]) {
+        if cx.snapshot_gaps.is_none() && !placement::pod_fits_node(cx, spec, node, &[Name::NO_EXECUTE]) {
             node_pods.iter().for_each(|pod| cx.delete(Rule("CTL-4"), pod));
         }
         false
@@ -184,7 +185,7 @@ fn scaled_int_or_percent(value: &Value, total: usize, default: usize) -> usize {
 /// Returns the newest ControllerRevision of a DaemonSet in a snapshot, and recreates that revision if it was deleted.
 fn newest_revision<'a>(cx: &mut ReconcileContext<'a>, daemon_set: &Object) -> Option<&'a Object> {
     let revisions: Vec<&Object> = cx
-        .related_including_deleted(daemon_set.key())
+        .objects_indexed_under_including_deleted(daemon_set.key())
         .filter(|object| cx.is_kind(object.kind, REVISION) && pods::is_controlled_by(object, daemon_set))
         .collect();
     let numbered = revisions

@@ -12,7 +12,7 @@ const ENDPOINTS_KIND: GroupKind = ("", "Endpoints");
 pub(super) const ENDPOINTS: Reconciler = Reconciler {
     name: "endpoint",
     reads: &[(SERVICE, &["spec.selector", "spec.type"])],
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         let is_watched = cx.is_kind(object.kind, SERVICE) || cx.is_kind(object.kind, ENDPOINTS_KIND);
         Vec::from_iter(
             is_watched
@@ -36,14 +36,14 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
 
 pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     name: "endpointslice",
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         let is_watched = cx.is_kind(object.kind, ("discovery.k8s.io", "EndpointSlice"));
         Vec::from_iter(cx.self_or_controller(object, SERVICE).filter(|_| is_watched))
     },
     sync: |cx, key| {
         let service = service_with_selector(cx, key).filter(|service| !service.meta.is_deleting())?;
         for slice in cx
-            .related_including_deleted(key)
+            .objects_indexed_under_including_deleted(key)
             .filter(|slice| super::pods::is_controlled_by(slice, service))
         {
             if cx.gone_since(slice.key()).is_some() {

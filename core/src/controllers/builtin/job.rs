@@ -1,6 +1,6 @@
 //! The Job controller (upstream: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod` in `job`).
 
-use super::job_policy::{self, INDEX_FAILURES, INDEX_LABEL};
+use super::job_policy::{self, INDEX_FAILURES_ANNOTATION, INDEX_LABEL};
 use super::pods;
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
 use crate::model::Rule;
@@ -39,10 +39,10 @@ pub(super) const JOBS: Reconciler = Reconciler {
             ],
         ),
     ],
-    annotations: &[INDEX_FAILURES],
+    annotations: &[INDEX_FAILURES_ANNOTATION],
     finalizers: &[TRACKING_FINALIZER],
     creates_pods: true,
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         let tracked_pod_key = cx.has_finalizer(object, TRACKING_FINALIZER).then(|| object.key());
         tracked_pod_key
             .into_iter()
@@ -53,7 +53,7 @@ pub(super) const JOBS: Reconciler = Reconciler {
         let is_job_done = cx.is_kind(object.kind, JOB)
             && (cx.get_active(object.key()).is_none() || releases_pods(&cx.fields(object)));
         if is_job_done {
-            cx.related(object.key()).map(Object::key).collect()
+            cx.objects_indexed_under(object.key()).map(Object::key).collect()
         } else {
             Vec::new()
         }
@@ -84,7 +84,8 @@ pub(crate) fn is_finished(job: &Value) -> bool {
 /// has finished. With `backoffLimitPerIndex`, it removes them as soon as the Job meets a failure condition, even in a
 /// terminating namespace, where [`sync_job`] does nothing.
 fn releases_pods(job: &Value) -> bool {
-    is_finished(job) || job_policy::has_index_limit(&job["spec"]) && job_policy::failure_rule(job).is_some()
+    is_finished(job)
+        || job_policy::has_backoff_limit_per_index(&job["spec"]) && job_policy::failure_rule(job).is_some()
 }
 
 /// Whether the failed pod is waiting for a replacement with the same index. The Job has already counted such a pod's
@@ -95,7 +96,7 @@ fn awaits_index_replacement(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool
 }
 
 /// Whether `spec.managedBy` assigns the Job to another controller.
-pub(crate) fn is_external(job: &Value) -> bool {
+pub(crate) fn is_managed_externally(job: &Value) -> bool {
     !matches!(
         text(&job["spec"]["managedBy"]),
         "" | "kubernetes.io/job-controller"
@@ -120,7 +121,7 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if let Some(job) = cx.controller(pod) {
         let fields = cx.fields(job);
         let is_job_running = !job.meta.is_deleting() && !releases_pods(&fields);
-        if is_external(&fields)
+        if is_managed_externally(&fields)
             || is_job_running && (!has_ended(pod, &fields) || awaits_index_replacement(cx, pod))
         {
             return None;
@@ -139,11 +140,11 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
 }
 
 fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let (job, fields) =
-        pods::workload_to_sync(cx, key).filter(|(_, fields)| !is_finished(fields) && !is_external(fields))?;
+    let (job, fields) = pods::workload_to_sync(cx, key)
+        .filter(|(_, fields)| !is_finished(fields) && !is_managed_externally(fields))?;
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let owned_pods = cx
-        .related(key)
+        .objects_indexed_under(key)
         .filter(|pod| cx.is_kind(pod.kind, POD) && pods::is_controlled_by(pod, job));
     let (ended_pods, active_pods): (Vec<&Object>, Vec<&Object>) =
         owned_pods.partition(|pod| has_ended(pod, &fields));
@@ -199,7 +200,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         &json!({ "metadata": { "finalizers": finalizers } }),
     );
     let missing_count = (desired_count - active_pods.len()).min(pods::BURST_REPLICAS);
-    if !job_policy::has_index_limit(spec) {
+    if !job_policy::has_backoff_limit_per_index(spec) {
         cx.wait_until(retry_time(status))?;
         return (0..missing_count).try_for_each(|_| pods::create(cx, job, &template, ""));
     }
@@ -212,8 +213,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             next_retry = Some(retry_at.min(next_retry.unwrap_or(retry_at)));
             continue;
         }
-        let metadata =
-            json!({ "labels": { INDEX_LABEL: index }, "annotations": { INDEX_FAILURES: retry["failures"] } });
+        let metadata = json!({ "labels": { INDEX_LABEL: index }, "annotations": { INDEX_FAILURES_ANNOTATION: retry["failures"] } });
         merge_fields(&mut template, &json!({ "metadata": metadata }));
         pods::create(cx, job, &template, &format!("{index}-"));
     }

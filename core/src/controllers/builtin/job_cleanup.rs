@@ -40,7 +40,7 @@ fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
 
 /// Returns `Some(true)` if the Job failed, `Some(false)` if it succeeded, and `None` if it has not finished. A Job is
 /// not finished until all its pods have stopped.
-fn finished_as_failed(cx: &mut ReconcileContext<'_>, job: &Object) -> Option<bool> {
+fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option<bool> {
     let fields = cx.fields(job);
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let has_condition = |condition_type: &str| {
@@ -55,7 +55,7 @@ fn finished_as_failed(cx: &mut ReconcileContext<'_>, job: &Object) -> Option<boo
     if !(failed || succeeded || has_condition("Complete")) {
         return None;
     }
-    let mut related_pods = cx.pods_related_by(job::JOBS.name, job.key());
+    let mut related_pods = cx.pods_indexed_by_reconciler(job::JOBS.name, job.key());
     let is_unfinished =
         |pod: &Object| !pods::has_stopped(pod) || cx.has_finalizer(pod, job::TRACKING_FINALIZER);
     (!related_pods.any(|pod| pods::is_controlled_by(pod, job) && is_unfinished(pod))).then_some(failed)
@@ -74,7 +74,7 @@ fn delete_after_ttl(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()>
     let ttl_s = fields["spec"]["ttlSecondsAfterFinished"]
         .as_i64()
         .filter(|ttl_s| (0..=MAX_TTL_S).contains(ttl_s))?;
-    finished_as_failed(cx, job)?;
+    has_failed_if_finished(cx, job)?;
     // `status.finishedAt` exists only in the simulation. It records when the TTL starts.
     let Some(finished_at) = fields["status"]["finishedAt"].as_i64() else {
         cx.update_fields(None, job, &json!({ "status": { "finishedAt": cx.now.0 } }));
@@ -92,7 +92,7 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .filter(|owner| cx.is_kind(owner.kind, CRON_JOB))?;
     let fields = cx.fields(cron_job);
     fields["spec"].as_object()?;
-    let failed = finished_as_failed(cx, job)?;
+    let failed = has_failed_if_finished(cx, job)?;
     let limit = if failed {
         pods::count_or(&fields["spec"]["failedJobsHistoryLimit"], 1)
     } else {
@@ -100,7 +100,7 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     };
     let mut history = Vec::new();
     for other in cx.list(JOB, Some(key.namespace)) {
-        if pods::is_controlled_by(other, cron_job) && finished_as_failed(cx, other) == Some(failed) {
+        if pods::is_controlled_by(other, cron_job) && has_failed_if_finished(cx, other) == Some(failed) {
             history.push((cx.fields(other), other));
         }
     }

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 /// The label with the index of a pod.
 pub(super) const INDEX_LABEL: &str = "batch.kubernetes.io/job-completion-index";
 /// The annotation with the number of earlier failures of a pod's index.
-pub(super) const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
+pub(super) const INDEX_FAILURES_ANNOTATION: &str = "batch.kubernetes.io/job-index-failure-count";
 /// The exit code after SIGKILL. Every simulated container runs until its grace period ends.
 const SIGKILL_EXIT_CODE: i64 = 137;
 
@@ -55,7 +55,7 @@ fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: 
         .map_or("", |rule| text(&rule["action"]))
 }
 
-pub(super) fn has_index_limit(spec: &Value) -> bool {
+pub(super) fn has_backoff_limit_per_index(spec: &Value) -> bool {
     spec["backoffLimitPerIndex"].is_number()
 }
 
@@ -82,7 +82,7 @@ fn parse_index_ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
 pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
     let (spec, old_status) = (&job["spec"], &job["status"]);
     let increment = |counter: &Value| pods::count_or(counter, 0) + 1;
-    let index = completion_index(cx, pod).filter(|_| has_index_limit(spec));
+    let index = completion_index(cx, pod).filter(|_| has_backoff_limit_per_index(spec));
     let append = |status: &mut Value, field: &str, index: usize| {
         status[field] = format!("{},{index}", text(&old_status[field]))
             .trim_start_matches(',')
@@ -105,7 +105,8 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
         status["failedByPolicy"] = true.into();
     }
     if let Some(index) = index {
-        let prior_failures = text(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES]).parse::<u32>();
+        let prior_failures =
+            text(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES_ANNOTATION]).parse::<u32>();
         let (prior_failures, key) = (prior_failures.unwrap_or(0) as usize, index.to_string());
         if action == "FailIndex"
             || counts_as_failure && prior_failures >= pods::count_or(&spec["backoffLimitPerIndex"], 0)
@@ -127,7 +128,11 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
 /// If the Job meets a failure condition, the id of the rule that describes that condition.
 pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
     let (spec, status) = (&job["spec"], &job["status"]);
-    let default_limit = if has_index_limit(spec) { usize::MAX } else { 6 };
+    let default_limit = if has_backoff_limit_per_index(spec) {
+        usize::MAX
+    } else {
+        6
+    };
     let failed_index_count = parse_index_ranges(&status["failedIndexes"])
         .fold(0, |sum: usize, (first, last)| {
             sum.saturating_add(last.saturating_sub(first)).saturating_add(1)

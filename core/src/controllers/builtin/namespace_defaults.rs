@@ -13,14 +13,14 @@ const ACCOUNT_UID_ANNOTATION: &str = "kubernetes.io/service-account.uid";
 
 pub(super) const SERVICE_ACCOUNTS: Reconciler = Reconciler {
     name: "serviceaccount",
-    keys: |cx, object| default_key(cx, object, SERVICE_ACCOUNT, "default"),
+    workload_keys: |cx, object| default_key(cx, object, SERVICE_ACCOUNT, "default"),
     sync: ensure_exists,
     ..Reconciler::DEFAULT
 };
 
 pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
     name: "root-ca-cert-publisher",
-    keys: |cx, object| default_key(cx, object, ("", "ConfigMap"), "kube-root-ca.crt"),
+    workload_keys: |cx, object| default_key(cx, object, ("", "ConfigMap"), "kube-root-ca.crt"),
     sync: ensure_exists,
     ..Reconciler::DEFAULT
 };
@@ -30,7 +30,7 @@ pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
 pub(super) const TOKENS: Reconciler = Reconciler {
     name: "serviceaccount-token",
     annotations: &[ACCOUNT_NAME_ANNOTATION, ACCOUNT_UID_ANNOTATION],
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         if !cx.is_kind(object.kind, ("", "Secret")) {
             return Vec::from_iter(cx.is_kind(object.kind, SERVICE_ACCOUNT).then(|| object.key()));
         }
@@ -40,7 +40,7 @@ pub(super) const TOKENS: Reconciler = Reconciler {
     },
     sync: |cx, key| {
         let account = cx.get(key).filter(|account| !cx.is_from_snapshot(account));
-        for secret in cx.related(key) {
+        for secret in cx.objects_indexed_under(key) {
             let fields = cx.fields(secret);
             let uid = fields["metadata"]["annotations"][ACCOUNT_UID_ANNOTATION].as_str();
             if cx.gone_since(key).is_some()

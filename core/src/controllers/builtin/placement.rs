@@ -2,7 +2,7 @@
 
 use super::{pods, volume_matching, volumes};
 use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
-use crate::nodes::{names_for_comparison, tolerates};
+use crate::nodes::{names_if_comparison_operators_enabled, tolerates};
 use crate::object::{
     Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration, TolerationOperator,
 };
@@ -71,7 +71,12 @@ pub(super) fn taints(node: &Object) -> &[Taint] {
 }
 
 /// Whether a pod with this spec matches the node and tolerates the node's taints that have one of `effects`.
-pub(super) fn fits(cx: &mut ReconcileContext<'_>, spec: &Value, node: &Object, effects: &[Name]) -> bool {
+pub(super) fn pod_fits_node(
+    cx: &mut ReconcileContext<'_>,
+    spec: &Value,
+    node: &Object,
+    effects: &[Name],
+) -> bool {
     let taints: Vec<Taint> = taints(node)
         .iter()
         .copied()
@@ -90,16 +95,20 @@ pub(super) fn fits(cx: &mut ReconcileContext<'_>, spec: &Value, node: &Object, e
             .into_iter()
             .flatten()
             .all(|(key, value)| cx.label(node, key) == value.as_str())
-        && matches_terms(cx, node_affinity, node)
+        && matches_node_selector(cx, node_affinity, node)
         && taints.iter().all(|taint| {
-            tolerations
-                .iter()
-                .any(|toleration| tolerates(toleration, taint, names_for_comparison(cx.cluster)))
+            tolerations.iter().any(|toleration| {
+                tolerates(
+                    toleration,
+                    taint,
+                    names_if_comparison_operators_enabled(cx.cluster),
+                )
+            })
         })
 }
 
 /// Whether the node matches a `NodeSelector`. An absent selector matches every node.
-pub(crate) fn matches_terms(cx: &ReconcileContext<'_>, selector: &Value, node: &Object) -> bool {
+pub(crate) fn matches_node_selector(cx: &ReconcileContext<'_>, selector: &Value, node: &Object) -> bool {
     let terms = items(&selector["nodeSelectorTerms"]);
     let term_matches = |term: &Value| {
         items(&term["matchExpressions"])
@@ -114,11 +123,11 @@ pub(crate) fn matches_terms(cx: &ReconcileContext<'_>, selector: &Value, node: &
 
 /// Whether the pod is on the node, or could be. A forecast cannot tell which node the scheduler chooses for a new pod.
 pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
-    if cx.gaps.is_none() || cx.is_from_snapshot(pod) {
+    if cx.snapshot_gaps.is_none() || cx.is_from_snapshot(pod) {
         return pods::node_name(pod) == node.meta.name;
     }
     let fields = cx.fields(pod);
-    fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
+    pod_fits_node(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
 }
 
 /// Evaluates a `NodeSelectorRequirement`.
@@ -164,5 +173,5 @@ pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod:
         && (cx.list_including_deleted(NODE, None).next().is_none()
             || cx
                 .list(NODE, None)
-                .any(|node| fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])))
+                .any(|node| pod_fits_node(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])))
 }

@@ -14,7 +14,7 @@ pub(super) const ORPHAN_DELETION_DELAY: Duration = Duration::from_secs(60);
 
 pub(super) const POD_GC: Reconciler = Reconciler {
     name: "podgc",
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         Vec::from_iter(match pods::node_name(object) {
             Name::EMPTY => cx.is_kind(object.kind, NODE).then(|| object.key()),
             node => cx.key(NODE, Name::EMPTY, node),
@@ -42,13 +42,13 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     // Skip a replacement pod whose template sets `nodeName` to the missing node. It would otherwise be deleted and
     // recreated forever.
     let node_removed_at = cx.gone_since(key);
-    for pod in cx.related(key) {
+    for pod in cx.objects_indexed_under(key) {
         let is_replacement =
             pod.meta
                 .creation_timestamp
                 .zip(node_removed_at)
                 .is_some_and(|(created_at, removed_at)| {
-                    created_at >= (removed_at + ORPHAN_DELETION_DELAY).as_stored()
+                    created_at >= (removed_at + ORPHAN_DELETION_DELAY).truncate_to_seconds()
                 });
         let should_delete = if pod.meta.is_deleting() {
             !pod.meta.grace_period_is_zero()

@@ -115,7 +115,7 @@ pub fn have_same_template(cluster: &Cluster, left: &Object, right: &Object) -> b
 
 /// Maps a workload to itself, a dependent to its controller, and an orphaned pod to a key with its namespace and an
 /// empty name.
-pub(super) fn keys(cx: &ReconcileContext<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
+pub(super) fn workload_keys(cx: &ReconcileContext<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
     Vec::from_iter(if is_orphan(object) {
         cx.key(kind, object.meta.namespace, Name::EMPTY)
     } else {
@@ -155,7 +155,7 @@ pub(super) fn workload_to_sync<'a>(
 pub(super) fn is_fully_known(cx: &ReconcileContext<'_>, owner: &Object, fields: &Value) -> bool {
     fields["spec"]["template"].is_object()
         && !cx
-            .gaps
+            .snapshot_gaps
             .is_some_and(|gaps| gaps.incomplete.contains(&owner.meta.uid))
 }
 
@@ -186,15 +186,16 @@ pub(super) fn claim_pods<'a>(
         selector: Some(&selector),
         reference,
         finalizers: List::EMPTY,
+        // Do not fetch the controller from the API server before adopting a pod.
         rechecks: false,
     };
-    let orphans = cx.related(ObjectKey {
+    let orphans = cx.objects_indexed_under(ObjectKey {
         name: Name::EMPTY,
         ..owner.key()
     });
     let mut owned_pods = Vec::new();
     for pod in cx
-        .related(owner.key())
+        .objects_indexed_under(owner.key())
         .filter(|pod| matches!(pod.facts, Facts::Pod(_)))
         .chain(orphans)
     {

@@ -1,6 +1,6 @@
 //! The objects that a workload refers to by name, and what fails without them.
 
-use crate::controllers::reconcile::{ReconcileContext, kinds::*, select};
+use crate::controllers::reconcile::{ReconcileContext, kinds::*, values_at_path};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
@@ -134,7 +134,7 @@ pub(crate) fn required_objects(
             if purpose_filter.is_some_and(|selected| selected != purpose) {
                 continue;
             }
-            let parents = select(spec, path).into_iter();
+            let parents = values_at_path(spec, path).into_iter();
             for reference in parents.flat_map(|parent| {
                 parent
                     .as_array()

@@ -13,7 +13,7 @@ pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
     actor: Actor::ReplicaSetController,
     reads: &[(REPLICATION_CONTROLLER, pods::WORKLOAD_FIELDS)],
     creates_pods: true,
-    keys: |cx, object| pods::keys(cx, object, REPLICATION_CONTROLLER),
+    workload_keys: |cx, object| pods::workload_keys(cx, object, REPLICATION_CONTROLLER),
     fan_out: |cx, object| pods::adopters(cx, object, REPLICATION_CONTROLLER),
     sync,
     ..Reconciler::DEFAULT

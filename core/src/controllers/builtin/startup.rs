@@ -47,7 +47,7 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
     if !placement::is_schedulable(cx, pod) {
         return Some(StartupBlocker::Unschedulable);
     }
-    let stalled_pods = &cx.gaps?.stalled;
+    let stalled_pods = &cx.snapshot_gaps?.stalled_pods_by_controller;
     let mounts = volumes::mounts(cx, pod);
     let mounted_claims = mounts.iter().filter_map(|mount| cx.get(mount.claim));
     let claims: Vec<&Object> = mounted_claims.collect();
@@ -100,14 +100,14 @@ fn storage_blocker(
     let is_reachable = cx.list(NODE, None).any(|node| {
         volumes_with_affinity
             .iter()
-            .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
-            && placement::fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
+            .all(|volume| placement::matches_node_selector(cx, node_affinity(volume), node))
+            && placement::pod_fits_node(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
     });
     // If no known node matches the volumes' node affinity, the snapshot may just omit the node that does.
     let has_matching_node = cx.list_including_deleted(NODE, None).any(|node| {
         volumes_with_affinity
             .iter()
-            .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
+            .all(|volume| placement::matches_node_selector(cx, node_affinity(volume), node))
     });
     (has_matching_node && !is_reachable && pods::node_name(pod) == Name::EMPTY)
         .then_some(StartupBlocker::VolumeUnreachable)

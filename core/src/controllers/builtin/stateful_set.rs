@@ -34,11 +34,11 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
         ),
     ],
     creates_pods: true,
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         if cx.is_kind(object.kind, CLAIM) || cx.is_kind(object.kind, REVISION) {
             Vec::new()
         } else {
-            pods::keys(cx, object, STATEFUL_SET)
+            pods::workload_keys(cx, object, STATEFUL_SET)
         }
     },
     fan_out,
@@ -85,6 +85,7 @@ fn ordinal(cx: &ReconcileContext<'_>, set: &Object, pod: &Object) -> Option<usiz
 
 /// The current and the update revision, once they are known.
 fn revisions(cx: &ReconcileContext<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
+    // The simulated status of a StatefulSet or DaemonSet, if it has one, takes precedence over the JSON status.
     if let Facts::RevisedSet(facts) = &set.facts {
         let names = [facts.status.current_revision, facts.status.update_revision]
             .map(|name| cx.text(name).to_string());
@@ -107,7 +108,7 @@ fn restore_revision(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()>
         key.namespace,
         fields["status"]["updateRevision"].as_str()?,
     )?;
-    let is_missing = !set.meta.is_deleting() && cx.has_seen(key.kind) && cx.get(key).is_none();
+    let is_missing = !set.meta.is_deleting() && cx.has_seen_kind(key.kind) && cx.get(key).is_none();
     if is_missing || cx.gone_since(key).is_some() {
         let mut revision = cx.new_object(key, &Value::Null);
         revision.meta.owner_references = [controller_reference(cx.cluster, set)].into_iter().collect();

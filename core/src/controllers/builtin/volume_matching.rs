@@ -35,8 +35,8 @@ pub(super) const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
 pub(super) const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
 pub(super) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
-/// The key under which the binder indexes Available volumes that are not reserved for a claim.
-pub(super) fn unreserved_key(cx: &ReconcileContext<'_>) -> Option<ObjectKey> {
+/// The key under which the PersistentVolume controller indexes Available volumes that are not reserved for a claim.
+pub(super) fn unreserved_volumes_key(cx: &ReconcileContext<'_>) -> Option<ObjectKey> {
     cx.key(CLAIM, Name::EMPTY, Name::EMPTY)
 }
 
@@ -129,7 +129,7 @@ fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &
     node_affinity.is_null()
         || cx.list_including_deleted(NODE, None).next().is_none()
         || cx.list(NODE, None).any(|node| {
-            placement::matches_terms(cx, node_affinity, node) && placement::may_run_on(cx, pod, node)
+            placement::matches_node_selector(cx, node_affinity, node) && placement::may_run_on(cx, pod, node)
         })
 }
 
@@ -137,7 +137,7 @@ fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &
 /// claim that nothing provisions and no volume matches. Always `false` unless the world started from a snapshot.
 pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     volumes::mounts(cx, pod).iter().any(|mount| {
-        let Some(claim) = cx.get(mount.claim).filter(|_| cx.gaps.is_some()) else {
+        let Some(claim) = cx.get(mount.claim).filter(|_| cx.snapshot_gaps.is_some()) else {
             return false;
         };
         let fields = cx.fields(claim);

@@ -26,7 +26,7 @@ pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
         ],
     )],
     finalizers: &[CLAIM_FINALIZER],
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         if has_unknown_volumes(cx, object) {
             Vec::from_iter(cx.key(CLAIM, object.meta.namespace, Name::EMPTY))
         } else {
@@ -41,13 +41,16 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
     name: "pv-protection",
     reads: &[(VOLUME, &["status.phase"])],
     finalizers: &[VOLUME_FINALIZER],
-    keys: |cx, object| Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key())),
+    workload_keys: |cx, object| Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key())),
     sync: |cx, key| {
         let volume = protect_or_get_terminating(cx, key, VOLUME_FINALIZER)?;
         let fields = cx.fields(volume);
         let is_bound = match fields["status"]["phase"].as_str() {
             Some(phase) => phase == "Bound",
-            None => fields["spec"]["claimRef"].is_object() || fields["spec"].is_null() && cx.gaps.is_some(),
+            None => {
+                fields["spec"]["claimRef"].is_object()
+                    || fields["spec"].is_null() && cx.snapshot_gaps.is_some()
+            }
         };
         (!is_bound)
             .then(|| cx.remove_finalizers(Rule("CTL-11"), volume, |finalizer| finalizer == VOLUME_FINALIZER))
@@ -57,7 +60,7 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
 
 pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
     name: "ephemeral-volume",
-    keys: |cx, object| Vec::from_iter(cx.self_or_controller(object, POD)),
+    workload_keys: |cx, object| Vec::from_iter(cx.self_or_controller(object, POD)),
     sync: |cx, key| {
         let pod = cx.get_active(key)?;
         for Mount { claim, template } in mounts(cx, pod) {
@@ -149,11 +152,11 @@ fn protect_or_get_terminating<'a>(
 /// Pods with unknown volumes are indexed under a key with an empty name. They protect every claim in their namespace.
 fn sync_claim_protection(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let may_omit_pods = cx
-        .gaps
+        .snapshot_gaps
         .is_some_and(|gaps| gaps.missing_pods.contains(&key.namespace));
     if may_omit_pods
         || cx
-            .related(ObjectKey {
+            .objects_indexed_under(ObjectKey {
                 name: Name::EMPTY,
                 ..key
             })
@@ -169,7 +172,9 @@ fn sync_claim_protection(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Optio
         return None;
     }
     let claim = protect_or_get_terminating(cx, key, CLAIM_FINALIZER)?;
-    let is_used = cx.related(key).any(|pod| pod_uses_claim(cx, pod, claim));
+    let is_used = cx
+        .objects_indexed_under(key)
+        .any(|pod| pod_uses_claim(cx, pod, claim));
     (!is_used).then(|| cx.remove_finalizers(Rule("CTL-10"), claim, |finalizer| finalizer == CLAIM_FINALIZER))
 }
 

@@ -1,7 +1,7 @@
 //! Checks for admission control that may reject a deletion or a replacement pod.
 
 use super::{Changes, DisruptedWorkload};
-use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, select, text};
+use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text, values_at_path};
 use crate::controllers::{placement, pods};
 use crate::hash::Quantity;
 use crate::model::Cluster;
@@ -67,7 +67,7 @@ pub(super) fn webhook_may_reject(
             workload
                 .replacement
                 .is_some_and(|pod| intercepts(cx, "CREATE", pod))
-                && (is_validating && workload.predates(configuration) || fails_closed(cx))
+                && (is_validating && workload.has_pod_older_than(configuration) || fails_closed(cx))
         })
     })
 }
@@ -127,7 +127,8 @@ pub(super) fn policy_may_reject(
     };
     changes.deleted.iter().any(|object| matches("DELETE", object))
         || changes.disrupted_workloads.values().any(|workload| {
-            workload.predates(binding) && workload.replacement.is_some_and(|pod| matches("CREATE", pod))
+            workload.has_pod_older_than(binding)
+                && workload.replacement.is_some_and(|pod| matches("CREATE", pod))
         })
 }
 
@@ -150,7 +151,7 @@ pub(super) fn quota_may_reject(cx: &mut ReconcileContext<'_>, changes: &Changes<
                 ];
                 let amounts = quantity(&status["used"][resource]).zip(quantity(hard));
                 resource_patterns.iter().any(|pattern| resource.contains(pattern))
-                    && (workload.predates(quota)
+                    && (workload.has_pod_older_than(quota)
                         || amounts.is_some_and(|(used, hard)| !used.is_zero() && used.compare(&hard).is_ge()))
             })
         })
@@ -163,7 +164,7 @@ pub(super) fn may_violate_pod_security(
     workload: &DisruptedWorkload<'_>,
 ) -> bool {
     let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
-    let is_set = |path| select(spec, path).into_iter().any(|value| value != false);
+    let is_set = |path| values_at_path(spec, path).into_iter().any(|value| value != false);
     let privileged_fields = [
         "hostIPC",
         "hostNetwork",
@@ -211,7 +212,8 @@ fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Ob
         object.meta.namespace
     };
     let namespace = cx.last_known(cx.key(NAMESPACE, Name::EMPTY, name)?)?;
-    (!cx.gaps?.assumed.contains(&namespace.meta.uid)).then_some(namespace)
+    // Ignore a placeholder Namespace that was added only because other objects imply it: its labels are unknown.
+    (!cx.snapshot_gaps?.assumed.contains(&namespace.meta.uid)).then_some(namespace)
 }
 
 /// Whether the snapshot shows that a webhook's Service is gone or has no ready pod.

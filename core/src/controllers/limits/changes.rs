@@ -92,7 +92,7 @@ impl<'a> Changes<'a> {
             loses_ready_pod: false,
             is_incomplete: !object.meta.is_deleting()
                 && cx.get(key).is_some()
-                && cx.gaps?.incomplete.contains(&object.meta.uid),
+                && cx.snapshot_gaps?.incomplete.contains(&object.meta.uid),
         });
         if pod.meta.creation_timestamp < workload.oldest_pod.meta.creation_timestamp {
             workload.oldest_pod = pod;
@@ -106,7 +106,7 @@ impl<'a> Changes<'a> {
 
 impl DisruptedWorkload<'_> {
     /// Whether a deleted pod was created before `policy`, and so was never checked against it.
-    pub(super) fn predates(&self, policy: &Object) -> bool {
+    pub(super) fn has_pod_older_than(&self, policy: &Object) -> bool {
         let created_at = self.oldest_pod.meta.creation_timestamp;
         created_at.is_some() && created_at < policy.meta.creation_timestamp
     }

@@ -11,7 +11,7 @@ mod recreation;
 pub use admission::rule_matches;
 pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
 
-use super::reconcile::{ReconcileContext, kinds::*, select, text};
+use super::reconcile::{ReconcileContext, kinds::*, text, values_at_path};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 
@@ -93,7 +93,7 @@ pub static LIMITS: &[Limit] = &[
         Check::Remaining(&[("", "LimitRange")], |_, changes, limit_range| {
             changes
                 .workloads_replacing_pods(limit_range.meta.namespace)
-                .any(|workload| workload.predates(limit_range))
+                .any(|workload| workload.has_pod_older_than(limit_range))
         }),
     ),
     limit(
@@ -133,9 +133,10 @@ pub static LIMITS: &[Limit] = &[
                 "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
                 "containers.ports.hostPort",
             ];
-            let mut spread_actions = select(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
+            let mut spread_actions =
+                values_at_path(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
             workload.pod_on_removed_node.is_some()
-                && (paths.iter().any(|path| !select(spec, path).is_empty())
+                && (paths.iter().any(|path| !values_at_path(spec, path).is_empty())
                     || spread_actions.any(|action| action == "DoNotSchedule"))
         }),
     ),
@@ -178,7 +179,7 @@ pub static LIMITS: &[Limit] = &[
                     // The Job controller does not count the failed pods of a terminating Job. Include such a Job only
                     // if its status changed before it was deleted.
                     let fields = cx.fields(job);
-                    !select(&fields, "spec.podFailurePolicy.rules.onExitCodes").is_empty()
+                    !values_at_path(&fields, "spec.podFailurePolicy.rules.onExitCodes").is_empty()
                         && (cx.get_active(job.key()).is_some() || fields != cx.initial_fields(job))
                 });
             jobs.map(Object::key).collect()

@@ -39,7 +39,7 @@ pub(super) fn has_other_controller(cx: &mut ReconcileContext<'_>, object: &Objec
     live_controller(cx, object).is_some_and(|owner| {
         cx.cluster.kinds.get(owner.kind).custom
             || cx.is_kind(owner.kind, ("", "Endpoints"))
-            || cx.is_kind(owner.kind, JOB) && job::is_external(&cx.fields(owner))
+            || cx.is_kind(owner.kind, JOB) && job::is_managed_externally(&cx.fields(owner))
     })
 }
 
@@ -115,7 +115,10 @@ fn is_applied_by_flux(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<b
 /// namespace is terminating.
 fn live_controller<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
     let owner = controller_of(object)?;
-    let kind = cx.cluster.kinds.known(owner.api_version, owner.kind)?;
+    let kind = cx
+        .cluster
+        .kinds
+        .find_by_api_version(owner.api_version, owner.kind)?;
     let namespace = if cx.cluster.kinds.get(kind).is_namespaced() {
         object.meta.namespace
     } else {

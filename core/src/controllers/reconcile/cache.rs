@@ -21,7 +21,7 @@ pub struct Gaps {
     /// One sample pod for each stalled pod template. A template is stalled if it has pods in the snapshot and, for a
     /// reason that is not simulated, none of them is ready. The key is the name of the pod's controller.
     #[doc(hidden)]
-    pub stalled: Map<Name, Vec<Arc<Object>>>,
+    pub stalled_pods_by_controller: Map<Name, Vec<Arc<Object>>>,
 }
 
 /// One unit of work: the index of a running reconciler, and the key that it syncs.

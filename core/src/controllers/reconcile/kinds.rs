@@ -18,6 +18,6 @@ pub const DAEMON_SET: GroupKind = ("apps", "DaemonSet");
 pub const REVISION: GroupKind = ("apps", "ControllerRevision");
 pub const JOB: GroupKind = ("batch", "Job");
 #[doc(hidden)]
-pub const ATTACHMENT: GroupKind = ("storage.k8s.io", "VolumeAttachment");
+pub const VOLUME_ATTACHMENT: GroupKind = ("storage.k8s.io", "VolumeAttachment");
 pub const CRD: GroupKind = ("apiextensions.k8s.io", "CustomResourceDefinition");
 pub const API_SERVICE: GroupKind = ("apiregistration.k8s.io", "APIService");

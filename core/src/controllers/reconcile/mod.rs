@@ -12,7 +12,7 @@ mod sync;
 pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;
-pub(crate) use sync::{ReconcileContext, items, select, text};
+pub(crate) use sync::{ReconcileContext, items, text, values_at_path};
 
 use crate::model::Actor;
 use crate::object::{Object, ObjectKey};
@@ -33,10 +33,10 @@ pub(crate) struct Reconciler {
     pub(crate) finalizers: &'static [&'static str],
     /// Whether it creates pods, which then need a scheduler and kubelets.
     pub(crate) creates_pods: bool,
-    /// The keys to sync when the object changes. They also index the object for [`ReconcileContext::related`], so they
-    /// must depend on the object alone.
-    pub(crate) keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
-    /// Further keys to sync when the object changes. Unlike `keys`, this may search the cache.
+    /// The keys to sync when the object changes. They also index the object for
+    /// [`ReconcileContext::objects_indexed_under`], so they must depend on the object alone.
+    pub(crate) workload_keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
+    /// Further keys to sync when the object changes. Unlike `workload_keys`, this may search the cache.
     pub(crate) fan_out: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
     /// Plans the requests for one key. The return value has no meaning: it only allows early returns with `?`.
     pub(crate) sync: fn(&mut ReconcileContext<'_>, ObjectKey) -> Option<()>,
@@ -51,7 +51,7 @@ impl Reconciler {
         annotations: &[],
         finalizers: &[],
         creates_pods: false,
-        keys: |_, _| Vec::new(),
+        workload_keys: |_, _| Vec::new(),
         fan_out: |_, _| Vec::new(),
         sync: |_, _| None,
     };

@@ -2,14 +2,14 @@
 
 use super::cache::{Cache, Entry, Gaps, Task};
 use super::kinds::{
-    ATTACHMENT, CLAIM, DAEMON_SET, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE,
-    STATEFUL_SET,
+    CLAIM, DAEMON_SET, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE, STATEFUL_SET,
+    VOLUME_ATTACHMENT,
 };
 use super::sync::Plan;
 use super::{ReconcileContext, Reconciler};
 use crate::controllers::builtin::{RECONCILERS, operators, references, startup};
 use crate::interface::{Context, Controller};
-use crate::job::Pace;
+use crate::job::WorkBudget;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
 use crate::object::{KindId, List, Name, Object, ObjectKey, Time};
 use crate::sorted::SortedMap;
@@ -25,7 +25,7 @@ pub(crate) struct Reconcilers {
     /// Each running reconciler, with the id that identifies it in actions and digests.
     running: Vec<(&'static Reconciler, Name)>,
     /// What the snapshot lacks. `None` if the simulation did not start from a snapshot.
-    pub(crate) gaps: Option<Arc<Gaps>>,
+    pub(crate) snapshot_gaps: Option<Arc<Gaps>>,
     /// The UIDs of the objects whose finalizers no operator will remove.
     abandoned_uids: Set<Name>,
     /// See [`ReconcileContext::argo_tracked_objects`].
@@ -45,7 +45,7 @@ pub(crate) struct Reconcilers {
     /// The workloads that had a new pod rejected by admission control.
     rejected_workloads: Set<ObjectKey>,
     /// For the UID of each object that a reconciler wrote, the object whose sync caused that write.
-    pub(crate) causes: Map<Name, Arc<Object>>,
+    pub(crate) write_causes: Map<Name, Arc<Object>>,
 }
 
 impl Reconcilers {
@@ -59,14 +59,14 @@ impl Reconcilers {
             DAEMON_SET,
             STATEFUL_SET,
             REPLICATION_CONTROLLER,
-            ATTACHMENT,
+            VOLUME_ATTACHMENT,
         ];
         let frequent_kinds = frequent_kinds
             .into_iter()
             .filter_map(|kind| Some((kind, cluster.kind_named(kind)?)));
         let mut reconcilers = Reconcilers {
             frequent_kinds: frequent_kinds.collect(),
-            gaps: config.is_snapshot().then(Arc::default),
+            snapshot_gaps: config.is_snapshot().then(Arc::default),
             ..Self::default()
         };
         let selected = config.selected().unwrap_or_default();
@@ -81,12 +81,12 @@ impl Reconcilers {
 
     /// Whether the cache is maintained: a reconciler runs, or the simulation started from a snapshot.
     pub(crate) fn is_enabled(&self) -> bool {
-        !self.running.is_empty() || self.gaps.is_some()
+        !self.running.is_empty() || self.snapshot_gaps.is_some()
     }
 
     /// Copies the cache if it is large and shared with a clone, and returns whether it did.
     pub(crate) fn unshare(&mut self) -> bool {
-        crate::job::unshare(self.cache.entries.len(), &mut self.cache)
+        crate::job::unshare_if_large(self.cache.entries.len(), &mut self.cache)
     }
 
     fn start(&mut self, reconciler: &'static Reconciler, cluster: &mut Cluster) {
@@ -110,7 +110,7 @@ impl Reconcilers {
     }
 
     /// Returns a view of the cache for the reconciler with this index in `running`.
-    pub(crate) fn view<'a>(
+    pub(crate) fn reconcile_context<'a>(
         &'a mut self,
         reconciler_index: usize,
         cx: &'a mut Context<'_>,
@@ -118,7 +118,7 @@ impl Reconcilers {
         ReconcileContext {
             cluster: cx.cluster,
             now: cx.now,
-            gaps: self.gaps.as_deref(),
+            snapshot_gaps: self.snapshot_gaps.as_deref(),
             abandoned_uids: &self.abandoned_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
             plan: Plan::default(),
@@ -131,15 +131,15 @@ impl Reconcilers {
     }
 
     /// Returns the tasks that `object` maps to, using each reconciler's `fan_out` function if `fan_out` is set, and its
-    /// `keys` function otherwise.
+    /// `workload_keys` function otherwise.
     fn tasks_for(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
         let mut tasks = Vec::new();
-        let mut view = self.view(0, cx);
+        let mut view = self.reconcile_context(0, cx);
         for (reconciler_index, (reconciler, _)) in view.running.iter().enumerate() {
             let keys_for = if fan_out {
                 reconciler.fan_out
             } else {
-                reconciler.keys
+                reconciler.workload_keys
             };
             view.reconciler_index = reconciler_index;
             for key in keys_for(&mut view, object) {
@@ -201,9 +201,12 @@ impl Reconcilers {
 
     /// Returns the fields that a new ReplicaSet or pod inherits from its controller.
     fn inherited_fields(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
-        let mut view = self.view(0, cx);
+        let mut view = self.reconcile_context(0, cx);
         let owner = crate::workloads::controller_of(object)?;
-        let kind = view.cluster.kinds.known(owner.api_version, owner.kind)?;
+        let kind = view
+            .cluster
+            .kinds
+            .find_by_api_version(owner.api_version, owner.kind)?;
         let fields = view.fields(view.last_known(ObjectKey {
             kind,
             name: owner.name,
@@ -219,7 +222,7 @@ impl Reconcilers {
     /// Runs the sync of a task, and returns its requests without sending them.
     fn plan(&mut self, (reconciler_index, key): Task, cx: &mut Context<'_>) -> Plan {
         let sync = self.running[reconciler_index].0.sync;
-        let mut view = self.view(reconciler_index, cx);
+        let mut view = self.reconcile_context(reconciler_index, cx);
         sync(&mut view, key);
         view.plan
     }
@@ -297,7 +300,7 @@ impl Reconcilers {
         pod: ObjectKey,
         cx: &mut Context<'_>,
     ) -> Option<startup::StartupBlocker> {
-        let mut view = self.view(0, cx);
+        let mut view = self.reconcile_context(0, cx);
         let pod = view.get(pod)?;
         startup::startup_blocker(&mut view, pod)
     }
@@ -305,7 +308,7 @@ impl Reconcilers {
     /// The message with which admission rejects a workload's new pod. Returns `None` in a terminating namespace,
     /// because the NamespaceLifecycle plugin rejects the pod first (NS-4).
     pub(crate) fn admission_rejection(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
-        let mut view = self.view(0, cx);
+        let mut view = self.reconcile_context(0, cx);
         let owner = view
             .controller(pod)
             .filter(|_| !view.is_terminating(pod.meta.namespace))?;
@@ -324,16 +327,21 @@ impl Reconcilers {
         }
     }
 
-    /// Adds the changed fields and the queue to a digest. Pauses whenever `pace` has used up its work budget.
-    pub(crate) async fn digest(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {
+    /// Adds the changed fields and the queue to a digest. Pauses whenever `work_budget` has used up its work budget.
+    pub(crate) async fn digest(
+        &self,
+        cluster: &Cluster,
+        digester: &mut Digester,
+        work_budget: &mut WorkBudget,
+    ) {
         if self.running.is_empty() {
             return;
         }
         for entry in self.cache.entries.values() {
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
             if cluster
                 .names
-                .fields_name(entry.object.meta.uid)
+                .interned_fields(entry.object.meta.uid)
                 .unwrap_or_default()
                 != entry.fields
             {
@@ -354,10 +362,10 @@ impl Controller for Reconcilers {
             return;
         }
         let object = event.object.clone();
-        let notify = !is_initial || self.gaps.is_none() || object.meta.is_deleting();
+        let notify = !is_initial || self.snapshot_gaps.is_none() || object.meta.is_deleting();
         let (fields, is_initial) = match self.cache.entries.get(&object.key()) {
             Some(entry) if event.change != Change::Added => (Some(entry.fields), entry.is_initial),
-            _ if is_initial => (cx.cluster.names.fields_name(object.meta.uid), true),
+            _ if is_initial => (cx.cluster.names.interned_fields(object.meta.uid), true),
             _ => (self.inherited_fields(&object, cx), false),
         };
         let deleted_at = (event.change == Change::Deleted).then_some(cx.now);

@@ -18,7 +18,7 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) now: Time,
     /// What the snapshot (a dump of a running cluster) lacks. `None` if the simulation did not start from a snapshot.
-    pub(crate) gaps: Option<&'a Gaps>,
+    pub(crate) snapshot_gaps: Option<&'a Gaps>,
     /// The UIDs of the objects whose finalizers no operator will remove.
     pub(crate) abandoned_uids: &'a Set<Name>,
     /// For each Argo CD Application, the objects whose `tracking-id` annotation names it. Built on first use.
@@ -64,7 +64,7 @@ pub(crate) fn text(value: &Value) -> &str {
 }
 
 /// The values at a dotted path. Where the path reaches an array, it continues in each element.
-pub(crate) fn select<'v>(value: &'v Value, path: &str) -> Vec<&'v Value> {
+pub(crate) fn values_at_path<'v>(value: &'v Value, path: &str) -> Vec<&'v Value> {
     let mut found = alloc::vec![value];
     for key in path.split_terminator('.') {
         for parent in core::mem::take(&mut found) {
@@ -140,7 +140,12 @@ impl<'a> ReconcileContext<'a> {
         let owner =
             controller_of(object).filter(|owner| self.cluster.names.text_equals(owner.kind, kind.1))?;
         let key = self.key(kind, object.meta.namespace, owner.name)?;
-        (self.cluster.kinds.known(owner.api_version, owner.kind) == Some(key.kind)).then_some(key)
+        (self
+            .cluster
+            .kinds
+            .find_by_api_version(owner.api_version, owner.kind)
+            == Some(key.kind))
+        .then_some(key)
     }
 
     pub(crate) fn get(&self, key: ObjectKey) -> Option<&'a Object> {
@@ -159,7 +164,10 @@ impl<'a> ReconcileContext<'a> {
     /// The object's controller, if it exists.
     pub(crate) fn controller(&self, object: &Object) -> Option<&'a Object> {
         let owner = controller_of(object)?;
-        let kind = self.cluster.kinds.known(owner.api_version, owner.kind)?;
+        let kind = self
+            .cluster
+            .kinds
+            .find_by_api_version(owner.api_version, owner.kind)?;
         let key = ObjectKey {
             kind,
             name: owner.name,
@@ -178,7 +186,7 @@ impl<'a> ReconcileContext<'a> {
     pub(crate) fn gone_since(&self, key: ObjectKey) -> Option<Time> {
         match self.cache.entries.get(&key) {
             Some(entry) => entry.deleted_at,
-            None => self.gaps.is_none().then_some(Time::START),
+            None => self.snapshot_gaps.is_none().then_some(Time::START),
         }
     }
 
@@ -197,12 +205,12 @@ impl<'a> ReconcileContext<'a> {
             })
         };
         self.gone_since(key).is_some()
-            || self.get(key).is_none() && self.gaps.is_some_and(has_sibling_in_snapshot)
+            || self.get(key).is_none() && self.snapshot_gaps.is_some_and(has_sibling_in_snapshot)
     }
 
     /// Whether the object comes from a snapshot, which means that the real controllers have already synced it.
     pub(crate) fn is_from_snapshot(&self, object: &Object) -> bool {
-        self.gaps.is_some()
+        self.snapshot_gaps.is_some()
             && self
                 .cache
                 .entries
@@ -211,7 +219,7 @@ impl<'a> ReconcileContext<'a> {
     }
 
     /// Whether an object of this kind exists or has existed, not counting those in [`Gaps::assumed`].
-    pub(crate) fn has_seen(&self, kind: KindId) -> bool {
+    pub(crate) fn has_seen_kind(&self, kind: KindId) -> bool {
         let mut keys = self
             .cache
             .keys_by_kind
@@ -220,7 +228,7 @@ impl<'a> ReconcileContext<'a> {
             .flat_map(Map::values)
             .flatten();
         keys.any(|key| {
-            self.gaps
+            self.snapshot_gaps
                 .is_none_or(|gaps| !gaps.assumed.contains(&self.cache.entries[key].object.meta.uid))
         })
     }
@@ -266,23 +274,23 @@ impl<'a> ReconcileContext<'a> {
             .map(|key| &*cache.entries[key].object)
     }
 
-    /// The existing objects that this reconciler's [`Reconciler::keys`] function maps to `key`.
-    pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
+    /// The existing objects that this reconciler's [`Reconciler::workload_keys`] function maps to `key`.
+    pub(crate) fn objects_indexed_under(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.objects_for_task((self.reconciler_index, key), false)
     }
 
-    /// Like [`ReconcileContext::related`], including deleted objects.
-    pub(crate) fn related_including_deleted(
+    /// Like [`ReconcileContext::objects_indexed_under`], including deleted objects.
+    pub(crate) fn objects_indexed_under_including_deleted(
         &self,
         key: ObjectKey,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.related(key)
+        self.objects_indexed_under(key)
             .chain(self.objects_for_task((self.reconciler_index, key), true))
     }
 
     /// The pods that another reconciler maps to `key`, which saves indexing them twice. If that reconciler does not
     /// run, returns every pod in the key's namespace.
-    pub(crate) fn pods_related_by(
+    pub(crate) fn pods_indexed_by_reconciler(
         &self,
         reconciler: &str,
         key: ObjectKey,
@@ -319,7 +327,7 @@ impl<'a> ReconcileContext<'a> {
         let names = &self.cluster.names;
         let json = entry
             .map(|entry| entry.fields)
-            .or_else(|| names.fields_name(object.meta.uid))
+            .or_else(|| names.interned_fields(object.meta.uid))
             .unwrap_or_default();
         self.parse(json)
     }
@@ -329,7 +337,7 @@ impl<'a> ReconcileContext<'a> {
         self.parse(
             self.cluster
                 .names
-                .fields_name(object.meta.uid)
+                .interned_fields(object.meta.uid)
                 .unwrap_or_default(),
         )
     }
@@ -486,6 +494,7 @@ impl ReconcileContext<'_> {
                 object,
                 Patch {
                     status: true,
+                    // Causes a write even though no simulated field changes.
                     touches: true,
                     ..Patch::default()
                 },
@@ -494,7 +503,7 @@ impl ReconcileContext<'_> {
     }
 
     fn request(&mut self, rule: Rule, key: ObjectKey, verb: Verb, fields: Option<Name>) {
-        let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred());
+        let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred_api_version());
         self.plan.writes.push(Write {
             rule,
             request: Request { target, verb },

@@ -4,7 +4,7 @@ use crate::Map;
 use crate::hash::decode::json_field_type;
 use crate::hash::equal::{equal, write_normal_form};
 use crate::hash::field_path::{FieldPath, Step};
-use crate::hash::leaf::leaf;
+use crate::hash::leaf::leaf_type;
 use crate::hash::normalise::drop_hash_label;
 use crate::hash::schema::{self, Kind, Type, type_at};
 use crate::hash::{PreparedTemplate, Value};
@@ -60,7 +60,7 @@ impl<'v> Differ<'v> {
         let child = |value: Option<&'v Value>, key: &str| value?.get(key);
         match ty.kind {
             Kind::Pointer(target) => self.compare_optional(type_at(target), before, after),
-            Kind::Struct(..) if leaf(ty).is_none() => {
+            Kind::Struct(..) if leaf_type(ty).is_none() => {
                 for key in all_keys(before, after) {
                     if let Some(ty) = json_field_type(ty, key, self.minor) {
                         self.path.push(Step::Field(key));

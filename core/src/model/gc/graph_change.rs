@@ -71,7 +71,7 @@ impl GraphChange {
         match self {
             GraphChange::Observed { object, .. } => {
                 let kind = cluster.kinds.get(object.kind);
-                Identity::of(object, kind.preferred(), kind.kind)
+                Identity::of(object, kind.preferred_api_version(), kind.kind)
             }
             GraphChange::VirtualDelete(identity) => *identity,
         }

@@ -22,10 +22,10 @@ impl RestMapper {
     }
 
     /// Looks up a kind. Returns `None` if it was not served, or if discovery of its group version had failed.
-    pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
+    pub fn find_served(&self, api_version: Name, kind: Name) -> Option<KindId> {
         let failure = self.failure.as_ref();
         self.kinds
-            .served(api_version, kind)
+            .find_served(api_version, kind)
             .filter(|_| !failure.is_some_and(|failure| failure.affects(api_version)))
     }
 

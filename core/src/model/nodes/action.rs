@@ -6,7 +6,7 @@ use crate::model::action::InformerId;
 pub enum NodeAction {
     /// An informer of a node controller receives all events that have arrived.
     Deliver(InformerId),
-    /// The kubelets that are due renew their leases and post their statuses.
+    /// The kubelets whose heartbeats are due renew their Leases and post their statuses.
     Heartbeats,
     /// The node lifecycle controller reconciles the NoSchedule taints and labels of its queued nodes (NL-19).
     NodeWork,
@@ -14,7 +14,7 @@ pub enum NodeAction {
     PodWork,
     /// The taint eviction controller processes its queued nodes and pods (TE-2, TE-3).
     EvictionWork,
-    /// The eviction timers that are due fire (TE-7).
+    /// Fires the eviction timers that are due (TE-7).
     EvictionTimers,
     /// The *taint loop*, which applies NoExecute taints, runs once (NT-8). Runs in which the rate limit allows no taint
     /// are skipped.

@@ -27,8 +27,9 @@ pub enum NodeChoice {
     /// The node lifecycle controller begins a *monitor pass*, which checks the health of all nodes. Any other action
     /// can run before the pass ends (ND-4).
     BeginPass,
-    /// A worker starts to check this node. The circuit breaker skips nodes while the Lease cache is stale. This worker
-    /// has already passed the breaker, so it finishes the check even if another worker then trips the breaker (ND-8).
+    /// A worker claims this node and starts to check it. A circuit breaker skips nodes while the Lease cache is stale.
+    /// This worker has already passed the breaker, so it finishes the check even if another worker then trips the
+    /// breaker (ND-8).
     TakeUp(Name),
     /// The monitor pass evaluates this node next (ND-1).
     Evaluate(Name),

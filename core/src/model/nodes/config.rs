@@ -23,7 +23,7 @@ pub struct NodesConfig {
     /// they start without state, as after [`Fault::RestartControllers`](crate::model::Fault::RestartControllers)
     /// (NT-10, TE-6).
     pub found_running: bool,
-    /// How often a kubelet renews its lease (KL-1).
+    /// How often a kubelet renews its Lease (KL-1).
     pub renew_interval: Duration,
     /// How often a kubelet posts a status that has not changed (KL-3).
     pub report_interval: Duration,

@@ -70,8 +70,8 @@ impl NodeFlags {
         unhealthy_zone_threshold: Rate::new(0.55),
     };
 
-    /// The defaults for the version-dependent behaviours in `switches`. Older versions have a grace period of 40 s
-    /// (K-2).
+    /// The default flags of the Kubernetes version that `switches` describes. Older versions have a grace period of
+    /// 40 s (K-2).
     pub fn defaults_for(switches: Switches) -> Self {
         let grace_s = if switches.has(Switch::NodeGrace50s) {
             50

@@ -30,6 +30,7 @@ impl Nodes {
         let mut choices = Vec::new();
         if let Some(kubelets) = &self.kubelets {
             let due_nodes = kubelets.due_at(now).take(MAX_LISTED);
+            // One choice for each kubelet that could send its heartbeat first.
             append_if_several(&mut choices, due_nodes.map(NodeChoice::Beat).collect());
         }
         if let Some(eviction) = &self.eviction {
@@ -94,7 +95,7 @@ impl Nodes {
         if self.pass_awaits_tick(now) {
             return;
         }
-        let remaining_nodes = lifecycle.unevaluated();
+        let remaining_nodes = lifecycle.unclaimed_nodes();
         let claimed_nodes = lifecycle.claimed_nodes();
         let claimed_count = claimed_nodes.len();
         for node in claimed_nodes.chain(remaining_nodes.iter().take(MAX_LISTED)) {
@@ -107,16 +108,18 @@ impl Nodes {
                     && failure.times >= NodeLifecycle::MIN_TRIES
             });
             if update_fails {
+                // Evaluates the node with the minimum number of update attempts.
                 choices.push(NodeChoice::EvaluateBriefly(name));
             }
         }
         // List `TakeUp` (a worker claims the node) only for nodes whose Lease will be read from the API server, because
         // only that read can trip the circuit breaker.
-        let reads_lease = |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
+        let would_read_live_lease =
+            |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
         let lease_read_nodes: Vec<Name> = remaining_nodes
             .iter()
             .take(MAX_LISTED)
-            .filter(reads_lease)
+            .filter(would_read_live_lease)
             .map(|node| node.meta.name)
             .collect();
         if claimed_count + 1 < PASS_WORKERS && claimed_count + lease_read_nodes.len() > 1 {
@@ -157,7 +160,7 @@ impl Nodes {
                 eviction.prioritize_pod(pod, node) && eviction.work_on_next_pod(cx).is_some()
             }),
             NodeChoice::Deletion(pod) => self.with_eviction(env, |eviction, cx| {
-                eviction.prioritize_started_deletion(pod) && eviction.run_started(cx).is_some()
+                eviction.prioritize_started_deletion(pod) && eviction.run_started_deletion(cx).is_some()
             }),
             NodeChoice::Timer(pod) => {
                 self.with_eviction(env, |eviction, cx| eviction.fire_timer(cx, pod).is_some())
@@ -183,16 +186,16 @@ impl Nodes {
             _ if !in_pass => None,
             NodeChoice::TakeUp(node) => self.run_pass(env, |lifecycle, cx, _| lifecycle.claim_node(cx, node)),
             NodeChoice::Evaluate(node) => self.run_pass(env, |lifecycle, cx, progress| {
-                lifecycle.prioritize_evaluation(node) && progress.evaluate(lifecycle, cx)
+                lifecycle.prioritize_evaluation(node) && progress.evaluate_next_node(lifecycle, cx)
             }),
             NodeChoice::EvaluateBriefly(node) => self.run_pass(env, |lifecycle, cx, progress| {
                 lifecycle.prioritize_evaluation(node)
-                    && lifecycle.with_min_tries(|lifecycle| progress.evaluate(lifecycle, cx))
+                    && lifecycle.with_min_tries(|lifecycle| progress.evaluate_next_node(lifecycle, cx))
             }),
             NodeChoice::EndPass(order) => self.run_pass(env, |lifecycle, cx, progress| {
-                let can_end = lifecycle.unevaluated().is_empty() && lifecycle.claimed_nodes().len() == 0;
+                let can_end = lifecycle.unclaimed_nodes().is_empty() && lifecycle.claimed_nodes().len() == 0;
                 if can_end {
-                    progress.end(lifecycle, cx, order);
+                    progress.end_or_yield(lifecycle, cx, order);
                 }
                 can_end
             }),
@@ -219,10 +222,10 @@ fn eviction_choices(eviction: &TaintEviction, names: &Names) -> Vec<NodeChoice> 
         .take(MAX_LISTED)
         .map(NodeChoice::Deletion)
         .collect();
-    let nodes = eviction.node_items().filter(|&node| is_first_for_worker(node));
+    let nodes = eviction.queued_nodes().filter(|&node| is_first_for_worker(node));
     choices.extend(nodes.map(NodeChoice::EvictionNode));
     let pods = eviction
-        .pod_items()
+        .queued_pods()
         .filter(|&(_, node)| is_first_for_worker(node));
     choices.extend(pods.map(|(pod, node)| NodeChoice::EvictionPod(pod, node)));
     choices

@@ -55,7 +55,7 @@ pub(super) fn with_context<T>(
         client: &mut client,
         fx: &mut *env.fx,
     });
-    (result, env.api.take_log())
+    (result, env.api.take_watch_events())
 }
 
 /// The informer caches of one controller.

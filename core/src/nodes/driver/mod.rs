@@ -88,6 +88,7 @@ impl Nodes {
             change_count: 0,
         };
         nodes.restart(now);
+        // The controllers are assumed to have been running before the objects were loaded.
         if config.nodes.found_running {
             if let Some(lifecycle) = &mut nodes.lifecycle {
                 lifecycle.was_already_running = true;
@@ -187,6 +188,7 @@ impl Nodes {
     /// Applies an action and returns its writes, which the caller must publish. Returns `None` if there is
     /// nothing to do.
     pub fn act(&mut self, action: NodeAction, env: &mut NodeEnvironment<'_>) -> Option<NodeWrites> {
+        // The maximum number of nodes, pods or events to process in one step.
         let limit = self.config.most_at_once;
         match action {
             NodeAction::Deliver(informer) => {
@@ -207,7 +209,7 @@ impl Nodes {
             }),
             NodeAction::PodWork => self.with_lifecycle(env, |lifecycle, cx| {
                 lifecycle.add_due_pods(cx.now);
-                let queue_len = u32::try_from(lifecycle.pods_waiting()).unwrap_or(u32::MAX);
+                let queue_len = u32::try_from(lifecycle.pod_queue_len()).unwrap_or(u32::MAX);
                 repeat_until_idle(limit.min(queue_len), || lifecycle.work_on_next_pod(cx).is_some())
             }),
             NodeAction::EvictionWork => self.with_eviction(env, |eviction, cx| {
@@ -215,7 +217,7 @@ impl Nodes {
                     let progressed =
                         eviction.work_on_next_node(cx).is_some() || eviction.work_on_next_pod(cx).is_some();
                     // Deletions that were started by an earlier `NodeChoice` also count as work.
-                    repeat_until_idle(u32::MAX, || eviction.run_started(cx).is_some()) || progressed
+                    repeat_until_idle(u32::MAX, || eviction.run_started_deletion(cx).is_some()) || progressed
                 })
             }),
             NodeAction::EvictionTimers => self.with_eviction(env, |eviction, cx| {
@@ -242,8 +244,8 @@ impl Nodes {
                     lifecycle.begin_pass(cx, None);
                 }
                 for _ in 0..limit {
-                    if !progress.evaluate(lifecycle, cx) {
-                        progress.end(lifecycle, cx, lifecycle.zone_order);
+                    if !progress.evaluate_next_node(lifecycle, cx) {
+                        progress.end_or_yield(lifecycle, cx, lifecycle.zone_order);
                         break;
                     }
                 }
@@ -277,7 +279,7 @@ impl Nodes {
             effect: NodeEffect::Heartbeats { leases, statuses },
             rule: Rule("KL-1"),
         });
-        let events = env.api.take_log();
+        let events = env.api.take_watch_events();
         if status_changed {
             self.record_change(env.now);
         }
@@ -365,7 +367,7 @@ impl Nodes {
     }
 
     /// A counter that increases whenever a node, pod or zone changes. Routine heartbeats do not count.
-    pub fn changes(&self) -> u64 {
+    pub fn change_count(&self) -> u64 {
         self.change_count
     }
 

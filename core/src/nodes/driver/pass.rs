@@ -38,7 +38,11 @@ impl PassProgress {
     }
 
     /// Evaluates the next node and advances the controller's clock. Returns `false` if no node is left.
-    pub(super) fn evaluate(&mut self, lifecycle: &mut NodeLifecycle, cx: &mut NodeContext<'_>) -> bool {
+    pub(super) fn evaluate_next_node(
+        &mut self,
+        lifecycle: &mut NodeLifecycle,
+        cx: &mut NodeContext<'_>,
+    ) -> bool {
         let evaluated = lifecycle.evaluate_next(cx);
         if evaluated {
             self.elapsed = Duration(self.elapsed.0 + NODE_EVALUATION_TIME.0);
@@ -48,7 +52,12 @@ impl PassProgress {
     }
 
     /// Ends the pass, unless it must first let the taint loop run.
-    pub(super) fn end(&mut self, lifecycle: &mut NodeLifecycle, cx: &mut NodeContext<'_>, order: ZoneOrder) {
+    pub(super) fn end_or_yield(
+        &mut self,
+        lifecycle: &mut NodeLifecycle,
+        cx: &mut NodeContext<'_>,
+        order: ZoneOrder,
+    ) {
         self.racing_zone = lifecycle.racing_zone(cx.now);
         if self.racing_zone.is_none() || !core::mem::take(&mut self.yields_to_taint_loop) {
             lifecycle.end_pass_with_zone_order(cx, order);

@@ -26,11 +26,12 @@ impl Nodes {
         let eviction = self.eviction.as_ref();
         let lifecycle = self.lifecycle.as_ref();
         let has_eviction_work = eviction.is_some_and(|eviction| {
-            eviction.node_items().len() + eviction.pod_items().len() + eviction.started_deletions().len() > 0
+            eviction.queued_nodes().len() + eviction.queued_pods().len() + eviction.started_deletions().len()
+                > 0
         });
         let has_node_work = lifecycle.is_some_and(|lifecycle| lifecycle.node_queue().len() > 0);
-        let has_pod_work = lifecycle.is_some_and(|lifecycle| lifecycle.pods_waiting() > 0)
-            || is_due(lifecycle.and_then(NodeLifecycle::next_due_pod));
+        let has_pod_work = lifecycle.is_some_and(|lifecycle| lifecycle.pod_queue_len() > 0)
+            || is_due(lifecycle.and_then(NodeLifecycle::next_pod_retry_time));
         [
             (is_due(next_heartbeat), NodeAction::Heartbeats),
             (has_eviction_work, NodeAction::EvictionWork),
@@ -65,7 +66,7 @@ impl Nodes {
             self.eviction
                 .as_ref()
                 .and_then(|eviction| eviction.next_due_after(now)),
-            lifecycle.and_then(NodeLifecycle::next_due_pod),
+            lifecycle.and_then(NodeLifecycle::next_pod_retry_time),
             self.next_tick(now),
             lifecycle.map(|_| self.next_pass_at),
             self.pass_progress
@@ -122,11 +123,11 @@ impl Nodes {
         let max_detection_delay = Duration(grace.0.saturating_add(GRACE_MARGIN.0))
             .max(Duration(2 * self.config.flags.monitor_period.0));
         let eviction_pending = self.eviction.as_ref().is_some_and(|eviction| {
-            eviction.next_due().is_some() || eviction.node_items().len() + eviction.pod_items().len() > 0
+            eviction.next_due().is_some() || eviction.queued_nodes().len() + eviction.queued_pods().len() > 0
         });
         let lifecycle_pending = self.lifecycle.as_ref().is_some_and(|lifecycle| {
-            lifecycle.node_queue().len() + lifecycle.pods_waiting() > 0
-                || lifecycle.next_due_pod().is_some()
+            lifecycle.node_queue().len() + lifecycle.pod_queue_len() > 0
+                || lifecycle.next_pod_retry_time().is_some()
                 || lifecycle.next_token(now).is_some()
                 || now <= self.last_change + max_detection_delay
         });

@@ -1,5 +1,5 @@
 use super::annotations;
-use super::sync::{DeploymentSync, by_creation_time, replica_set_facts, size};
+use super::sync::{DeploymentSync, by_creation_time, replica_set_facts, spec_replicas};
 use crate::model::{DeleteOptions, Verb};
 use crate::object::{Object, Reason};
 use crate::sorted::sort_by;
@@ -39,7 +39,7 @@ impl DeploymentSync<'_, '_> {
         for replica_set in replica_sets.iter().take(surplus) {
             let in_use = replica_set_facts(replica_set).is_none_or(|facts| {
                 facts.status.replicas != 0
-                    || size(replica_set) != 0
+                    || spec_replicas(replica_set) != 0
                     || replica_set.meta.generation > facts.status.observed_generation
             });
             if in_use {

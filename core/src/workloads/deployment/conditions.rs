@@ -50,7 +50,7 @@ pub(super) fn new(
         status,
         reason,
         message,
-        last_update: Some(now.as_stored()),
-        last_transition: Some(now.as_stored()),
+        last_update: Some(now.truncate_to_seconds()),
+        last_transition: Some(now.truncate_to_seconds()),
     }
 }

@@ -228,6 +228,7 @@ impl DeploymentController {
         let hash = pod_template_hash(facts.spec.template.hash_state, facts.status.collision_count);
         let new_name = replica_set_name(cluster.names.text(name), &hash, self.config.cut_names);
         let new_name = intern(cluster, &new_name);
+        // Capture any ReplicaSet that already has the new ReplicaSet's name, to detect a hash collision.
         input.namesake = cache.replica_sets.get(namespace, new_name).cloned();
         if facts.spec.strategy.kind == StrategyKind::Recreate {
             let pods_of = |replica_set: &Arc<Object>| {

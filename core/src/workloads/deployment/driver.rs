@@ -75,6 +75,7 @@ fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut Driver
                 cx.report(Name::EMPTY, EffectKind::Reported(Arc::new(error)), rule)
             }
             ControllerEvent::Failed(key, error) => cx.report(key, EffectKind::Failed(Arc::new(error)), rule),
+            // A side effect of the sync of `key`.
             ControllerEvent::Did(key, action) => report_action(key, action, queue, cx),
         }
     }
@@ -84,6 +85,7 @@ fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mu
     use WorkloadEffectKind as EffectKind;
     let reason = QueueReason::ProgressDeadline;
     match action {
+        // The sync computed the name of the new ReplicaSet.
         SyncAction::Names {
             name,
             collision_count,

@@ -1,8 +1,8 @@
 //! Finds, updates or creates the new ReplicaSet: the one that has the Deployment's current template.
 
 use super::names::{pod_template_hash, replica_set_name};
-use super::rollout_limits::new_replicas;
-use super::sync::{DeploymentSync, SyncAction, is_controlled_by, replica_set_facts, total_size};
+use super::rollout_limits::new_replica_set_size;
+use super::sync::{DeploymentSync, SyncAction, is_controlled_by, replica_set_facts, total_spec_replicas};
 use super::{annotations, conditions};
 use crate::model::{Create, DeploymentEvent, Verb};
 use crate::object::{
@@ -129,7 +129,11 @@ impl DeploymentSync<'_, '_> {
         next_revision: i64,
     ) -> Result<Arc<Object>, Stop> {
         let new_replica_set = self.build_new_replica_set(old_replica_sets, next_revision)?;
-        let (name, replicas) = (new_replica_set.meta.name, super::sync::size(&new_replica_set));
+        let (name, replicas) = (
+            new_replica_set.meta.name,
+            super::sync::spec_replicas(&new_replica_set),
+        );
+        // Report the computed name.
         self.cx.emit(SyncAction::Names {
             name,
             collision_count: self.facts.status.collision_count,
@@ -179,7 +183,7 @@ impl DeploymentSync<'_, '_> {
         next_revision: i64,
     ) -> Result<Object, Stop> {
         let hash = pod_template_hash(self.spec().template.hash_state, self.facts.status.collision_count);
-        let deployment_name = self.cx.cluster.names.text(self.object.meta.name);
+        let deployment_name = self.cx.cluster.names.text(self.deployment.meta.name);
         let name = replica_set_name(deployment_name, &hash, self.config.cut_names);
         let (name, hash, hash_label) = (
             self.cx.intern(&name),
@@ -196,7 +200,7 @@ impl DeploymentSync<'_, '_> {
             labels: with_label(names, &spec.selector.labels, hash_label, hash),
             expressions: spec.selector.expressions.clone(),
         };
-        let replicas = new_replicas(names, spec, 0, total_size(old_replica_sets))?;
+        let replicas = new_replica_set_size(names, spec, 0, total_spec_replicas(old_replica_sets))?;
         let (desired, max_replicas) = (
             spec.replicas,
             spec.replicas.wrapping_add(self.rollout_limits().max_surge),
@@ -215,11 +219,11 @@ impl DeploymentSync<'_, '_> {
             kind: self.config.replica_sets,
             meta: ObjectMeta {
                 name,
-                namespace: self.object.meta.namespace,
+                namespace: self.deployment.meta.namespace,
                 labels,
                 owner_references: List::from(alloc::vec![controller_reference(
                     self.cx.cluster,
-                    &self.object
+                    &self.deployment
                 )]),
                 ..ObjectMeta::default()
             },
@@ -239,6 +243,7 @@ impl DeploymentSync<'_, '_> {
     /// Returns the cached ReplicaSet with this name if this Deployment controls it and the templates match (HS-9).
     fn reusable_replica_set(&mut self, name: Name) -> Result<Option<Arc<Object>>, Stop> {
         let hash_label = self.cx.intern(HASH_LABEL);
+        // The ReplicaSet that had the computed name when the sync started, whatever its owner.
         let Some(existing) = self
             .input
             .namesake
@@ -254,7 +259,7 @@ impl DeploymentSync<'_, '_> {
         let template = &self.facts.spec.template;
         let has_template = replica_set_facts(existing)
             .is_some_and(|facts| facts.spec.template.equals_ignoring(template, hash_label));
-        let is_reusable = is_controlled_by(existing, self.object.meta.uid) && has_template;
+        let is_reusable = is_controlled_by(existing, self.deployment.meta.uid) && has_template;
         Ok(is_reusable.then(|| existing.clone()))
     }
 

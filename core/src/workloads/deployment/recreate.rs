@@ -1,5 +1,5 @@
 use super::status::is_complete;
-use super::sync::{DeploymentSync, replica_set_facts, size};
+use super::sync::{DeploymentSync, replica_set_facts, spec_replicas};
 use crate::object::{Facts, Object};
 use crate::workloads::{Stop, controller_of};
 use alloc::sync::Arc;
@@ -11,7 +11,7 @@ impl DeploymentSync<'_, '_> {
         let mut scaled = false;
         for replica_set in old_replica_sets
             .iter()
-            .filter(|replica_set| size(replica_set) > 0)
+            .filter(|replica_set| spec_replicas(replica_set) > 0)
         {
             match self.resize_if_changed(replica_set, 0) {
                 Ok((changed, _)) => scaled |= changed,
@@ -35,7 +35,7 @@ impl DeploymentSync<'_, '_> {
         {
             return self.write_status_after_scaling(Err(stop), &old_replica_sets, new_replica_set.as_ref());
         }
-        if is_complete(self.spec(), self.object.meta.generation, &self.facts.status) {
+        if is_complete(self.spec(), self.deployment.meta.generation, &self.facts.status) {
             self.clean_up(&old_replica_sets)?;
         }
         self.write_rollout_status(&old_replica_sets, new_replica_set.as_ref())

@@ -1,6 +1,6 @@
-use super::rollout_limits::new_replicas;
+use super::rollout_limits::new_replica_set_size;
 use super::status::is_complete;
-use super::sync::{DeploymentSync, available_count, size, total_size};
+use super::sync::{DeploymentSync, available_count, spec_replicas, total_spec_replicas};
 use crate::object::Object;
 use crate::versions::FixedSwitch;
 use crate::workloads::Stop;
@@ -33,7 +33,7 @@ impl DeploymentSync<'_, '_> {
             Err(Stop::Failed(_)) if !self.writes_status_after_failure() => false,
             result => result?,
         };
-        if !scaled && is_complete(self.spec(), self.object.meta.generation, &self.facts.status) {
+        if !scaled && is_complete(self.spec(), self.deployment.meta.generation, &self.facts.status) {
             self.clean_up(old_replica_sets)?;
         }
         Ok(())
@@ -67,11 +67,16 @@ impl DeploymentSync<'_, '_> {
         old_replica_sets: &[Arc<Object>],
     ) -> Result<bool, Stop> {
         let desired = self.spec().replicas;
-        let target_size = if size(new_replica_set) >= desired {
+        let target_size = if spec_replicas(new_replica_set) >= desired {
             desired
         } else {
-            let total = total_size(old_replica_sets).wrapping_add(size(new_replica_set));
-            new_replicas(&self.cx.cluster.names, self.spec(), size(new_replica_set), total)?
+            let total = total_spec_replicas(old_replica_sets).wrapping_add(spec_replicas(new_replica_set));
+            new_replica_set_size(
+                &self.cx.cluster.names,
+                self.spec(),
+                spec_replicas(new_replica_set),
+                total,
+            )?
         };
         let (scaled, _) = self.resize_if_changed(new_replica_set, target_size)?;
         Ok(scaled)
@@ -86,18 +91,18 @@ impl DeploymentSync<'_, '_> {
     ) -> Result<bool, Stop> {
         let mut active_replica_sets: Vec<Arc<Object>> = old_replica_sets
             .iter()
-            .filter(|replica_set| size(replica_set) > 0)
+            .filter(|replica_set| spec_replicas(replica_set) > 0)
             .cloned()
             .collect();
-        if total_size(&active_replica_sets) == 0 {
+        if total_spec_replicas(&active_replica_sets) == 0 {
             return Ok(false);
         }
-        let total = total_size(old_replica_sets).wrapping_add(size(new_replica_set));
+        let total = total_spec_replicas(old_replica_sets).wrapping_add(spec_replicas(new_replica_set));
         let min_available = self
             .spec()
             .replicas
             .wrapping_sub(self.rollout_limits().max_unavailable);
-        let new_unavailable = size(new_replica_set).wrapping_sub(available_count(new_replica_set));
+        let new_unavailable = spec_replicas(new_replica_set).wrapping_sub(available_count(new_replica_set));
         let max_scale_down = total.wrapping_sub(min_available).wrapping_sub(new_unavailable);
         if max_scale_down <= 0 {
             return Ok(false);
@@ -107,16 +112,16 @@ impl DeploymentSync<'_, '_> {
             if unhealthy_removed >= max_scale_down {
                 break;
             }
-            if size(replica_set) == 0 || size(replica_set) == available_count(replica_set) {
+            if spec_replicas(replica_set) == 0 || spec_replicas(replica_set) == available_count(replica_set) {
                 continue;
             }
             let count = (max_scale_down - unhealthy_removed)
-                .min(size(replica_set).wrapping_sub(available_count(replica_set)));
+                .min(spec_replicas(replica_set).wrapping_sub(available_count(replica_set)));
             if count < 0 {
                 // This ReplicaSet has more available replicas than its `spec.replicas`. Upstream stops here too.
                 return Ok(false);
             }
-            let target_size = size(replica_set) - count;
+            let target_size = spec_replicas(replica_set) - count;
             let (_, updated_replica_set) = self.resize_if_changed(replica_set, target_size)?;
             unhealthy_removed += count;
             *replica_set = updated_replica_set;
@@ -131,11 +136,11 @@ impl DeploymentSync<'_, '_> {
             if surplus <= 0 || healthy_removed >= surplus {
                 break;
             }
-            if size(replica_set) == 0 {
+            if spec_replicas(replica_set) == 0 {
                 continue;
             }
-            let count = size(replica_set).min(surplus - healthy_removed);
-            self.resize_if_changed(replica_set, size(replica_set) - count)?;
+            let count = spec_replicas(replica_set).min(surplus - healthy_removed);
+            self.resize_if_changed(replica_set, spec_replicas(replica_set) - count)?;
             healthy_removed += count;
         }
         Ok(unhealthy_removed + healthy_removed > 0)

@@ -44,7 +44,7 @@ pub(super) fn resolve_rollout_limits(names: &Names, spec: &DeploymentSpec) -> Ro
 
 /// `NewRSNewReplicas` (DP-7): the next size of the new ReplicaSet. `current` is its size, and `total` is the sum over
 /// all ReplicaSets.
-pub(super) fn new_replicas(
+pub(super) fn new_replica_set_size(
     names: &Names,
     spec: &DeploymentSpec,
     current: i32,

@@ -1,6 +1,7 @@
 use super::annotations;
 use super::sync::{
-    DeploymentSync, SyncAction, available_count, by_creation_time, replica_set_facts, size, total_size,
+    DeploymentSync, SyncAction, available_count, by_creation_time, replica_set_facts, spec_replicas,
+    total_spec_replicas,
 };
 use crate::model::DeploymentEvent;
 use crate::object::{Object, StrategyKind};
@@ -22,7 +23,7 @@ impl DeploymentSync<'_, '_> {
         let active_replica_sets: Vec<Arc<Object>> = newest_first
             .iter()
             .chain(new_replica_set)
-            .filter(|replica_set| size(replica_set) > 0)
+            .filter(|replica_set| spec_replicas(replica_set) > 0)
             .cloned()
             .collect();
         let only_replica_set = match active_replica_sets.as_slice() {
@@ -34,7 +35,10 @@ impl DeploymentSync<'_, '_> {
             return self.resize_if_changed(replica_set, desired).map(drop);
         }
         if self.is_saturated(new_replica_set) {
-            for replica_set in newest_first.iter().filter(|replica_set| size(replica_set) > 0) {
+            for replica_set in newest_first
+                .iter()
+                .filter(|replica_set| spec_replicas(replica_set) > 0)
+            {
                 self.resize_if_changed(replica_set, 0)?;
             }
             return Ok(());
@@ -55,7 +59,7 @@ impl DeploymentSync<'_, '_> {
         let desired = self.spec().replicas;
         let annotation = annotations::get(self.cx.cluster, &facts.annotations, annotations::DESIRED_REPLICAS);
         let annotated_replicas: Option<i64> = annotation.and_then(|text| text.parse().ok());
-        size(replica_set) == desired
+        spec_replicas(replica_set) == desired
             && annotated_replicas == Some(i64::from(desired))
             && available_count(replica_set) == desired
     }
@@ -67,18 +71,18 @@ impl DeploymentSync<'_, '_> {
         } else {
             0
         };
-        let replicas_to_add = allowed_size.wrapping_sub(total_size(&replica_sets));
+        let replicas_to_add = allowed_size.wrapping_sub(total_spec_replicas(&replica_sets));
         let names = self.cx.cluster.names.clone();
         match replicas_to_add {
             0 => {}
             1.. => sort_by(&mut replica_sets, |left, right| {
-                size(right)
-                    .cmp(&size(left))
+                spec_replicas(right)
+                    .cmp(&spec_replicas(left))
                     .then_with(|| by_creation_time(&names, right, left))
             }),
             _ => sort_by(&mut replica_sets, |left, right| {
-                size(right)
-                    .cmp(&size(left))
+                spec_replicas(right)
+                    .cmp(&spec_replicas(left))
                     .then_with(|| by_creation_time(&names, left, right))
             }),
         }
@@ -86,7 +90,7 @@ impl DeploymentSync<'_, '_> {
         let mut new_sizes = Vec::with_capacity(replica_sets.len());
         for replica_set in &replica_sets {
             let share = self.proportion(replica_set, replicas_to_add, replicas_added);
-            new_sizes.push(size(replica_set).wrapping_add(share));
+            new_sizes.push(spec_replicas(replica_set).wrapping_add(share));
             replicas_added = replicas_added.wrapping_add(share);
         }
         if replicas_to_add != 0
@@ -105,7 +109,7 @@ impl DeploymentSync<'_, '_> {
     /// `GetProportion`: this ReplicaSet's share of `replicas_to_add`, of which `replicas_added` is already assigned to
     /// others.
     fn proportion(&self, replica_set: &Object, replicas_to_add: i32, replicas_added: i32) -> i32 {
-        if size(replica_set) == 0 || replicas_to_add == 0 || replicas_to_add == replicas_added {
+        if spec_replicas(replica_set) == 0 || replicas_to_add == 0 || replicas_to_add == replicas_added {
             return 0;
         }
         let (change, remaining) = (
@@ -123,7 +127,7 @@ impl DeploymentSync<'_, '_> {
     fn proportional_change(&self, replica_set: &Object) -> i32 {
         let desired = self.spec().replicas;
         if desired == 0 {
-            return size(replica_set).wrapping_neg();
+            return spec_replicas(replica_set).wrapping_neg();
         }
         let annotated_max = replica_set_facts(replica_set).and_then(|facts| {
             annotations::replica_count(self.cx.cluster, &facts.annotations, annotations::MAX_REPLICAS)
@@ -135,8 +139,9 @@ impl DeploymentSync<'_, '_> {
             return 0;
         }
         let max_replicas = desired.wrapping_add(self.rollout_limits().max_surge);
-        let exact_size = f64::from(size(replica_set).wrapping_mul(max_replicas)) / f64::from(previous_max);
-        round(exact_size).wrapping_sub(size(replica_set))
+        let exact_size =
+            f64::from(spec_replicas(replica_set).wrapping_mul(max_replicas)) / f64::from(previous_max);
+        round(exact_size).wrapping_sub(spec_replicas(replica_set))
     }
 
     /// Like [`Self::resize`], but does nothing if the size is unchanged, even if the annotations are out of date.
@@ -145,7 +150,7 @@ impl DeploymentSync<'_, '_> {
         replica_set: &Arc<Object>,
         new_size: i32,
     ) -> Result<(bool, Arc<Object>), Stop> {
-        if size(replica_set) == new_size {
+        if spec_replicas(replica_set) == new_size {
             return Ok((false, replica_set.clone()));
         }
         self.resize(replica_set, new_size)

@@ -1,5 +1,5 @@
 use super::conditions;
-use super::sync::{DeploymentSync, SyncAction, available_count, replica_set_facts, total_size};
+use super::sync::{DeploymentSync, SyncAction, available_count, replica_set_facts, total_spec_replicas};
 use crate::object::{
     ConditionStatus, DeploymentSpec, DeploymentStatus, Duration, List, Message, Object, ReplicaSetStatus,
     Subject, WorkloadCondition,
@@ -92,9 +92,9 @@ impl DeploymentSync<'_, '_> {
         let now = self.cx.now();
         let subject = match new_replica_set {
             Some(new_replica_set) => Subject::ReplicaSet(new_replica_set.meta.name),
-            None => Subject::Deployment(self.object.meta.name),
+            None => Subject::Deployment(self.deployment.meta.name),
         };
-        if is_complete(self.spec(), self.object.meta.generation, status) {
+        if is_complete(self.spec(), self.deployment.meta.generation, status) {
             let message = Message::Progressed(subject);
             let condition = conditions::new(
                 condition_type,
@@ -148,7 +148,8 @@ impl DeploymentSync<'_, '_> {
         let Some(existing) = conditions::get(&self.facts.status.conditions, condition_type) else {
             return;
         };
-        if is_complete(self.spec(), self.object.meta.generation, status) || existing.reason == exceeded_reason
+        if is_complete(self.spec(), self.deployment.meta.generation, status)
+            || existing.reason == exceeded_reason
         {
             return;
         }
@@ -184,9 +185,9 @@ impl DeploymentSync<'_, '_> {
             .chain(new_replica_set)
             .map(|replica_set| available_count(replica_set))
             .fold(0, i32::wrapping_add);
-        let desired = total_size(old_replica_sets.iter().chain(new_replica_set));
+        let desired = total_spec_replicas(old_replica_sets.iter().chain(new_replica_set));
         let mut status = DeploymentStatus {
-            observed_generation: self.object.meta.generation,
+            observed_generation: self.deployment.meta.generation,
             replicas: sum(|status| status.replicas),
             updated_replicas: new_replica_set
                 .and_then(|new_replica_set| replica_set_facts(new_replica_set))

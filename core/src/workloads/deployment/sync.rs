@@ -60,7 +60,7 @@ pub(super) struct DeploymentSync<'s, 'a> {
     pub(super) input: &'s SyncInput,
     /// The working copy of the Deployment, whose spec, status and annotations are in `facts`. Changes to its status and
     /// annotations last for the whole sync, but it keeps the cached `resourceVersion`.
-    pub(super) object: Object,
+    pub(super) deployment: Object,
     pub(super) facts: DeploymentFacts,
     /// Claimed ReplicaSets, oldest first.
     pub(super) replica_sets: Vec<Arc<Object>>,
@@ -94,7 +94,7 @@ fn try_sync(
         cx,
         config,
         input,
-        object: Object::clone(deployment),
+        deployment: Object::clone(deployment),
         facts: DeploymentFacts::clone(facts),
         replica_sets: Vec::new(),
     };
@@ -144,8 +144,8 @@ impl DeploymentSync<'_, '_> {
     /// Warns about an empty selector and updates `observedGeneration` (DP-1 step 2).
     fn handle_empty_selector(&mut self) -> Result<(), Stop> {
         self.cx.emit(SyncAction::Records(DeploymentEvent::SelectingAll));
-        if self.facts.status.observed_generation < self.object.meta.generation {
-            self.facts.status.observed_generation = self.object.meta.generation;
+        if self.facts.status.observed_generation < self.deployment.meta.generation {
+            self.facts.status.observed_generation = self.deployment.meta.generation;
             match self.update_status() {
                 Err(Stop::Pending) => return Err(Stop::Pending),
                 Ok(()) | Err(Stop::Failed(_)) => {}
@@ -217,7 +217,7 @@ impl DeploymentSync<'_, '_> {
             let annotated_replicas = facts.and_then(|facts| {
                 annotations::replica_count(cluster, &facts.annotations, annotations::DESIRED_REPLICAS)
             });
-            size(replica_set) > 0 && annotated_replicas.is_some_and(|replicas| replicas != desired)
+            spec_replicas(replica_set) > 0 && annotated_replicas.is_some_and(|replicas| replicas != desired)
         };
         Ok(old_replica_sets
             .iter()
@@ -249,7 +249,7 @@ impl DeploymentSync<'_, '_> {
     pub(super) fn as_object(&self) -> Object {
         Object {
             facts: Facts::Deployment(Arc::new(self.facts.clone())),
-            ..self.object.clone()
+            ..self.deployment.clone()
         }
     }
 
@@ -280,15 +280,15 @@ pub(super) fn replica_set_facts(replica_set: &Object) -> Option<&ReplicaSetFacts
 }
 
 /// `spec.replicas` of a ReplicaSet.
-pub(super) fn size(replica_set: &Object) -> i32 {
+pub(super) fn spec_replicas(replica_set: &Object) -> i32 {
     replica_set_facts(replica_set).map_or(0, |facts| facts.spec.replicas)
 }
 
 /// The sum of `spec.replicas`.
-pub(super) fn total_size<'s>(replica_sets: impl IntoIterator<Item = &'s Arc<Object>>) -> i32 {
+pub(super) fn total_spec_replicas<'s>(replica_sets: impl IntoIterator<Item = &'s Arc<Object>>) -> i32 {
     replica_sets
         .into_iter()
-        .fold(0, |sum, replica_set| sum.wrapping_add(size(replica_set)))
+        .fold(0, |sum, replica_set| sum.wrapping_add(spec_replicas(replica_set)))
 }
 
 /// `status.availableReplicas` of a ReplicaSet.

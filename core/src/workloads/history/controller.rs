@@ -217,6 +217,7 @@ impl HistoryController {
     fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> Option<SyncInput> {
         let (namespace, name) = split_key(cluster, key)?;
         let workload = self.parent_cache(cache).get(namespace, name)?.clone();
+        // A StatefulSet or DaemonSet.
         let Facts::RevisedSet(facts) = &workload.facts else {
             return None;
         };

@@ -116,7 +116,7 @@ pub(super) fn parent(cluster: &Cluster, parent: &Object, facts: &RevisionOwnerFa
         current_revision: text(status.current_revision),
         history_limit: spec.history_limit,
         is_deleting: meta.is_deleting(),
-        switches: cluster.overrides.applied(cluster.minor),
+        switches: cluster.overrides.effective_switches(cluster.minor),
     }
 }
 
@@ -145,6 +145,7 @@ pub(super) fn request(
 ) -> Request {
     let parent = &*objects.parent;
     let meta = &parent.meta;
+    // `config.sets` is the parent's kind: StatefulSet or DaemonSet.
     let (kind, name, verb) = match call {
         HistoryCall::GetParent => (config.sets, meta.name, Verb::Get),
         HistoryCall::WriteCount(count) => {
@@ -225,12 +226,14 @@ pub(super) fn request(
         HistoryCall::Update(revision) => {
             let name = intern(cluster, &revision.name);
             let cached = objects.revision(cluster, &revision.name).cloned();
-            let cached_meta = cached.map_or_else(ObjectMeta::default, |cached_meta| cached_meta.meta.clone());
+            let base_meta = cached.map_or_else(ObjectMeta::default, |cached_revision| {
+                cached_revision.meta.clone()
+            });
             let object = Object {
                 kind: config.revisions,
                 meta: ObjectMeta {
                     labels: intern_labels(cluster, &revision.labels),
-                    ..cached_meta
+                    ..base_meta
                 },
                 facts: revision_facts(revision),
             };
@@ -239,7 +242,7 @@ pub(super) fn request(
     };
     let target = Target {
         kind,
-        api_version: cluster.kinds.get(kind).preferred(),
+        api_version: cluster.kinds.get(kind).preferred_api_version(),
         namespace: meta.namespace,
         name,
     };
@@ -257,6 +260,7 @@ fn revision_facts(revision: &Revision) -> Facts {
 
 fn status_update(parent: &Object, mutate: impl FnOnce(&mut RevisionOwnerStatus)) -> Verb {
     let mut object = parent.clone();
+    // The object is a StatefulSet or DaemonSet.
     if let Facts::RevisedSet(facts) = &mut object.facts {
         mutate(&mut Arc::make_mut(facts).status);
     }

@@ -22,7 +22,7 @@ pub struct DaemonSetHistory {
 ///
 /// # Errors
 /// Fails if a call fails, or if the live DaemonSet's `collisionCount` differs from the cached one.
-pub fn construct(
+pub fn construct_history(
     parent: &Parent,
     cached_revisions: &[Revision],
     pods: &[LabelledPod],
@@ -182,7 +182,7 @@ fn deduplicate(
     Ok(current)
 }
 
-/// `snapshot`: creates a revision for the template (HS-13, HS-15).
+/// Creates a revision for the template (upstream: `snapshot`; HS-13, HS-15).
 fn create_revision(
     parent: &Parent,
     number: i64,
@@ -219,6 +219,8 @@ fn create_revision(
         HistoryResponse::Parent(live) => live.collision_count,
         _ => None,
     };
+    // The name is taken by a revision with different data. Raise `collisionCount` and fail the sync, so that the
+    // retry computes another name. If the cached count is stale, fail without raising it.
     match daemon_set_collision(parent.collision_count, live_count, false) {
         DaemonSetCollision::Use => Ok(existing.clone()),
         DaemonSetCollision::Stale => Err(HistoryError::StaleCount),
@@ -246,6 +248,7 @@ pub fn clean_up(
     sort_by_key(&mut sorted, |revision| revision.number);
     let is_in_use = |revision: &Revision| {
         let hash = revision.labels.get(CONTROLLER_REVISION_HASH_LABEL);
+        // Only pods that are assigned to a node count.
         hash.is_some() && pods.iter().any(|pod| pod.has_target && pod.hash.as_ref() == hash)
     };
     for revision in sorted {

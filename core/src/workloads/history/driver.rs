@@ -33,6 +33,7 @@ impl Driver for HistoryController {
             Some(response) => self.respond(cx.cluster, worker, response),
             None => self.take(cx.cluster, cx.cache, worker).unwrap_or_default(),
         };
+        // If the last event is the end of the sync, requeue or forget its key.
         if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
             events.push(self.finish_sync(worker, *key, error.clone(), cx.now));
         }

@@ -22,7 +22,7 @@ pub struct SelectedRevisions {
 }
 
 /// `ListRevisions` (HS-26): the matching revisions that `parent` controls or that are orphans, in history order.
-pub fn list(parent: &Parent, cached_revisions: &[Revision]) -> Vec<Revision> {
+pub fn list_revisions(parent: &Parent, cached_revisions: &[Revision]) -> Vec<Revision> {
     let is_candidate = |revision: &&Revision| {
         parent.selects(&revision.labels) && (revision.controller.is_none() || parent.owns(revision))
     };

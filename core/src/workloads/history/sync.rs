@@ -2,10 +2,10 @@
 
 use super::call::{HistoryCall, HistoryContext, HistoryError};
 use super::convert::KnownObjects;
-use super::daemon_set::{clean_up, construct};
+use super::daemon_set::{clean_up, construct_history};
 use super::revision::{LabelledPod, Parent, Revision};
 use super::stateful_set::{
-    SelectedRevisions, adopt_orphans, completed_revision_names, list, select_revisions, truncate,
+    SelectedRevisions, adopt_orphans, completed_revision_names, list_revisions, select_revisions, truncate,
 };
 use crate::object::{ApiError, Name, SyncError};
 use alloc::boxed::Box;
@@ -38,7 +38,7 @@ pub(super) fn sync_stateful_set(
     selected_revision: &mut Option<Revision>,
 ) -> Result<(), HistoryError> {
     let parent = &input.parent;
-    let revisions = list(parent, &input.revisions);
+    let revisions = list_revisions(parent, &input.revisions);
     adopt_orphans(parent, &revisions, cx)?;
     let selection = select_revisions(parent, &revisions, semantic_comparison, cx);
     let result = match &selection {
@@ -92,7 +92,7 @@ pub(super) fn sync_daemon_set(
     cx: &mut HistoryContext<'_>,
     selected_revision: &mut Option<Revision>,
 ) -> Result<(), HistoryError> {
-    let history = construct(&input.parent, &input.revisions, &input.pods, cx)?;
+    let history = construct_history(&input.parent, &input.revisions, &input.pods, cx)?;
     *selected_revision = Some(history.current);
     clean_up(&input.parent, &history.old, &input.pods, cx)
 }

@@ -239,6 +239,7 @@ impl ReplicaSetController {
             SyncAction::ExpectsDeletions(pods) => {
                 expectations.expect_deletions(key, pods.iter().copied(), now);
             }
+            // These creations failed or were skipped, so they will never be observed.
             SyncAction::Skips(count) => {
                 expectations.counters_mut().lower(key, i64::from(*count), 0);
             }
@@ -250,6 +251,7 @@ impl ReplicaSetController {
                     self.consistency.record_write(key, *uid, *kind, *version);
                 }
             }
+            // The ReplicaSet no longer exists.
             SyncAction::Forgets => {
                 self.consistency.clear(key, None);
                 expectations.delete(key);

@@ -51,6 +51,7 @@ impl Driver for ReplicaSetController {
                     .1
             }
         };
+        // If the last event is the end of the sync, requeue or forget its key.
         if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
             events.extend(self.finish_sync(worker, *key, error.clone(), cx.now));
         }
@@ -118,6 +119,7 @@ fn report_action(
 ) {
     use WorkloadEffectKind as EffectKind;
     let (kind, rule) = match action {
+        // The result of the expectations check, which decides whether the sync may create or delete pods.
         SyncAction::Gate(verdict) => (
             EffectKind::Gate {
                 verdict,

@@ -202,6 +202,7 @@ impl ReplicaSetController {
             }
         }
         if sets.len() > 1 {
+            // Log that more than one ReplicaSet selects the pod.
             events.push(ControllerEvent::Reported(SyncError::ManySelect {
                 kind: self.config.replica_sets,
                 labels: pod.meta.labels.clone(),

@@ -63,7 +63,7 @@ fn create_pods(
             let request = Request {
                 target: Target {
                     kind: config.pods,
-                    api_version: cluster.kinds.get(config.pods).preferred(),
+                    api_version: cluster.kinds.get(config.pods).preferred_api_version(),
                     namespace: set.meta.namespace,
                     name: Name::EMPTY,
                 },
@@ -101,6 +101,7 @@ fn create_pods(
     }
     let skipped = count - batches.successes();
     if skipped > 0 {
+        // Lower the expectations.
         cx.emit(SyncAction::Skips(skipped));
     }
     first_error.map_or(Ok(()), |error| Err(error.into()))
@@ -140,6 +141,8 @@ fn delete_pods(
     active: &[Arc<Object>],
     count: u32,
 ) -> Result<(), Stop> {
+    // `related` counts the pods per node across the ReplicaSets with the same controller. With surplus pods, it is
+    // `None` only if this ReplicaSet has no controller (RS-21).
     if input.related.is_none() {
         cx.emit(SyncAction::Reports(SyncError::NoController {
             namespace: set.meta.namespace,
@@ -155,7 +158,7 @@ fn delete_pods(
         to_delete.iter().map(|pod| pod_key(pod)).collect(),
     ));
     let responses = cx.call_all(|cluster| {
-        let api_version = cluster.kinds.get(config.pods).preferred();
+        let api_version = cluster.kinds.get(config.pods).preferred_api_version();
         let request = |pod: &Arc<Object>| Request {
             target: Target {
                 kind: config.pods,

@@ -108,7 +108,7 @@ fn calculate_status(
                 reason: cx.intern(reason),
                 message: Message::Error(Arc::new(error.clone())),
                 last_update: None,
-                last_transition: Some(now.as_stored()),
+                last_transition: Some(now.truncate_to_seconds()),
             });
             status.conditions = conditions.into();
         }

@@ -5,8 +5,10 @@
 
 mod events;
 mod examples;
+pub(crate) mod kubectl;
 mod lens;
 mod lesson;
 pub(crate) mod nodes;
 pub(crate) mod picture;
+mod run;
 pub(crate) mod text;

@@ -1,7 +1,7 @@
 //! Former names of items in [`crate::nodes`].
 
-use crate::nodes::{Mark, NodeStateFlags, zone_state_label};
-use kubeloupe_core::model::ZoneState;
+use crate::nodes::{Mark, NodeStateFlags, evicted_pod_node, zone_state_label};
+use kubeloupe_core::model::{Effect, ZoneState};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::catalogue::Lang;
@@ -34,4 +34,10 @@ impl Mark {
 #[deprecated(note = "renamed to `zone_state_label`")]
 pub fn zone_state(lang: Lang, state: Option<ZoneState>) -> &'static str {
     zone_state_label(lang, state)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `evicted_pod_node`")]
+pub fn evicted_from(effect: &Effect) -> Option<Name> {
+    evicted_pod_node(effect)
 }

@@ -19,19 +19,19 @@ pub(crate) struct ObjectRecord {
     pub position: usize,
     pub object: Arc<Object>,
     /// The names of a Pod's claims, or of a claim's volume.
-    pub storage: Vec<String>,
+    pub storage_names: Vec<String>,
 }
 
 impl ObjectRecord {
     pub(crate) fn new(world: &World, object: &Arc<Object>, position: usize) -> Self {
-        let mut storage = Vec::new();
+        let mut storage_names = Vec::new();
         if world.cluster().is_kind(object.kind, POD) {
             let fields = world.fields(object);
             let volumes = fields["spec"]["volumes"].as_array().into_iter().flatten();
             let claims = volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str());
-            storage.extend(claims.map(str::to_owned));
+            storage_names.extend(claims.map(str::to_owned));
         } else if world.cluster().is_kind(object.kind, CLAIM) {
-            storage.extend(
+            storage_names.extend(
                 world.fields(object)["spec"]["volumeName"]
                     .as_str()
                     .map(str::to_owned),
@@ -40,7 +40,7 @@ impl ObjectRecord {
         ObjectRecord {
             position,
             object: object.clone(),
-            storage,
+            storage_names,
         }
     }
 
@@ -57,7 +57,10 @@ impl ObjectRecord {
         let mut owners = self.object.meta.owner_references.iter();
         owners.any(|owner| earlier_owners.iter().all(|other| other.uid != owner.uid))
             || self.node() != earlier.node()
-            || self.storage.iter().any(|name| !earlier.storage.contains(name))
+            || self
+                .storage_names
+                .iter()
+                .any(|name| !earlier.storage_names.contains(name))
     }
 }
 

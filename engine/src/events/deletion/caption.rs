@@ -1,6 +1,6 @@
 //! The captions that describe deletion events.
 
-use super::event::{Consequence, Event, Kind, short_name};
+use super::event::{Consequence, Event, EventKind, short_name};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Actor, ClassReason, QueueName, QueueReason};
@@ -45,7 +45,7 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
     let other_object = short_name(names, event.other);
     let (_, detail) = event.name_and_detail(names);
     match event.kind {
-        Kind::Delete(policy) => {
+        EventKind::Delete(policy) => {
             let policy = match policy {
                 Some(Policy::Foreground) => "foreground",
                 Some(Policy::Background) => "background",
@@ -54,15 +54,15 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
             };
             tr!(lang, event_delete, object = object, policy = policy)
         }
-        Kind::Request(verb) => tr!(lang, event_request, object = object, verb = verb),
-        Kind::Rejected(_) => tr!(lang, event_refused, object = object, code = detail),
-        Kind::Created => tr!(lang, event_created, object = object),
-        Kind::Removed(Actor::Kubelet) => tr!(lang, event_stopped, object = object),
-        Kind::Removed(Actor::NamespaceController) if event.subject.namespace != Name::EMPTY => {
+        EventKind::Request(verb) => tr!(lang, event_request, object = object, verb = verb),
+        EventKind::Rejected(_) => tr!(lang, event_refused, object = object, code = detail),
+        EventKind::Created => tr!(lang, event_created, object = object),
+        EventKind::Removed(Actor::Kubelet) => tr!(lang, event_stopped, object = object),
+        EventKind::Removed(Actor::NamespaceController) if event.subject.namespace != Name::EMPTY => {
             tr!(lang, event_deleted_by, object = object, actor = "namespace")
         }
-        Kind::Removed(_) => tr!(lang, event_removed, object = object),
-        Kind::Terminating(actor) => {
+        EventKind::Removed(_) => tr!(lang, event_removed, object = object),
+        EventKind::Terminating(actor) => {
             let actor = match actor {
                 Actor::Client => "user",
                 Actor::GarbageCollector => "collector",
@@ -73,8 +73,8 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
             };
             tr!(lang, event_deleted_by, object = object, actor = actor)
         }
-        Kind::FinalizerAdded(_) => tr!(lang, event_finalizer_added, object = object, finalizer = detail),
-        Kind::FinalizerRemoved(finalizer, actor) => {
+        EventKind::FinalizerAdded(_) => tr!(lang, event_finalizer_added, object = object, finalizer = detail),
+        EventKind::FinalizerRemoved(finalizer, actor) => {
             let reason = match finalizer {
                 _ if actor == Actor::Client => "user",
                 Name::FOREGROUND_DELETION => "foreground",
@@ -90,14 +90,14 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 reason = reason
             )
         }
-        Kind::CleanedUp(_) => tr!(
+        EventKind::CleanedUp(_) => tr!(
             lang,
             event_finalizer_removed,
             object = object,
             finalizer = detail,
             reason = "other"
         ),
-        Kind::Queued(queue, queue_reason) => {
+        EventKind::Queued(queue, queue_reason) => {
             let reason = match queue_reason {
                 QueueReason::Observed if queue == QueueName::GraphChanges => "watch",
                 QueueReason::Gone => "notFound",
@@ -120,9 +120,9 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 reason = reason
             )
         }
-        Kind::Dequeued(_) => tr!(lang, event_dequeued, object = object, queue = detail),
-        Kind::Requeued(_) => tr!(lang, event_requeued, object = object),
-        Kind::Classified(_, reason) => {
+        EventKind::Dequeued(_) => tr!(lang, event_dequeued, object = object, queue = detail),
+        EventKind::Requeued(_) => tr!(lang, event_requeued, object = object),
+        EventKind::Classified(_, reason) => {
             let reason = match reason {
                 ClassReason::CachedAbsent => "cached",
                 ClassReason::NotFound => "notFound",
@@ -139,33 +139,33 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 reason = reason
             )
         }
-        Kind::Kept => tr!(lang, event_kept, object = object),
-        Kind::Blocked(count) => tr!(lang, event_blocked, object = object, count = count),
-        Kind::VirtualNode(_) => tr!(
+        EventKind::Kept => tr!(lang, event_kept, object = object),
+        EventKind::Blocked(count) => tr!(lang, event_blocked, object = object, count = count),
+        EventKind::VirtualNode(_) => tr!(
             lang,
             event_virtual_node,
             object = object,
             dependent = other_object,
             detail = detail
         ),
-        Kind::AbsentOwner(_) => tr!(lang, event_absent_owner, object = object, detail = detail),
-        Kind::ReferenceAdded => tr!(lang, event_reference_added, object = object, owner = other_object),
-        Kind::ReferenceRemoved => tr!(
+        EventKind::AbsentOwner(_) => tr!(lang, event_absent_owner, object = object, detail = detail),
+        EventKind::ReferenceAdded => tr!(lang, event_reference_added, object = object, owner = other_object),
+        EventKind::ReferenceRemoved => tr!(
             lang,
             event_reference_removed,
             object = object,
             owner = other_object
         ),
-        Kind::Cycle => tr!(lang, event_cycle, object = object),
-        Kind::InvalidReference(_) => tr!(
+        EventKind::Cycle => tr!(lang, event_cycle, object = object),
+        EventKind::InvalidReference(_) => tr!(
             lang,
             event_invalid_reference,
             object = object,
             owner = other_object,
             detail = detail
         ),
-        Kind::Namespace(_) => tr!(lang, event_namespace, object = object, detail = detail),
-        Kind::Volume(_) => tr!(lang, event_volume, object = object, detail = detail),
-        Kind::Fault(_) => tr!(lang, event_fault, detail = detail),
+        EventKind::Namespace(_) => tr!(lang, event_namespace, object = object, detail = detail),
+        EventKind::Volume(_) => tr!(lang, event_volume, object = object, detail = detail),
+        EventKind::Fault(_) => tr!(lang, event_fault, detail = detail),
     }
 }

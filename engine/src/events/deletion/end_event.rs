@@ -1,7 +1,7 @@
 //! The `end` event, which summarizes a run or explains why a deletion is stuck.
 
 use super::caption::CLAIM_PROTECTION;
-use super::event::{Kind, full_name, identity_of, short_name};
+use super::event::{EventKind, full_name, identity_of, short_name};
 use super::extract::finalizers;
 use super::{ObjectRecord, awaited_disabled_controller};
 use crate::events::KeyEvent;
@@ -21,12 +21,12 @@ pub(super) enum Change {
 }
 
 impl Change {
-    pub(super) fn from_event_kind(kind: Kind) -> Option<Self> {
+    pub(super) fn from_event_kind(kind: EventKind) -> Option<Self> {
         match kind {
-            Kind::Removed(_) => Some(Change::Removed),
-            Kind::ReferenceRemoved => Some(Change::Orphaned),
-            Kind::Created => Some(Change::Created),
-            Kind::Volume("deleted") => Some(Change::VolumeDeleted),
+            EventKind::Removed(_) => Some(Change::Removed),
+            EventKind::ReferenceRemoved => Some(Change::Orphaned),
+            EventKind::Created => Some(Change::Created),
+            EventKind::Volume("deleted") => Some(Change::VolumeDeleted),
             _ => None,
         }
     }
@@ -147,7 +147,7 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
             .meta
             .owner_references
             .iter()
-            .filter(|reference| reference.blocks())
+            .filter(|reference| reference.blocks_owner_deletion())
         {
             blocker_by_owner.entry(reference.uid).or_insert(dependent);
         }
@@ -200,7 +200,7 @@ fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object
             pod.meta.namespace == object.meta.namespace
                 && awaited_disabled_controller(world, pod) == Some("kubelet")
                 && ObjectRecord::new(world, pod, 0)
-                    .storage
+                    .storage_names
                     .iter()
                     .any(|claim| claim == name)
         }),

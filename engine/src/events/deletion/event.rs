@@ -36,7 +36,7 @@ pub(crate) const NAMES: &[&str] = &[
 /// A deletion event without its caption, which is cheap to create and store.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Event {
-    pub(super) kind: Kind,
+    pub(super) kind: EventKind,
     pub(super) subject: Identity,
     /// The other object in the caption, such as an owner.
     pub(super) other: Identity,
@@ -49,7 +49,7 @@ pub(super) struct Event {
 /// What happened to the subject. A string in a variant becomes the `detail` of the
 /// [`KeyEvent`](crate::events::KeyEvent).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Kind {
+pub(super) enum EventKind {
     Delete(Option<Policy>),
     Request(&'static str),
     /// The API server rejects the user's request with this status code.
@@ -101,7 +101,7 @@ pub(super) enum Consequence {
 }
 
 impl Event {
-    pub(super) fn new(kind: Kind, subject: Identity) -> Self {
+    pub(super) fn new(kind: EventKind, subject: Identity) -> Self {
         Event {
             kind,
             subject,
@@ -121,30 +121,30 @@ impl Event {
 
     pub(super) fn name_and_detail(&self, names: &Names) -> (&'static str, String) {
         let (name, detail) = match self.kind {
-            Kind::Delete(_) => ("request", "delete"),
-            Kind::Request(verb) => ("request", verb),
-            Kind::Rejected(code) => return ("refused", code.to_string()),
-            Kind::Created => ("created", ""),
-            Kind::Terminating(_) => ("terminating", ""),
-            Kind::FinalizerAdded(finalizer) => ("finalizerAdded", names.text(finalizer)),
-            Kind::FinalizerRemoved(finalizer, _) => ("finalizerRemoved", names.text(finalizer)),
-            Kind::CleanedUp(finalizer) => ("cleanedUp", names.text(finalizer)),
-            Kind::Removed(_) => ("removed", ""),
-            Kind::Queued(queue, _) => ("queued", queue_name(queue).unwrap_or_default()),
-            Kind::Dequeued(queue) => ("dequeued", queue_name(queue).unwrap_or_default()),
-            Kind::Requeued(queue) => ("requeued", queue_name(queue).unwrap_or_default()),
-            Kind::Classified(state, _) => ("classified", state.name()),
-            Kind::Kept => ("kept", ""),
-            Kind::Blocked(count) => return ("blocked", count.to_string()),
-            Kind::VirtualNode(detail) => ("virtualNode", detail),
-            Kind::AbsentOwner(detail) => ("absentOwner", detail),
-            Kind::ReferenceAdded => return ("referenceAdded", short_name(names, self.other)),
-            Kind::ReferenceRemoved => return ("referenceRemoved", short_name(names, self.other)),
-            Kind::Cycle => ("cycle", ""),
-            Kind::InvalidReference(detail) => ("invalidReference", detail),
-            Kind::Namespace(detail) => ("namespace", detail),
-            Kind::Volume(detail) => ("volume", detail),
-            Kind::Fault(detail) => ("fault", detail),
+            EventKind::Delete(_) => ("request", "delete"),
+            EventKind::Request(verb) => ("request", verb),
+            EventKind::Rejected(code) => return ("refused", code.to_string()),
+            EventKind::Created => ("created", ""),
+            EventKind::Terminating(_) => ("terminating", ""),
+            EventKind::FinalizerAdded(finalizer) => ("finalizerAdded", names.text(finalizer)),
+            EventKind::FinalizerRemoved(finalizer, _) => ("finalizerRemoved", names.text(finalizer)),
+            EventKind::CleanedUp(finalizer) => ("cleanedUp", names.text(finalizer)),
+            EventKind::Removed(_) => ("removed", ""),
+            EventKind::Queued(queue, _) => ("queued", queue_name(queue).unwrap_or_default()),
+            EventKind::Dequeued(queue) => ("dequeued", queue_name(queue).unwrap_or_default()),
+            EventKind::Requeued(queue) => ("requeued", queue_name(queue).unwrap_or_default()),
+            EventKind::Classified(state, _) => ("classified", state.name()),
+            EventKind::Kept => ("kept", ""),
+            EventKind::Blocked(count) => return ("blocked", count.to_string()),
+            EventKind::VirtualNode(detail) => ("virtualNode", detail),
+            EventKind::AbsentOwner(detail) => ("absentOwner", detail),
+            EventKind::ReferenceAdded => return ("referenceAdded", short_name(names, self.other)),
+            EventKind::ReferenceRemoved => return ("referenceRemoved", short_name(names, self.other)),
+            EventKind::Cycle => ("cycle", ""),
+            EventKind::InvalidReference(detail) => ("invalidReference", detail),
+            EventKind::Namespace(detail) => ("namespace", detail),
+            EventKind::Volume(detail) => ("volume", detail),
+            EventKind::Fault(detail) => ("fault", detail),
         };
         (name, detail.to_owned())
     }
@@ -163,7 +163,7 @@ fn queue_name(queue: QueueName) -> Option<&'static str> {
 
 pub(super) fn identity_of(cluster: &Cluster, object: &Object) -> Identity {
     let kind = cluster.kinds.get(object.kind);
-    Identity::of(object, kind.preferred(), kind.kind)
+    Identity::of(object, kind.preferred_api_version(), kind.kind)
 }
 
 /// `Kind namespace/name` or `Kind name`; empty for the default identity.

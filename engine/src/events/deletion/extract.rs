@@ -1,6 +1,6 @@
 //! Derives deletion events from the action and effects of a step.
 
-use super::event::{Consequence, Event, Kind, identity_of};
+use super::event::{Consequence, Event, EventKind, identity_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Change, Verb};
@@ -34,20 +34,20 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
             } => {
                 let subject = identity_of(step.world.cluster(), after);
                 match rule.0 {
-                    "CTL-14" => events.push(Event::new(Kind::Volume("released"), subject)),
-                    "CTL-15" => events.push(Event::new(Kind::Volume("deleted"), subject)),
+                    "CTL-14" => events.push(Event::new(EventKind::Volume("released"), subject)),
+                    "CTL-15" => events.push(Event::new(EventKind::Volume("deleted"), subject)),
                     _ => {}
                 }
                 let before = before.as_deref().unwrap_or(after);
                 match change {
-                    Change::Added => events.push(Event::new(Kind::Created, subject)),
+                    Change::Added => events.push(Event::new(EventKind::Created, subject)),
                     Change::Modified => add_modification_events(subject, before, after, *actor, &mut events),
                     Change::Deleted => {
                         events.extend(finalizers(before).map(|name| {
-                            Event::new(Kind::FinalizerRemoved(name, *actor), subject)
+                            Event::new(EventKind::FinalizerRemoved(name, *actor), subject)
                                 .with_consequence(Consequence::Removed)
                         }));
-                        events.push(Event::new(Kind::Removed(*actor), subject));
+                        events.push(Event::new(EventKind::Removed(*actor), subject));
                     }
                 }
             }
@@ -58,7 +58,7 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
                 because: reason,
                 ..
             } => events.push(
-                Event::new(Kind::Classified((*class).into(), *reason), *item)
+                Event::new(EventKind::Classified((*class).into(), *reason), *item)
                     .with_other(Identity::of_reference(reference, item.namespace))
                     .with_consequence(decision_consequence.unwrap_or(Consequence::None)),
             ),
@@ -67,23 +67,23 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
         }
     }
     for index in (0..events.len()).rev() {
-        if let Kind::FinalizerRemoved(name, Actor::FinalizerController) = events[index].kind
+        if let EventKind::FinalizerRemoved(name, Actor::FinalizerController) = events[index].kind
             && (step.world.config().finalizer_controllers.iter()).any(|(finalizer, _)| *finalizer == name)
         {
             events.insert(
                 index + 1,
-                Event::new(Kind::CleanedUp(name), events[index].subject),
+                Event::new(EventKind::CleanedUp(name), events[index].subject),
             );
         }
     }
     // A worker can orphan the dependents and remove their owner in one step. The captions then mention both.
     if events.iter().any(|event| {
-        event.kind == Kind::FinalizerRemoved(Name::ORPHAN, Actor::GarbageCollector)
+        event.kind == EventKind::FinalizerRemoved(Name::ORPHAN, Actor::GarbageCollector)
             && event.consequence == Consequence::Removed
     }) {
         for event in events
             .iter_mut()
-            .filter(|event| event.kind == Kind::ReferenceRemoved)
+            .filter(|event| event.kind == EventKind::ReferenceRemoved)
         {
             event.consequence = Consequence::OwnerRemoved;
         }
@@ -104,19 +104,19 @@ fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
                 Fault::Monitor { fails: false, .. } => "monitorRecovers",
                 _ => "",
             };
-            return Some(Event::new(Kind::Fault(detail), Identity::default()));
+            return Some(Event::new(EventKind::Fault(detail), Identity::default()));
         }
         _ => return None,
     };
     let (kind, name) = match &request.verb {
         Verb::Get | Verb::List => return None,
-        Verb::Create(create) => (Kind::Request("create"), create.object.meta.name),
+        Verb::Create(create) => (EventKind::Request("create"), create.object.meta.name),
         Verb::Delete(options) | Verb::DeleteCollection(options) => {
-            (Kind::Delete(options.policy), request.target.name)
+            (EventKind::Delete(options.policy), request.target.name)
         }
-        Verb::Patch(_) => (Kind::Request("patch"), request.target.name),
-        Verb::Finalize(_) => (Kind::Request("finalize"), request.target.name),
-        _ => (Kind::Request("update"), request.target.name),
+        Verb::Patch(_) => (EventKind::Request("patch"), request.target.name),
+        Verb::Finalize(_) => (EventKind::Request("finalize"), request.target.name),
+        _ => (EventKind::Request("update"), request.target.name),
     };
     let key = ObjectKey {
         name,
@@ -126,7 +126,7 @@ fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
     for effect in step.effects {
         match effect {
             Effect::Call(call) if !call.response.is_success() => {
-                return Some(Event::new(Kind::Rejected(call.response.code), event.subject));
+                return Some(Event::new(EventKind::Rejected(call.response.code), event.subject));
             }
             Effect::Written { change, after, .. } if after.kind == key.kind => {
                 event.subject = identity_of(step.world.cluster(), after);
@@ -153,24 +153,22 @@ fn add_modification_events(
     // Report `Terminating` only if the removal is delayed. A Pod without a grace period gets its deletion timestamp
     // and is removed in the same request.
     if !before.meta.is_deleting() && removal_blocker(after) != Consequence::None {
-        events.push(event(Kind::Terminating(actor)).with_consequence(removal_blocker(after)));
+        events.push(event(EventKind::Terminating(actor)).with_consequence(removal_blocker(after)));
     }
     if !finalizers(before).eq(finalizers(after)) {
         let [old, new] = [before, after].map(|object| finalizers(object).collect::<Set<_>>());
         let added = finalizers(after).filter(|name| !old.contains(name));
-        events.extend(added.map(|name| event(Kind::FinalizerAdded(name))));
+        events.extend(added.map(|name| event(EventKind::FinalizerAdded(name))));
         let removed = finalizers(before).filter(|name| !new.contains(name));
-        events.extend(
-            removed.map(|name| {
-                event(Kind::FinalizerRemoved(name, actor)).with_consequence(removal_blocker(after))
-            }),
-        );
+        events.extend(removed.map(|name| {
+            event(EventKind::FinalizerRemoved(name, actor)).with_consequence(removal_blocker(after))
+        }));
     }
     let (old, new) = (&before.meta.owner_references, &after.meta.owner_references);
     if old != new {
         for (kind, references, other_references) in [
-            (Kind::ReferenceRemoved, old, new),
-            (Kind::ReferenceAdded, new, old),
+            (EventKind::ReferenceRemoved, old, new),
+            (EventKind::ReferenceAdded, new, old),
         ] {
             let other_uids: Set<Name> = other_references.iter().map(|reference| reference.uid).collect();
             let changed_references = references
@@ -205,16 +203,17 @@ fn removal_blocker(object: &Object) -> Consequence {
 
 fn decision_event(item: Identity, decision: &Decision) -> Option<Event> {
     let invalid_reference_event = |detail, reference| {
-        Event::new(Kind::InvalidReference(detail), item)
+        Event::new(EventKind::InvalidReference(detail), item)
             .with_other(Identity::of_reference(reference, item.namespace))
     };
     let kind = match decision {
-        Decision::Keep | Decision::StripReferences { .. } => Kind::Kept,
-        Decision::Unblock => Kind::Cycle,
-        Decision::WaitForDependents { blocking } => Kind::Blocked(*blocking),
+        Decision::Keep | Decision::StripReferences { .. } => EventKind::Kept,
+        // The collector clears `blockOwnerDeletion` to break a possible ownership cycle.
+        Decision::Unblock => EventKind::Cycle,
+        Decision::WaitForDependents { blocking } => EventKind::Blocked(*blocking),
         Decision::UnmappedKind { reference } => return Some(invalid_reference_event("kind", reference)),
         Decision::ScopeMismatch { reference } => return Some(invalid_reference_event("scope", reference)),
-        Decision::Namespace(decision) => Kind::Namespace(match decision {
+        Decision::Namespace(decision) => EventKind::Namespace(match decision {
             NamespaceDecision::PodsFirst { .. } => "podsFirst",
             NamespaceDecision::ContentRemains { .. } => "contentRemains",
             NamespaceDecision::ContentFails { .. } => "contentFails",
@@ -231,10 +230,11 @@ fn queue_event(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
     let (kind, item) = match effect {
         Effect::Delivered { informer, object, .. } if informer.watcher == Watcher::GarbageCollector => {
             return Some(Event::new(
-                Kind::Queued(QueueName::GraphChanges, QueueReason::Observed),
+                EventKind::Queued(QueueName::GraphChanges, QueueReason::Observed),
                 identity_of(cluster, object),
             ));
         }
+        // An item is requeued after a failure, or because its namespace still has content or finalizers.
         Effect::Enqueued {
             queue,
             item,
@@ -246,14 +246,14 @@ fn queue_event(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
             item,
             why: QueueReason::Remaining,
             ..
-        } => (Kind::Requeued(*queue), item),
+        } => (EventKind::Requeued(*queue), item),
         Effect::Enqueued {
             queue,
             item,
             why: reason,
             ..
-        } => (Kind::Queued(*queue, *reason), item),
-        Effect::Dequeued { queue, item } => (Kind::Dequeued(*queue), item),
+        } => (EventKind::Queued(*queue, *reason), item),
+        Effect::Dequeued { queue, item } => (EventKind::Dequeued(*queue), item),
         _ => return None,
     };
     let subject = match *item {
@@ -281,15 +281,15 @@ fn queue_event(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
 fn graph_event(effect: &Effect) -> Option<Event> {
     Some(match *effect {
         Effect::VirtualAdded { node, dependent, .. } => {
-            Event::new(Kind::VirtualNode("added"), node).with_other(dependent)
+            Event::new(EventKind::VirtualNode("added"), node).with_other(dependent)
         }
-        Effect::NodeObserved { node, .. } => Event::new(Kind::VirtualNode("observed"), node),
+        Effect::NodeObserved { node, .. } => Event::new(EventKind::VirtualNode("observed"), node),
         Effect::NodeRemoved {
             node,
             rule: Rule("GC-18"),
-        } => Event::new(Kind::VirtualNode("removed"), node),
-        Effect::CacheAdded { owner, .. } => Event::new(Kind::AbsentOwner("cached"), owner),
-        Effect::CacheHit { owner, .. } => Event::new(Kind::AbsentOwner("hit"), owner),
+        } => Event::new(EventKind::VirtualNode("removed"), node),
+        Effect::CacheAdded { owner, .. } => Event::new(EventKind::AbsentOwner("cached"), owner),
+        Effect::CacheHit { owner, .. } => Event::new(EventKind::AbsentOwner("hit"), owner),
         Effect::EventRecorded(record) => match record.reason {
             EventReason::OwnerRefInvalidNamespace { owner } => {
                 let detail = if record.regarding.namespace == Name::EMPTY {
@@ -297,7 +297,7 @@ fn graph_event(effect: &Effect) -> Option<Event> {
                 } else {
                     "namespace"
                 };
-                Event::new(Kind::InvalidReference(detail), record.regarding).with_other(owner)
+                Event::new(EventKind::InvalidReference(detail), record.regarding).with_other(owner)
             }
             _ => return None,
         },
@@ -309,7 +309,7 @@ fn graph_event(effect: &Effect) -> Option<Event> {
 fn identity_at(world: &World, key: ObjectKey) -> Identity {
     let kind = world.cluster().kinds.get(key.kind);
     Identity {
-        api_version: kind.preferred(),
+        api_version: kind.preferred_api_version(),
         kind: kind.kind,
         namespace: key.namespace,
         name: key.name,

@@ -1,6 +1,6 @@
 use super::affected::AffectedObjects;
 use super::attempts::AttemptLog;
-use super::event::{Consequence, Event, Kind, full_name};
+use super::event::{Consequence, Event, EventKind, full_name};
 use super::{caption, end_event, extract};
 use crate::events::{EdgeState, EdgeStates, KeyEvent};
 use crate::recorder::{RecordedStep, Recorder};
@@ -23,11 +23,11 @@ pub struct KeySteps {
     /// The UIDs that the run has affected, each with the position at which it was first affected.
     first_affected_at: Map<Name, usize>,
     /// Events already reported as key steps, with their positions, so that a retry does not report them again.
-    reported_at: Map<(Name, Kind), usize>,
+    reported_at: Map<(Name, EventKind), usize>,
     /// The changes that the `end` event counts, each with its position and the object's UID.
     changes: Vec<(usize, end_event::Change, Name)>,
-    pub(crate) affected: AffectedObjects,
-    pub(crate) attempts: AttemptLog,
+    pub(crate) affected_objects: AffectedObjects,
+    pub(crate) attempt_log: AttemptLog,
 }
 
 impl KeySteps {
@@ -53,7 +53,7 @@ impl KeySteps {
     /// The caption of the key step at `position`. Node and workload faults have none.
     pub fn caption(&self, position: usize, names: &Names, lang: Lang) -> Option<String> {
         let (step_position, event) = &self.steps[self.count(position).checked_sub(1)?];
-        (*step_position == position && event.kind != Kind::Fault(""))
+        (*step_position == position && event.kind != EventKind::Fault(""))
             .then(|| caption::caption(event, names, lang))
     }
 
@@ -124,7 +124,7 @@ impl KeySteps {
         for (index, event) in events.iter().enumerate() {
             let uid = event.subject.uid;
             let is_new = match event.kind {
-                Kind::Classified(state, _) => {
+                EventKind::Classified(state, _) => {
                     Arc::make_mut(&mut self.edges).set(step.position, uid, event.other.uid, state)
                 }
                 _ => repeat_key(event).is_none_or(|key| !self.reported_at.contains_key(&key)),
@@ -160,8 +160,8 @@ impl KeySteps {
                 .extend(repeat_key(&important_event).map(|key| (key, step.position)));
             self.steps.push((step.position, events[index]));
         }
-        self.affected.record(step, &self.first_affected_at);
-        self.attempts.record(step);
+        self.affected_objects.record(step, &self.first_affected_at);
+        self.attempt_log.record(step);
         (events, best.map(|best| best.1))
     }
 
@@ -169,19 +169,19 @@ impl KeySteps {
     /// during the informers' initial list.
     fn is_routine(&self, event: &Event, world: &World) -> bool {
         let is_graph_update = match event.kind {
-            Kind::Queued(QueueName::GraphChanges, QueueReason::Observed)
-            | Kind::Dequeued(_)
-            | Kind::VirtualNode("observed") => true,
+            EventKind::Queued(QueueName::GraphChanges, QueueReason::Observed)
+            | EventKind::Dequeued(_)
+            | EventKind::VirtualNode("observed") => true,
             // A worker's GET can also return NotFound for a non-virtual node. Report the removal only if the virtual
             // delete event was a key step.
-            Kind::VirtualNode("removed") => {
+            EventKind::VirtualNode("removed") => {
                 return !self.reported_at.contains_key(&(
                     event.subject.uid,
-                    Kind::Queued(QueueName::GraphChanges, QueueReason::Gone),
+                    EventKind::Queued(QueueName::GraphChanges, QueueReason::Gone),
                 ));
             }
             // A virtual node for an existing owner is routine, because that owner's watch event is about to arrive.
-            Kind::VirtualNode("added") | Kind::Queued(_, QueueReason::VirtualOwner) => {
+            EventKind::VirtualNode("added") | EventKind::Queued(_, QueueReason::VirtualOwner) => {
                 exists(world, event.subject)
             }
             _ => false,
@@ -194,21 +194,21 @@ impl KeySteps {
     fn is_caused_by_user(&self, event: &Event) -> bool {
         self.first_affected_at.contains_key(&event.subject.uid)
             || match event.kind {
-                Kind::Removed(actor) | Kind::FinalizerRemoved(_, actor) => {
+                EventKind::Removed(actor) | EventKind::FinalizerRemoved(_, actor) => {
                     !matches!(actor, Actor::Kubelet | Actor::GarbageCollector)
                 }
                 kind => matches!(
                     kind,
-                    Kind::Delete(_)
-                        | Kind::Request(_)
-                        | Kind::Rejected(_)
-                        | Kind::Fault(_)
-                        | Kind::Created
-                        | Kind::Terminating(_)
-                        | Kind::Classified(EdgeState::Dangling, _)
-                        | Kind::ReferenceAdded
-                        | Kind::ReferenceRemoved
-                        | Kind::Volume(_)
+                    EventKind::Delete(_)
+                        | EventKind::Request(_)
+                        | EventKind::Rejected(_)
+                        | EventKind::Fault(_)
+                        | EventKind::Created
+                        | EventKind::Terminating(_)
+                        | EventKind::Classified(EdgeState::Dangling, _)
+                        | EventKind::ReferenceAdded
+                        | EventKind::ReferenceRemoved
+                        | EventKind::Volume(_)
                 ),
             }
     }
@@ -218,34 +218,45 @@ impl KeySteps {
     fn rank(&self, event: &Event, step: &RecordedStep<'_>) -> Option<u8> {
         let graph = step.world.gc().graph();
         match event.kind {
-            Kind::Delete(_) | Kind::Rejected(_) | Kind::Fault(_) | Kind::Cycle | Kind::Volume(_) => Some(0),
-            Kind::InvalidReference(_) | Kind::Classified(EdgeState::Solid, _) => Some(1),
-            Kind::Classified(..) | Kind::Namespace("podsFirst" | "empty") => Some(2),
-            Kind::ReferenceRemoved | Kind::ReferenceAdded | Kind::Created | Kind::Terminating(_) => Some(3),
-            Kind::FinalizerRemoved(..) | Kind::Removed(_) => Some(4),
-            Kind::Request(_) | Kind::Blocked(_) | Kind::VirtualNode(_) | Kind::Namespace(_) => Some(5),
-            Kind::Queued(QueueName::GraphChanges, QueueReason::Observed) => {
+            EventKind::Delete(_)
+            | EventKind::Rejected(_)
+            | EventKind::Fault(_)
+            | EventKind::Cycle
+            | EventKind::Volume(_) => Some(0),
+            EventKind::InvalidReference(_) | EventKind::Classified(EdgeState::Solid, _) => Some(1),
+            EventKind::Classified(..) | EventKind::Namespace("podsFirst" | "empty") => Some(2),
+            EventKind::ReferenceRemoved
+            | EventKind::ReferenceAdded
+            | EventKind::Created
+            | EventKind::Terminating(_) => Some(3),
+            EventKind::FinalizerRemoved(..) | EventKind::Removed(_) => Some(4),
+            EventKind::Request(_)
+            | EventKind::Blocked(_)
+            | EventKind::VirtualNode(_)
+            | EventKind::Namespace(_) => Some(5),
+            EventKind::Queued(QueueName::GraphChanges, QueueReason::Observed) => {
                 let (_, last) = self.steps.last()?;
                 let has_dependents = graph.dependents_len(graph.find(event.subject.uid)?) > 0;
                 (has_dependents
-                    && matches!(last.kind, Kind::Delete(_))
+                    && matches!(last.kind, EventKind::Delete(_))
                     && last.subject.uid == event.subject.uid)
                     .then_some(6)
             }
-            Kind::Queued(QueueName::GraphChanges, _) => graph
+            EventKind::Queued(QueueName::GraphChanges, _) => graph
                 .get(graph.find(event.subject.uid)?)?
                 .is_virtual()
                 .then_some(6),
-            Kind::Queued(_, QueueReason::DependentRemoved | QueueReason::Unblocked) => {
+            EventKind::Queued(_, QueueReason::DependentRemoved | QueueReason::Unblocked) => {
                 is_unblocked(step.world, event.subject.uid).then_some(6)
             }
-            Kind::Queued(..) => (*step.action == Action::Graph).then_some(6),
-            Kind::FinalizerAdded(_)
-            | Kind::CleanedUp(_)
-            | Kind::Dequeued(_)
-            | Kind::Requeued(_)
-            | Kind::Kept
-            | Kind::AbsentOwner(_) => None,
+            // Other items count only if the graph builder queued them.
+            EventKind::Queued(..) => (*step.action == Action::Graph).then_some(6),
+            EventKind::FinalizerAdded(_)
+            | EventKind::CleanedUp(_)
+            | EventKind::Dequeued(_)
+            | EventKind::Requeued(_)
+            | EventKind::Kept
+            | EventKind::AbsentOwner(_) => None,
         }
     }
 }
@@ -261,25 +272,25 @@ impl Recorder for KeySteps {
         self.first_affected_at.retain(|_, position| *position <= length);
         self.reported_at.retain(|_, position| *position <= length);
         self.changes.retain(|change| change.0 <= length);
-        self.affected.truncate(length);
-        self.attempts.truncate(length);
+        self.affected_objects.truncate(length);
+        self.attempt_log.truncate(length);
     }
 }
 
 /// The key by which a repeat of this event is recognized, so that only its first occurrence is a key step. `None` if
 /// repeats are not suppressed this way.
-fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
+fn repeat_key(event: &Event) -> Option<(Name, EventKind)> {
     match event.kind {
-        Kind::Blocked(_) => Some((event.subject.uid, Kind::Blocked(0))),
-        Kind::Queued(_, QueueReason::OwnerRemoved | QueueReason::OwnerWaits) => {
+        EventKind::Blocked(_) => Some((event.subject.uid, EventKind::Blocked(0))),
+        EventKind::Queued(_, QueueReason::OwnerRemoved | QueueReason::OwnerWaits) => {
             Some((event.other.uid, event.kind))
         }
-        Kind::Queued(..)
-        | Kind::Cycle
-        | Kind::VirtualNode(_)
-        | Kind::InvalidReference(_)
-        | Kind::Namespace(_)
-        | Kind::Volume(_) => Some((event.subject.uid, event.kind)),
+        EventKind::Queued(..)
+        | EventKind::Cycle
+        | EventKind::VirtualNode(_)
+        | EventKind::InvalidReference(_)
+        | EventKind::Namespace(_)
+        | EventKind::Volume(_) => Some((event.subject.uid, event.kind)),
         _ => None,
     }
 }
@@ -288,10 +299,10 @@ fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
 fn is_similar(event: &Event, important_event: &Event) -> bool {
     event.subject != important_event.subject
         && match (event.kind, important_event.kind) {
-            (Kind::Queued(queue, _), Kind::Queued(other_queue, _)) => queue == other_queue,
+            (EventKind::Queued(queue, _), EventKind::Queued(other_queue, _)) => queue == other_queue,
             (
-                Kind::Terminating(actor) | Kind::Removed(actor),
-                Kind::Terminating(other_actor) | Kind::Removed(other_actor),
+                EventKind::Terminating(actor) | EventKind::Removed(actor),
+                EventKind::Terminating(other_actor) | EventKind::Removed(other_actor),
             ) => actor == other_actor,
             (kind, other_kind) => kind == other_kind,
         }
@@ -301,7 +312,7 @@ fn exists(world: &World, identity: Identity) -> bool {
     world
         .cluster()
         .kinds
-        .served(identity.api_version, identity.kind)
+        .find_served(identity.api_version, identity.kind)
         .is_some_and(|kind| {
             [identity.namespace, Name::EMPTY]
                 .into_iter()
@@ -325,6 +336,6 @@ fn is_unblocked(world: &World, owner: Name) -> bool {
             .filter_map(|dependent| graph.get(dependent))
             .flat_map(|node| node.owners());
         graph.get(id).is_some_and(|node| node.is_deleting_dependents())
-            && !references.any(|reference| reference.uid == owner && reference.blocks())
+            && !references.any(|reference| reference.uid == owner && reference.blocks_owner_deletion())
     })
 }

@@ -107,14 +107,14 @@ pub(super) struct Attempt {
     /// What the worker has done so far (requests, classifications and decisions), each with the name of its object.
     pub operations: Vec<(Operation, String)>,
     /// The number of `operations` from earlier steps, or `None` if the worker took the item from its queue in this step.
-    pub resumed_at: Option<usize>,
+    pub earlier_operation_count: Option<usize>,
     pub is_finished: bool,
 }
 
 impl Attempt {
     /// Whether the current step started the attempt or added an operation to it.
     pub(super) fn has_progressed(&self) -> bool {
-        self.resumed_at != Some(self.operations.len())
+        self.earlier_operation_count != Some(self.operations.len())
     }
 }
 
@@ -140,9 +140,9 @@ pub(super) struct Activity {
     pub attempt: Option<Attempt>,
     pub requests: Vec<Request>,
     /// Whether the latest requests are drawn as still travelling to their objects.
-    pub in_flight: bool,
+    pub requests_in_flight: bool,
     /// The indexes of the entities to highlight: the targets of the requests, or else the item being processed.
-    pub focus: Vec<usize>,
+    pub highlighted_entities: Vec<usize>,
 }
 
 impl Activity {
@@ -174,9 +174,11 @@ impl Activity {
             .map(|attempt| &attempt.item)
             .or(activity.graph_change.as_ref())
             .map(|item| item.uid);
-        activity.focus = activity.requests.iter().map(|request| request.target).collect();
-        if activity.focus.is_empty() {
-            activity.focus.extend(item_uid.and_then(|uid| model.find(uid)));
+        activity.highlighted_entities = activity.requests.iter().map(|request| request.target).collect();
+        if activity.highlighted_entities.is_empty() {
+            activity
+                .highlighted_entities
+                .extend(item_uid.and_then(|uid| model.entity_index(uid)));
         }
         activity
     }
@@ -187,7 +189,7 @@ impl Activity {
         let attempt = self.attempt.clone().filter(|attempt| !attempt.is_finished);
         Activity {
             attempt: attempt.map(|attempt| Attempt {
-                resumed_at: Some(attempt.operations.len()),
+                earlier_operation_count: Some(attempt.operations.len()),
                 ..attempt
             }),
             ..Activity::default()
@@ -214,7 +216,7 @@ impl Activity {
                 after,
                 ..
             } if matches_path(after.key()) && is_visible_write(*change, before.as_deref(), after) => {
-                model.find(after.meta.uid)
+                model.entity_index(after.meta.uid)
             }
             _ => None,
         });
@@ -259,7 +261,7 @@ impl Activity {
 
 /// The attempt that runs in this step. If there is none, another attempt that is still in progress.
 fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Attempt> {
-    let (world, log) = (step.world, &step.key_steps?.attempts);
+    let (world, log) = (step.world, &step.key_steps?.attempt_log);
     let build_attempt = |worker, new_operations: Vec<Operation>| {
         let is_dequeued_in_this_step = matches!(new_operations.first(), Some(Operation::Take(..)));
         let mut operations = if is_dequeued_in_this_step {
@@ -267,7 +269,7 @@ fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Att
         } else {
             log.operations(worker, step.position)
         };
-        let resumed_at = operations.len().checked_sub(1);
+        let earlier_operation_count = operations.len().checked_sub(1);
         operations.extend(new_operations);
         let Operation::Take(queue, identity) = *operations.first()? else {
             return None;
@@ -290,7 +292,7 @@ fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Att
                 .iter()
                 .map(|operation| (operation.clone(), object_name(operation)))
                 .collect(),
-            resumed_at,
+            earlier_operation_count,
             is_finished: world.gc().item_of(worker).is_none(),
         })
     };

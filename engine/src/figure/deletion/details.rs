@@ -61,7 +61,7 @@ impl<'a> Annotator<'a> {
                     .any(|node| node.meta.name == name)
             };
             self.pods_on_down_nodes
-                .retain(|&(_, node)| world.is_silent(node) || !is_stored(node));
+                .retain(|&(_, node)| world.is_kubelet_down(node) || !is_stored(node));
         }
         for (index, (entity, object_state)) in model.entities.iter().zip(&mut state.objects).enumerate() {
             let mut edges = model.edges.iter();
@@ -188,11 +188,11 @@ impl<'a> Annotator<'a> {
     ) {
         let Some(nodes) = world.nodes() else { return };
         match &object.facts {
-            Facts::Node(_) if world.is_silent(object.meta.name) => {
+            Facts::Node(_) if world.is_kubelet_down(object.meta.name) => {
                 object_state.rows.insert(0, Row::Warning("silent"))
             }
             Facts::Pod(pod) => {
-                if world.is_silent(pod.node) && !self.pods_on_down_nodes.contains(&(index, pod.node)) {
+                if world.is_kubelet_down(pod.node) && !self.pods_on_down_nodes.contains(&(index, pod.node)) {
                     self.pods_on_down_nodes.push((index, pod.node));
                 }
                 let mut timers = nodes

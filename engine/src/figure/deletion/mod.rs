@@ -45,7 +45,7 @@ pub struct Step<'a> {
     pub key_steps: Option<&'a KeySteps>,
     pub position: usize,
     /// The times in an animation are relative to this time.
-    pub origin: Time,
+    pub time_origin: Time,
 }
 
 impl<'a> Step<'a> {
@@ -57,19 +57,19 @@ impl<'a> Step<'a> {
             effects: &[],
             key_steps: None,
             position: 0,
-            origin: world.now(),
+            time_origin: world.now(),
         }
     }
 
     /// The current position of a run.
-    pub fn from_run<R: Recorder>(run: &'a Run<R>, key_steps: &'a KeySteps, origin: Time) -> Self {
+    pub fn from_run<R: Recorder>(run: &'a Run<R>, key_steps: &'a KeySteps, time_origin: Time) -> Self {
         Step {
             world: run.world(),
             action: run.last_action(),
             effects: run.effects(),
             key_steps: Some(key_steps),
             position: run.position(),
-            origin,
+            time_origin,
         }
     }
 }
@@ -155,7 +155,7 @@ impl DeletionPicture {
 
     /// Whether the object or owner with this UID has a box.
     pub fn contains(&self, uid: Name) -> bool {
-        self.model.find(uid).is_some()
+        self.model.entity_index(uid).is_some()
     }
 
     pub fn draw(&self, step: Step<'_>, overlays: &Overlays<'_>, viewport: Viewport, lang: Lang) -> Drawing {
@@ -189,7 +189,7 @@ impl DeletionPicture {
         motion::animate(
             &self.scene(overlays, viewport, lang),
             &states,
-            step.origin,
+            step.time_origin,
             &mut clip,
         );
         clip

@@ -29,9 +29,9 @@ pub(super) struct Entity {
     /// The text rows with its namespace and UID, where the name alone is ambiguous.
     pub notes: Vec<String>,
     /// The number of rows below the name for which the layout reserves space.
-    pub row_count: usize,
+    pub text_row_count: usize,
     /// The width of the longest row at a font size of 1.
-    pub row_width: f64,
+    pub text_row_width_em: f64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -58,7 +58,7 @@ pub(super) struct Model {
     pub entities: Vec<Entity>,
     pub edges: Vec<Edge>,
     /// Whether there is a reference without `blockOwnerDeletion` (index 0), and one with it (index 1).
-    pub has_reference_by_blocking: [bool; 2],
+    pub reference_types_present: [bool; 2],
     records: Vec<ObjectRecord>,
     by_uid: Map<Name, usize>,
 }
@@ -80,8 +80,8 @@ impl Model {
                 first_position: *position,
                 is_namespace: is_kind(NAMESPACE),
                 is_volume: is_kind(VOLUME),
-                row_count: finalizers(object).count() + extra_rows,
-                row_width: names
+                text_row_count: finalizers(object).count() + extra_rows,
+                text_row_width_em: names
                     .map(|name| text_width(name, 1.0))
                     .fold(extra_rows as f64 * STATUS_WIDTH, f64::max),
                 ..Entity::default()
@@ -103,10 +103,12 @@ impl Model {
     /// Adds the objects and references that a run affects.
     pub(super) fn with_run(&self, world: &World, key_steps: &KeySteps, limit: usize) -> Option<Self> {
         let is_drawn = |record: &&ObjectRecord| {
-            let is_deleted_namespace = record.position == 0 && record.object.meta.namespace == Name::EMPTY;
-            is_deleted_namespace || !is_omitted_by_default(world, &record.object)
+            // A Namespace that the run deletes is recorded as it was before the deletion, when it would be omitted.
+            let is_preexisting_cluster_scoped =
+                record.position == 0 && record.object.meta.namespace == Name::EMPTY;
+            is_preexisting_cluster_scoped || !is_omitted_by_default(world, &record.object)
         };
-        let affected = key_steps.affected.records()?.filter(is_drawn);
+        let affected = key_steps.affected_objects.records()?.filter(is_drawn);
         Model::new(
             world,
             self.records.iter().chain(affected).cloned().collect(),
@@ -122,7 +124,7 @@ impl Model {
         limit: usize,
     ) -> Option<Self> {
         let is_shown = |uid| {
-            self.find(uid)
+            self.entity_index(uid)
                 .is_some_and(|index| !is_hidden(&self.entities[index].object_ref.to_string()))
         };
         let mut records = self.records.clone();
@@ -144,12 +146,12 @@ impl Model {
         self.records.sort_by_key(|record| rank(record.object.meta.uid));
     }
 
-    pub(super) fn find(&self, uid: Name) -> Option<usize> {
+    pub(super) fn entity_index(&self, uid: Name) -> Option<usize> {
         self.by_uid.get(&uid).copied()
     }
 
     /// The first owner of an entity.
-    pub(super) fn owner(&self, entity: usize) -> Option<usize> {
+    pub(super) fn first_owner(&self, entity: usize) -> Option<usize> {
         let mut edges = self.edges.iter();
         Some(
             edges
@@ -159,7 +161,7 @@ impl Model {
     }
 
     /// Whether `namespace` is the Namespace of `entity`.
-    pub(super) fn is_in(&self, entity: usize, namespace: usize) -> bool {
+    pub(super) fn is_in_namespace(&self, entity: usize, namespace: usize) -> bool {
         let entity = &self.entities[entity];
         entity.object_ref.namespace == self.entities[namespace].object_ref.name
     }
@@ -189,7 +191,7 @@ impl Model {
 
     fn add_owners(&mut self, world: &World, record: &ObjectRecord) {
         let (meta, first_position) = (&record.object.meta, record.position);
-        let Some(dependent) = self.find(meta.uid) else {
+        let Some(dependent) = self.entity_index(meta.uid) else {
             return;
         };
         let text = |name| world.cluster().names.text(name).to_owned();
@@ -205,17 +207,19 @@ impl Model {
                 ..Entity::default()
             });
             self.add_edge(owner, Relation::Owns, dependent, first_position);
-            self.has_reference_by_blocking[usize::from(reference.blocks())] = true;
+            self.reference_types_present[usize::from(reference.blocks_owner_deletion())] = true;
             // Reserve a row for `foregroundDeletion`, which any owner can get.
             let owner = &mut self.entities[owner];
-            owner.row_count = owner.row_count.max(1);
-            owner.row_width = owner.row_width.max(text_width("foregroundDeletion", 1.0));
+            owner.text_row_count = owner.text_row_count.max(1);
+            owner.text_row_width_em = owner.text_row_width_em.max(text_width("foregroundDeletion", 1.0));
         }
     }
 
     fn add_other_edges(&mut self, world: &World, record: &ObjectRecord) {
         let (cluster, meta) = (world.cluster(), &record.object.meta);
-        let Some(entity) = self.find(meta.uid) else { return };
+        let Some(entity) = self.entity_index(meta.uid) else {
+            return;
+        };
         let mut link = |relation, kind, namespace: Name, name: &str| {
             for other in 0..self.entities.len() {
                 let Entity { key, object_ref, .. } = &self.entities[other];
@@ -243,7 +247,7 @@ impl Model {
         if let Some(node) = record.node() {
             link(Relation::Runs, NODE, Name::EMPTY, cluster.names.text(node));
         }
-        for name in &record.storage {
+        for name in &record.storage_names {
             match record.node() {
                 Some(_) => link(Relation::Uses, CLAIM, meta.namespace, name),
                 None => link(Relation::BoundTo, VOLUME, Name::EMPTY, name),
@@ -259,7 +263,7 @@ impl Model {
             let is_in_other_namespace =
                 |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != object_ref.namespace;
             let has_namespace_box = (0..self.entities.len())
-                .any(|other| self.entities[other].is_namespace && self.is_in(index, other));
+                .any(|other| self.entities[other].is_namespace && self.is_in_namespace(index, other));
             if !object_ref.namespace.is_empty() && !has_namespace_box && others().any(is_in_other_namespace) {
                 notes.push(format!("ns: {}", object_ref.namespace));
             }
@@ -267,11 +271,11 @@ impl Model {
                 notes.push(format!("uid: {}", short_uid(world.cluster().names.text(*uid))));
             }
             let entity = &mut self.entities[index];
-            entity.row_count += notes.len();
-            entity.row_width = notes
+            entity.text_row_count += notes.len();
+            entity.text_row_width_em = notes
                 .iter()
                 .map(|note| text_width(note, 1.0))
-                .fold(entity.row_width, f64::max);
+                .fold(entity.text_row_width_em, f64::max);
             entity.notes = notes;
         }
     }

@@ -29,7 +29,7 @@ const MAX_BRIEF_STEPS: usize = 14;
 const MIN_IDLE: Duration = Duration::from_millis(500);
 
 /// Appends the animation from the first state to the last to `clip`.
-pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &mut Clip) {
+pub(super) fn animate(scene: &Scene<'_>, states: &[State], time_origin: Time, clip: &mut Clip) {
     let steps = visible_steps(states);
     let Some((first, later_steps)) = steps.split_first() else {
         return;
@@ -63,7 +63,7 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
             scene.draw(&state),
             transition,
             state.position,
-            Time::START + (state.time - origin),
+            Time::START + (state.time - time_origin),
         );
     }
 }
@@ -205,13 +205,13 @@ impl<'a> KeyframePlan<'a> {
             operations: attempt.operations[..count].to_vec(),
             ..attempt.clone()
         };
-        let mut count = attempt.resumed_at.unwrap_or(0);
-        if attempt.resumed_at.is_none() {
+        let mut count = attempt.earlier_operation_count.unwrap_or(0);
+        if attempt.earlier_operation_count.is_none() {
             state.queues[attempt.lane as usize]
                 .retain(|item| item.uid != attempt.item.uid || item.due.is_some());
         }
         state.activity.attempt = Some(with_first_operations(count));
-        state.activity.focus = Vec::from_iter(model.find(attempt.item.uid));
+        state.activity.highlighted_entities = Vec::from_iter(model.entity_index(attempt.item.uid));
         if has_worker {
             self.add_keyframe(state.clone(), MOVE_MS);
         }
@@ -237,7 +237,10 @@ impl<'a> KeyframePlan<'a> {
             if !sent_requests.is_empty() {
                 self.add_requests(state, step, &sent_requests);
             } else if let Operation::Classified(owner, class, _) = batch[0].0 {
-                let ends = (model.find(owner.uid), model.find(attempt.item.uid));
+                let ends = (
+                    model.entity_index(owner.uid),
+                    model.entity_index(attempt.item.uid),
+                );
                 let edges = model.edges.iter().zip(&mut state.edge_states);
                 for (_, edge_state) in edges.filter(|(edge, _)| (Some(edge.from), Some(edge.to)) == ends) {
                     *edge_state = class.into();
@@ -252,10 +255,13 @@ impl<'a> KeyframePlan<'a> {
     /// The requests travel to their objects. The objects change only after the requests arrive.
     fn add_requests(&mut self, state: &mut State, step: &State, requests: &[Request]) {
         state.activity.requests.extend(requests);
-        state.activity.in_flight = true;
+        state.activity.requests_in_flight = true;
         self.add_keyframe(state.clone(), TRAVEL_MS);
-        state.activity.in_flight = false;
-        state.activity.focus.clone_from(&step.activity.focus);
+        state.activity.requests_in_flight = false;
+        state
+            .activity
+            .highlighted_entities
+            .clone_from(&step.activity.highlighted_entities);
         for request in requests {
             state.objects[request.target] = step.objects[request.target].clone();
         }

@@ -109,7 +109,7 @@ impl<'a> ObjectIndex<'a> {
                 };
                 let is_pod = self.world.cluster().is_kind(user.kind, POD);
                 if is_pod == (kind == CLAIM) {
-                    let names = ObjectRecord::new(self.world, user, 0).storage;
+                    let names = ObjectRecord::new(self.world, user, 0).storage_names;
                     selected_uids.extend(
                         names
                             .iter()
@@ -161,7 +161,7 @@ impl<'a> ObjectIndex<'a> {
             return Vec::new();
         }
         let uses_root = |object: &Arc<Object>| {
-            let names = ObjectRecord::new(self.world, object, 0).storage;
+            let names = ObjectRecord::new(self.world, object, 0).storage_names;
             names
                 .iter()
                 .any(|name| name == cluster.names.text(root.meta.name))

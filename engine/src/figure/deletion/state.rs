@@ -103,14 +103,14 @@ impl State {
         });
         let mut objects: Vec<ObjectState> = objects.collect();
         mark_released_volumes(model, &mut objects);
-        let is_shown = |uid| whole_cluster || model.find(uid).is_some() && is_affected(uid);
+        let is_shown = |uid| whole_cluster || model.entity_index(uid).is_some() && is_affected(uid);
         State {
             position: step.position,
             time: step.world.now(),
             objects,
             edge_states: edge_states.collect(),
             queues: read_queues(step.world, &is_shown, &|uid| {
-                whole_cluster || model.find(uid).is_some()
+                whole_cluster || model.entity_index(uid).is_some()
             }),
             activity: Activity::read(model, step, &is_shown),
         }
@@ -170,7 +170,7 @@ impl ObjectState {
         self.owners = meta
             .owner_references
             .iter()
-            .map(|owner| (owner.uid, owner.blocks()))
+            .map(|owner| (owner.uid, owner.blocks_owner_deletion()))
             .collect();
         if let Facts::Node(node) = &object.facts {
             let ready = node
@@ -212,6 +212,7 @@ impl ObjectState {
             self.waits_for_dependents = meta.has_finalizer(Name::FOREGROUND_DELETION);
             self.rows
                 .extend(countdown(entity, world, object).map(Row::Countdown));
+            // The tone selects the colours of the object's box.
             self.tone = if !meta.grace_period_is_zero() {
                 Tone::Stopping
             } else if self.waits_for_dependents || meta.has_finalizer(Name::ORPHAN) {

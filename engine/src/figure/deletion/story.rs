@@ -95,7 +95,7 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
 fn reserve_rows(model: &mut Model, states: &[State]) {
     for (index, entity) in model.entities.iter_mut().enumerate() {
         let rows = states.iter().map(|state| &state.objects[index].rows);
-        entity.row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
+        entity.text_row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
         let widths = rows.flatten().map(|row| match row {
             Row::Note(text) | Row::Condition(text) | Row::Finalizer(text) => text_width(text, 1.0),
             Row::DataLoss | Row::DataKept => text_width(tr!(Lang::En, deletion_data_at_risk), 1.0),
@@ -113,7 +113,7 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
                 1.0,
             ),
         });
-        entity.row_width = widths.fold(0.0, f64::max);
+        entity.text_row_width_em = widths.fold(0.0, f64::max);
     }
 }
 
@@ -193,11 +193,13 @@ impl StoryPainter {
         (state.position, state.time) = (event.position, event.time);
         let mut entities = self.model.entities.iter();
         let subject = match event.uid {
-            Some(uid) => self.model.find(uid),
+            Some(uid) => self.model.entity_index(uid),
             None => entities.position(|entity| entity.object_ref.to_string() == event.subject),
         };
-        if let Some(subject) = subject.filter(|subject| !state.activity.focus.contains(subject)) {
-            state.activity.focus = vec![subject];
+        if let Some(subject) =
+            subject.filter(|subject| !state.activity.highlighted_entities.contains(subject))
+        {
+            state.activity.highlighted_entities = vec![subject];
         }
         state
     }

@@ -23,6 +23,7 @@ use painter::HashPainter;
 
 /// The objects that a scenario file lists, creates or updates, as a JSON list.
 pub fn scenario_objects(source: Source<'_>) -> Option<String> {
+    // With no actions to add, this only parses the file into a JSON value.
     let scenario = with_actions(source, Vec::new())?;
     let array_items = |field| scenario[field].as_array().into_iter().flatten();
     let written_objects =
@@ -46,6 +47,7 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
         .templates
         .extend(objects.flatten().filter_map(|object| {
             let template = object.template.ok()?.without_hash_label();
+            // Decode the template as the API server would. `form_of` guesses whether it is a manifest or a stored object.
             let prepared = prepare(&template, form_of(&template), finished_run.scenario.config.minor).ok()?;
             Some(KnownTemplate {
                 digest: prepared.content_digest(),

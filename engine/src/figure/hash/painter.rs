@@ -149,7 +149,7 @@ mod tests {
         let story = collision_story();
         for (width, height) in [(360.0, 560.0), (560.0, 480.0), (860.0, 600.0), (1900.0, 1000.0)] {
             for event in 0..story.events().len() {
-                let drawing = story.draw_in(event, viewport(width, height), Lang::En);
+                let drawing = story.draw_in_viewport(event, viewport(width, height), Lang::En);
                 assert_eq!((drawing.width, drawing.height), (width, height));
                 for group in &drawing.groups {
                     let viewport_rect = Rect::new(-group.x, -group.y, width, height);
@@ -180,7 +180,7 @@ mod tests {
         assert_eq!(has_request, [true, false]);
         assert_eq!(
             clip.drawings().next_back(),
-            Some(story.draw_in(collision, viewport, Lang::En))
+            Some(story.draw_in_viewport(collision, viewport, Lang::En))
         );
     }
 }

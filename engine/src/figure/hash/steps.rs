@@ -338,7 +338,7 @@ impl PipelineScene<'_> {
             let button = drawing.group(format!("open {id}"), 0.0, 0.0);
             button
                 .describe("", name)
-                .control(id)
+                .make_button(id)
                 .rect(rect, RADIUS, None, None);
         }
     }
@@ -346,7 +346,7 @@ impl PipelineScene<'_> {
     fn add_pill_control(&self, group: &mut Group, id: &str, label: String) {
         group.describe("", label);
         if self.layout.interactive {
-            group.control(id);
+            group.make_button(id);
         }
     }
 }

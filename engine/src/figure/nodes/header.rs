@@ -48,7 +48,11 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     if !history.has_stale_cache() {
         return;
     }
-    let cache = history.cache.at(scene.frame.zones).copied().unwrap_or_default();
+    let cache = history
+        .cache
+        .at(scene.frame.zones_step)
+        .copied()
+        .unwrap_or_default();
     let (state, colours) = match (cache.is_paused, history.has_breaker) {
         (true, _) => ("open", PAUSED),
         (false, true) => ("closed", GOOD),

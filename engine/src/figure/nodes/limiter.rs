@@ -51,8 +51,8 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         },
     ) = (scene.layout, scene.lang, Geometry::new(scene, zone));
     let (sample, queued_count) = (
-        scene.zone_sample(zone, scene.frame.zones),
-        scene.zone_sample(zone, scene.frame.queues).queue_length,
+        scene.zone_sample(zone, scene.frame.zones_step),
+        scene.zone_sample(zone, scene.frame.queues_step).queue_length,
     );
     // Until the controller has seen the zone, draw the limiter that the controller will create for it.
     let limiter = sample
@@ -109,7 +109,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     group.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
     if layout.is_spacious() {
         let reason = explain_rate(scene, &sample, rate, queued_count);
-        group.describe("", tr!(lang, nodes_described, name = title, marks = reason));
+        group.describe("", tr!(lang, nodes_described, name = title, detail = reason));
         group.text(scene.text_line(
             &fit(&reason, layout.font_size * 0.94, width),
             0.0,
@@ -136,8 +136,12 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
 /// Draws the nodes in the queue, from right to left, starting with its head next to the gate.
 pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (layout, Geometry { queue_rect, gate, .. }) = (scene.layout, Geometry::new(scene, zone));
-    let (sample, roster) = (scene.zone_sample(zone, scene.frame.queues), &scene.history.roster);
-    let is_admitting = scene.zone_sample(zone, scene.frame.admitting).tainted > sample.tainted;
+    let (sample, roster) = (
+        scene.zone_sample(zone, scene.frame.queues_step),
+        &scene.history.roster,
+    );
+    let is_passing_limiter =
+        scene.zone_sample(zone, scene.frame.limiter_step).tainted_count > sample.tainted_count;
     let label = |node: usize| {
         let tile_label = layout.tiles.as_ref().map(|tiles| tiles.labels[node].as_str());
         let name = &roster.nodes[node].name;
@@ -166,7 +170,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
     }
     for (queue_index, (&node, label)) in sample.queue.iter().zip(&labels).enumerate().take(visible_count) {
         let x = match queue_index {
-            0 if is_admitting => gate.x,
+            0 if is_passing_limiter => gate.x,
             _ => queue_rect.x + queue_rect.width - 5.0 - width / 2.0 - queue_index as f64 * pitch,
         };
         let (from, to) = match layout.tiles {
@@ -204,11 +208,11 @@ fn draw_gate(scene: &Scene<'_>, group: &mut Group, limiter: &Limiter, radius: f6
         Some(Stroke::new(Ink::Line, width)),
     );
     let wait = limiter.next_token(time).map(whole_seconds);
-    let level = wait.map_or(0.0, |_| limiter.level(time).unwrap_or(1.0));
-    group.dial(centre, radius, level, Stroke::new(Ink::Accent, width));
+    let fill_level = wait.map_or(0.0, |_| limiter.level(time).unwrap_or(1.0));
+    group.gauge(centre, radius, fill_level, Stroke::new(Ink::Accent, width));
     let text = match wait {
         None => tr!(lang, node_gate_closed).to_owned(),
-        Some(_) if level >= 0.999 => tr!(lang, node_gate_token).to_owned(),
+        Some(_) if fill_level >= 0.999 => tr!(lang, node_gate_token).to_owned(),
         Some(seconds) if scene.layout.density == Density::Tight => seconds.to_string(),
         Some(seconds) => tr!(lang, node_seconds, seconds = seconds.to_string()),
     };
@@ -217,7 +221,7 @@ fn draw_gate(scene: &Scene<'_>, group: &mut Group, limiter: &Limiter, radius: f6
         None if !scene.layout.is_spacious() => {
             group.rect(Rect::new(-8.0, -2.0, 16.0, 4.0), 2.0, Some(Ink::Heading), None)
         }
-        Some(_) if level >= 0.999 && !scene.layout.is_spacious() => {
+        Some(_) if fill_level >= 0.999 && !scene.layout.is_spacious() => {
             draw_circle(group, centre, 7.0, Some(Ink::Accent), None)
         }
         _ => group.text(
@@ -237,10 +241,10 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued_count:
         .history
         .zones
         .iter()
-        .filter_map(|zone| zone.at(scene.frame.zones)?.state);
-    let is_large = counts.counted as i64 > i64::from(flags.large_cluster_size_threshold);
+        .filter_map(|zone| zone.at(scene.frame.zones_step)?.state);
+    let is_large = counts.counted_for_health as i64 > i64::from(flags.large_cluster_size_threshold);
     let is_below_threshold =
-        (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted as f32;
+        (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted_for_health as f32;
     let cause = match sample.state {
         Some(ZoneState::FullDisruption) if states.clone().all(|state| state == ZoneState::FullDisruption) => {
             "all"
@@ -265,12 +269,15 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued_count:
 /// A long and a short text with the number of evicted Pods. The long one also counts their replacements that cannot
 /// be scheduled.
 fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
-    let (history, evicted_count) = (scene.history, scene.zone_sample(zone, scene.frame.pods).evicted);
+    let (history, evicted_count) = (
+        scene.history,
+        scene.zone_sample(zone, scene.frame.pods_step).evicted_count,
+    );
     let unscheduled_pods = history
         .pods
         .iter()
-        .filter(|pod| pod.slot.is_none() && pods::sample(scene, pod).is_some());
-    let replaced_pod_slots = unscheduled_pods.filter_map(|pod| history.pods[pod.replaces?].slot);
+        .filter(|pod| pod.node_and_slot.is_none() && pods::visible_sample(scene, pod).is_some());
+    let replaced_pod_slots = unscheduled_pods.filter_map(|pod| history.pods[pod.replaces?].node_and_slot);
     let pending_count = replaced_pod_slots
         .filter(|node_slot| history.roster.nodes[node_slot.0].zone == zone)
         .count();

@@ -161,7 +161,7 @@ impl Plan<'_> {
 
     /// Shows the layers of a change one after the other.
     fn show_layers(&mut self, moment: Moment, layers: u8) {
-        let (position, is_admission) = (moment.position, layers & layer::ADMISSION != 0);
+        let (position, node_passes_limiter) = (moment.position, layers & layer::RATE_LIMITER != 0);
         let mut add_keyframe = |applies: bool, transition: Transition, change: fn(&mut Frame, usize)| {
             let mut frame = self.frame;
             change(&mut frame, position);
@@ -171,38 +171,38 @@ impl Plan<'_> {
         };
         // A queued node enters the rate limiter's ring, takes the token and returns to its box, which then shows the
         // taint.
-        add_keyframe(is_admission, Transition::Change(450), |frame, position| {
-            frame.admitting = position
+        add_keyframe(node_passes_limiter, Transition::Change(450), |frame, position| {
+            frame.limiter_step = position
         });
-        add_keyframe(is_admission, Transition::TRAVEL, |frame, position| {
-            (frame.zones, frame.queues) = (position, position)
+        add_keyframe(node_passes_limiter, Transition::TRAVEL, |frame, position| {
+            (frame.zones_step, frame.queues_step) = (position, position)
         });
         add_keyframe(
             layers & layer::NODES != 0,
             Transition::Change(450),
-            |frame, position| frame.nodes = position,
+            |frame, position| frame.nodes_step = position,
         );
         add_keyframe(
             layers & layer::ZONES != 0,
             Transition::Change(550),
-            |frame, position| frame.zones = position,
+            |frame, position| frame.zones_step = position,
         );
         add_keyframe(
             layers & layer::QUEUES != 0,
             Transition::Change(900),
             |frame, position| {
-                (frame.queues, frame.admitting) = (position, position);
+                (frame.queues_step, frame.limiter_step) = (position, position);
             },
         );
         add_keyframe(
             layers & layer::PODS != 0,
             Transition::CHANGE,
-            |frame, position| frame.pods = position,
+            |frame, position| frame.pods_step = position,
         );
         add_keyframe(
             layers & layer::PODS != 0,
             Transition::Change(1_000),
-            |frame, position| frame.new_pods = position,
+            |frame, position| frame.new_pods_step = position,
         );
         self.frame = Frame::at(moment);
     }

@@ -13,13 +13,13 @@ use kubeloupe_core::object::Time;
 pub(super) const NEW_POD_INK: Ink = Ink::Accent;
 
 /// The state of a Pod, if it is drawn.
-pub(super) fn sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodSample> {
+pub(super) fn visible_sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodSample> {
     let &(created_at, _) = pod
         .samples
         .iter()
         .next()
-        .filter(|first| first.0 <= scene.frame.new_pods)?;
-    let sample = pod.samples.at(scene.frame.pods.max(created_at)).copied();
+        .filter(|first| first.0 <= scene.frame.new_pods_step)?;
+    let sample = pod.samples.at(scene.frame.pods_step.max(created_at)).copied();
     sample.filter(|sample| *sample != PodSample::Removed)
 }
 
@@ -36,7 +36,7 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
     let Some(grid) = &layout.pods else { return };
     let all_pods = &scene.history.pods;
     let pods = tile.pods.iter().map(|&(index, sample)| {
-        let slot = all_pods[index].slot.map_or(0, |slot| slot.1);
+        let slot = all_pods[index].node_and_slot.map_or(0, |slot| slot.1);
         (index, sample, grid.centre(slot))
     });
     if !grid.has_groups {
@@ -120,7 +120,7 @@ fn draw_pod(
                 Some(Stroke::new(Ink::Deleted, 0.5)),
             );
             let stroke = Stroke::new(Ink::Deleted, ring_width);
-            group.dial(
+            group.gauge(
                 centre,
                 radius + (outline_width - ring_width) / 2.0,
                 remaining as f64 / total as f64,

@@ -21,15 +21,15 @@ pub(super) const BOLD_WIDTH_FACTOR: f64 = 1.12;
 pub(super) struct Frame {
     /// The time on the clock, and the step whose Leases are shown.
     pub moment: Moment,
-    pub nodes: usize,
-    pub zones: usize,
-    pub queues: usize,
-    pub pods: usize,
+    pub nodes_step: usize,
+    pub zones_step: usize,
+    pub queues_step: usize,
+    pub pods_step: usize,
     /// The Pods that were created up to this step are drawn.
-    pub new_pods: usize,
-    /// If a zone taints a node between `queues` and this step, the head of its queue is drawn inside the circle that
-    /// represents the rate limiter.
-    pub admitting: usize,
+    pub new_pods_step: usize,
+    /// If a zone taints a node between `queues_step` and this step, the head of its queue is drawn inside the circle
+    /// that represents the rate limiter.
+    pub limiter_step: usize,
 }
 
 impl Frame {
@@ -37,12 +37,12 @@ impl Frame {
         let position = moment.position;
         Frame {
             moment,
-            nodes: position,
-            zones: position,
-            queues: position,
-            pods: position,
-            new_pods: position,
-            admitting: position,
+            nodes_step: position,
+            zones_step: position,
+            queues_step: position,
+            pods_step: position,
+            new_pods_step: position,
+            limiter_step: position,
         }
     }
 }
@@ -87,10 +87,10 @@ pub(super) fn mark_colours(mark: Mark) -> Colours {
     }
 }
 
-/// The node states that occur at any time in a run.
+/// The node states (marks) that occur at any time in a run.
 pub(super) fn occurring_marks(history: &NodeHistory) -> impl Iterator<Item = Mark> + use<> {
-    let marks = history.marks;
-    let occurs = move |mark: &Mark| *mark != Mark::Absent && marks & 1 << *mark as u16 != 0;
+    let mark_bits = history.mark_bits;
+    let occurs = move |mark: &Mark| *mark != Mark::Absent && mark_bits & 1 << *mark as u16 != 0;
     Mark::ALL.into_iter().filter(occurs)
 }
 

@@ -30,7 +30,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
             scene.layout.origin(node.zone),
             layout.origin(index - roster.zones[node.zone].nodes.start),
         );
-        let flags = scene.history.node_at_position(index, scene.frame.nodes);
+        let flags = scene.history.node_at_position(index, scene.frame.nodes_step);
         Tile {
             origin: Point::new(
                 zone_origin.x + body.x + offset.x,
@@ -43,7 +43,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
     });
     let mut tiles: Vec<Tile> = tiles.collect();
     for (index, pod) in scene.history.pods.iter().enumerate() {
-        if let (Some((node, _)), Some(sample)) = (pod.slot, pods::sample(scene, pod)) {
+        if let (Some((node, _)), Some(sample)) = (pod.node_and_slot, pods::visible_sample(scene, pod)) {
             tiles[node].pods.push((index, sample));
         }
     }
@@ -74,9 +74,10 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         flags.describe(scene.lang, &scene.history.roster.nodes[node].name),
     );
     if scene.layout.is_interactive {
-        group.control(ZoneControl::Node(node).id());
+        group.make_button(ZoneControl::Node(node).id());
     }
     let (width, height, left) = (layout.size.width, layout.size.height, layout.padding);
+    // The outline is dashed if the node is still Ready although its kubelet sends no heartbeats.
     let dash_length = if flags.has(NodeStateFlags::SILENT) && flags.is_ready() {
         4.0
     } else {

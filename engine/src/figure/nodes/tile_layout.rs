@@ -62,7 +62,7 @@ fn lease_bar_count(history: &NodeHistory) -> usize {
 }
 
 fn max_pods_per_node(history: &NodeHistory) -> usize {
-    let slots = history.pods.iter().filter_map(|pod| pod.slot);
+    let slots = history.pods.iter().filter_map(|pod| pod.node_and_slot);
     slots.map(|slot| slot.1 + 1).max().unwrap_or(0)
 }
 
@@ -248,7 +248,9 @@ impl PodGrid {
         // Pods that are created during the run can crowd a tile. If the initial Pods fit, allow a smaller radius
         // instead of omitting all Pods.
         let initial_pods = history.pods.iter().filter(|pod| !pod.is_new);
-        let initial_slot_count = initial_pods.filter_map(|pod| Some(pod.slot?.1 + 1)).max();
+        let initial_slot_count = initial_pods
+            .filter_map(|pod| Some(pod.node_and_slot?.1 + 1))
+            .max();
         let fits = |count| 0.8 * score(best_grid(count, area, 0.0, &score).1) >= 2.0 * MIN_POD_RADIUS;
         let min_radius = match initial_slot_count.is_some_and(fits) {
             true => MIN_POD_RADIUS / 2.0,

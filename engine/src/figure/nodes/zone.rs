@@ -15,12 +15,12 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (layout, lang) = (scene.layout, scene.lang);
     let (origin, state) = (
         layout.origin(zone),
-        scene.zone_sample(zone, scene.frame.zones).state,
+        scene.zone_sample(zone, scene.frame.zones_step).state,
     );
     let is_paused = scene
         .history
         .cache
-        .at(scene.frame.zones)
+        .at(scene.frame.zones_step)
         .is_some_and(|cache| cache.is_paused);
     let (label, colours) = match state {
         Some(ZoneState::Normal) => (zone_state_label(lang, state), GOOD),
@@ -42,7 +42,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
             origin.x,
             origin.y,
         )
-        .describe(name, tr!(lang, nodes_described, name = name, marks = label))
+        .describe(name, tr!(lang, nodes_described, name = name, detail = label))
         .rect(zone_rect, 12.0, None, Some(Stroke::new(border, 1.5)));
     draw_heading(scene, drawing, zone, label, colours);
     draw_unhealthy_fraction(scene, drawing, zone, colours);
@@ -89,7 +89,7 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     let group = drawing.group(format!("name:{zone}"), x, y);
     if layout.is_interactive {
         group
-            .control(ZoneControl::Zone(zone).id())
+            .make_button(ZoneControl::Zone(zone).id())
             .describe("", tr!(lang, node_zone_menu, name = name));
         group.rect(
             Rect::new(-4.0, 0.0, title_width + arrow_width + 6.0, height),
@@ -130,14 +130,14 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
         colours,
     );
     if layout.is_interactive {
-        let (control, button_label) = match scene.zone_sample(zone, scene.frame.nodes).counts.faulty {
+        let (control, button_label) = match scene.zone_sample(zone, scene.frame.nodes_step).counts.faulty {
             0 => (ZoneControl::FailZone(zone), button_labels[0]),
             _ => (ZoneControl::RecoverZone(zone), button_labels[1]),
         };
         let group = drawing.group(format!("button:{zone}"), x + width - button_width, y);
         group
-            .control(control.id())
-            .describe("", tr!(lang, nodes_described, name = button_label, marks = name));
+            .make_button(control.id())
+            .describe("", tr!(lang, nodes_described, name = button_label, detail = name));
         group.rect(
             Rect::new(0.0, 0.0, button_width, height),
             7.0,
@@ -157,16 +157,23 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
     let (layout, origin, counts) = (
         scene.layout,
         scene.layout.origin(zone),
-        scene.zone_sample(zone, scene.frame.nodes).counts,
+        scene.zone_sample(zone, scene.frame.nodes_step).counts,
     );
     let threshold = f64::from(scene.history.flags.unhealthy_zone_threshold.get()).clamp(0.0, 1.0);
-    let describe = |count: usize| tr!(scene.lang, node_zone_share, count = count, size = counts.counted);
+    let describe = |count: usize| {
+        tr!(
+            scene.lang,
+            node_zone_share,
+            count = count,
+            size = counts.counted_for_health
+        )
+    };
     let (label, percent, width) = (
         describe(counts.unhealthy),
         threshold_percent(scene),
         layout.inner_width(),
     );
-    let label_width = text_width(&describe(counts.counted), layout.font_size) + 8.0;
+    let label_width = text_width(&describe(counts.counted_for_health), layout.font_size) + 8.0;
     let group = drawing.group(
         format!("share:{zone}"),
         origin.x + layout.padding,
@@ -189,7 +196,7 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
     draw_bar(
         group,
         track,
-        counts.unhealthy as f64 / counts.counted.max(1) as f64,
+        counts.unhealthy as f64 / counts.counted_for_health.max(1) as f64,
         (ink, Ink::Line),
     );
     let tick = Rect::new(
@@ -214,7 +221,7 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         [0_usize; Mark::ALL.len()],
     );
     for node in nodes.clone() {
-        counts[history.node_at_position(node, scene.frame.nodes).mark() as usize] += 1;
+        counts[history.node_at_position(node, scene.frame.nodes_step).mark() as usize] += 1;
     }
     let pitch = (body.height / occurring_marks(history).count().max(1) as f64)
         .min(3.0 * COUNT_ROW_HEIGHT)
@@ -236,7 +243,7 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
                 scene.lang,
                 nodes_described,
                 name = label,
-                marks = count.to_string()
+                detail = count.to_string()
             ),
         );
         let thickness = (pitch / 2.0 - 8.0).min(14.0);

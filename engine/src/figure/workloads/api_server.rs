@@ -1,7 +1,7 @@
 //! The API server's panel with its ReplicaSets, and the requests that travel to it.
 
 use super::canvas::{Canvas, centred_line, draw_pill};
-use super::layout::{bottom, middle, right};
+use super::layout::{bottom, middle_y, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::SetView;
 
@@ -27,7 +27,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
                 .right(),
         );
     }
-    for (index, replica_set) in scene.sets.iter().enumerate() {
+    for (index, replica_set) in scene.replica_sets.iter().enumerate() {
         draw_replica_set(canvas, index, replica_set);
     }
 }
@@ -51,7 +51,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     // An empty group that marks where requests enter the API server. New Pods start their animation there.
     canvas.group("inlet", x, top + 26.0);
     if requests.latest_group.is_none() {
-        let group = canvas.group("request-label", x, middle(layout.watch) + 3.0);
+        let group = canvas.group("request-label", x, middle_y(layout.watch) + 3.0);
         let (text, size) = (tr!(lang, expectations_figure_requests), layout.small_font_size);
         draw_pill(group, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
     }
@@ -83,7 +83,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     let group = canvas
         .group(&name, x, top + 26.0)
         .enter_from(sync_key)
-        .via(Point::new(x, watch_bottom + 20.0))
+        .curve_via(Point::new(x, watch_bottom + 20.0))
         .describe("", &text);
     draw_pill(
         group,

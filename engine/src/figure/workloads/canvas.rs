@@ -9,7 +9,7 @@ use kubeloupe_formats::text::Lang;
 pub(super) struct Canvas<'a> {
     pub drawing: &'a mut Drawing,
     /// The index of the run. All keys and control ids start with it.
-    pub run: usize,
+    pub run_index: usize,
     pub scene: &'a Scene,
     pub layout: Layout,
     pub interactive: bool,
@@ -18,7 +18,7 @@ pub(super) struct Canvas<'a> {
 
 impl Canvas<'_> {
     pub(super) fn key(&self, name: &str) -> String {
-        format!("{}:{name}", self.run)
+        format!("{}:{name}", self.run_index)
     }
 
     pub(super) fn group(&mut self, name: &str, x: f64, y: f64) -> &mut Group {
@@ -31,7 +31,7 @@ impl Canvas<'_> {
         let id = id.filter(|_| self.interactive).map(|id| self.key(id));
         let group = self.group(name, x, y);
         match id {
-            Some(id) => group.control(id),
+            Some(id) => group.make_button(id),
             None => group,
         }
     }

@@ -1,7 +1,7 @@
 //! The ReplicaSet controller's panel: its cache, its expectations, and its last sync with the slow start batches.
 
 use super::canvas::{Canvas, centred_line, draw_pill, format_countdown, pill_width};
-use super::layout::{bottom, middle, right};
+use super::layout::{bottom, middle_y, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Verdict};
@@ -44,7 +44,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
             Ink::Border,
         );
         let ends = [expectations_rect.x - 2.0, right(layout.sync) + 2.0]
-            .map(|x| Point::new(x, middle(expectations_rect)));
+            .map(|x| Point::new(x, middle_y(expectations_rect)));
         canvas.draw_arrow("gate", ends[0], ends[1], Ink::Border);
     }
     draw_expectations(canvas);
@@ -92,9 +92,9 @@ fn counter_position(canvas: &Canvas<'_>, index: usize) -> Point {
 
 /// A title, with the ReplicaSet's name if the scene has more than one ReplicaSet.
 fn title_with_replica_set(canvas: &Canvas<'_>, title: &str, width: f64) -> String {
-    match canvas.scene.sets.len() {
+    match canvas.scene.replica_sets.len() {
         2.. => fit(
-            &format!("{title}: {}", canvas.scene.counters.name),
+            &format!("{title}: {}", canvas.scene.counters.replica_set_name),
             canvas.layout.font_size,
             width,
         ),
@@ -185,8 +185,8 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
             .group("expiry", position.x + 4.0, position.y)
             .describe("", format!("{text} {label}"));
         let centre = Point::new(radius + 2.0, 0.0);
-        group.dial(centre, radius, 1.0, Stroke::new(Ink::Line, 4.0));
-        group.dial(
+        group.gauge(centre, radius, 1.0, Stroke::new(Ink::Line, 4.0));
+        group.gauge(
             centre,
             radius,
             remaining.0 as f64 / EXPECTATIONS_TIMEOUT.0 as f64,

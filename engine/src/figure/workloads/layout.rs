@@ -163,7 +163,7 @@ impl Layout {
     }
 
     /// The `y` at which the Pods' columns end. In a narrow picture, the watch's title is below them.
-    pub(super) fn track_end(&self) -> f64 {
+    pub(super) fn column_end_y(&self) -> f64 {
         bottom(self.watch)
             - if self.is_wide {
                 4.0
@@ -181,6 +181,6 @@ pub(super) fn right(rect: Rect) -> f64 {
     rect.x + rect.width
 }
 
-pub(super) fn middle(rect: Rect) -> f64 {
+pub(super) fn middle_y(rect: Rect) -> f64 {
     rect.y + rect.height / 2.0
 }

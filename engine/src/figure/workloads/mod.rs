@@ -28,7 +28,7 @@ const GAP: f64 = 24.0;
 ///
 /// In an interactive picture, a button's id is the index of its run, a colon, and one of `api-server`, `controller`,
 /// `watch`, `events`, `event:POD` (an index into [`Scene::pods`]), `pod:INDEX` (see [`ScenePod::index`]), and
-/// `set:SET`, `fewer:SET` or `more:SET` (an index into [`Scene::sets`]).
+/// `set:SET`, `fewer:SET` or `more:SET` (an index into [`Scene::replica_sets`]).
 ///
 /// [`ScenePod::index`]: crate::workloads::ScenePod::index
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -71,7 +71,7 @@ impl ExpectationsPicture {
         let height = viewport.height.unwrap_or(0.0) - heading_height - footer_height;
         let set_count = scenes
             .iter()
-            .map(|scene| scene.sets.len())
+            .map(|scene| scene.replica_sets.len())
             .fold(self.min_replica_sets.max(1), usize::max);
         let mut drawing = Drawing::new(viewport.width, 0.0);
         for (run, scene) in scenes.iter().enumerate() {
@@ -85,7 +85,7 @@ impl ExpectationsPicture {
             drawing.height = (bottom(layout.controller) + footer_height).ceil();
             let canvas = &mut Canvas {
                 drawing: &mut drawing,
-                run,
+                run_index: run,
                 scene,
                 layout,
                 interactive,
@@ -117,7 +117,7 @@ impl ExpectationsPicture {
 
 fn draw_run_title(canvas: &mut Canvas<'_>, y: f64) {
     let (area, lang) = (canvas.layout.api_server, canvas.lang);
-    let (title, note) = match canvas.run {
+    let (title, note) = match canvas.run_index {
         0 => (
             tr!(lang, expectations_figure_with),
             tr!(lang, expectations_figure_real),

@@ -121,6 +121,7 @@ fn deliver_events(scene: &mut Scene, target: &Scene) {
         event.clone_from(target_event);
         true
     });
+    // `copies[0]` is the Pod in the API server, and `copies[1]` is the Pod in the cache.
     let cached_pods: BTreeMap<_, _> = target.pods.iter().map(|pod| (&pod.uid, pod.copies[1])).collect();
     for pod in scene
         .pods
@@ -155,7 +156,7 @@ fn show_decision(scene: &mut Scene, target: &Scene) {
     if scene.requests.sync_start == requests.sync_start {
         return;
     }
-    scene.sets.clone_from(&target.sets);
+    scene.replica_sets.clone_from(&target.replica_sets);
     scene.counters = target.counters.clone();
     scene.requests = Requests {
         sync_start: requests.sync_start,

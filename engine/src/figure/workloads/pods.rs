@@ -1,7 +1,7 @@
 //! The Pods in the API server and in the cache: one column for each, or totals if the columns do not fit.
 
 use super::canvas::{Canvas, centred_line};
-use super::layout::{bottom, middle, right};
+use super::layout::{bottom, middle_y, right};
 use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_width};
 use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
 use kubeloupe_formats::text::Lang;
@@ -74,12 +74,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
 /// surplus first, and then the newest Pods.
 fn surplus_pods(scene: &Scene) -> Vec<bool> {
     let mut is_surplus = vec![false; scene.pods.len()];
-    for (index, set) in scene.sets.iter().enumerate() {
-        let is_owned =
-            |pod: &ScenePod| pod.copies[0].is_some_and(|copy| copy.is_active() && copy.set == Some(index));
+    for (index, set) in scene.replica_sets.iter().enumerate() {
+        let is_owned = |pod: &ScenePod| {
+            pod.copies[0].is_some_and(|copy| copy.is_active() && copy.replica_set == Some(index))
+        };
         let owned_columns = (0..is_surplus.len())
             .rev()
             .filter(|&column| is_owned(&scene.pods[column]));
+        // `tracked` lists the Pods whose deletion the controller expects.
         let (to_delete, others): (Vec<_>, Vec<_>) =
             owned_columns.partition(|&column| set.tracked.contains(&scene.pods[column].name));
         let surplus_count =
@@ -103,7 +105,7 @@ fn draw_column(
         .min(layout.pod_rows[0].height.min(layout.pod_rows[1].height) / 2.0 - 1.0)
         .floor();
     let group = canvas.group(&format!("column:{}", pod.uid), x, 0.0);
-    let ends = [layout.watch.y + 4.0, layout.track_end()].map(|y| Point::new(0.0, y));
+    let ends = [layout.watch.y + 4.0, layout.column_end_y()].map(|y| Point::new(0.0, y));
     let dotted = Stroke::new(Ink::Border, 1.5).dashed(3.0);
     group.path(
         &[PathSegment::Move(ends[0]), PathSegment::Line(ends[1])],
@@ -116,7 +118,7 @@ fn draw_column(
             .chars()
             .skip(pod.name.chars().count().saturating_sub(NAME_SUFFIX_LENGTH))
             .collect();
-        let y = middle(layout.pod_rows[0]) - radius - 0.5 * layout.small_font_size - 4.0;
+        let y = middle_y(layout.pod_rows[0]) - radius - 0.5 * layout.small_font_size - 4.0;
         let mut line = centred_line(&suffix, 0.0, y, layout.small_font_size, Ink::Kind)
             .mono()
             .centred();
@@ -124,7 +126,7 @@ fn draw_column(
         group.text(line);
     }
     for row in 0..2 {
-        let y = middle(layout.pod_rows[row]);
+        let y = middle_y(layout.pod_rows[row]);
         let slot_group = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
         let Some((pod_style, copy)) = pod_styles[row].zip(pod.copies[row]) else {
             // A Pod can be missing from the API server only because it was removed.
@@ -138,7 +140,7 @@ fn draw_column(
         let subject = format!("Pod {}/{}", canvas.scene.namespace, pod.name);
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
         let group = canvas.add_control(&format!("{}:{}", ROW_KEYS[row], pod.uid), id.as_deref(), x, y);
-        pod_style.draw(group, 0.0, radius, copy.set == Some(1));
+        pod_style.draw(group, 0.0, radius, copy.replica_set == Some(1));
         if row == 0 {
             group.describe(
                 subject,
@@ -150,7 +152,7 @@ fn draw_column(
                 ),
             );
         }
-        if row == 0 && copy.set.is_some() {
+        if row == 0 && copy.replica_set.is_some() {
             group.enter_from(&inlet_key);
         }
     }
@@ -167,7 +169,13 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         let (cache, size) = (layout.cache, layout.font_size);
         let line = match layout.is_wide {
             true => centred_line(&text, right(cache) - 12.0, bottom(cache) - size, size, Ink::Text).right(),
-            false => centred_line(&text, cache.x + 8.0, middle(cache) + 0.7 * size, size, Ink::Text),
+            false => centred_line(
+                &text,
+                cache.x + 8.0,
+                middle_y(cache) + 0.7 * size,
+                size,
+                Ink::Text,
+            ),
         };
         let label = format!("{}: {text}", tr!(lang, expectations_lane_cache));
         return canvas.group(&name, 0.0, 0.0).describe("", label).text(line);
@@ -189,7 +197,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         let note = tr!(
             lang,
             expectations_figure_others,
-            look = pod_style.id(),
+            state = pod_style.id(),
             count = count(pod_style)
         );
         if text_width(&text, layout.font_size) + text_width(&note, layout.font_size) < area.width + 12.0 {
@@ -224,7 +232,7 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
             pod_styles.iter().filter(|style| **style == pod_style).count(),
         )
     });
-    let desired: i64 = scene.sets.iter().map(|set| set.counts.desired).sum();
+    let desired: i64 = scene.replica_sets.iter().map(|set| set.counts.desired).sum();
     let width_per_pod = area.width / (scene.pods.len() as f64).max(desired as f64);
     let id = (row == 0 && scene.pods.iter().any(|pod| pod.index.is_some())).then_some("pod:0");
     let nonzero_counts: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
@@ -288,7 +296,7 @@ impl PodStyle {
         match copy.state {
             PodState::Terminating => Self::Terminating,
             PodState::Finished => Self::Finished,
-            _ if copy.set.is_none() => Self::Unowned,
+            _ if copy.replica_set.is_none() => Self::Unowned,
             _ if is_surplus => Self::Surplus,
             PodState::Ready => Self::Ready,
             _ => Self::Pending,

@@ -57,7 +57,10 @@ pub(in crate::figure) fn painter(
         );
     }
     Ok(ExpectationsPainter {
-        max_replica_sets: scenes.values().map(|scene| scene.sets.len()).fold(1, usize::max),
+        max_replica_sets: scenes
+            .values()
+            .map(|scene| scene.replica_sets.len())
+            .fold(1, usize::max),
         waypoints: recording.waypoints,
         scenes,
     })

@@ -1,7 +1,7 @@
 //! The watch, and the events that travel along it as virtual time passes.
 
 use super::canvas::{Canvas, centred_line, format_countdown, pill_width};
-use super::layout::{bottom, middle, right};
+use super::layout::{bottom, middle_y, right};
 use super::pods::{column_width, column_x};
 use crate::picture::{Group, Ink, Pen, Point, Rect, Stroke, fit};
 use crate::text::format_duration;
@@ -15,11 +15,12 @@ const EVENT_HEIGHT: f64 = 24.0;
 pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, size) = (layout.watch, layout.small_font_size);
-    let delay = (scene.lags[0].0 > 0).then(|| {
+    // The first delay is that of the Pod watch.
+    let delay = (scene.watch_delays[0].0 > 0).then(|| {
         tr!(
             lang,
             expectations_figure_delay,
-            time = format_duration(lang, scene.lags[0])
+            time = format_duration(lang, scene.watch_delays[0])
         )
     });
     let next_arrival = scene.pending_events().next().map(|(event, due)| {
@@ -30,7 +31,7 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
             time = format_countdown(lang, due - scene.time)
         )
     });
-    let loss = match scene.losses.first() {
+    let loss = match scene.pending_losses.first() {
         _ if scene.events_to_drop > 0 => {
             Some(tr!(lang, expectations_figure_drops, count = scene.events_to_drop))
         }
@@ -61,7 +62,8 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     let (right_x, mut y, max_width, max_lines);
     if layout.is_wide {
         let title = tr!(lang, expectations_lane_watch);
-        (right_x, y, max_width, max_lines) = (x - 12.0, middle(area) - 18.0, x - layout.requests_x - 56.0, 2);
+        (right_x, y, max_width, max_lines) =
+            (x - 12.0, middle_y(area) - 18.0, x - layout.requests_x - 56.0, 2);
         canvas.draw_title("watch", title, right_x - canvas.title_width(title), y);
         y += if canvas.interactive { 26.0 } else { 19.0 };
     } else {
@@ -103,18 +105,19 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
                 x,
                 y,
             );
-            let type_label = match event.due {
+            // A lost event has no arrival time.
+            let type_label = match event.arrives_at {
                 Some(_) => event.type_name(),
                 None => tr!(lang, expectations_figure_lost),
             };
 
-            if event.due.is_some() {
+            if event.arrives_at.is_some() {
                 group.enter_from(from).exit_to(to);
             }
             let abbreviation: String = type_label.chars().take(3).collect();
             let candidates = [
                 type_label,
-                if event.due.is_some() {
+                if event.arrives_at.is_some() {
                     &abbreviation
                 } else {
                     type_label
@@ -141,14 +144,16 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
     let (scene, layout, lang) = (canvas.scene, canvas.layout, canvas.lang);
     let mut groups: Vec<((usize, i64), &PodEvent, usize)> = Vec::new();
     for event in &scene.events {
-        let lane = match event.kind {
+        let lane = match event.event_type {
             PodState::Added => 0,
             PodState::Modified | PodState::Terminating => 1,
             _ => 2,
         };
         // Group by periods of about a third of the delay. The period is rounded down to a power of two, so that it is
         // the same for similar delays.
-        let period_log2 = event.due.map(|due| ((due - event.sent_at).0 / 3).max(1).ilog2());
+        let period_log2 = event
+            .arrives_at
+            .map(|due| ((due - event.sent_at).0 / 3).max(1).ilog2());
         let key = (lane, period_log2.map_or(-1, |shift| event.sent_at.0 >> shift));
         match groups.iter_mut().find(|group| group.0 == key) {
             Some(group) => group.2 += 1,
@@ -159,7 +164,7 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
     for (index, ((lane, period_index), event, count)) in groups.into_iter().enumerate().rev() {
         let (x, y) = (column_x(canvas, lane_width, lane), event_y(canvas, event));
         let type_label = event
-            .due
+            .arrives_at
             .map_or(tr!(lang, expectations_figure_lost), |_| event.type_name());
         let (label, [from, to]) = (
             format!("{type_label} ×{count}"),
@@ -192,8 +197,8 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
 /// The `y` of a watch event on its way from the API server to the cache. A lost event stops just before the cache, and
 /// moves aside if a later event of its Pod would overlap it.
 fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
-    let (start, end) = (canvas.layout.watch.y + 4.0, canvas.layout.track_end());
-    let progress = match event.due {
+    let (start, end) = (canvas.layout.watch.y + 4.0, canvas.layout.column_end_y());
+    let progress = match event.arrives_at {
         Some(due) if due > canvas.scene.time => {
             (canvas.scene.time - event.sent_at).0 as f64 / (due - event.sent_at).0.max(1) as f64
         }
@@ -201,7 +206,7 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
         None => 0.85,
     };
     let y = start + EVENT_HEIGHT / 2.0 + progress.max(0.0) * (end - start - EVENT_HEIGHT);
-    if event.due.is_some() {
+    if event.arrives_at.is_some() {
         return y;
     }
     let later_events = canvas
@@ -227,8 +232,8 @@ fn draw_event(group: &mut Group, event: &PodEvent, text: &str, label: &str, widt
             label.to_owned()
         },
     );
-    let (ink, fill, dash) = match event.kind {
-        _ if event.due.is_none() => (Ink::Deleted, Ink::Panel, 3.0),
+    let (ink, fill, dash) = match event.event_type {
+        _ if event.arrives_at.is_none() => (Ink::Deleted, Ink::Panel, 3.0),
         PodState::Added => (Ink::Accent, Ink::AccentBg, 0.0),
         PodState::Modified => (Ink::Heading, Ink::Sunk, 0.0),
         _ => (Ink::Deleted, Ink::DeletedBg, 0.0),
@@ -239,8 +244,8 @@ fn draw_event(group: &mut Group, event: &PodEvent, text: &str, label: &str, widt
 }
 
 fn symbol(event: &PodEvent) -> &'static str {
-    match event.kind {
-        _ if event.due.is_none() => "✕",
+    match event.event_type {
+        _ if event.arrives_at.is_none() => "✕",
         PodState::Added => "+",
         PodState::Removed => "−",
         _ => "~",

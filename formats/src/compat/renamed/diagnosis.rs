@@ -1,7 +1,8 @@
 //! Former names of items in [`crate::diagnosis`].
 
 use crate::catalogue::Lang;
-use crate::diagnosis::{DiagnosisRun, Findings, KnownFinalizer};
+use crate::diagnosis::{DiagnosisOptions, DiagnosisRun, Findings, KnownFinalizer};
+use crate::forecast::Forecaster;
 use kubeloupe_core::analyse::ForecastRun;
 
 impl KnownFinalizer {
@@ -23,5 +24,13 @@ impl DiagnosisRun {
     #[deprecated(note = "renamed to `from_earlier_findings`")]
     pub fn after(baseline: ForecastRun, earlier: &Findings) -> Self {
         Self::from_earlier_findings(baseline, earlier)
+    }
+}
+
+impl DiagnosisOptions {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `empty_input_message`")]
+    pub fn check(&self, input: &Forecaster, lang: Lang) -> Option<String> {
+        self.empty_input_message(input, lang)
     }
 }

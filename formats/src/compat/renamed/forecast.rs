@@ -3,8 +3,8 @@
 use crate::catalogue::Lang;
 use crate::dump::Dump;
 use crate::forecast::{
-    DeletionAnalysis, DeletionAnalysisRun, ExplanationStepReport, Forecaster, Preparation, built_in_cluster,
-    format_rounded_time, sanitize,
+    DeletionAnalysis, DeletionAnalysisRun, ExplanationStepReport, Forecaster, Preparation, TargetError,
+    built_in_cluster, format_rounded_time, sanitize,
 };
 use kubeloupe_core::analyse::{Cascade, ForecastRun};
 use kubeloupe_core::hashed::Set;
@@ -26,6 +26,12 @@ pub fn harmless(text: &str) -> String {
 }
 
 impl Forecaster {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `resolve_target`")]
+    pub fn object(&self, text: &str, namespace: Option<&str>) -> Result<ObjectKey, TargetError> {
+        self.resolve_target(text, namespace)
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `start_baseline`")]
     pub fn settled(&self) -> ForecastRun {

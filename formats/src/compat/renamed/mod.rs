@@ -5,9 +5,11 @@
 //! alias.
 
 pub(crate) mod catalogue;
+pub(crate) mod condition;
 mod diagnosis;
 mod dot;
 pub(crate) mod dump;
+mod epoch;
 pub(crate) mod forecast;
 pub(crate) mod live;
 pub(crate) mod reference;

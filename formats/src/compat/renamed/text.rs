@@ -1,13 +1,17 @@
 //! Former names of items in [`crate::text`].
 
 use crate::catalogue::Lang;
+use crate::epoch::Epoch;
 use crate::text::{
-    MessageContext, fix_goal_text, missing_data_text, node_effect_id, object_outcome_text, rejection_note,
+    MessageContext, blocker_text, describe_switch, fix_goal_text, missing_data_text, node_effect_id,
+    object_outcome_text, rejection_note, sync_error_message,
 };
-use kubeloupe_core::analyse::ObjectOutcome;
 use kubeloupe_core::analyse::diagnosis::{FixGoal, Missing};
+use kubeloupe_core::analyse::{ObjectOutcome, WaitsFor};
 use kubeloupe_core::model::Cluster;
 use kubeloupe_core::nodes::NodeEffect;
+use kubeloupe_core::object::{Names, SyncError};
+use kubeloupe_core::versions::Switch;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `MessageContext`")]
@@ -41,4 +45,22 @@ pub fn refusal_note(lang: Lang, time: &str, request: &str, code: &str, message: 
 #[deprecated(note = "renamed to `object_outcome_text`")]
 pub fn fate(outcome: ObjectOutcome, lang: Lang) -> &'static str {
     object_outcome_text(outcome, lang)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `blocker_text`")]
+pub fn waits_for(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
+    blocker_text(blocker, names, lang)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `describe_switch`")]
+pub fn switch(switch: Switch, on: bool, lang: Lang) -> &'static str {
+    describe_switch(switch, on, lang)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `sync_error_message`")]
+pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &SyncError) -> String {
+    sync_error_message(cx, epoch, error)
 }

@@ -38,19 +38,21 @@ pub(in crate::diagnosis) fn webhook_cause(
     let mut cause = RootCause::stuck("webhook", title, message!(advice_confirm_backend), Vec::new())
         .with_evidence(condition_evidence.unwrap_or_default());
     let Some(configuration) = &webhook.configuration else {
-        (cause.confirm_instruction, cause.checks) = (
+        (cause.confirm_instruction, cause.confirm_commands) = (
             message!(advice_confirm_find_webhook),
             vec![list_command.to_owned()],
         );
         return cause.with_remedy(Remedy::manual(message!(advice_fix_webhook), Vec::new()));
     };
-    cause.checks = cx.check_commands("get", [configuration], "");
+    cause.confirm_commands = cx.check_commands("get", [configuration], "");
     cause.evidence.push(message!(
         advice_evidence_webhook,
         object = cx.display_name(configuration)
     ));
     if let Some((namespace, name)) = &webhook.service {
-        cause.checks.push(endpoint_slices_command(namespace, name));
+        cause
+            .confirm_commands
+            .push(endpoint_slices_command(namespace, name));
         cause
             .evidence
             .extend(backend_evidence(webhook.backend_failure, namespace, name));
@@ -71,7 +73,7 @@ pub(in crate::diagnosis) fn webhook_cause(
                 finalizers,
             })
         });
-    let removal_remedy = Remedy::force(
+    let removal_remedy = Remedy::forced(
         message!(advice_force_after_webhook),
         message!(advice_risk_finalizer),
         removals.collect(),
@@ -87,7 +89,7 @@ pub(in crate::diagnosis) fn webhook_cause(
             message!(advice_fix_webhook),
             Vec::new(),
         )))
-        .with_remedy(Remedy::force(
+        .with_remedy(Remedy::forced(
             message!(advice_force_webhook),
             message!(advice_risk_webhook),
             vec![delete_edit(configuration, false)],
@@ -113,11 +115,11 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
         message!(advice_confirm_backend),
         checks,
     );
-    let repair = vec![Edit::RepairDiscovery(failure)];
-    let mut forced_remedy = Remedy::force(
+    let repair_edits = vec![Edit::RepairDiscovery(failure)];
+    let mut forced_remedy = Remedy::forced(
         message!(advice_force_api),
         message!(advice_risk_api),
-        repair.clone(),
+        repair_edits.clone(),
     );
     if let Some(object) = cx.view.get_by_name(API_SERVICE, "", &name) {
         let service = &cx.view.fields(object)["spec"]["service"];
@@ -133,7 +135,9 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
             message!(advice_evidence_api_loses, name = name)
         });
         if let Some((namespace, name)) = service["namespace"].as_str().zip(service["name"].as_str()) {
-            cause.checks.push(endpoint_slices_command(namespace, name));
+            cause
+                .confirm_commands
+                .push(endpoint_slices_command(namespace, name));
             cause.evidence.extend(backend_evidence(
                 BackendFailure::detect(&cx.view, namespace, name),
                 namespace,
@@ -148,7 +152,7 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
         cause.evidence.extend(cx.condition_evidence(namespace));
     }
     cause
-        .with_remedy(Remedy::manual(message!(advice_fix_api), repair))
+        .with_remedy(Remedy::manual(message!(advice_fix_api), repair_edits))
         .with_remedy(forced_remedy.filter(|_| group_version.contains('/')))
 }
 

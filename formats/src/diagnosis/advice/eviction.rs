@@ -6,8 +6,10 @@ use crate::diagnosis::cause::{Message, message, short_duration};
 use crate::snapshot::view::{FIELD_PARSING_COST, array_items, str_or_empty};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{NODE, POD};
-use kubeloupe_core::job::Pace;
-use kubeloupe_core::nodes::{NodeFlags, ZoneKey, ZoneState, names_for_comparison, tolerated_for};
+use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::nodes::{
+    NodeFlags, ZoneKey, ZoneState, names_if_comparison_operators_enabled, tolerated_for,
+};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, Taint, Time};
 use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
@@ -29,11 +31,11 @@ type ZoneNodeCounts = Map<ZoneKey, [u32; 2]>;
 /// Finds the [`StrandedPod`]s, by node. Skips DaemonSet pods and mirror pods, which are meant to stay on their node.
 pub(in crate::diagnosis) async fn find_stranded_pods(
     cx: &Context<'_>,
-    pace: &mut Pace,
+    work_budget: &mut WorkBudget,
 ) -> Map<Name, Vec<StrandedPod>> {
     let (mut zones, mut failed_nodes) = (ZoneNodeCounts::default(), Map::default());
     for node in cx.view.list(NODE) {
-        pace.spend(FIELD_PARSING_COST).await;
+        work_budget.record_work(FIELD_PARSING_COST).await;
         let is_failed = matches!(
             cx.view.ready_condition(node)["status"].as_str(),
             Some("False" | "Unknown")
@@ -52,7 +54,7 @@ pub(in crate::diagnosis) async fn find_stranded_pods(
     }
     let mut by_node: Map<Name, Vec<StrandedPod>> = Map::default();
     for pod in cx.view.list(POD) {
-        pace.spend(1).await;
+        work_budget.record_work(1).await;
         if let Facts::Pod(facts) = &pod.facts
             && let Some(&node) = failed_nodes.get(&facts.node)
             && !facts.phase.is_finished()
@@ -119,7 +121,7 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
     let toleration_limit = tolerated_for(
         &detail.tolerations,
         &taints,
-        names_for_comparison(cx.view.cluster),
+        names_if_comparison_operators_enabled(cx.view.cluster),
     )
     .unwrap_or_default();
     let pod_age = pod

@@ -57,7 +57,7 @@ pub(in crate::diagnosis) fn abandoned_finalizer_cause(
         risk: Some(risk),
         ..Remedy::manual(message!(advice_fix_operator), cleanup_edits)
     })
-    .with_remedy(Remedy::force(
+    .with_remedy(Remedy::forced(
         message!(advice_force_finalizer),
         message!(advice_risk_finalizer),
         removals,
@@ -74,7 +74,7 @@ pub(in crate::diagnosis) fn pending_finalizer_cause(
         id: "finalizing",
         title: message!(advice_cause_finalizing, finalizer = cx.view.text(finalizer)),
         finalizers: vec![finalizer],
-        resolution: abandoned_finalizer_cause(cx, finalizer, objects).resolution,
+        resolving_edits: abandoned_finalizer_cause(cx, finalizer, objects).resolving_edits,
         ..in_progress_cause(cx, objects)
     }
 }
@@ -142,7 +142,7 @@ pub(in crate::diagnosis) fn interrupted_deletion_cause(
         cx.check_commands("get", objects, METADATA_COLUMNS),
     )
     .with_evidence(cx.age_evidence(objects))
-    .with_remedy(Remedy::force(
+    .with_remedy(Remedy::forced(
         message!(advice_force_delete_again),
         message!(advice_risk_delete_again),
         deletions,

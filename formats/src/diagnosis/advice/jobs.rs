@@ -20,7 +20,7 @@ pub(in crate::diagnosis) fn job_retry_cause(
         cx.check_commands("get", pods, METADATA_COLUMNS),
     )
     .with_evidence([message!(advice_evidence_job_retry)])
-    .with_remedy(Remedy::commands(
+    .with_remedy(Remedy::from_edits(
         message!(advice_fix_delete_job),
         message!(advice_risk_delete_job),
         vec![delete_edit(job, false)],

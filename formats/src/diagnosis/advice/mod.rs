@@ -13,7 +13,7 @@ pub(super) mod storage;
 use super::DiagnosisOptions;
 use super::cause::{Message, message, short_duration};
 use super::command::object_args;
-use crate::reference::reference;
+use crate::reference::object_display_name;
 use crate::snapshot::obstacles::{Obstacle, deletion_age, true_conditions};
 use crate::snapshot::view::SnapshotView;
 use kubeloupe_core::analyse::diagnosis::Edit;
@@ -78,7 +78,7 @@ impl Context<'_> {
 
     /// Formats the object as `Kind namespace/name`.
     fn display_name(&self, object: &Object) -> String {
-        reference(self.view.cluster, object)
+        object_display_name(self.view.cluster, object)
     }
 
     /// Builds the read-only command `kubectl VERB OBJECT FLAGS` for each of the first few objects.

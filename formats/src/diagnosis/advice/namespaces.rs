@@ -134,7 +134,7 @@ pub(in crate::diagnosis) fn spec_finalizer_cause(
     }
     .with_evidence(cx.age_evidence(namespaces))
     .with_remedy(Remedy::manual(message!(advice_fix_operator), removals.clone()))
-    .with_remedy(Remedy::force(
+    .with_remedy(Remedy::forced(
         message!(advice_force_finalizer),
         message!(advice_risk_finalizer),
         removals,

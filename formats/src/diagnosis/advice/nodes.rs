@@ -32,7 +32,7 @@ pub(in crate::diagnosis) fn failed_node_cause(
         cx.options
             .elapsed_since(&cx.view.fields(lease)["spec"]["renewTime"])
     });
-    let is_unresponsive = cx.run.world().is_silent(node);
+    let is_unresponsive = cx.run.world().is_kubelet_down(node);
     let (id, title) = match ready_condition["status"].as_str() {
         _ if is_unresponsive => ("node-down", message!(advice_cause_node_unreachable, node = name)),
         Some("False" | "Unknown") => ("node-down", message!(advice_cause_node_not_ready, node = name)),
@@ -109,12 +109,12 @@ pub(in crate::diagnosis) fn failed_node_cause(
         },
         kubelet_deletions,
     ))
-    .with_remedy(Remedy::commands(
+    .with_remedy(Remedy::from_edits(
         message!(advice_fix_evict),
         message!(advice_risk_evict),
         evictions,
     ))
-    .with_remedy(Remedy::force(
+    .with_remedy(Remedy::forced(
         message!(advice_force_pod),
         message!(advice_risk_force_pod),
         forced_deletions.collect(),

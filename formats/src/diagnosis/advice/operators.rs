@@ -55,7 +55,7 @@ pub(in crate::diagnosis) fn snapshot_not_ready_cause(
         id: "snapshot-not-ready",
         title: message!(advice_cause_snapshot),
         confirm_instruction: message!(advice_confirm_snapshot),
-        checks: cx.check_commands("describe", snapshots, ""),
+        confirm_commands: cx.check_commands("describe", snapshots, ""),
         ..abandoned_finalizer_cause(cx, finalizer, claims)
     };
     cause.remedies[0].risk = Some(message!(advice_risk_snapshot));
@@ -76,6 +76,7 @@ pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
         .operator_blockers
         .get_or_init(|| cx.run.blocked_finalization_caveats())
         .iter();
+    // The caveat holds the reason, the object that Argo CD is finalizing, and the objects that remain.
     blockers.find(|caveat| matches!(caveat, Caveat::Exempt(_, owner, _) if *owner == object.key()))
 }
 

@@ -19,14 +19,14 @@ pub(in crate::diagnosis) fn deadlock_cause(cx: &Context<'_>, wait: &Wait) -> Roo
         .meta
         .owner_references
         .iter()
-        .filter(|reference| reference.uid == owner.meta.uid && reference.blocks());
+        .filter(|reference| reference.uid == owner.meta.uid && reference.blocks_owner_deletion());
     let edit = Edit::References {
         object: dependent.clone(),
         changes: blocking_references
             .map(|reference| (*reference, ReferenceChange::Unblock))
             .collect(),
     };
-    let unblock = Remedy::commands(
+    let unblock_remedy = Remedy::from_edits(
         message!(advice_fix_unblock),
         message!(advice_risk_unblock),
         vec![edit],
@@ -43,9 +43,9 @@ pub(in crate::diagnosis) fn deadlock_cause(cx: &Context<'_>, wait: &Wait) -> Roo
         dependent = cx.display_name(dependent),
         owner = cx.display_name(owner)
     )])
-    .with_remedy(unblock.map(|unblock| Remedy {
-        must_remove: Some(owner.key()),
-        ..unblock
+    .with_remedy(unblock_remedy.map(|remedy| Remedy {
+        required_removal: Some(owner.key()),
+        ..remedy
     }))
 }
 
@@ -68,7 +68,7 @@ pub(in crate::diagnosis) fn invalid_dependent_cause(cx: &Context<'_>, waits: &[&
         message!(advice_confirm_references),
         checks,
     )
-    .with_remedy(Remedy::commands(
+    .with_remedy(Remedy::from_edits(
         message!(advice_fix_dependent),
         message!(advice_risk_dependent),
         edits,
@@ -110,7 +110,7 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
             .collect();
         Some(Remedy {
             goal,
-            ..Remedy::commands(instruction, risk, edits.into_values().collect())?
+            ..Remedy::from_edits(instruction, risk, edits.into_values().collect())?
         })
     };
     let cause = RootCause {
@@ -124,6 +124,7 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
         // a label selector.
         "owner-absent" => cause
             .with_remedy(will_be_deleted.then(|| Remedy::manual(message!(advice_fix_collector), Vec::new()))),
+        // `Repairs` selects the fixes that make the references valid, and `Keeps` those that prevent the object's deletion.
         "ownership-cycle" => cause.with_remedy(remedy_for_goal(
             FixGoal::Repairs,
             message!(advice_fix_break_cycle),
@@ -148,7 +149,7 @@ fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
     let (Problem::Reference { reference, .. }, kinds) = (&finding.problem, &cx.view.cluster.kinds) else {
         return None;
     };
-    let Some(kind) = kinds.served(reference.api_version, reference.kind) else {
+    let Some(kind) = kinds.find_served(reference.api_version, reference.kind) else {
         let (group, _) = cx
             .view
             .text(reference.api_version)

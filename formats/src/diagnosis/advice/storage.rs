@@ -34,17 +34,17 @@ pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, w
             phase = format!("{:?}", facts.phase)
         ))
     });
-    let controller_evidence = controller_of(pod).map(|controller_evidence| {
+    let controller_evidence = controller_of(pod).map(|controller| {
         message!(
             advice_evidence_controller,
-            kind = cx.view.text(controller_evidence.kind),
-            name = cx.view.text(controller_evidence.name)
+            kind = cx.view.text(controller.kind),
+            name = cx.view.text(controller.name)
         )
     });
     let deletions: Map<_, _> = claim_pod_pairs()
         .map(|(_, pod)| (pod.key(), delete_edit(pod, false)))
         .collect();
-    let stop_pods = Remedy::commands(
+    let stop_pods_remedy = Remedy::from_edits(
         message!(advice_fix_stop_pod),
         message!(advice_risk_stop_pod),
         deletions.into_values().collect(),
@@ -66,8 +66,8 @@ pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, w
     }
     .with_evidence(mount_evidence)
     .with_evidence(controller_evidence)
-    .with_remedy(stop_pods.map(|remedy| Remedy {
-        must_remove: Some(waits[0].object.key()),
+    .with_remedy(stop_pods_remedy.map(|remedy| Remedy {
+        required_removal: Some(waits[0].object.key()),
         ..remedy
     }))
 }

@@ -7,7 +7,9 @@ use kubeloupe_core::{Map, Set};
 impl Assembly<'_> {
     /// The key of the owner that `reference` names, given that the dependent is in `namespace`. The uid is ignored.
     fn owner_key(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
-        let exact_kind = self.kinds.known(reference.api_version, reference.kind);
+        let exact_kind = self
+            .kinds
+            .find_by_api_version(reference.api_version, reference.kind);
         let kind = exact_kind.or_else(|| {
             let group = match self.names.text(reference.api_version).split_once('/') {
                 Some((group, _)) => self.names.find(group)?,
@@ -83,7 +85,7 @@ impl Assembly<'_> {
 
     /// Fills in owner references that lack a uid. Each gets the uid of the object with that kind and name, or a
     /// generated uid if there is no such object.
-    pub(super) fn complete_references(&mut self) {
+    pub(super) fn fill_in_owner_uids(&mut self) {
         // The uid generated for each absent owner, by apiVersion, kind, namespace and name.
         let mut absent_owner_uids: Map<(Name, Name, Name, Name), Name> = Map::default();
         for index in 0..self.objects.len() {

@@ -38,7 +38,8 @@ impl Assembly<'_> {
     /// Resolves a draft's kind, and registers it if it is new. Returns `None` and adds a note if that is not possible.
     pub(super) fn resolve_kind(&mut self, draft: &Draft) -> Option<KindId> {
         if draft.kind == Name::EMPTY {
-            self.accumulator.skip(draft.origin, Skipped::NoKind);
+            self.accumulator
+                .record_skipped_value(draft.origin, Skipped::NoKind);
             return None;
         }
         let cache_key = (draft.api_version, draft.kind);
@@ -55,7 +56,9 @@ impl Assembly<'_> {
             }
         };
         match resolved_kind {
-            None => self.accumulator.skip(draft.origin, Skipped::NoApiVersion),
+            None => self
+                .accumulator
+                .record_skipped_value(draft.origin, Skipped::NoApiVersion),
             Some(kind) => {
                 let namespaced = draft.meta.namespace != Name::EMPTY;
                 let kind = self.kinds.get_mut(kind);
@@ -83,7 +86,7 @@ impl Assembly<'_> {
             api_version,
             served: true,
         };
-        if let Some(kind_id) = self.kinds.known(api_version, kind) {
+        if let Some(kind_id) = self.kinds.find_by_api_version(api_version, kind) {
             let existing_kind = self.kinds.get_mut(kind_id);
             let version = existing_kind
                 .versions

@@ -12,7 +12,7 @@ use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::leases::Leases;
 use crate::dump::note::Note;
 use crate::epoch::Epoch;
-use kubeloupe_core::job::{Pace, complete};
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{
     ConditionMessage, DiscoveryFailure, Facts, GroupError, GroupFailure, KindId, Kinds, Name, Names, Object,
     ObjectKey, Time,
@@ -20,7 +20,7 @@ use kubeloupe_core::object::{
 use kubeloupe_core::{Map, Set};
 
 /// The result of [`assemble`].
-pub(crate) struct Assembled {
+pub(crate) struct AssembledObjects {
     pub(crate) objects: Vec<Object>,
     pub(crate) notes: Vec<Note>,
     pub(crate) epoch: Epoch,
@@ -41,13 +41,13 @@ pub(crate) fn assemble(
     kinds: &mut Kinds,
     accumulator: Accumulator,
     epoch: Option<Epoch>,
-) -> Assembled {
-    complete(assemble_in_slices(
+) -> AssembledObjects {
+    run_to_completion(assemble_in_slices(
         names,
         kinds,
         accumulator,
         epoch,
-        &mut Pace::default(),
+        &mut WorkBudget::default(),
     ))
 }
 
@@ -57,11 +57,11 @@ pub(super) async fn assemble_in_slices(
     kinds: &mut Kinds,
     mut accumulator: Accumulator,
     epoch: Option<Epoch>,
-    pace: &mut Pace,
-) -> Assembled {
+    work_budget: &mut WorkBudget,
+) -> AssembledObjects {
     let draft_count = accumulator.drafts.len();
     let epoch = epoch
-        .or(accumulator.newest_timestamp.map(Epoch::not_before))
+        .or(accumulator.newest_timestamp.map(Epoch::from_unix_ns_rounded_up))
         .unwrap_or_default();
     let defined_kinds = register_crd_kinds(names, kinds, &accumulator.drafts);
     let short_names = crd_short_names(&accumulator.drafts, &defined_kinds);
@@ -83,9 +83,9 @@ pub(super) async fn assemble_in_slices(
     };
     let resolved_kinds: Vec<Option<KindId>> =
         drafts.iter().map(|draft| assembly.resolve_kind(draft)).collect();
-    pace.spend(draft_count).await;
+    work_budget.record_work(draft_count).await;
     for ((draft, kind), defined_kind) in drafts.into_iter().zip(resolved_kinds).zip(defined_kinds) {
-        pace.spend(4).await;
+        work_budget.record_work(4).await;
         if let Some(kind) = kind {
             assembly.add(draft, kind, defined_kind);
         }
@@ -96,7 +96,7 @@ pub(super) async fn assemble_in_slices(
             assembly.kinds,
             &mut assembly.objects,
             &mut assembly.fields,
-            pace,
+            work_budget,
         )
         .await;
         if !notes.is_empty() {
@@ -107,15 +107,15 @@ pub(super) async fn assemble_in_slices(
     for pass in [
         Assembly::take_uids_from_references,
         Assembly::generate_uids,
-        Assembly::complete_references,
+        Assembly::fill_in_owner_uids,
         Assembly::generate_resource_versions,
         Assembly::find_shared_uids,
         Assembly::record_fields,
     ] {
-        pace.spend(draft_count).await;
+        work_budget.record_work(draft_count).await;
         pass(&mut assembly);
     }
-    pace.spend(draft_count).await;
+    work_budget.record_work(draft_count).await;
     let Assembly {
         names,
         kinds,
@@ -140,11 +140,12 @@ pub(super) async fn assemble_in_slices(
     if discovery_failure.is_none()
         && let Some((namespace, failure)) = discovery_failure_from_namespaces(names, kinds, &objects)
     {
+        // Report that the failure was taken from a Namespace's conditions.
         notes.push(Note::DiscoveryFailureTold(namespace));
         discovery_failure = Some(failure);
     }
     notes.extend(noted_objects.into_notes());
-    Assembled {
+    AssembledObjects {
         objects,
         notes,
         epoch,

@@ -61,8 +61,8 @@ pub(crate) struct ObjectBody {
     pub(super) full_json: Option<Box<Value>>,
     /// The fields that the node controllers read, if they are kept.
     node_fields: Option<Box<NodeControllerFields>>,
-    /// A copy of `Context::keep_nodes`: whether the node controllers run.
-    keep_nodes: bool,
+    /// A copy of `Context::keep_node_fields`: whether the node controllers run.
+    keep_node_fields: bool,
     /// The allow-list of the object's kind, once group and kind are known.
     pub(super) filter: Option<&'static Filter>,
     /// The allow-listed fields of the object.
@@ -176,14 +176,14 @@ impl ObjectBody {
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
-        if context.keep_workloads && self.class == KindClass::RevisionHistory {
+        if context.keep_workload_fields && self.class == KindClass::RevisionHistory {
             return self.read_full_json(context, key, map);
         }
         self.read_other_field(key, map)
     }
 
     pub(super) fn keeps_full_json(&self, context: &Context<'_>) -> bool {
-        context.keep_workloads
+        context.keep_workload_fields
             && matches!(
                 self.class,
                 KindClass::Workload | KindClass::RevisionHistory | KindClass::Pod
@@ -282,7 +282,7 @@ impl ObjectBody {
                 .renew_time
                 .map_or(DraftFacts::None, |renew_time| DraftFacts::Lease {
                     renew_time,
-                    keep_facts: self.keep_nodes,
+                    keep_facts: self.keep_node_fields,
                 }),
             KindClass::Other | KindClass::IpAddress | KindClass::Workload | KindClass::RevisionHistory => {
                 DraftFacts::None
@@ -333,7 +333,7 @@ impl Fields for Section<'_> {
         // Where conditions become `DraftFacts`, bypass the allow-list, which keeps fewer of their fields.
         let bypasses_allow_list = key == "conditions"
             && !(class == KindClass::ReplicationControllerOrJob
-                || matches!(class, KindClass::Pod | KindClass::Node) && !context.keep_nodes);
+                || matches!(class, KindClass::Pod | KindClass::Node) && !context.keep_node_fields);
         let Some(filter) = self
             .filter
             .and_then(|filter| filter.get(key))
@@ -344,7 +344,7 @@ impl Fields for Section<'_> {
         let json = self.body.captured_section.read(key, filter, map)?;
         if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
             || key == "nodeName" && class.may_be(KindClass::Pod)
-            || key == "tolerations" && context.keep_nodes
+            || key == "tolerations" && context.keep_node_fields
             || key == "template" && class.may_be(KindClass::ReplicationControllerOrJob))
         {
             return Ok(());
@@ -365,8 +365,8 @@ impl Fields for Spec<'_> {
     ) -> Result<(), ReadError> {
         let body = &mut *self.0;
         let class = body.class;
-        body.keep_nodes = context.keep_nodes;
-        if context.keep_nodes
+        body.keep_node_fields = context.keep_node_fields;
+        if context.keep_node_fields
             && (class.may_be(KindClass::Pod) || class.may_be(KindClass::Node))
             && body
                 .node_fields
@@ -440,7 +440,7 @@ impl Fields for Status<'_> {
             "phase" if class.may_be(KindClass::Pod) || class.may_be(KindClass::Namespace) => {
                 body.phase = map.read(LenientText::new(context))?.unwrap_or_default();
             }
-            "conditions" if context.keep_nodes && matches!(class, KindClass::Pod | KindClass::Node) => {
+            "conditions" if context.keep_node_fields && matches!(class, KindClass::Pod | KindClass::Node) => {
                 body.node_fields
                     .get_or_insert_default()
                     .read_conditions(context, map)?;

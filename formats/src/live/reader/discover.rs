@@ -157,6 +157,7 @@ impl LiveReader {
             let is_cluster_scoped = |resource: &&Resource| resource.is_readable && !resource.namespaced;
             self.notes.push(Note::OneNamespaceRead {
                 namespace: namespace.to_string(),
+                // The number of resources that are not read because they are outside the namespace.
                 beyond: self.resources.iter().filter(is_cluster_scoped).count(),
             });
         }

@@ -2,7 +2,7 @@
 
 use super::{DiscoveryRoot, LiveReader};
 use crate::dump::note::NotListed;
-use crate::dump::{Accumulator, Assembled, Dump, Note, assemble};
+use crate::dump::{Accumulator, AssembledObjects, Dump, Note, assemble};
 use crate::epoch::Epoch;
 use crate::live::resource::register_kinds;
 use kubeloupe_core::apiserver::Cluster;
@@ -65,8 +65,8 @@ impl LiveReader {
         accumulator.repairs_uids = true;
         accumulator.newest_timestamp = self.newest_timestamp;
         accumulator.notes = self.notes;
-        let newest_epoch = self.newest_timestamp.map(Epoch::not_before);
-        let Assembled {
+        let newest_epoch = self.newest_timestamp.map(Epoch::from_unix_ns_rounded_up);
+        let AssembledObjects {
             mut objects,
             mut notes,
             epoch,

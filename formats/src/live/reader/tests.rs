@@ -103,7 +103,7 @@ fn lists_every_deletable_resource_after_discovery() {
             let kind = cluster.kinds.get(object.kind);
             format!(
                 "{} {} {}",
-                text(kind.preferred()),
+                text(kind.preferred_api_version()),
                 text(kind.kind),
                 text(object.meta.name)
             )
@@ -118,6 +118,7 @@ fn lists_every_deletable_resource_after_discovery() {
             "apiextensions.k8s.io/v1 CustomResourceDefinition things.example.com"
         ]
     );
+    // `facts` holds the typed `spec` and `status` fields that the controllers read.
     let Facts::Pod(pod) = &snapshot.dump.objects[2].facts else {
         panic!("expected pod facts");
     };

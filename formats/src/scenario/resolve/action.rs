@@ -113,7 +113,7 @@ impl Resolver<'_> {
     ) -> Result<(Target, Create), LoadError> {
         let kind = self.resolve_kind(field, draft.api_version, draft.kind)?;
         let api_version = match draft.api_version {
-            Name::EMPTY => self.kinds.get(kind).preferred(),
+            Name::EMPTY => self.kinds.get(kind).preferred_api_version(),
             api_version => api_version,
         };
         let mut template_labels = List::EMPTY;
@@ -187,7 +187,7 @@ impl Resolver<'_> {
             return Err(self.error_at(field, Problem::NamespaceNotAllowed { kind: kind_name() }));
         }
         let api_version = if api_version == Name::EMPTY {
-            kind_info.preferred()
+            kind_info.preferred_api_version()
         } else {
             api_version
         };
@@ -275,6 +275,7 @@ impl Resolver<'_> {
         if has_content(&serde_json::from_str::<Value>(&fields).unwrap_or_default()["status"]) {
             let fields = self.names.intern(&fields);
             attach_patch_fields(self.names, patch, fields);
+            // Make the patch cause a write even if no typed field changes.
             patch.touches = true;
         }
         true

@@ -206,6 +206,7 @@ impl Resolver<'_> {
                 kind: resolve_fault_kind(self)?,
                 stalls: fault_name == "cacheStalls",
             },
+            // The remaining fault is `apiErrors`, which makes matching requests fail.
             _ => NodeFault::Refuse(RefusedCalls {
                 verb: draft.verb.unwrap_or(RefusedVerb::Get),
                 kind: resolve_fault_kind(self)?,

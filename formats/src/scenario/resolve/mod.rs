@@ -5,7 +5,7 @@ mod fault;
 mod unapplied;
 
 use self::fault::KnownNodes;
-use crate::dump::{Assembled, CustomKind, Draft, DraftFacts, Note, assemble, group_of, guess_plural};
+use crate::dump::{AssembledObjects, CustomKind, Draft, DraftFacts, Note, assemble, group_of, guess_plural};
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
@@ -61,7 +61,7 @@ pub(super) fn resolve(
     for declaration in &file.kinds {
         declare_kind(*declaration, &mut names, &mut kinds);
     }
-    let Assembled {
+    let AssembledObjects {
         mut objects,
         notes,
         epoch,
@@ -69,6 +69,7 @@ pub(super) fn resolve(
         silent_nodes,
         ..
     } = assemble(&mut names, &mut kinds, file.accumulator, None);
+    // The node controllers continue from the state in a dump, so the dump's unresponsive (silent) nodes stay down.
     if config.nodes.found_running {
         config.silent_nodes.extend(silent_nodes.iter().copied());
         let mut snapshot = NodeSnapshot::new(&names, &kinds, epoch, objects.iter());
@@ -88,6 +89,7 @@ pub(super) fn resolve(
     }
     if config.is_snapshot() {
         config.silent_nodes.extend(silent_nodes);
+        // Pods whose grace period ended long ago. Their kubelets are assumed never to confirm the termination.
         config.unconfirmed_pods = kubeloupe_core::analyse::unconfirmed_pods(objects.iter());
     }
     if !simulates_nodes {
@@ -308,7 +310,7 @@ impl Resolver<'_> {
         if api_version != Name::EMPTY {
             return self
                 .kinds
-                .known(api_version, kind_name)
+                .find_by_api_version(api_version, kind_name)
                 .ok_or_else(|| self.error_at(field, unknown_kind));
         }
         let candidates: Vec<KindId> = self
@@ -324,7 +326,7 @@ impl Resolver<'_> {
             (ids, None) => {
                 let versions = ids
                     .iter()
-                    .map(|&id| text(self.kinds.get(id).preferred()))
+                    .map(|&id| text(self.kinds.get(id).preferred_api_version()))
                     .collect();
                 Err(self.error_at(
                     field,

@@ -60,6 +60,7 @@ impl Resolver<'_> {
             Facts::Node(node) => is_update && !node.conditions.is_empty(),
             Facts::ReplicaSet(set) => set.status != Default::default(),
             Facts::Deployment(deployment) => deployment.status != Default::default(),
+            // A StatefulSet or DaemonSet.
             Facts::RevisedSet(set) => set.status != Default::default(),
             _ => false,
         };

@@ -1,7 +1,7 @@
 //! Compares the garbage collector's calls, queues, graph and caches with a recorded step.
 
 use super::{Replay, StepEffects, call_path, check_eq, strings, text};
-use crate::replay::{recorded_event, recorded_object};
+use crate::replay::{render_object, render_watch_event};
 use kubeloupe_core::apiserver::WatchEvent;
 use kubeloupe_core::gc::{GraphChangeKind, NodeId};
 use kubeloupe_core::sim::{Call, QueueName};
@@ -32,7 +32,7 @@ impl Replay {
     pub(super) fn compare_watch(&mut self, step: &Value, events: &[WatchEvent]) -> Result<(), String> {
         let rendered = events
             .iter()
-            .map(|event| recorded_event(self.world.cluster(), event));
+            .map(|event| render_watch_event(self.world.cluster(), event));
         let mut rendered: Vec<Value> = rendered.collect();
         let mut recorded = step["watch"].as_array().cloned().unwrap_or_default();
         for list in [&mut rendered, &mut recorded] {
@@ -131,7 +131,7 @@ impl Replay {
             }
             let owners = node.owners().iter().map(|reference| {
                 let uid = self.uid_symbol(reference.uid);
-                if reference.blocks() {
+                if reference.blocks_owner_deletion() {
                     format!("{uid}*")
                 } else {
                     uid
@@ -213,7 +213,7 @@ impl Replay {
             .world
             .api()
             .objects()
-            .map(|object| recorded_object(cluster, object));
+            .map(|object| render_object(cluster, object));
         let stored = stored.filter(|object| object["kind"] != "Namespace").collect();
         let recorded = recording["final"].as_array().cloned().unwrap_or_default();
         self.symbols.compare("final", &sorted(recorded), &sorted(stored))

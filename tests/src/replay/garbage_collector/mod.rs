@@ -4,7 +4,7 @@ mod compare;
 mod render;
 
 use super::check_eq;
-use super::{SymbolTable, compare_exchange, recorded_event};
+use super::{SymbolTable, compare_exchange, render_watch_event};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
 use kubeloupe_core::gc::{Identity, NodeId};
@@ -101,6 +101,7 @@ impl Replay {
             "client" => self.client_request(&step["request"])?,
             "deliver" => self.deliver(step)?,
             "drop" => self.drop_next_event(step)?,
+            // Process one item of the `graphChanges` queue.
             "graph" => self.apply(&Action::Graph)?,
             "attemptToDelete" => self.replay_attempt(QueueName::AttemptToDelete, step)?,
             "attemptToOrphan" => self.replay_attempt(QueueName::AttemptToOrphan, step)?,
@@ -150,6 +151,7 @@ impl Replay {
                 Effect::Enqueued {
                     failures: Some(_), ..
                 } => effects.outcome = Some("requeue"),
+                // Dependents that are enqueued because their owner was removed, or is being deleted in the foreground.
                 Effect::Enqueued {
                     item: Item::Node { node, .. },
                     why: reason @ (QueueReason::OwnerRemoved | QueueReason::OwnerWaits),
@@ -201,7 +203,7 @@ impl Replay {
         let (informer, event) = self.next_event(&step["kind"])?;
         let event = event.map(|event| {
             let object = self.format_object(&event.object);
-            json!({ "object": object, "type": recorded_event(self.world.cluster(), event)["type"] })
+            json!({ "object": object, "type": render_watch_event(self.world.cluster(), event)["type"] })
         });
         check_eq("event", event.unwrap_or_default(), step["event"].clone())?;
         self.apply(&Action::Deliver(informer))
@@ -210,7 +212,7 @@ impl Replay {
     /// Drops the next watch event. Recordings contain only the type of a dropped event.
     fn drop_next_event(&mut self, step: &Value) -> Result<StepEffects, String> {
         let (informer, event) = self.next_event(&step["kind"])?;
-        let change = event.map(|event| recorded_event(self.world.cluster(), event)["type"].clone());
+        let change = event.map(|event| render_watch_event(self.world.cluster(), event)["type"].clone());
         check_eq("event", change.unwrap_or_default(), step["event"].clone())?;
         self.apply(&Action::Drop(informer))
     }

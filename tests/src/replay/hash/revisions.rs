@@ -31,6 +31,7 @@ pub fn replay_revision(recording: &Value) -> Result<usize, String> {
         _ => Some(prepared_template(recording)?),
     };
     if let Some(template) = &template {
+        // Integers in a StatefulSet's revisions pass through a `float64`, so large ones lose precision.
         let integers = if kind == "StatefulSet" {
             Integers::Float64
         } else {
@@ -100,6 +101,7 @@ fn replay_deployment(recording: &Value, template: &PreparedTemplate) -> Result<u
             match occupant.map(|occupant| deployment_collision(count_before, occupant)) {
                 None | Some(DeploymentCollision::Use) => (count_before, None, Some(name.clone())),
                 Some(DeploymentCollision::NotFound) => (count_before, Some("NotFound"), None),
+                // The controller writes a new `collisionCount`, so that the next sync computes another name.
                 Some(DeploymentCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
             };
         let label = |field: &str| format!("step {index}, {field}");

@@ -15,10 +15,11 @@ pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     let template = template_from_json(recorded).map_err(|error| format!("{error:?}"))?;
     let prepared = prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))?;
     let mut expected = value_from_json(recorded);
+    // Remove the fields that this Kubernetes version does not have.
     for field in &prepared.unknown {
         remove_field(&mut expected, field);
     }
-    check_eq("re-encoded template", prepared.encoded(), expected)?;
+    check_eq("re-encoded template", prepared.to_api_value(), expected)?;
     Ok(1)
 }
 

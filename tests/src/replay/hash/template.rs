@@ -29,7 +29,7 @@ pub fn replay_template(recording: &Value) -> Result<usize, String> {
         )?;
         check_eq(
             "stored template",
-            prepared.encoded(),
+            prepared.to_api_value(),
             value_from_json(&recording["storedTemplate"]),
         )?;
         comparisons += 2 + compare_hashes(&prepared, recording)?;

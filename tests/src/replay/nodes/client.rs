@@ -1,6 +1,6 @@
 //! The API client of the controller under test. It injects faults and logs calls in the format of the recordings.
 
-use super::compare::text;
+use super::compare::require_str;
 use super::model_cluster::ModelCluster;
 use kubeloupe_core::apiserver::{ApiServer, Cluster, Patch, Reason, Request, Response, Verb};
 use kubeloupe_core::nodes::NodeClient;
@@ -33,7 +33,7 @@ pub(super) struct Client<'a> {
 impl ModelCluster {
     /// Adds the fault that a `fail` input describes.
     pub(super) fn add_fault(&mut self, input: &Value) -> Result<(), String> {
-        let string_field = |field: &str| text(&input[field], field).map(str::to_owned);
+        let string_field = |field: &str| require_str(&input[field], field).map(str::to_owned);
         let reason = match input["code"].as_u64() {
             Some(403) => Reason::Forbidden,
             Some(404) => Reason::NotFound,
@@ -57,6 +57,7 @@ impl ModelCluster {
 }
 
 impl NodeClient for Client<'_> {
+    /// Sends a request to the API server, unless an injected fault fails it, and logs the call.
     fn ask(&mut self, request: Request, allow_cached: bool, fx: &mut Effects) -> Response {
         let names = &self.cluster.names;
         let target = request.target;

@@ -32,7 +32,7 @@ pub(super) fn render_optional_time(time: Option<Time>) -> Value {
     time.map_or(Value::Null, render_time)
 }
 
-pub(super) fn text<'v>(value: &'v Value, label: &str) -> Result<&'v str, String> {
+pub(super) fn require_str<'v>(value: &'v Value, label: &str) -> Result<&'v str, String> {
     value
         .as_str()
         .ok_or_else(|| format!("{label} is not a string: {value}"))

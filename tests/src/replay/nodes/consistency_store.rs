@@ -1,7 +1,7 @@
 //! Replays recordings of the consistency store, which tells a controller whether its caches have caught up with its
 //! own writes (CB-3, CB-4).
 
-use super::compare::{check_eq, text};
+use super::compare::{check_eq, require_str};
 use kubeloupe_core::nodes::{ConsistencyStore, Owner};
 use kubeloupe_core::object::{Name, Names};
 use serde_json::{Map, Value, json};
@@ -12,7 +12,7 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
     let mut store = ConsistencyStore::default();
     let mut last_sync_versions: Vec<(Name, String)> = Vec::new();
     for entry in recording["stores"].as_array().into_iter().flatten() {
-        last_sync_versions.push((names.intern(text(entry, "store")?), String::new()));
+        last_sync_versions.push((names.intern(require_str(entry, "store")?), String::new()));
     }
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     for (index, step) in steps.iter().enumerate() {
@@ -28,7 +28,7 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
         };
         let version = step["rv"].as_str().unwrap_or_default();
         let mut ready = Value::Null;
-        match text(&step["op"], "op")? {
+        match require_str(&step["op"], "op")? {
             "wroteAt" => store.wrote_at(owner, uid, resource, version),
             "clear" => store.clear(owner, uid),
             "ensureReady" => {

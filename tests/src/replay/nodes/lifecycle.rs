@@ -29,7 +29,7 @@ pub(super) struct Replay<'r> {
     /// The resourceVersion of the latest lease event.
     pub(super) last_lease_version: String,
     /// Makes the lease informer's last synced resourceVersion read as empty.
-    pub(super) last_sync_empty: bool,
+    pub(super) last_sync_reads_empty: bool,
     /// The index of the current or next monitor pass.
     pass_index: usize,
     compared_runs: usize,
@@ -88,7 +88,7 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
         lease_events: VecDeque::new(),
         leases_need_relist: false,
         last_lease_version: String::new(),
-        last_sync_empty: false,
+        last_sync_reads_empty: false,
         pass_index: 0,
         compared_runs: 0,
         expect_steps_only: steps.iter().any(|step| step["in"] == "expect"),
@@ -207,7 +207,7 @@ impl Config {
     }
 
     pub(super) fn new_controller(&self) -> NodeLifecycle {
-        NodeLifecycle::new(self.flags, self.switches, self.zone_order).strict()
+        NodeLifecycle::new(self.flags, self.switches, self.zone_order).halt_on_crash()
     }
 }
 
@@ -217,8 +217,10 @@ impl Replay<'_> {
         loop {
             self.sync_caches();
             self.controller.sort_node_queue(&self.model.cluster.names);
-            let (node_count, pod_count) =
-                (self.controller.node_queue().len(), self.controller.pods_waiting());
+            let (node_count, pod_count) = (
+                self.controller.node_queue().len(),
+                self.controller.pod_queue_len(),
+            );
             if node_count + pod_count == 0 {
                 return Ok(());
             }
@@ -329,10 +331,10 @@ impl Replay<'_> {
             }
             run["panic"] = recorded_panic;
         }
-        let skipped = self.controller.skipped();
-        if !skipped.is_empty() {
+        let skipped_nodes = self.controller.skipped();
+        if !skipped_nodes.is_empty() {
             let names = &self.model.cluster.names;
-            let rendered = skipped.iter().map(|&(node, reason)| {
+            let rendered = skipped_nodes.iter().map(|&(node, reason)| {
                 let reason = match reason {
                     SkipReason::Stale => "stale",
                     SkipReason::Lookup => "lookup",

@@ -1,6 +1,6 @@
 //! Applies the input steps of the node lifecycle recordings.
 
-use super::compare::{parse_micros, text};
+use super::compare::{parse_micros, require_str};
 use super::lifecycle::Replay;
 use super::model_cluster::parse_taint;
 use kubeloupe_core::apiserver::Change;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 impl Replay<'_> {
     pub(super) fn apply_input(&mut self, input: &Value) -> Result<(), String> {
-        match text(&input["in"], "in")? {
+        match require_str(&input["in"], "in")? {
             "node-add" => {
                 for node in input["add"].as_array().into_iter().flatten() {
                     self.add_node(node)?;
@@ -27,13 +27,18 @@ impl Replay<'_> {
             }
             "labels" => {
                 let labels = self.parse_labels(&input["labels"]);
-                let (key, now) = (self.node_key(text(&input["node"], "node")?), self.model.now);
+                let (key, now) = (
+                    self.node_key(require_str(&input["node"], "node")?),
+                    self.model.now,
+                );
                 self.model
                     .create_or_update(key, Name::EMPTY, now, |node| node.meta.labels = labels);
             }
             "unschedulable" => {
                 let value = input["value"] == true;
-                self.change_node(text(&input["node"], "node")?, |facts| facts.unschedulable = value);
+                self.change_node(require_str(&input["node"], "node")?, |facts| {
+                    facts.unschedulable = value
+                });
             }
             "taints" => {
                 let taints: Vec<_> = input["taints"]
@@ -52,7 +57,9 @@ impl Replay<'_> {
                     .iter()
                     .map(|(taint, time_added)| parse_taint(&mut self.model, taint, *time_added))
                     .collect();
-                self.change_node(text(&input["node"], "node")?, |facts| facts.taints = taints);
+                self.change_node(require_str(&input["node"], "node")?, |facts| {
+                    facts.taints = taints
+                });
             }
             "heartbeat" => {
                 let ready = ConditionStatus::parse(input["ready"].as_str().unwrap_or("True"));
@@ -62,7 +69,7 @@ impl Replay<'_> {
             }
             "conditions" => {
                 let conditions = self.parse_conditions(&input["cond"])?;
-                self.change_node(text(&input["node"], "node")?, |facts| {
+                self.change_node(require_str(&input["node"], "node")?, |facts| {
                     facts.conditions = conditions
                 });
             }
@@ -88,7 +95,7 @@ impl Replay<'_> {
             }
             "pod-add" => self.add_pod(input)?,
             "pod-bind" => {
-                let node = self.model.intern(text(&input["node"], "node")?);
+                let node = self.model.intern(require_str(&input["node"], "node")?);
                 self.change_pod(input, |facts| facts.node = node)?;
             }
             "pod-ready" => {
@@ -102,12 +109,12 @@ impl Replay<'_> {
                 self.model.remove(key);
             }
             "pod-requeue" => {
-                let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
+                let pod = self.model.parse_pod_id(require_str(&input["pod"], "pod")?);
                 self.controller.requeue_pod(pod);
             }
             "freeze" | "thaw" => {
                 let frozen = input["in"] == "freeze";
-                match text(&input["res"], "res")? {
+                match require_str(&input["res"], "res")? {
                     "nodes" => self.frozen.nodes = frozen,
                     "leases" => self.frozen.leases = frozen,
                     "pods" => self.frozen.pods = frozen,
@@ -120,11 +127,11 @@ impl Replay<'_> {
                     .and_then(|count| usize::try_from(count).ok());
                 self.sync_leases(count.unwrap_or(1));
             }
-            "last-sync" => self.model.caches.last_sync_version = text(&input["rv"], "rv")?.to_owned(),
-            "last-sync-empty" => self.last_sync_empty = input["value"] == true,
+            "last-sync" => self.model.caches.last_sync_version = require_str(&input["rv"], "rv")?.to_owned(),
+            "last-sync-empty" => self.last_sync_reads_empty = input["value"] == true,
             "fail" => self.model.add_fault(input)?,
             "pod-list-fail" | "node-lister-fail" => {
-                let node = self.model.intern(text(&input["node"], "node")?);
+                let node = self.model.intern(require_str(&input["node"], "node")?);
                 let times = input["times"].as_u64().unwrap_or(1);
                 let caches = &mut self.model.caches;
                 let faults = if input["in"] == "pod-list-fail" {
@@ -138,7 +145,7 @@ impl Replay<'_> {
             "expect" => self.check_expect_step(input)?,
             other => return Err(format!("unknown input {other}")),
         }
-        self.model.caches.last_sync_reads_empty = self.last_sync_empty;
+        self.model.caches.last_sync_reads_empty = self.last_sync_reads_empty;
         self.expected.snapshot_nodes(&self.model);
         Ok(())
     }
@@ -204,7 +211,7 @@ impl Replay<'_> {
 
     /// Moves the lease events from the API server's watch log to the pending events.
     fn collect_lease_events(&mut self) {
-        for event in self.model.api.take_log() {
+        for event in self.model.api.take_watch_events() {
             if event.object.kind == self.model.kinds.lease {
                 self.last_lease_version = event.object.meta.resource_version.to_string();
                 self.lease_events.push_back((event.change, event.object));
@@ -218,7 +225,7 @@ impl Replay<'_> {
     }
 
     fn add_node(&mut self, node: &Value) -> Result<(), String> {
-        let name = text(&node["name"], "name")?;
+        let name = require_str(&node["name"], "name")?;
         let uid = node["uid"]
             .as_str()
             .map_or_else(|| format!("uid-{name}"), str::to_owned);
@@ -288,14 +295,14 @@ impl Replay<'_> {
                 kind,
                 status,
                 reason: self.model.intern(reason),
-                last_heartbeat: Some(heartbeat_time.as_stored()),
+                last_heartbeat: Some(heartbeat_time.truncate_to_seconds()),
                 last_transition: Some(transition_time(kind, status)),
             })
             .collect()
     }
 
     fn heartbeat(&mut self, name: &str, ready: ConditionStatus) {
-        let (key, now) = (self.node_key(name), self.model.now.as_stored());
+        let (key, now) = (self.node_key(name), self.model.now.truncate_to_seconds());
         let Some(stored) = self.model.api.get(&key).cloned() else {
             return;
         };
@@ -317,11 +324,11 @@ impl Replay<'_> {
         let mut conditions = Vec::new();
         for row in rows.as_array().into_iter().flatten() {
             conditions.push(NodeCondition {
-                kind: self.model.intern(text(&row[0], "type")?),
-                status: ConditionStatus::parse(text(&row[1], "status")?),
-                reason: self.model.intern(text(&row[2], "reason")?),
-                last_heartbeat: Some(parse_micros(&row[3])?.as_stored()),
-                last_transition: Some(parse_micros(&row[4])?.as_stored()),
+                kind: self.model.intern(require_str(&row[0], "type")?),
+                status: ConditionStatus::parse(require_str(&row[1], "status")?),
+                reason: self.model.intern(require_str(&row[2], "reason")?),
+                last_heartbeat: Some(parse_micros(&row[3])?.truncate_to_seconds()),
+                last_transition: Some(parse_micros(&row[4])?.truncate_to_seconds()),
             });
         }
         Ok(conditions.into())
@@ -354,7 +361,7 @@ impl Replay<'_> {
     }
 
     fn pod_key(&mut self, input: &Value) -> Result<ObjectKey, String> {
-        let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
+        let pod = self.model.parse_pod_id(require_str(&input["pod"], "pod")?);
         Ok(self.model.pod_key(pod))
     }
 
@@ -382,7 +389,7 @@ impl Replay<'_> {
             status: ConditionStatus::parse(status),
             reason: Name::EMPTY,
             message: Name::EMPTY,
-            last_transition: Some(self.model.now.as_stored()),
+            last_transition: Some(self.model.now.truncate_to_seconds()),
             observed_generation: 0,
         });
         condition.into_iter().collect()

@@ -138,7 +138,7 @@ impl ModelCluster {
                     name: key.name,
                     namespace: key.namespace,
                     uid,
-                    creation_timestamp: Some(created_at.as_stored()),
+                    creation_timestamp: Some(created_at.truncate_to_seconds()),
                     ..ObjectMeta::default()
                 },
                 facts: Facts::None,
@@ -159,7 +159,7 @@ impl ModelCluster {
         // Otherwise the API server would use two.
         if let Some(stored) = self.api.get(&key).filter(|_| key.kind == self.kinds.pod) {
             let mut pod = Object::clone(stored);
-            pod.meta.deletion_timestamp = Some(self.now.as_stored());
+            pod.meta.deletion_timestamp = Some(self.now.truncate_to_seconds());
             pod.meta.deletion_grace_period_s = Some(0);
             self.api.insert(Arc::new(pod));
         }
@@ -168,7 +168,7 @@ impl ModelCluster {
             ..DeleteOptions::default()
         };
         let request = Request {
-            target: Target::object(key, self.cluster.kinds.get(key.kind).preferred()),
+            target: Target::object(key, self.cluster.kinds.get(key.kind).preferred_api_version()),
             verb: Verb::Delete(options),
         };
         let mut no_effects = Effects::off();

@@ -1,6 +1,6 @@
 //! Replays recordings of `RateLimitedTimedQueue` and `UniqueQueue` (RQ-1 to RQ-6).
 
-use super::compare::{check_eq, check_limiter, text};
+use super::compare::{check_eq, check_limiter, require_str};
 use kubeloupe_core::nodes::{Limiter, QueueEntry, RateLimitedQueue, TryOutcome, UniqueQueue};
 use kubeloupe_core::object::{Duration, Name, Names, Time};
 use serde_json::{Value, json};
@@ -46,7 +46,7 @@ pub fn replay_node_queue(recording: &Value) -> Result<usize, String> {
 
 impl Replay {
     fn step(&mut self, step: &Value) -> Result<(), String> {
-        match text(&step["op"], "op")? {
+        match require_str(&step["op"], "op")? {
             "advance" => self.now = self.now + Duration(step["ns"].as_i64().ok_or("no ns")?),
             "add" => {
                 let value = self.intern(&step["value"])?;
@@ -106,7 +106,7 @@ impl Replay {
             check_eq("value", &json!(self.names.text(entry.value)), &call["value"])?;
             check_eq("at", &json!(self.now.0), &call["at"])?;
             for action in call["do"].as_array().into_iter().flatten() {
-                match text(&action[0], "do")? {
+                match require_str(&action[0], "do")? {
                     "remove" => {
                         let value = self.intern(&action[1])?;
                         self.queue.remove(value);
@@ -133,7 +133,7 @@ impl Replay {
     }
 
     fn intern(&mut self, value: &Value) -> Result<Name, String> {
-        Ok(self.names.intern(text(value, "value")?))
+        Ok(self.names.intern(require_str(value, "value")?))
     }
 }
 
@@ -156,7 +156,7 @@ fn replay_unique_queue(steps: &[Value]) -> Result<usize, String> {
                 "value": names.text(entry.value),
             }),
         };
-        let (field, result) = match text(&step["op"], "op")? {
+        let (field, result) = match require_str(&step["op"], "op")? {
             "add" => ("result", json!(queue.add(entry))),
             "replace" => ("result", json!(queue.replace(entry))),
             "remove" => ("result", json!(queue.remove(value))),

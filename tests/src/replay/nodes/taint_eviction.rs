@@ -2,7 +2,7 @@
 //!
 //! A recording interleaves inputs with *runs*: node or pod work items, fired timers and batches of deletions.
 
-use super::compare::{check_eq, parse_micros, render_optional_time, render_time, text};
+use super::compare::{check_eq, parse_micros, render_optional_time, render_time, require_str};
 use super::model_cluster::{ModelCluster, format_taint, parse_taint};
 use kubeloupe_core::nodes::{NodeSwitches, PodId, TaintEviction, min_toleration_time};
 use kubeloupe_core::object::{
@@ -164,8 +164,8 @@ impl Replay<'_> {
             }
             self.controller.sort_items(&self.model.cluster.names);
             let (node_count, pod_count) = (
-                self.controller.node_items().len(),
-                self.controller.pod_items().len(),
+                self.controller.queued_nodes().len(),
+                self.controller.queued_pods().len(),
             );
             if node_count + pod_count == 0 {
                 return Ok(());
@@ -222,7 +222,10 @@ impl Replay<'_> {
 
     fn run_started_deletions(&mut self) -> usize {
         let mut count = 0;
-        while let Some((_, elapsed)) = self.model.with_node_context(|cx| self.controller.run_started(cx)) {
+        while let Some((_, elapsed)) = self
+            .model
+            .with_node_context(|cx| self.controller.run_started_deletion(cx))
+        {
             self.model.now = self.model.now + elapsed;
             count += 1;
         }
@@ -251,9 +254,9 @@ impl Replay<'_> {
 
     fn apply_input(&mut self, input: &Value) -> Result<(), String> {
         let now = self.model.now;
-        match text(&input["in"], "in")? {
+        match require_str(&input["in"], "in")? {
             "node-add" | "node-taints" => {
-                let name = text(&input["node"], "node")?;
+                let name = require_str(&input["node"], "node")?;
                 let time_added = match &input["timeAdded"] {
                     Value::Null => None,
                     time => Some(parse_micros(time)?),
@@ -284,7 +287,7 @@ impl Replay<'_> {
             }
             "pod-add" => self.add_pod(input)?,
             "pod-bind" => {
-                let node = self.model.intern(text(&input["node"], "node")?);
+                let node = self.model.intern(require_str(&input["node"], "node")?);
                 self.change_pod(input, |facts| facts.node = node)?;
             }
             "pod-tolerations" => {
@@ -300,7 +303,7 @@ impl Replay<'_> {
             "pod-terminate" => {
                 let key = self.pod_key(input)?;
                 self.model.create_or_update(key, Name::EMPTY, now, |pod| {
-                    pod.meta.deletion_timestamp = Some(now.as_stored());
+                    pod.meta.deletion_timestamp = Some(now.truncate_to_seconds());
                     pod.meta.deletion_grace_period_s = Some(30);
                 });
             }
@@ -328,7 +331,7 @@ impl Replay<'_> {
     }
 
     fn add_pod(&mut self, input: &Value) -> Result<(), String> {
-        let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
+        let pod = self.model.parse_pod_id(require_str(&input["pod"], "pod")?);
         let pod_name = self.model.cluster.names.text(pod.name).to_owned();
         let uid = self.model.intern(&format!("uid-{pod_name}"));
         let tolerations = self.parse_tolerations(&input["tolerations"])?;
@@ -352,12 +355,12 @@ impl Replay<'_> {
                 message: self
                     .model
                     .intern(input["disruptionMessage"].as_str().unwrap_or(defaults.1)),
-                last_transition: Some(self.model.now.as_stored()),
+                last_transition: Some(self.model.now.truncate_to_seconds()),
                 observed_generation: 0,
             });
         }
         let facts = PodFacts {
-            node: self.model.intern(text(&input["node"], "node")?),
+            node: self.model.intern(require_str(&input["node"], "node")?),
             phase: match input["phase"].as_str() {
                 Some("Succeeded") => PodPhase::Succeeded,
                 Some("Failed") => PodPhase::Failed,
@@ -410,12 +413,12 @@ impl Replay<'_> {
     }
 
     fn node_key(&mut self, input: &Value) -> Result<kubeloupe_core::object::ObjectKey, String> {
-        let name = self.model.intern(text(&input["node"], "node")?);
+        let name = self.model.intern(require_str(&input["node"], "node")?);
         Ok(self.model.node_key(name))
     }
 
     fn pod_key(&mut self, input: &Value) -> Result<kubeloupe_core::object::ObjectKey, String> {
-        let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
+        let pod = self.model.parse_pod_id(require_str(&input["pod"], "pod")?);
         Ok(self.model.pod_key(pod))
     }
 

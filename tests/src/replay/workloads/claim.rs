@@ -7,7 +7,7 @@ use super::{check_eq, strings};
 use kubeloupe_core::apiserver::{Response, Verb};
 use kubeloupe_core::object::{LabelSelector, List, Name, Object, OwnerReference, Time};
 use kubeloupe_core::workloads::{Claimer, ResponseBatch, SyncContext, release_patch};
-use kubeloupe_formats::text::sync_error;
+use kubeloupe_formats::text::sync_error_message;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -52,6 +52,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         selector: Some(&selector),
         reference,
         finalizers,
+        // Whether to fetch the controller from the API server before the first adoption.
         rechecks: recording["live"] != "none",
     };
     let filter_accepts = |object: &Object| {
@@ -123,7 +124,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         .errors
         .iter()
         // Remove the kind and namespace from this message: real controllers include them, but the recorder did not.
-        .map(|error| sync_error(&codec.cluster, EPOCH, error).replace(&qualified_prefix, "original "))
+        .map(|error| sync_error_message(&codec.cluster, EPOCH, error).replace(&qualified_prefix, "original "))
         .collect();
     check_eq("errors", &errors.into(), &recorded_output["errors"])?;
     Ok(recorded_output["calls"].as_array().map_or(0, Vec::len))
@@ -160,7 +161,7 @@ fn live_response(codec: &mut Codec, live: &Value, controller: &Arc<Object>) -> R
         Some("otheruid") => object.meta.uid = codec.intern("uid-new"),
         other => {
             // The recorder's errors always name a ReplicaSet, whatever the controller's kind.
-            let kind = codec.replica_sets;
+            let kind = codec.replica_set_kind;
             return error_response(codec, other.unwrap_or_default(), kind, controller.meta.name);
         }
     }

@@ -22,9 +22,9 @@ const FIRST_NON_NUMERIC_VERSION: u64 = 1 << 63;
 /// Converts the objects of one recording. It owns the cluster, and the data that simulated objects do not retain.
 pub(super) struct Codec {
     pub(super) cluster: Cluster,
-    pub(super) pods: KindId,
-    pub(super) replica_sets: KindId,
-    pub(super) deployments: KindId,
+    pub(super) pod_kind: KindId,
+    pub(super) replica_set_kind: KindId,
+    pub(super) deployment_kind: KindId,
     /// The recorded pod templates, keyed by content digest.
     templates: BTreeMap<u128, Value>,
     non_numeric_versions: Vec<String>,
@@ -52,9 +52,9 @@ impl Codec {
             found.expect("a built-in kind")
         };
         Codec {
-            pods: find_kind("", "Pod"),
-            replica_sets: find_kind("apps", "ReplicaSet"),
-            deployments: find_kind("apps", "Deployment"),
+            pod_kind: find_kind("", "Pod"),
+            replica_set_kind: find_kind("apps", "ReplicaSet"),
+            deployment_kind: find_kind("apps", "Deployment"),
             cluster,
             templates: BTreeMap::new(),
             non_numeric_versions: Vec::new(),
@@ -92,11 +92,11 @@ impl Codec {
             template: |template: &Value| Some(hash_recorded_template(template)),
             keep_annotation: |_| true,
         };
-        let facts = if kind == self.pods {
+        let facts = if kind == self.pod_kind {
             read_pod(&mut reader, recorded).map(Facts::Pod)
-        } else if kind == self.replica_sets {
+        } else if kind == self.replica_set_kind {
             read_replica_set(&mut reader, recorded).map(|facts| Facts::ReplicaSet(Arc::new(facts)))
-        } else if kind == self.deployments {
+        } else if kind == self.deployment_kind {
             read_deployment(&mut reader, recorded).map(|facts| Facts::Deployment(Arc::new(facts)))
         } else {
             Ok(Facts::None)

@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::deployment::{
     ControllerEvent, DeploymentConfig, DeploymentController, DeploymentEvent, SyncAction,
 };
 use kubeloupe_core::workloads::{SyncError, WorkloadCache};
-use kubeloupe_formats::text::sync_error;
+use kubeloupe_formats::text::sync_error_message;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -45,9 +45,10 @@ impl Simulation {
         let codec = Codec::new(recording);
         let is_gate_enabled = |name: &str| recording["gates"][name] != false;
         let config = DeploymentConfig {
-            deployments: codec.deployments,
-            replica_sets: codec.replica_sets,
-            pods: codec.pods,
+            deployments: codec.deployment_kind,
+            replica_sets: codec.replica_set_kind,
+            pods: codec.pod_kind,
+            // Truncate ReplicaSet names that would be too long.
             cut_names: true,
             terminating_replicas: is_gate_enabled("DeploymentReplicaSetTerminatingReplicas"),
             pod_deletion_enqueues: true,
@@ -69,16 +70,16 @@ impl Simulation {
             meta["namespace"].as_str().unwrap_or("ns"),
             meta["name"].as_str().unwrap_or("web")
         );
-        let (pods, replica_sets, deployments) = (
-            simulation.codec.pods,
-            simulation.codec.replica_sets,
-            simulation.codec.deployments,
+        let (pod_kind, replica_set_kind, deployment_kind) = (
+            simulation.codec.pod_kind,
+            simulation.codec.replica_set_kind,
+            simulation.codec.deployment_kind,
         );
         let deployment: Value = cache.get("deployment").cloned().into_iter().collect();
         for (list, kind) in [
-            (&cache["pods"], pods),
-            (&cache["replicasets"], replica_sets),
-            (&deployment, deployments),
+            (&cache["pods"], pod_kind),
+            (&cache["replicasets"], replica_set_kind),
+            (&deployment, deployment_kind),
         ] {
             for recorded in list.as_array().into_iter().flatten() {
                 let object = simulation.codec.parse_object(kind, recorded)?;
@@ -89,16 +90,16 @@ impl Simulation {
             }
         }
         for recorded in cache["otherDeployments"].as_array().into_iter().flatten() {
-            let object = simulation.codec.parse_object(deployments, recorded)?;
+            let object = simulation.codec.parse_object(deployment_kind, recorded)?;
             simulation.insert_into_cache(object);
         }
         for recorded in recording["live"].as_array().into_iter().flatten() {
             let is_deployment = recorded["spec"].get("strategy").is_some();
             let has_template = recorded["spec"].get("template").is_some();
             let kind = match (is_deployment, has_template) {
-                (true, _) => deployments,
-                (_, true) => replica_sets,
-                _ => pods,
+                (true, _) => deployment_kind,
+                (_, true) => replica_set_kind,
+                _ => pod_kind,
             };
             let object = simulation.codec.parse_object(kind, recorded)?;
             simulation.api.put(object);
@@ -107,9 +108,9 @@ impl Simulation {
     }
 
     fn insert_into_cache(&mut self, object: Arc<Object>) {
-        let store = if object.kind == self.codec.pods {
+        let store = if object.kind == self.codec.pod_kind {
             &mut self.cache.pods
-        } else if object.kind == self.codec.replica_sets {
+        } else if object.kind == self.codec.replica_set_kind {
             &mut self.cache.replica_sets
         } else {
             &mut self.cache.deployments
@@ -119,9 +120,9 @@ impl Simulation {
 
     fn remove_from_cache(&mut self, object: &Object) {
         let meta = &object.meta;
-        let store = if object.kind == self.codec.pods {
+        let store = if object.kind == self.codec.pod_kind {
             &mut self.cache.pods
-        } else if object.kind == self.codec.replica_sets {
+        } else if object.kind == self.codec.replica_set_kind {
             &mut self.cache.replica_sets
         } else {
             &mut self.cache.deployments
@@ -129,12 +130,13 @@ impl Simulation {
         store.remove(meta.namespace, meta.name, meta.resource_version);
     }
 
-    /// Serves the controller's requests until the sync ends. Returns the sync's error, if any.
+    /// Serves the requests of worker 0, the only worker, until its sync ends. Returns the sync's error, if any.
     fn run_sync(&mut self, new_events: Vec<ControllerEvent>) -> Option<SyncError> {
         let mut new_events = new_events;
         loop {
             for event in new_events {
                 match event {
+                    // `Did` reports an action of a key's sync. This one ends the sync.
                     ControllerEvent::Did(_, SyncAction::Ends(sync_error)) => return sync_error,
                     other => self.controller_events.push(other),
                 }
@@ -202,7 +204,7 @@ impl Simulation {
     fn set_status(&mut self, statuses: &Value) -> Result<(), String> {
         for (name, status) in statuses.as_object().into_iter().flatten() {
             let name = self.codec.intern(name);
-            let kind = self.codec.replica_sets;
+            let kind = self.codec.replica_set_kind;
             let found = self
                 .api
                 .objects
@@ -243,14 +245,15 @@ impl Simulation {
 
     fn handle_event(&mut self, event: &str, input: &Value) -> Result<(), String> {
         let (kind, field, old_field) = match event {
-            "deletePod" => (self.codec.pods, "pod", ""),
-            "addRS" | "updateRS" | "deleteRS" => (self.codec.replica_sets, "rs", "oldRS"),
-            _ => (self.codec.deployments, "deployment", "oldDeployment"),
+            "deletePod" => (self.codec.pod_kind, "pod", ""),
+            "addRS" | "updateRS" | "deleteRS" => (self.codec.replica_set_kind, "rs", "oldRS"),
+            _ => (self.codec.deployment_kind, "deployment", "oldDeployment"),
         };
         let object = self.parse_optional_object(kind, &input[field])?;
         let old = self.parse_optional_object(kind, &input[old_field])?;
         let payload = match (input["wrap"].as_str(), object) {
             (Some("tombstone"), Some(object)) => Payload::Tombstone(object),
+            // The `Foreign` variants hold a value of an unexpected type.
             (Some("tombstone of another kind"), _) => Payload::ForeignTombstone,
             (Some(_), _) => Payload::Foreign,
             (None, Some(object)) => Payload::Object(object),
@@ -298,7 +301,7 @@ impl Simulation {
     }
 
     fn error_text(&self, error: &SyncError) -> String {
-        sync_error(&self.codec.cluster, EPOCH, error)
+        sync_error_message(&self.codec.cluster, EPOCH, error)
     }
 
     fn compare(
@@ -400,7 +403,7 @@ impl Simulation {
     fn live_collision_count(&self) -> Value {
         let (namespace, name) = self.key.split_once('/').unwrap_or_default();
         let has_key = |object: &&Arc<Object>| {
-            object.kind == self.codec.deployments
+            object.kind == self.codec.deployment_kind
                 && self.codec.text(object.meta.name) == name
                 && self.codec.text(object.meta.namespace) == namespace
         };

@@ -85,11 +85,11 @@ impl MemoryApi {
             Verb::Create(create) => create.object.meta.name,
             _ => target.name,
         };
-        let injected_error = self.faults.iter_mut().find_map(|injected_error| {
+        let injected_error = self.faults.iter_mut().find_map(|fault| {
             let name = codec.cluster.names.text(name);
-            injected_error
+            fault
                 .should_fail(verb, &resource, subresource, name)
-                .then(|| injected_error.error.clone())
+                .then(|| fault.error.clone())
         });
         let response = match injected_error {
             Some(error) => error_response(codec, &error, target.kind, name),
@@ -166,7 +166,7 @@ impl MemoryApi {
             object.meta.generation = 1;
             self.created_count += 1;
             object.meta.uid = codec.intern(&format!("new-{:04}", self.created_count));
-            object.meta.creation_timestamp = Some(now.as_stored());
+            object.meta.creation_timestamp = Some(now.truncate_to_seconds());
             object.meta.resource_version = self.next_version();
             let object = Arc::new(object);
             self.put(object.clone());
@@ -179,8 +179,8 @@ impl MemoryApi {
         match &request.verb {
             Verb::Get => return Response::object(200, stored),
             Verb::Delete(_) => {
-                if target.kind == codec.pods {
-                    object.meta.deletion_timestamp = Some(now.as_stored());
+                if target.kind == codec.pod_kind {
+                    object.meta.deletion_timestamp = Some(now.truncate_to_seconds());
                     object.meta.resource_version = self.next_version();
                     self.put(Arc::new(object));
                 } else {

@@ -67,7 +67,7 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
 }
 
 fn read_pods(codec: &mut Codec, recording: &Value, field: &str) -> Result<Vec<Arc<Object>>, String> {
-    let kind = codec.pods;
+    let kind = codec.pod_kind;
     let mut pods = Vec::new();
     for (index, recorded) in recording[field].as_array().into_iter().flatten().enumerate() {
         let mut pod = Object::clone(&*codec.parse_object(kind, recorded)?);

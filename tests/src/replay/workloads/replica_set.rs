@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::replica_set::{
     ControllerEvent, PodEvent, ReplicaSetConfig, ReplicaSetController, SyncAction,
 };
 use kubeloupe_core::workloads::{Payload, PodKey, SyncError, WorkloadCache};
-use kubeloupe_formats::text::sync_error;
+use kubeloupe_formats::text::sync_error_message;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -49,13 +49,14 @@ impl Simulation {
         let mut codec = Codec::new(recording);
         let is_gate_enabled = |name: &str| recording["gates"][name] != false;
         let config = ReplicaSetConfig {
-            pods: codec.pods,
-            replica_sets: codec.replica_sets,
+            pods: codec.pod_kind,
+            replica_sets: codec.replica_set_kind,
             ready: codec.intern("Ready"),
             burst: recording["burst"]
                 .as_u64()
                 .and_then(|burst| burst.try_into().ok())
                 .unwrap_or(500),
+            // Enable the behavior of the newest Kubernetes version, with the recorded feature gates.
             expectations: true,
             consistency: is_gate_enabled("StaleControllerConsistencyReplicaSet"),
             terminating_replicas: is_gate_enabled("DeploymentReplicaSetTerminatingReplicas"),
@@ -74,8 +75,8 @@ impl Simulation {
             batch_sizes: Vec::new(),
             codec,
         };
-        let (pods, replica_sets) = (simulation.codec.pods, simulation.codec.replica_sets);
-        for (field, kind) in [("pods", pods), ("replicasets", replica_sets)] {
+        let (pod_kind, replica_set_kind) = (simulation.codec.pod_kind, simulation.codec.replica_set_kind);
+        for (field, kind) in [("pods", pod_kind), ("replicasets", replica_set_kind)] {
             for recorded in recording["cache"][field].as_array().into_iter().flatten() {
                 let object = simulation.codec.parse_object(kind, recorded)?;
                 simulation.insert_into_cache(object);
@@ -84,9 +85,9 @@ impl Simulation {
         if let Some(live) = recording["live"].as_array() {
             for recorded in live {
                 let kind = if recorded["spec"].get("template").is_some() {
-                    replica_sets
+                    replica_set_kind
                 } else {
-                    pods
+                    pod_kind
                 };
                 let object = simulation.codec.parse_object(kind, recorded)?;
                 simulation.api.put(object);
@@ -107,7 +108,7 @@ impl Simulation {
     }
 
     fn insert_into_cache(&mut self, object: Arc<Object>) {
-        if object.kind == self.codec.pods {
+        if object.kind == self.codec.pod_kind {
             self.cache.pods.insert(object);
         } else {
             self.cache.replica_sets.insert(object);
@@ -116,7 +117,7 @@ impl Simulation {
 
     fn remove_from_cache(&mut self, object: &Object) {
         let meta = &object.meta;
-        let store = if object.kind == self.codec.pods {
+        let store = if object.kind == self.codec.pod_kind {
             &mut self.cache.pods
         } else {
             &mut self.cache.replica_sets
@@ -135,12 +136,13 @@ impl Simulation {
         sync_error.map(|error| self.error_text(&error))
     }
 
-    /// Serves the controller's requests until the sync ends.
+    /// Serves the requests of worker 0, the only worker, until its sync ends. Returns the sync's error, if any.
     fn run_sync(&mut self, new_events: Vec<ControllerEvent>) -> Option<SyncError> {
         let mut new_events = new_events;
         loop {
             for event in new_events {
                 match event {
+                    // `Did` reports an action of a key's sync. This one ends the sync.
                     ControllerEvent::Did(_, SyncAction::Ends(sync_error)) => return sync_error,
                     ControllerEvent::Did(_, SyncAction::StartsBatch { size, .. }) => {
                         self.batch_sizes.push(size)
@@ -228,7 +230,7 @@ impl Simulation {
             }
             "liveDeleteRS" => {
                 let replica_set_name = self.codec.intern("web");
-                let replica_set_kind = self.codec.replica_sets;
+                let replica_set_kind = self.codec.replica_set_kind;
                 self.api
                     .objects
                     .retain(|key, _| key.kind != replica_set_kind || key.name != replica_set_name);
@@ -252,14 +254,15 @@ impl Simulation {
 
     fn handle_event(&mut self, event: &str, input: &Value) -> Result<(), String> {
         let (kind, field, old_field) = if event.ends_with("Pod") {
-            (self.codec.pods, "pod", "oldPod")
+            (self.codec.pod_kind, "pod", "oldPod")
         } else {
-            (self.codec.replica_sets, "rs", "oldRS")
+            (self.codec.replica_set_kind, "rs", "oldRS")
         };
         let object = self.parse_optional_object(kind, &input[field])?;
         let old = self.parse_optional_object(kind, &input[old_field])?;
         let payload = match (input["wrap"].as_str(), object) {
             (Some("tombstone"), Some(object)) => Payload::Tombstone(object),
+            // The `Foreign` variants hold a value of an unexpected type.
             (Some("tombstone of another kind"), _) => Payload::ForeignTombstone,
             (Some(_), _) => Payload::Foreign,
             (None, Some(object)) => Payload::Object(object),
@@ -314,7 +317,7 @@ impl Simulation {
     }
 
     fn error_text(&self, error: &SyncError) -> String {
-        sync_error(&self.codec.cluster, EPOCH, error)
+        sync_error_message(&self.codec.cluster, EPOCH, error)
     }
 
     /// Renders the expectation counters of a key, or `null` if it has none.

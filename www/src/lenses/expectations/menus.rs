@@ -33,7 +33,7 @@ pub fn immediate_action(comparison: &Comparison, control: &str) -> Option<Option
         "more" => 1,
         _ => return None,
     };
-    let set = scene.sets.get(index)?;
+    let set = scene.replica_sets.get(index)?;
     let count = comparison
         .requested_replicas(&set.name)
         .unwrap_or(set.counts.desired as i32)
@@ -95,7 +95,7 @@ impl Items<'_> {
             tr!(lang, expectations_create_pod),
             tr!(lang, expectations_create_pod_help),
         );
-        if self.scene.sets.len() == 1 {
+        if self.scene.replica_sets.len() == 1 {
             self.action(
                 UserAction::CopyReplicaSet,
                 tr!(lang, expectations_copy),
@@ -122,7 +122,7 @@ impl Items<'_> {
     }
 
     fn replica_set(&mut self, index: usize) -> Option<String> {
-        let (lang, set) = (self.lang, self.scene.sets.get(index)?);
+        let (lang, set) = (self.lang, self.scene.replica_sets.get(index)?);
         for count in REPLICAS {
             let label = tr!(lang, expectations_scale, name = set.name, count = count);
             self.action(UserAction::Scale(set.name.clone(), count), &label, "");
@@ -162,7 +162,7 @@ impl Items<'_> {
     }
 
     fn watch(&mut self) -> String {
-        let (lang, losses) = (self.lang, &self.scene.losses);
+        let (lang, losses) = (self.lang, &self.scene.pending_losses);
         let label = match self.scene.next_event() {
             Some((kind, name)) => tr!(lang, expectations_lose_named, kind = kind, name = name),
             None => tr!(lang, expectations_lose_next).into(),
@@ -206,7 +206,7 @@ impl Items<'_> {
                 UserAction::Lag(kind, millis),
                 label,
                 "",
-                Some(delay == self.scene.lags[kind as usize]),
+                Some(delay == self.scene.watch_delays[kind as usize]),
             );
         }
     }
@@ -229,7 +229,7 @@ impl Items<'_> {
             None => help.into(),
         };
         let (disabled, on_select) = (
-            self.scene.sets.is_empty(),
+            self.scene.replica_sets.is_empty(),
             self.perform.reform(move |()| action.clone()),
         );
         self.list

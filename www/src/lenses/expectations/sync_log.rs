@@ -10,7 +10,7 @@ use yew::prelude::*;
 const MAX_ROWS: usize = 40;
 
 pub fn sync_log(comparison: &Comparison, on_command: &Callback<StepCommand>, lang: Lang) -> Html {
-    let (session, sets) = (&comparison.session, &comparison.scenes()[0].sets);
+    let (session, sets) = (&comparison.session, &comparison.scenes()[0].replica_sets);
     let position = session.run_position(0, session.position());
     let syncs = session
         .primary()

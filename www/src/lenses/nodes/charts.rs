@@ -93,10 +93,10 @@ pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
             zone.queue_length as f64
         }),
         plot("tainted", tr!(lang, nodes_chart_tainted), Unit::Count, |zone| {
-            zone.tainted as f64
+            zone.tainted_count as f64
         }),
         plot("evicted", tr!(lang, nodes_chart_evicted), Unit::Count, |zone| {
-            zone.evicted as f64
+            zone.evicted_count as f64
         }),
     ];
     let threshold = 1.0 - f64::from(state.settings().flags.unhealthy_zone_threshold.get());

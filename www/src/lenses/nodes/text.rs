@@ -69,7 +69,11 @@ pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> 
 
 /// The caption of the shown time. For the open cluster, the last one says why evicted Pods are not replaced.
 pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
-    let count: usize = report.history.last_zone_samples().map(|zone| zone.evicted).sum();
+    let count: usize = report
+        .history
+        .last_zone_samples()
+        .map(|zone| zone.evicted_count)
+        .sum();
     let is_end = report.is_complete && state.cursor() >= state.until();
     match is_end && count > 0 && state.source == LensSource::Cluster {
         true => tr!(
@@ -92,8 +96,8 @@ pub fn outcome(lang: Lang, history: &NodeHistory) -> String {
         .enumerate()
         .zip(history.last_zone_samples())
     {
-        count += total.evicted;
-        if total.evicted > 0 {
+        count += total.evicted_count;
+        if total.evicted_count > 0 {
             evicted.push(zone.name(lang));
         } else if history
             .zone_samples(index)

@@ -85,8 +85,8 @@ fn outcome(lang: Lang, state: &NodesState, side: usize) -> Html {
             data-side={SIDES[side]}
             data-complete={state.is_complete(side).to_string()}
             data-not-ready={history.map(|history| history.peak_not_ready.to_string())}
-            data-tainted={total(|zone| zone.tainted)}
-            data-evicted={total(|zone| zone.evicted)}
+            data-tainted={total(|zone| zone.tainted_count)}
+            data-evicted={total(|zone| zone.evicted_count)}
         >
             {text::progress(lang, state, side).or_else(|| history.map(|history| text::outcome(lang, history)))}
         </span>

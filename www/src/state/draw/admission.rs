@@ -54,7 +54,7 @@ impl Admission {
 
     fn target(&self, key: &ObjectKey) -> Target {
         let kind = self.world.cluster().kinds.get(key.kind);
-        Target::object(*key, kind.preferred())
+        Target::object(*key, kind.preferred_api_version())
     }
 
     fn send(&mut self, target: Target, verb: Verb) -> Result<(), Rejection> {

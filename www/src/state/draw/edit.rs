@@ -125,7 +125,7 @@ impl Owner {
         match self {
             Owner::Absent(reference) => Ok(*reference),
             Owner::Object(key) => Ok(OwnerReference {
-                api_version: cluster.kinds.get(key.kind).preferred(),
+                api_version: cluster.kinds.get(key.kind).preferred_api_version(),
                 kind: cluster.kinds.get(key.kind).kind,
                 name: key.name,
                 uid: uid_of(key).ok_or(RejectionReason::Gone)?,

@@ -46,7 +46,7 @@ pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
             let choice = KindChoice {
                 id,
                 kind: text(kind.kind).to_owned(),
-                api_version: text(kind.preferred()).to_owned(),
+                api_version: text(kind.preferred_api_version()).to_owned(),
                 resource: text(kind.resource).to_owned(),
                 namespaced: kind.is_namespaced(),
             };

@@ -144,7 +144,7 @@ fn command(document: &Document, object: &Object, kind: Name, api_version: Name, 
     let text = |name: Name| cluster.names.text(name);
     let known = cluster
         .kinds
-        .known(api_version, kind)
+        .find_by_api_version(api_version, kind)
         .map(|id| cluster.kinds.get(id));
     let resource = known.map_or_else(
         || text(kind).to_lowercase(),
@@ -192,7 +192,7 @@ fn shown(document: &Document, object: &Object) -> Value {
     }
     let name = cluster.names.text(object.meta.name);
     let mut shown = json!({
-        "apiVersion": cluster.names.text(kind.preferred()),
+        "apiVersion": cluster.names.text(kind.preferred_api_version()),
         "kind": cluster.names.text(kind.kind),
         "metadata": meta,
     });

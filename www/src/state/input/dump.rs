@@ -8,7 +8,7 @@ use crate::state::draw::declare_kinds;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::{KindId, Names, builtin_kinds};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options, Progress};
@@ -121,11 +121,11 @@ impl DumpParser {
 
     #[cfg(test)]
     pub fn finish(self) -> Result<ParsedDump, String> {
-        kubeloupe_core::job::complete(self.finish_in_slices(&mut Pace::default()))
+        kubeloupe_core::job::run_to_completion(self.finish_in_slices(&mut WorkBudget::default()))
     }
 
     /// Returns the objects. Call it when [`DumpParser::advance`] reports that it is done.
-    pub async fn finish_in_slices(self, pace: &mut Pace) -> Result<ParsedDump, String> {
+    pub async fn finish_in_slices(self, work_budget: &mut WorkBudget) -> Result<ParsedDump, String> {
         let DumpParser {
             title,
             language,
@@ -135,7 +135,7 @@ impl DumpParser {
             ..
         } = self;
         let refuse = |why: &str| format!("{} {why}", tr!(language, open_failed, name = title));
-        let (cluster, dump) = reader.finish_in_slices(pace).await;
+        let (cluster, dump) = reader.finish_in_slices(work_budget).await;
         let dump = dump.map_err(|error| refuse(&describe_error(&error, language)))?;
         if dump.objects.is_empty() {
             // If everything was skipped, report the first reason.
@@ -187,7 +187,7 @@ impl ParsedDump {
     }
 
     /// Indexes the objects and prepares their simulation.
-    pub async fn into_workspace(self, pace: &mut Pace) -> Workspace {
+    pub async fn into_workspace(self, work_budget: &mut WorkBudget) -> Workspace {
         let ParsedDump {
             title,
             mut cluster,
@@ -196,26 +196,26 @@ impl ParsedDump {
             controllers,
             inferred_version,
         } = self;
-        if let Some(plain) = visible_names(&cluster.names, pace).await {
+        if let Some(plain) = visible_names(&cluster.names, work_budget).await {
             cluster.names = Arc::new(plain);
         }
         let config = dump.config(controllers.map_or_else(Config::default, Config::for_snapshot));
         let mut objects = Vec::with_capacity(dump.objects.len());
         for object in dump.objects {
             objects.push(Arc::new(object));
-            pace.spend(1).await;
+            work_budget.record_work(1).await;
         }
         let source = Source {
             epoch: dump.epoch,
             inferred_version,
             silent_nodes: dump.silent_nodes,
-            ..Source::in_slices(title, &objects, &cluster, dump.notes, pace).await
+            ..Source::in_slices(title, &objects, &cluster, dump.notes, work_budget).await
         };
-        Workspace::in_slices(Rc::new(source), cluster, objects, listed, config, pace).await
+        Workspace::in_slices(Rc::new(source), cluster, objects, listed, config, work_budget).await
     }
 
     #[cfg(test)]
     pub fn into_workspace_now(self) -> Workspace {
-        kubeloupe_core::job::complete(self.into_workspace(&mut Pace::default()))
+        kubeloupe_core::job::run_to_completion(self.into_workspace(&mut WorkBudget::default()))
     }
 }

@@ -1,12 +1,12 @@
 //! Makes invisible characters in names visible.
 
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Names;
 use std::fmt::Write;
 
 /// Replaces control, bidirectional and zero-width characters with their code points. No cluster accepts such names,
 /// but a dump can contain anything. Returns `None` if there are none.
-pub async fn visible_names(names: &Names, pace: &mut Pace) -> Option<Names> {
+pub async fn visible_names(names: &Names, work_budget: &mut WorkBudget) -> Option<Names> {
     let mut has_invisible = false;
     for (_, text) in names.iter() {
         // Without an early exit, the test for printable ASCII can be vectorised.
@@ -14,7 +14,7 @@ pub async fn visible_names(names: &Names, pace: &mut Pace) -> Option<Names> {
             .bytes()
             .fold(true, |all, byte| all & matches!(byte, b' '..=b'~'));
         has_invisible |= !is_printable && text.chars().any(is_invisible);
-        pace.spend(1 + text.len() / 128).await;
+        work_budget.record_work(1 + text.len() / 128).await;
     }
     if !has_invisible {
         return None;
@@ -30,10 +30,10 @@ pub async fn visible_names(names: &Names, pace: &mut Pace) -> Option<Names> {
         }
         let made = plain.intern(&shown);
         debug_assert_eq!(made, name, "every string keeps its number");
-        if let Some(fields) = names.fields_name(name) {
+        if let Some(fields) = names.interned_fields(name) {
             plain.set_fields(name, fields);
         }
-        pace.spend(4 + text.len() / 32).await;
+        work_budget.record_work(4 + text.len() / 32).await;
     }
     Some(plain)
 }
@@ -72,7 +72,8 @@ mod tests {
         let turned = names.intern("web-\u{202E}dab");
         let same = names.intern("web-⟨U+202E⟩dab");
         let message = names.intern("two\nlines, 中文");
-        let visible_names = |names| kubeloupe_core::job::complete(visible_names(names, &mut Pace::default()));
+        let visible_names =
+            |names| kubeloupe_core::job::run_to_completion(visible_names(names, &mut WorkBudget::default()));
         let plain = visible_names(&names).unwrap();
         assert_eq!(plain.text(turned), "web-⟨U+202E⟩dab′");
         assert_eq!(plain.text(same), "web-⟨U+202E⟩dab");

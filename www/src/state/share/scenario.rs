@@ -52,7 +52,7 @@ pub fn snapshot_controllers(scenario: &Value) -> Option<ControllerSet> {
 pub fn target(cluster: &Cluster, key: ObjectKey) -> Value {
     let (names, kind) = (&cluster.names, cluster.kinds.get(key.kind));
     let mut target = json!({
-        "apiVersion": names.text(kind.preferred()),
+        "apiVersion": names.text(kind.preferred_api_version()),
         "kind": names.text(kind.kind),
         "name": names.text(key.name),
     });

@@ -12,7 +12,7 @@ mod user_actions;
 use super::*;
 use crate::cluster::*;
 use kubeloupe_core::analyse::{Cascade, ImpactRun};
-use kubeloupe_core::job::complete;
+use kubeloupe_core::job::run_to_completion;
 use kubeloupe_core::sim::{Action, Fault, Schedule};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -40,7 +40,7 @@ pub(super) fn prepare(mut workspace: Workspace) -> Workspace {
     while !workspace.warm_up(64) {}
     let mut run = workspace.forecast(&[], Cascade::Background);
     while !run.advance(64) {}
-    complete(workspace.set_baseline(&run, &mut Default::default()));
+    run_to_completion(workspace.set_baseline(&run, &mut Default::default()));
     let findings = workspace.diagnose(run).finish();
     workspace.set_findings(findings);
     workspace

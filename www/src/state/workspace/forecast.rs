@@ -6,7 +6,7 @@ use crate::state::{IndexedFindings, UserAction};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastQuery, ForecastRun, ImpactRun};
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun, Findings};
@@ -78,8 +78,8 @@ impl Workspace {
 
     /// Stores what happens without a deletion. Findings and fixes use the names of that run, so every later run starts
     /// with them.
-    pub async fn set_baseline(&mut self, run: &ForecastRun, pace: &mut Pace) {
-        self.baseline = Some(run.baseline_in_slices(pace).await);
+    pub async fn set_baseline(&mut self, run: &ForecastRun, work_budget: &mut WorkBudget) {
+        self.baseline = Some(run.baseline_in_slices(work_budget).await);
         let found = run.initial_cluster();
         if found.names.len() > self.start.world().cluster().names.len() {
             self.start = self.start.clone().with_names(found.names.clone());

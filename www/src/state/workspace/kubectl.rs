@@ -6,7 +6,7 @@ use crate::state::UserAction;
 use crate::state::share::read_scenario_action;
 use kubeloupe_core::analyse::{Cascade, delete_request};
 use kubeloupe_core::sim::Action;
-use kubeloupe_engine::kubectl::{Context, equivalent};
+use kubeloupe_engine::kubectl::{Context, equivalent_command};
 use kubeloupe_formats::text::Lang;
 
 impl Workspace {
@@ -30,7 +30,7 @@ impl Workspace {
         let value = action.to_scenario_action(source, self.world()).ok()?;
         let mut world = self.world().clone();
         let request = read_scenario_action(&mut world, source.epoch, &value).ok()?;
-        equivalent(&world, &request)
+        equivalent_command(&world, &request)
     }
 
     /// The command for the last request up to the step that is shown; before that, those that delete `targets`.
@@ -41,7 +41,7 @@ impl Workspace {
             actions.rfind(|action| matches!(action, Action::Client(_)))
         });
         if let Some(action) = played {
-            return Vec::from_iter(equivalent(world, action));
+            return Vec::from_iter(equivalent_command(world, action));
         }
         self.delete_commands(targets, cascade)
     }
@@ -53,7 +53,7 @@ impl Workspace {
             .iter()
             .map(|&key| delete_request(world, key, &question));
         requests
-            .filter_map(|request| equivalent(world, &Action::Client(Box::new(request))))
+            .filter_map(|request| equivalent_command(world, &Action::Client(Box::new(request))))
             .collect()
     }
 }

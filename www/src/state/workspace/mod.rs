@@ -20,7 +20,7 @@ use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::analyse::{Baseline, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::ControllerSet;
-use kubeloupe_core::job::{Pace, complete};
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Config, World};
 use kubeloupe_formats::snapshot::Snapshot;
@@ -64,13 +64,13 @@ impl Workspace {
         listed: Set<KindId>,
         config: Config,
     ) -> Self {
-        complete(Self::in_slices(
+        run_to_completion(Self::in_slices(
             source,
             cluster,
             objects,
             listed,
             config,
-            &mut Pace::default(),
+            &mut WorkBudget::default(),
         ))
     }
 
@@ -81,21 +81,21 @@ impl Workspace {
         objects: Vec<Arc<Object>>,
         listed: Set<KindId>,
         config: Config,
-        pace: &mut Pace,
+        work_budget: &mut WorkBudget,
     ) -> Self {
         let config = Config {
             minor: cluster.minor,
             ..config
         };
-        let snapshot = Snapshot::in_slices(cluster, objects, &listed, config, 1, pace).await;
+        let snapshot = Snapshot::in_slices(cluster, objects, &listed, config, 1, work_budget).await;
         Workspace {
             listed,
-            ..Workspace::from_snapshot(source, snapshot, pace).await
+            ..Workspace::from_snapshot(source, snapshot, work_budget).await
         }
     }
 
     /// Adds the implied Namespaces to the source, so that they can be deleted.
-    async fn from_snapshot(mut source: Rc<Source>, snapshot: Snapshot, pace: &mut Pace) -> Self {
+    async fn from_snapshot(mut source: Rc<Source>, snapshot: Snapshot, work_budget: &mut WorkBudget) -> Self {
         let Snapshot {
             world,
             objects,
@@ -113,7 +113,7 @@ impl Workspace {
                 }
             }
             if source.catalog.entry_count() > before {
-                source.forest = Forest::new(&source.catalog, pace).await;
+                source.forest = Forest::new(&source.catalog, work_budget).await;
             }
         }
         Workspace::in_world(source, world, objects, assumed)
@@ -131,7 +131,11 @@ impl Workspace {
                 config,
                 scenario.seed,
             );
-            complete(Workspace::from_snapshot(source, snapshot, &mut Pace::default()))
+            run_to_completion(Workspace::from_snapshot(
+                source,
+                snapshot,
+                &mut WorkBudget::default(),
+            ))
         } else {
             let mut world = World::new(config, previewed.cluster(), scenario.seed);
             if scenario.namespaces_assumed {

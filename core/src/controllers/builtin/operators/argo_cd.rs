@@ -1,7 +1,7 @@
 //! How Argo CD 3.4 finalizes an Application (`finalizeApplicationDeletion`, `shouldBeDeleted`), an AppProject
 //! (`finalizeProjectDeletion`) and an ApplicationSet (`removeOwnerReferencesOnDeleteAppSet`).
 
-use super::{Exemption, HELM_POLICY, Inventory};
+use super::{Exemption, HELM_POLICY_ANNOTATION, Inventory};
 use crate::Map;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, items, text};
@@ -105,7 +105,7 @@ fn application_inventory<'a>(
     inventory.objects.retain(|&object| {
         let annotations = &cx.fields(object)["metadata"]["annotations"];
         let object_option = delete_option(text(&annotations[SYNC_OPTIONS]).split(','));
-        let mut helm_policies = text(&annotations[HELM_POLICY]).split(',');
+        let mut helm_policies = text(&annotations[HELM_POLICY_ANNOTATION]).split(',');
         if object_option == Some("false")
             || cx.is_kind(object.kind, CRD)
             || helm_policies.any(|helm_policy| helm_policy.trim() == "keep")

@@ -1,7 +1,7 @@
 //! How Flux finalizes a Kustomization (`finalize` in kustomize-controller) and a HelmRelease
 //! (`reconcileReleaseDeletion` in helm-controller, and Helm's `deleteRelease`).
 
-use super::{Exemption, HELM_POLICY, Inventory};
+use super::{Exemption, HELM_POLICY_ANNOTATION, Inventory};
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, items, text};
 use crate::model::Policy;
@@ -110,7 +110,7 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
     });
     // Helm keeps every object that has the annotation, whatever its value (`filterManifestsToKeep`).
     inventory.exempt(Exemption::HelmPolicy, &mut |managed_object| {
-        cx.fields(managed_object)["metadata"]["annotations"][HELM_POLICY].is_string()
+        cx.fields(managed_object)["metadata"]["annotations"][HELM_POLICY_ANNOTATION].is_string()
     });
 }
 

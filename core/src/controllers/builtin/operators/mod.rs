@@ -17,7 +17,7 @@ use flux::{HELM_RELEASE, KUSTOMIZATION};
 
 /// The annotation with which a Helm chart keeps an object when its release is uninstalled.
 #[doc(hidden)]
-pub const HELM_POLICY: &str = "helm.sh/resource-policy";
+pub const HELM_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
     name: "operators",
@@ -30,7 +30,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
         (HELM_RELEASE, &["spec.uninstall.deletionPropagation"]),
     ],
     annotations: &[
-        HELM_POLICY,
+        HELM_POLICY_ANNOTATION,
         argo_cd::SYNC_OPTIONS,
         argo_cd::TRACKING_ID,
         argo_cd::DELETION_APPROVED,
@@ -38,7 +38,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
         flux::EXCLUSIONS[1].0,
         flux::EXCLUSIONS[2].0,
     ],
-    keys: |cx, object| {
+    workload_keys: |cx, object| {
         if !object.meta.is_deleting() {
             return Vec::new();
         }
@@ -47,7 +47,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
         keys
     },
     fan_out: |cx, object| match cx.gone_since(object.key()) {
-        Some(_) => cx.related(object.key()).map(Object::key).collect(),
+        Some(_) => cx.objects_indexed_under(object.key()).map(Object::key).collect(),
         None => Vec::new(),
     },
     sync,
@@ -82,7 +82,7 @@ pub enum Exemption {
 
 impl Exemption {
     /// Whether the input suggests that the objects may be deleted despite the exemption.
-    pub fn is_doubtful(self) -> bool {
+    pub fn may_not_prevent_deletion(self) -> bool {
         use Exemption::*;
         matches!(
             self,
@@ -91,7 +91,7 @@ impl Exemption {
     }
 
     /// Whether the exemption blocks the finalization, so that the Argo CD or Flux object stays terminating.
-    pub fn blocks(self) -> bool {
+    pub fn blocks_finalization(self) -> bool {
         use Exemption::*;
         matches!(self, ApprovalRequired | ProjectMissing | ProjectInUse)
     }
@@ -99,7 +99,7 @@ impl Exemption {
 
 /// What a GitOps tool deletes when it finalizes an object.
 pub(crate) struct Inventory<'a> {
-    /// The objects that the tool deletes, once no exemption [blocks](Exemption::blocks) the finalization.
+    /// The objects that the tool deletes, once no exemption [blocks](Exemption::blocks_finalization) the finalization.
     pub(crate) objects: Vec<&'a Object>,
     pub(crate) policy: Policy,
     /// Whether some of the managed resources are in another cluster or missing from the snapshot.
@@ -170,7 +170,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .filter(|object| object.meta.is_deleting() && !cx.abandoned_uids.contains(&object.meta.uid))?;
     if let Some(inventory) = inventory(cx, object) {
         for (exemption, objects) in &inventory.exemptions {
-            if exemption.blocks() {
+            if exemption.blocks_finalization() {
                 return None;
             }
             if *exemption == Exemption::ApplicationSetPolicy {

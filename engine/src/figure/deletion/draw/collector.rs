@@ -31,7 +31,7 @@ fn item_key(lane: Lane, uid: Name, ordinal: usize) -> String {
 
 impl Scene<'_> {
     /// Converts a rectangle from the coordinates of the collector's panel to those of the drawing.
-    pub(super) fn in_panel(&self, rect: Rect) -> Rect {
+    pub(super) fn panel_to_drawing(&self, rect: Rect) -> Rect {
         let panel = self.layout.collector.panel;
         Rect::new(panel.x + rect.x, panel.y + rect.y, rect.width, rect.height)
     }
@@ -71,7 +71,7 @@ impl Scene<'_> {
         for lane_layout in &layout.lane_layouts {
             self.draw_lane(
                 lane_layout.lane,
-                self.in_panel(lane_layout.rect),
+                self.panel_to_drawing(lane_layout.rect),
                 state,
                 drawing,
                 foreground,
@@ -83,7 +83,7 @@ impl Scene<'_> {
     /// Draws the graph builder, and the arrows from queue to queue.
     fn draw_builder(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
-        let (Some(builder), Some(worker)) = (layout.builder, layout.worker) else {
+        let (Some(builder), Some(worker)) = (layout.graph_builder, layout.worker) else {
             return;
         };
         let is_builder_active = state.activity.graph_change.is_some();
@@ -200,7 +200,7 @@ impl Scene<'_> {
     fn animation_source(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
         let is_watch_event =
             lane == Lane::GraphChanges && item.change != Some(GraphChangeKind::VirtualDelete);
-        match (self.model.find(item.uid), &state.activity.graph_change) {
+        match (self.model.entity_index(item.uid), &state.activity.graph_change) {
             (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
             _ if is_watch_event => String::new(),
             (_, Some(event)) if self.layout.collector.is_column => {
@@ -226,7 +226,7 @@ impl Scene<'_> {
                 group,
             );
         };
-        if let Some((event, builder)) = state.activity.graph_change.as_ref().zip(layout.builder) {
+        if let Some((event, builder)) = state.activity.graph_change.as_ref().zip(layout.graph_builder) {
             let space = Rect::new(
                 builder.x + 32.0,
                 builder.y + 1.0,
@@ -236,7 +236,7 @@ impl Scene<'_> {
             draw_item(
                 event,
                 Lane::GraphChanges,
-                self.in_panel(space),
+                self.panel_to_drawing(space),
                 tr!(self.lang, deletion_builder),
             );
         }

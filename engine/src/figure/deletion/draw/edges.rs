@@ -16,7 +16,7 @@ const MAX_LIST_EDGES: usize = 8;
 struct Style {
     stroke: Stroke,
     label: Option<&'static str>,
-    blocks: bool,
+    blocks_owner_deletion: bool,
     is_removed: bool,
 }
 
@@ -36,15 +36,17 @@ impl Scene<'_> {
     pub(super) fn route_edges(&self, state: &State, boxes: &[Option<ObjectBox>]) -> Vec<RoutedEdge> {
         let graph = &self.layout.graph;
         let outline = |entity: usize| {
-            let place = graph.places[entity];
-            let box_rect = boxes[entity].as_ref().map_or(place.rect, |object| object.rect);
-            place.frame.map_or(box_rect, |frame| graph.frames[frame].rect)
+            let placement = graph.placements[entity];
+            let box_rect = boxes[entity]
+                .as_ref()
+                .map_or(placement.rect, |object| object.rect);
+            placement.frame.map_or(box_rect, |frame| graph.frames[frame].rect)
         };
         // Merge the edges of siblings that are grouped in one frame. Hidden edges are included, so that the points at
         // which the other edges meet their boxes stay the same.
         let (mut links, mut styles): (Vec<Link>, Vec<Option<Style>>) = Default::default();
         for (index, &edge) in self.model.edges.iter().enumerate() {
-            if !self.shows_edge(edge, state) || graph.is_list && links.len() == MAX_LIST_EDGES {
+            if !self.shows_edge(edge, state) || graph.is_list_layout && links.len() == MAX_LIST_EDGES {
                 continue;
             }
             let (ends, style) = (
@@ -76,9 +78,9 @@ impl Scene<'_> {
             let badge_overhang = boxes[target]
                 .as_ref()
                 .map_or(0.0, |object| object.rect.y - object.outline().y);
-            let route = match graph.is_list {
+            let route = match graph.is_list_layout {
                 true => link.route_between_tiles(),
-                false => route(&links, index, badge_overhang, &obstacles, self.layout.area),
+                false => route(&links, index, badge_overhang, &obstacles, self.layout.graph_area),
             };
             // An owner reference points from the dependent to its owner.
             let route = if edge.relation == Relation::Owns {
@@ -96,12 +98,12 @@ impl Scene<'_> {
     /// processing.
     fn shows_edge(&self, edge: Edge, state: &State) -> bool {
         let graph = &self.layout.graph;
-        if edge.relation == Relation::Contains && (graph.is_list || graph.namespace.is_some()) {
+        if edge.relation == Relation::Contains && (graph.is_list_layout || graph.namespace_border.is_some()) {
             return false;
         }
         let [from, to] = [edge.from, edge.to].map(|entity| Some(self.model.entities[entity].uid));
         let item = state.activity.attempt.as_ref().map(|attempt| attempt.item.uid);
-        !graph.is_list
+        !graph.is_list_layout
             || [from, to].contains(&self.overlays.selected)
             || edge.relation == Relation::Owns && to == item
     }
@@ -120,7 +122,7 @@ impl Scene<'_> {
                 || Style {
                     stroke: Stroke::new(Ink::Kind, 1.3).dashed(2.0),
                     label: Some(self.relation_label(edge.relation)),
-                    blocks: false,
+                    blocks_owner_deletion: false,
                     is_removed: false,
                 },
             );
@@ -148,8 +150,8 @@ impl Scene<'_> {
         let classified_at = operations.iter().rposition(
             |(operation, _)| matches!(operation, Operation::Classified(owner, ..) if owner.uid == owner_uid),
         );
-        let is_just_classified =
-            classified_at.is_some() && classified_at >= attempt.and_then(|attempt| attempt.resumed_at);
+        let is_just_classified = classified_at.is_some()
+            && classified_at >= attempt.and_then(|attempt| attempt.earlier_operation_count);
         // During the attempt that removes a reference or its dependent, keep showing the reference's classification,
         // because it is the reason for the removal.
         let label = match (reference, dependent.presence) {
@@ -158,7 +160,9 @@ impl Scene<'_> {
             }
             (Some(_), _) => class_label,
             (None, Presence::Stored) if is_just_classified => class_label,
-            (None, Presence::Stored) if edge.first_position == state.position && state.activity.in_flight => {
+            (None, Presence::Stored)
+                if edge.first_position == state.position && state.activity.requests_in_flight =>
+            {
                 return None;
             }
             (None, Presence::Stored) => Some((tr!(lang, picture_removed), Ink::Orphaned)),
@@ -171,7 +175,7 @@ impl Scene<'_> {
                 None => Stroke::new(ink.unwrap_or(Ink::Border), 1.2).dashed(4.0),
             },
             label: label.map(|(text, _)| text),
-            blocks: reference.is_some_and(|reference| reference.1),
+            blocks_owner_deletion: reference.is_some_and(|reference| reference.1),
             is_removed: reference.is_none(),
         })
     }
@@ -204,7 +208,7 @@ impl Scene<'_> {
             let relation = format!("{from} {} {to}", self.relation_label(edge.relation));
             let parts = [
                 (!style.is_removed || style.label.is_some()).then_some(&*relation),
-                style.blocks.then_some("blockOwnerDeletion"),
+                style.blocks_owner_deletion.then_some("blockOwnerDeletion"),
                 style.label.filter(|_| edge.relation == Relation::Owns),
             ];
             let description = parts
@@ -220,10 +224,13 @@ impl Scene<'_> {
     /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges.
     pub(super) fn draw_labels(&self, edges: &[RoutedEdge], mut occupied: Vec<Rect>, drawing: &mut Drawing) {
         let font_size = self.font_size();
-        let bounds = self.layout.area.expanded(3.0);
+        let bounds = self.layout.graph_area.expanded(3.0);
         for (index, RoutedEdge { edge, style, route }) in edges.iter().enumerate() {
             let is_reference = edge.relation == Relation::Owns;
-            let Some(text) = style.label.filter(|_| is_reference || !self.layout.graph.is_list) else {
+            let Some(text) = style
+                .label
+                .filter(|_| is_reference || !self.layout.graph.is_list_layout)
+            else {
                 continue;
             };
             let (width, height) = ((text_width(text, font_size * 1.05) + 4.0).ceil(), font_size + 2.0);
@@ -238,7 +245,7 @@ impl Scene<'_> {
                 (0.0, height),
             ];
             let candidates = [0.42, 0.28, 0.6, 0.14, 0.78].into_iter().flat_map(|t| {
-                let anchor = route.point(is_reference, t);
+                let anchor = route.point_near_end(is_reference, t);
                 shifts.map(|(x, y)| {
                     let left = (anchor.x + x - width / 2.0)
                         .min(bounds.right() - width)
@@ -256,7 +263,7 @@ impl Scene<'_> {
                     } else {
                         (rect.expanded(8.0), 3)
                     };
-                    weight * usize::from(edge.route.samples().any(|point| area.contains(point)))
+                    weight * usize::from(edge.route.sample_points().any(|point| area.contains(point)))
                 });
                 100 * occupied.iter().filter(|other| other.intersects(rect)).count()
                     + crossings.sum::<usize>()

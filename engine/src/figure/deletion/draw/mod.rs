@@ -46,11 +46,11 @@ impl Scene<'_> {
             self.draw_header(state, drawing);
         }
         self.draw_frames(drawing);
-        let boxes = self.boxes(state);
+        let boxes = self.object_boxes(state);
         let edges = self.route_edges(state, &boxes);
         let mut occupied_rects = self.draw_requests(state, &boxes, drawing, foreground);
         // The list layout has no gaps for edges, so draw them in front of the objects.
-        if self.layout.graph.is_list {
+        if self.layout.graph.is_list_layout {
             self.draw_objects(state, &boxes, drawing);
             self.draw_edges(&edges, drawing);
         } else {
@@ -70,15 +70,16 @@ impl Scene<'_> {
     /// Draws the clock, and a legend for the thickness of arrows.
     fn draw_header(&self, state: &State, drawing: &mut Drawing) {
         let font_size = self.layout.collector.font_size;
-        if self.model.has_reference_by_blocking.contains(&true) {
-            let group = drawing.group("legend", self.layout.area.x, 0.0);
+        // The legend lists the types of owner reference that occur: non-blocking (index 0) and blocking (index 1).
+        if self.model.reference_types_present.contains(&true) {
+            let group = drawing.group("legend", self.layout.graph_area.x, 0.0);
             let (mut x, lang) = (0.0, self.lang);
             for blocks in [false, true]
                 .into_iter()
-                .filter(|&blocks| self.model.has_reference_by_blocking[usize::from(blocks)])
+                .filter(|&blocks| self.model.reference_types_present[usize::from(blocks)])
             {
                 let text = match (blocks, self.layout.viewport.is_narrow()) {
-                    (false, true) if self.model.has_reference_by_blocking[1] => continue,
+                    (false, true) if self.model.reference_types_present[1] => continue,
                     (false, _) => tr!(lang, figure_reference),
                     (true, true) => "blockOwnerDeletion",
                     (true, false) => tr!(lang, figure_blocking_reference),
@@ -91,7 +92,7 @@ impl Scene<'_> {
         }
         let time = format_time(self.lang, state.time);
         drawing
-            .group("clock", drawing.width - self.layout.area.x, 13.0)
+            .group("clock", drawing.width - self.layout.graph_area.x, 13.0)
             .describe("", tr!(self.lang, figure_time, time = time))
             .text(
                 Line::new(&time, 0.0, 0.0, Ink::Heading)
@@ -104,7 +105,7 @@ impl Scene<'_> {
     /// Draws the border around a Namespace's contents, and the frames around grouped siblings.
     fn draw_frames(&self, drawing: &mut Drawing) {
         let (graph, font_size) = (&self.layout.graph, self.font_size());
-        if let Some((_, border)) = graph.namespace {
+        if let Some((_, border)) = graph.namespace_border {
             let stroke = Stroke::new(Ink::Border, 1.2);
             drawing
                 .group("namespace", 0.0, 0.0)
@@ -112,8 +113,8 @@ impl Scene<'_> {
         }
         for (index, frame) in graph.frames.iter().enumerate() {
             let group = drawing.group(format!("frame:{index}"), frame.rect.x, frame.rect.y);
-            let inset = if graph.is_list { 1.0 } else { 8.0 };
-            if !graph.is_list {
+            let inset = if graph.is_list_layout { 1.0 } else { 8.0 };
+            if !graph.is_list_layout {
                 group.rect(
                     at_origin(frame.rect),
                     10.0,

@@ -69,7 +69,7 @@ fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
 
 impl Scene<'_> {
     /// The box of each object in the model; `None` for one that does not exist yet.
-    pub(super) fn boxes(&self, state: &State) -> Vec<Option<ObjectBox>> {
+    pub(super) fn object_boxes(&self, state: &State) -> Vec<Option<ObjectBox>> {
         (0..state.objects.len())
             .map(|index| self.object_box(state, index))
             .collect()
@@ -104,15 +104,15 @@ impl Scene<'_> {
         {
             rows.push(Row::DataLoss);
         }
-        let place = self.layout.graph.places[index];
-        let visible_rows = limit_rows(&rows, place.max_rows.unwrap_or(0));
-        let mut rect = place.rect;
-        if place.max_rows.is_some() {
-            rect.height = self.layout.graph.metrics.height(visible_rows.len());
+        let placement = self.layout.graph.placements[index];
+        let visible_rows = limit_rows(&rows, placement.max_text_rows.unwrap_or(0));
+        let mut rect = placement.rect;
+        if placement.max_text_rows.is_some() {
+            rect.height = self.layout.graph.metrics.box_height(visible_rows.len());
         }
         Some(ObjectBox {
             rect,
-            is_tile: place.max_rows.is_none(),
+            is_tile: placement.max_text_rows.is_none(),
             badge,
             tone: object.tone,
             forecast,
@@ -128,12 +128,12 @@ impl Scene<'_> {
             let subject = entity.object_ref.to_string();
             group.describe(
                 &subject,
-                self.describe(&subject, state.objects[index].status, object),
+                self.accessible_description(&subject, state.objects[index].status, object),
             );
             if self.layout.viewport.interactive {
-                group.control(&entity.id);
+                group.make_button(&entity.id);
                 if state.objects[index].presence == Presence::Stored && !object.is_tile {
-                    group.handle();
+                    group.add_drag_handle();
                 }
             }
             let (fill, mut ink) = object.tone.colours();
@@ -144,7 +144,7 @@ impl Scene<'_> {
                 Tone::Gone | Tone::Virtual => Stroke::new(ink, 1.2).dashed(4.0),
                 _ => Stroke::new(ink, 1.2),
             };
-            let stroke = match state.activity.focus.contains(&index) {
+            let stroke = match state.activity.highlighted_entities.contains(&index) {
                 true if object.tone == Tone::Plain => Stroke::new(Ink::Accent, 2.4),
                 true => Stroke { width: 2.4, ..stroke },
                 false => stroke,
@@ -170,7 +170,7 @@ impl Scene<'_> {
     }
 
     /// The object's accessible description.
-    fn describe(&self, subject: &str, status: Option<&str>, object: &ObjectBox) -> String {
+    fn accessible_description(&self, subject: &str, status: Option<&str>, object: &ObjectBox) -> String {
         let deleted_label = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
         let badge = object
             .badge
@@ -205,7 +205,10 @@ impl Scene<'_> {
             return name.clone();
         }
         // Keep the prefix in the list layout, which does not show the owner next to the object.
-        let owner = self.model.owner(index).filter(|_| !self.layout.graph.is_list);
+        let owner = self
+            .model
+            .first_owner(index)
+            .filter(|_| !self.layout.graph.is_list_layout);
         let owner = owner.map(|owner| self.model.entities[owner].object_ref.name.as_str());
         fit(&Label::relative_name(name, owner), font_size, width)
     }
@@ -213,7 +216,7 @@ impl Scene<'_> {
     fn draw_box(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
         let metrics = self.layout.graph.metrics;
         let (font_size, padding) = (metrics.font_size, metrics.padding());
-        let (width, header_height) = (object.rect.width - 2.0 * padding, metrics.height(0));
+        let (width, header_height) = (object.rect.width - 2.0 * padding, metrics.box_height(0));
         let kind = fit_kind(&self.model.entities[index].object_ref.kind, font_size, width);
         group.text(Line::new(&kind, padding, (0.42 * header_height).round(), Ink::Kind).size(font_size));
         let name = self.fit_name(index, metrics.name_font_size * 1.1, width);
@@ -229,7 +232,7 @@ impl Scene<'_> {
             ..Line::new(&name, padding, (0.79 * header_height).round(), ink).size(metrics.name_font_size)
         });
         for (row_index, row) in object.visible_rows.iter().enumerate() {
-            let y = metrics.height(row_index) - 4.0;
+            let y = metrics.box_height(row_index) - 4.0;
             let rect = Rect::new(padding - 4.0, y, width + 8.0, metrics.row_height() - 3.0);
             match row {
                 Row::Note(text) | Row::Condition(text) => {

@@ -25,7 +25,7 @@ impl Scene<'_> {
         drawing: &mut Drawing,
         foreground: &mut Drawing,
     ) -> Vec<Rect> {
-        let (font_size, in_flight) = (self.layout.collector.font_size, state.activity.in_flight);
+        let (font_size, in_flight) = (self.layout.collector.font_size, state.activity.requests_in_flight);
         let mut pills = Vec::new();
         for request in state.activity.requests.iter().take(MAX_PILLS) {
             let is_from_worker =
@@ -38,7 +38,7 @@ impl Scene<'_> {
             };
             let sender_name = self.sender_name(request);
             let (verb_width, height) = ((text_width(&verb, font_size) + 16.0).ceil(), font_size + 8.0);
-            let target = self.layout.graph.places[request.target].rect;
+            let target = self.layout.graph.placements[request.target].rect;
             let candidate_rects = |width: f64| {
                 let centre = target.centre();
                 let rect_on_target =
@@ -85,7 +85,7 @@ impl Scene<'_> {
                 route.draw(Stroke::new(ink, 1.3).dashed(3.0), false, trail);
             }
             let group = foreground.group(format!("request:{key}"), rect.x, rect.y);
-            group.enter_from(format!("trail:{key}")).via(control_point);
+            group.enter_from(format!("trail:{key}")).curve_via(control_point);
             let object = self.model.entities[request.target].object_ref.to_string();
             group.describe(
                 "",
@@ -128,7 +128,7 @@ impl Scene<'_> {
     }
 
     fn clamp_to_area(&self, x: f64, y: f64, width: f64, height: f64) -> Rect {
-        let area = self.layout.area;
+        let area = self.layout.graph_area;
         Rect::new(x.min(area.right() - width).max(area.x), y, width, height)
     }
 
@@ -143,7 +143,7 @@ impl Scene<'_> {
     ) -> Option<Rect> {
         let (graph, Rect { width, height, .. }) = (&self.layout.graph, pill);
         let outline = |index: usize| {
-            let reserved_rect = graph.places[index].rect;
+            let reserved_rect = graph.placements[index].rect;
             let rect_with_badge = reserved_rect.union(&Rect {
                 y: reserved_rect.y - BADGE_OVERHANG,
                 ..reserved_rect
@@ -160,7 +160,7 @@ impl Scene<'_> {
             .chain(pills.iter().copied())
             .collect();
         let reserved_rect = outline(entity);
-        let beside_y = graph.places[entity].rect.y + (graph.metrics.height(0) - height) / 2.0;
+        let beside_y = graph.placements[entity].rect.y + (graph.metrics.box_height(0) - height) / 2.0;
         let bottom = boxes[entity]
             .as_ref()
             .map_or(reserved_rect.bottom(), |object| object.rect.bottom());
@@ -184,8 +184,8 @@ impl Scene<'_> {
             }],
         ];
         let bounds = Rect {
-            height: self.layout.height - self.layout.area.y,
-            ..self.layout.area
+            height: self.layout.height - self.layout.graph_area.y,
+            ..self.layout.graph_area
         };
         candidates.concat().into_iter().find(|&rect| {
             // A pill below a box moves down as the box grows, so its whole path must be free.
@@ -201,14 +201,14 @@ impl Scene<'_> {
 
     /// Where a request starts.
     fn sender_position(&self, request: &Request, pill: Rect, boxes: &[Option<ObjectBox>]) -> Point {
-        let (model, area) = (self.model, self.layout.area);
+        let (model, area) = (self.model, self.layout.graph_area);
         if let Some(worker) = self
             .layout
             .collector
             .worker
             .filter(|_| request.sender == Actor::GarbageCollector)
         {
-            let worker = self.in_panel(worker);
+            let worker = self.panel_to_drawing(worker);
             return match self.layout.collector.is_column {
                 true => Point::new(
                     worker.x,
@@ -222,12 +222,13 @@ impl Scene<'_> {
             Actor::Kubelet | Actor::TaintEviction => incoming
                 .find(|edge| edge.relation == Relation::Runs)
                 .map(|edge| edge.from),
-            Actor::NamespaceController => (0..boxes.len())
-                .find(|&other| model.entities[other].is_namespace && model.is_in(request.target, other)),
+            Actor::NamespaceController => (0..boxes.len()).find(|&other| {
+                model.entities[other].is_namespace && model.is_in_namespace(request.target, other)
+            }),
             Actor::ReplicaSetController
             | Actor::DeploymentController
             | Actor::StatefulSetController
-            | Actor::DaemonSetController => model.owner(request.target),
+            | Actor::DaemonSetController => model.first_owner(request.target),
             _ => None,
         };
         match sender_entity.and_then(|entity| boxes[entity].as_ref()) {

@@ -90,7 +90,7 @@ impl Route {
     }
 
     /// Evenly spaced points of each curve.
-    pub(super) fn samples(&self) -> impl Iterator<Item = Point> {
+    pub(super) fn sample_points(&self) -> impl Iterator<Item = Point> {
         self.0
             .iter()
             .flat_map(|curve| (0..=12).map(|step| point_on(curve, f64::from(step) / 12.0)))
@@ -99,7 +99,7 @@ impl Route {
     /// If `at_start` is set, the point at the fraction `t` of the first curve, measured from its start. Otherwise, the
     /// point at the fraction `t` of the last curve, measured from its end. Vertical pieces of at most `STEM_LENGTH`
     /// pixels are skipped.
-    pub(super) fn point(&self, at_start: bool, t: f64) -> Point {
+    pub(super) fn point_near_end(&self, at_start: bool, t: f64) -> Point {
         let is_long =
             |curve: &&[Point; 4]| curve[0].x != curve[3].x || (curve[0].y - curve[3].y).abs() > STEM_LENGTH;
         let mut curves = self.0.iter().filter(is_long);

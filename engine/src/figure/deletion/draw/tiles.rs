@@ -56,7 +56,7 @@ impl Scene<'_> {
             (Some(Forecast::Orphaned | Forecast::LosesOwner), ..) => "−",
             (Some(Forecast::Stuck), ..) => "!",
             (_, Some(fraction), tone) => {
-                group.dial(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
+                group.gauge(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
                 return;
             }
             (_, _, Tone::Waiting | Tone::Stuck) => "…",

@@ -25,7 +25,7 @@ impl Scene<'_> {
     /// The line for the worker's title and item.
     pub(super) fn worker_header(&self) -> Option<Rect> {
         let layout = &self.layout.collector;
-        let worker = self.in_panel(layout.worker?);
+        let worker = self.panel_to_drawing(layout.worker?);
         let inset = (layout.line_height / 2.0 - 3.0).floor();
         let height = worker.height - self.max_visible_lines() as f64 * layout.line_height - inset / 2.0;
         Some(Rect::new(
@@ -49,12 +49,12 @@ impl Scene<'_> {
             return;
         };
         let (worker, font_size, attempt) = (
-            self.in_panel(worker),
+            self.panel_to_drawing(worker),
             layout.font_size,
             state.activity.attempt.as_ref(),
         );
         let lines = attempt.map_or_else(Vec::new, |attempt| {
-            self.operation_lines(attempt, state.activity.in_flight)
+            self.operation_lines(attempt, state.activity.requests_in_flight)
         });
         let descriptions = lines.iter().map(|line| {
             let parts = [line.verb, &line.text, &line.detail, &line.result];

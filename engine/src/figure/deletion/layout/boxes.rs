@@ -4,7 +4,7 @@
 use super::layers::{GAP, Graph};
 use super::spacing::{max_growth, spread_columns, spread_rows};
 use super::tiles::{Grid, TILE_HEIGHT};
-use super::{Frame, GraphLayout, Metrics, Place};
+use super::{BoxMetrics, Frame, GraphLayout, ObjectPlacement};
 use crate::figure::Viewport;
 use crate::figure::deletion::model::{Entity, Model, Relation};
 use crate::picture::{Rect, text_width};
@@ -23,20 +23,20 @@ const LOOP_HEIGHT: f64 = 34.0;
 /// One candidate for the sizes of the boxes.
 #[derive(Clone, Copy)]
 struct Sizing {
-    metrics: Metrics,
+    metrics: BoxMetrics,
     max_width: f64,
-    max_rows: usize,
+    max_text_rows: usize,
     /// The largest width of a tile, or `None` if siblings are not grouped.
     tile_width: Option<f64>,
 }
 
 /// The width of a box that shows all its text.
-pub(super) fn natural_width(entity: &Entity, metrics: Metrics) -> f64 {
+pub(super) fn natural_width(entity: &Entity, metrics: BoxMetrics) -> f64 {
     let name_width = text_width(&entity.object_ref.name, metrics.name_font_size * 1.1);
     let kind_width = text_width(&entity.object_ref.kind, metrics.font_size);
     let content_width = name_width
         .max(kind_width)
-        .max(entity.row_width * metrics.font_size);
+        .max(entity.text_row_width_em * metrics.font_size);
     (content_width + 2.0 * metrics.padding())
         .ceil()
         .max(metrics.min_width)
@@ -45,11 +45,11 @@ pub(super) fn natural_width(entity: &Entity, metrics: Metrics) -> f64 {
 /// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height.
 pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
     let scales = match viewport.height {
-        None => &[Metrics::FIGURE][..],
-        Some(_) => &Metrics::SCALES[usize::from(viewport.interactive)..],
+        None => &[BoxMetrics::FIGURE][..],
+        Some(_) => &BoxMetrics::SCALES[usize::from(viewport.interactive)..],
     };
     let smallest = scales[scales.len() - 1];
-    let new_sizing = |mut metrics: Metrics, max_width: f64, max_rows, tile_width| {
+    let new_sizing = |mut metrics: BoxMetrics, max_width: f64, max_text_rows, tile_width| {
         if viewport.interactive {
             metrics.min_width = metrics.min_width.max(FORECAST_WIDTH);
         }
@@ -58,7 +58,7 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
             max_width: max_width
                 .max(metrics.min_width)
                 .min(area.width - 2.0 * BORDER_PADDING),
-            max_rows,
+            max_text_rows,
             tile_width,
         }
     };
@@ -69,7 +69,7 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         .collect();
     let column_width = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
     let widths = [190.0, column_width(2.0).min(160.0), column_width(3.0).min(124.0)];
-    // Increasingly compact pairs of `max_rows` and `tile_width`.
+    // Increasingly compact pairs of `max_text_rows` and `tile_width`.
     let fixed_height_reductions = [
         (full_row_count, None),
         (2, None),
@@ -83,8 +83,8 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
     } else {
         &[(full_row_count, None), (full_row_count, Some(130.0))]
     };
-    for &(max_rows, tile_width) in reductions {
-        candidates.extend(widths.map(|width| new_sizing(smallest, width, max_rows, tile_width)));
+    for &(max_text_rows, tile_width) in reductions {
+        candidates.extend(widths.map(|width| new_sizing(smallest, width, max_text_rows, tile_width)));
     }
     let mut shortest: Option<GraphLayout> = None;
     for (index, sizing) in candidates.into_iter().enumerate() {
@@ -101,7 +101,7 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
             shortest = Some(layout);
         }
     }
-    shortest.unwrap_or_else(|| super::tiles::list(model, area))
+    shortest.unwrap_or_else(|| super::tiles::list_layout(model, area))
 }
 
 /// Divides the objects into blocks, the units that the layout places. Each object is its own block, except that
@@ -155,10 +155,10 @@ impl Sizing {
             })
             .collect();
         let first_entity = |block: usize| &model.entities[blocks[block][0]];
-        let row_count = |block| {
+        let text_row_count = |block| {
             first_entity(block)
-                .row_count
-                .min(self.max_rows)
+                .text_row_count
+                .min(self.max_text_rows)
                 .max(usize::from(viewport.interactive))
         };
         let (mut widths, heights): (Vec<f64>, Vec<f64>) = (grids.iter().enumerate())
@@ -166,7 +166,7 @@ impl Sizing {
                 Some(grid) => (grid.width, grid.height),
                 None => (
                     natural_width(first_entity(block), metrics).min(self.max_width),
-                    metrics.height(row_count(block)),
+                    metrics.box_height(text_row_count(block)),
                 ),
             })
             .unzip();
@@ -190,13 +190,13 @@ impl Sizing {
             .map(|edge| (block_of[edge.from], block_of[edge.to]))
             .collect();
         edges.dedup();
-        let sinks: Vec<bool> = (0..blocks.len())
+        let pinned_to_bottom: Vec<bool> = (0..blocks.len())
             .map(|block| has_border && first_entity(block).is_volume)
             .collect();
         let graph = Graph {
             widths: &widths,
             edges: &edges,
-            sinks: &sinks,
+            pinned_to_bottom: &pinned_to_bottom,
         };
         let arrangement = graph.arrange(width);
 
@@ -236,15 +236,15 @@ impl Sizing {
 
         let mut layout = GraphLayout {
             metrics,
-            places: vec![Place::default(); model.entities.len()],
+            placements: vec![ObjectPlacement::default(); model.entities.len()],
             frames: Vec::new(),
-            namespace: None,
-            is_list: false,
+            namespace_border: None,
+            is_list_layout: false,
             rows,
             bottom,
         };
         for (block, block_entities) in blocks.iter().enumerate() {
-            let (y, max_rows) = layout.rows[arrangement.rows[block]];
+            let (y, max_text_rows) = layout.rows[arrangement.rows[block]];
             let rect = Rect::new(
                 (area.x + inset + left_edges[block]).round(),
                 y,
@@ -252,17 +252,17 @@ impl Sizing {
                 heights[block],
             );
             let Some(grid) = &grids[block] else {
-                layout.places[block_entities[0]] = Place {
+                layout.placements[block_entities[0]] = ObjectPlacement {
                     rect,
-                    max_rows: Some(max_rows),
+                    max_text_rows: Some(max_text_rows),
                     frame: None,
                 };
                 continue;
             };
             for (index, &entity) in block_entities.iter().enumerate() {
-                layout.places[entity] = Place {
+                layout.placements[entity] = ObjectPlacement {
                     rect: grid.tile(rect, index),
-                    max_rows: None,
+                    max_text_rows: None,
                     frame: Some(layout.frames.len()),
                 };
             }
@@ -272,7 +272,7 @@ impl Sizing {
                 count: Some(block_entities.len()),
             });
         }
-        layout.namespace = namespace_border(model, &layout);
+        layout.namespace_border = namespace_border(model, &layout);
         Some((layout, arrangement.wraps))
     }
 }
@@ -286,18 +286,20 @@ pub(super) fn namespace_border(model: &Model, layout: &GraphLayout) -> Option<(u
         .find(|edge| edge.relation == Relation::Contains)?
         .from;
     let outline = |entity: usize| {
-        let place = layout.places[entity];
-        place.frame.map_or(place.rect, |frame| layout.frames[frame].rect)
+        let placement = layout.placements[entity];
+        placement
+            .frame
+            .map_or(placement.rect, |frame| layout.frames[frame].rect)
     };
-    let (inside, outside): (Vec<usize>, Vec<usize>) =
-        (0..model.entities.len()).partition(|&entity| entity == namespace || model.is_in(entity, namespace));
+    let (inside, outside): (Vec<usize>, Vec<usize>) = (0..model.entities.len())
+        .partition(|&entity| entity == namespace || model.is_in_namespace(entity, namespace));
     let content = inside
         .iter()
         .map(|&entity| outline(entity))
         .reduce(|a, b| a.union(&b))?;
     let namespace_rect = outline(namespace);
     // The border starts behind the Namespace's box.
-    let top = namespace_rect.y + layout.metrics.height(0) / 2.0;
+    let top = namespace_rect.y + layout.metrics.box_height(0) / 2.0;
     let border = Rect {
         y: top,
         height: content.bottom() + BORDER_PADDING - top,

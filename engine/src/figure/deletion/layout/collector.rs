@@ -40,7 +40,7 @@ impl CollectorParts {
             items.clear();
         }
         if !self.has_worker() && state.activity.graph_change.take().is_some() {
-            state.activity.focus.clear();
+            state.activity.highlighted_entities.clear();
         }
     }
 
@@ -76,7 +76,7 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     pub title_position: Option<Point>,
     pub lane_layouts: Vec<LaneLayout>,
     /// The graph builder's place, between `graphChanges` and the other queues. Only the column layout has it.
-    pub builder: Option<Rect>,
+    pub graph_builder: Option<Rect>,
     pub worker: Option<Rect>,
 }
 
@@ -230,7 +230,7 @@ impl CollectorLayout {
             worker.bottom() + interpolate(0.0, 8.0),
             1.0,
         );
-        (self.lane_layouts, self.builder, self.worker, self.is_column) =
+        (self.lane_layouts, self.graph_builder, self.worker, self.is_column) =
             (lane_layouts, Some(builder), Some(worker), true);
         self.panel = Rect {
             height: y + padding,

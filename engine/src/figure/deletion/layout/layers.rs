@@ -9,8 +9,8 @@ pub(super) const GAP: f64 = 10.0;
 pub(super) struct Graph<'a> {
     pub widths: &'a [f64],
     pub edges: &'a [(usize, usize)],
-    /// The nodes that go below all others of their component.
-    pub sinks: &'a [bool],
+    /// For each node, whether it goes below all others of its component.
+    pub pinned_to_bottom: &'a [bool],
 }
 
 pub(super) struct Arrangement {
@@ -102,7 +102,7 @@ impl Graph<'_> {
         for node in (0..count).filter(is_root) {
             levels[node] = children(node).map(|child| levels[child] - 1).min().unwrap_or(0);
         }
-        for node in (0..count).filter(|&node| self.sinks[node]) {
+        for node in (0..count).filter(|&node| self.pinned_to_bottom[node]) {
             levels[node] = count;
         }
         (levels, preorder)

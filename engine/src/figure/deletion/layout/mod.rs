@@ -22,14 +22,14 @@ pub(super) const BADGE_OVERHANG: f64 = 11.0;
 
 /// The sizes of a box's parts.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) struct Metrics {
+pub(super) struct BoxMetrics {
     /// The font size of everything but the name.
     pub font_size: f64,
     pub name_font_size: f64,
     pub min_width: f64,
 }
 
-impl Metrics {
+impl BoxMetrics {
     const FIGURE: Self = Self::new(12.0, 13.0, 86.0);
     /// The sizes for viewports with a fixed height, from large to small.
     const SCALES: [Self; 4] = [
@@ -40,7 +40,7 @@ impl Metrics {
     ];
 
     const fn new(font_size: f64, name_font_size: f64, min_width: f64) -> Self {
-        Metrics {
+        BoxMetrics {
             font_size,
             name_font_size,
             min_width,
@@ -56,18 +56,18 @@ impl Metrics {
     }
 
     /// The height of a box with this many rows below its name.
-    pub(super) fn height(self, rows: usize) -> f64 {
+    pub(super) fn box_height(self, rows: usize) -> f64 {
         (self.font_size + 2.5 * self.name_font_size).floor() + rows as f64 * self.row_height()
     }
 }
 
 /// Where an object is drawn.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub(super) struct Place {
+pub(super) struct ObjectPlacement {
     /// The space that the object needs when its box is largest.
     pub rect: Rect,
     /// The most text rows that a box shows below its name, or `None` for a tile, which shows only the name.
-    pub max_rows: Option<usize>,
+    pub max_text_rows: Option<usize>,
     /// The index of the frame that the object shares with its siblings. The object's edges end at that frame.
     pub frame: Option<usize>,
 }
@@ -83,14 +83,14 @@ pub(super) struct Frame {
 
 #[derive(Clone, Debug)]
 pub(super) struct GraphLayout {
-    pub metrics: Metrics,
+    pub metrics: BoxMetrics,
     /// Indexed like [`Model::entities`].
-    pub places: Vec<Place>,
+    pub placements: Vec<ObjectPlacement>,
     pub frames: Vec<Frame>,
-    /// The border around a Namespace's contents, with the Namespace's index in `places`.
-    pub namespace: Option<(usize, Rect)>,
+    /// The border around a Namespace's contents, with the Namespace's index in `placements`.
+    pub namespace_border: Option<(usize, Rect)>,
     /// Whether this is a list by kind, which shows only the edges of a few objects.
-    pub is_list: bool,
+    pub is_list_layout: bool,
     /// The top of each row of boxes, and the most text rows that each of its boxes shows.
     rows: Vec<(f64, usize)>,
     /// The bottom of the content.
@@ -102,7 +102,7 @@ pub(super) struct Layout {
     pub viewport: Viewport,
     pub height: f64,
     /// The part of the drawing that belongs to the graph.
-    pub area: Rect,
+    pub graph_area: Rect,
     pub graph: GraphLayout,
     pub collector: CollectorLayout,
     /// The entities and edges that were laid out, to detect changes to the model.
@@ -138,7 +138,7 @@ impl Layout {
         Layout {
             viewport,
             height: area.bottom().max(collector.panel.bottom()) + bottom,
-            area,
+            graph_area: area,
             graph,
             collector,
             entities: model.entities.clone(),
@@ -158,7 +158,7 @@ fn place_graph(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
     {
         return graph;
     }
-    tiles::list(model, area)
+    tiles::list_layout(model, area)
 }
 
 /// Keeps the latest layout until the model or the viewport changes.
@@ -169,7 +169,13 @@ impl LayoutCache {
     /// Discards the layout if a dependent is not below its owner.
     pub(super) fn discard_if_misplaced(&mut self) {
         self.0.get_mut().take_if(|layout| {
-            let top = |entity: usize| layout.graph.places.get(entity).map(|place| place.rect.y);
+            let top = |entity: usize| {
+                layout
+                    .graph
+                    .placements
+                    .get(entity)
+                    .map(|placement| placement.rect.y)
+            };
             let mut references = layout.edges.iter().filter(|edge| edge.relation == Relation::Owns);
             references.any(|edge| top(edge.to) <= top(edge.from))
         });

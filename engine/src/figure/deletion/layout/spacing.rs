@@ -1,7 +1,7 @@
 //! Spreads rows and columns over the available space.
 
 use super::layers::GAP;
-use super::{BADGE_OVERHANG, Metrics};
+use super::{BADGE_OVERHANG, BoxMetrics};
 use crate::figure::Viewport;
 use crate::picture::Rect;
 
@@ -12,7 +12,7 @@ const MIN_INTERACTIVE_ROWS: usize = 3;
 /// Distributes rows of boxes vertically. Returns the top of each row with the number of text rows that its boxes can
 /// show, and the bottom of the last row. `needs_gap_below` says whether edges need the gap below each row.
 pub(super) fn spread_rows(
-    metrics: Metrics,
+    metrics: BoxMetrics,
     mut heights: Vec<f64>,
     needs_gap_below: &[bool],
     bottom_padding: f64,
@@ -34,9 +34,9 @@ pub(super) fn spread_rows(
     };
     while viewport.interactive
         && heights.len() < MIN_INTERACTIVE_ROWS
-        && required_height(&heights) + min_gap + metrics.height(1) <= area.height
+        && required_height(&heights) + min_gap + metrics.box_height(1) <= area.height
     {
-        heights.push(metrics.height(1));
+        heights.push(metrics.box_height(1));
     }
     let spare_height = (area.height - required_height(&heights)).max(0.0);
     // The margins above and below together get as much extra space as one gap.
@@ -54,7 +54,7 @@ pub(super) fn spread_rows(
             };
         rows.push((
             y,
-            (((max_height - metrics.height(0)) / metrics.row_height()) as usize).min(4),
+            (((max_height - metrics.box_height(0)) / metrics.row_height()) as usize).min(4),
         ));
         bottom = y + height + bottom_padding;
         y += height + gap_after(row) + extra_gap;

@@ -2,7 +2,7 @@
 //! which are small cells with only a name.
 
 use super::boxes::BORDER_PADDING;
-use super::{BADGE_OVERHANG, Frame, GraphLayout, Metrics, Place};
+use super::{BADGE_OVERHANG, BoxMetrics, Frame, GraphLayout, ObjectPlacement};
 use crate::figure::deletion::model::Model;
 use crate::picture::{Rect, text_width};
 
@@ -14,7 +14,7 @@ const COLUMN_GAP: f64 = 10.0;
 const MIN_COLUMN_WIDTH: f64 = 104.0;
 /// Tiles can shrink to squares without names only in a group of at least this many siblings.
 const MIN_SIBLINGS_FOR_SQUARES: usize = 20;
-const METRICS: Metrics = Metrics::SCALES[3];
+const METRICS: BoxMetrics = BoxMetrics::SCALES[3];
 
 /// A grid of sibling objects under one heading.
 pub(super) struct Grid {
@@ -28,7 +28,7 @@ impl Grid {
     pub(super) fn new(
         model: &Model,
         entities: &[usize],
-        metrics: Metrics,
+        metrics: BoxMetrics,
         max_width: f64,
         max_tile_width: f64,
     ) -> Self {
@@ -68,7 +68,7 @@ impl Grid {
 
 /// Lists the objects in columns, as few as possible. If they do not fit, the kinds with the most objects are drawn as
 /// squares without names.
-pub(super) fn list(model: &Model, area: Rect) -> GraphLayout {
+pub(super) fn list_layout(model: &Model, area: Rect) -> GraphLayout {
     let max_columns = (((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / (MIN_COLUMN_WIDTH + COLUMN_GAP))
         as usize)
         .max(1);
@@ -104,10 +104,10 @@ impl ListBuilder<'_> {
             model,
             layout: GraphLayout {
                 metrics: METRICS,
-                places: vec![Place::default(); count],
+                placements: vec![ObjectPlacement::default(); count],
                 frames: Vec::new(),
-                namespace: None,
-                is_list: true,
+                namespace_border: None,
+                is_list_layout: true,
                 rows: Vec::new(),
                 bottom: area.y,
             },
@@ -126,11 +126,12 @@ impl ListBuilder<'_> {
         };
         let others = (0..count).filter(|&entity| entity != namespace);
         let (inside, outside): (Vec<usize>, Vec<usize>) =
-            others.partition(|&entity| model.is_in(entity, namespace));
+            others.partition(|&entity| model.is_in_namespace(entity, namespace));
         let top = area.y + BADGE_OVERHANG + 6.0;
         let namespace_box_height = list.add_box(namespace, 0, top) - top;
         let mut bottom = list.add_section(&inside, top, namespace_box_height) + BORDER_PADDING;
-        list.layout.namespace = Some((namespace, Rect::new(area.x, area.y, area.width, bottom - area.y)));
+        list.layout.namespace_border =
+            Some((namespace, Rect::new(area.x, area.y, area.width, bottom - area.y)));
         if outside.len() <= columns {
             let top = bottom + BADGE_OVERHANG + 6.0;
             for (column, &entity) in outside.iter().enumerate() {
@@ -158,11 +159,11 @@ impl ListBuilder<'_> {
             self.column_left(column),
             top,
             self.column_width,
-            METRICS.height(rows),
+            METRICS.box_height(rows),
         );
-        self.layout.places[entity] = Place {
+        self.layout.placements[entity] = ObjectPlacement {
             rect,
-            max_rows: Some(rows),
+            max_text_rows: Some(rows),
             frame: None,
         };
         rect.bottom()
@@ -180,7 +181,7 @@ impl ListBuilder<'_> {
         }
         let bottoms = entities
             .iter()
-            .map(|&entity| self.layout.places[entity].rect.bottom());
+            .map(|&entity| self.layout.placements[entity].rect.bottom());
         bottoms.fold(top + first_column_offset, f64::max)
     }
 
@@ -219,7 +220,7 @@ impl ListBuilder<'_> {
                 }
                 for (offset, &entity) in line.iter().enumerate() {
                     let rect = Rect::new(x + offset as f64 * (width + GAP), top + y, width, TILE_HEIGHT);
-                    self.layout.places[entity].rect = rect;
+                    self.layout.placements[entity].rect = rect;
                 }
                 y += TILE_HEIGHT + GAP;
             }

@@ -17,6 +17,7 @@ impl Replay {
         let set_name = text(&self.cached_set["metadata"]["name"]);
         let (verb, resource, subresource, name) = match call {
             HistoryCall::GetParent => ("get", set_resource.as_str(), None, &set_name),
+            // `WriteCount` updates only `status.collisionCount`.
             HistoryCall::WriteCount(_) | HistoryCall::WriteStatus { .. } => {
                 ("update", set_resource.as_str(), Some("status"), &set_name)
             }

@@ -6,7 +6,7 @@ mod objects;
 use super::{as_i32, check_eq};
 use kubeloupe_core::workloads::history::{
     CannotAdopt, HistoryContext, HistoryError, Parent, Revision, adopt_orphans, clean_up,
-    completed_revision_names, construct, list, select_revisions, truncate,
+    completed_revision_names, construct_history, list_revisions, select_revisions, truncate,
 };
 use serde_json::{Value, json};
 
@@ -110,7 +110,7 @@ impl Replay {
         round: &Value,
         parent: &Parent,
     ) -> Result<usize, String> {
-        let revisions = list(parent, &self.revisions());
+        let revisions = list_revisions(parent, &self.revisions());
         let semantic_comparison = recording["gates"]["StatefulSetSemanticRevisionComparison"] != false;
         let pods = self.labelled_pods();
         // A recording with a `through` field covers the whole sync, including adoption and the status update.
@@ -165,7 +165,7 @@ impl Replay {
     fn sync_daemon_set(&mut self, round: &Value, parent: &Parent) -> Result<usize, String> {
         let cached = self.revisions();
         let pods = self.labelled_pods();
-        let history = self.run_phase(|cx| construct(parent, &cached, &pods, cx));
+        let history = self.run_phase(|cx| construct_history(parent, &cached, &pods, cx));
         self.compare_error(history.as_ref().err(), &round["error"])?;
         let call_count = compare_calls(&self.calls, &round["calls"], Some("controllerrevisions"))?;
         let live_count = self.live_set["status"].get("collisionCount").cloned();

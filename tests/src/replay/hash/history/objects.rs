@@ -24,6 +24,7 @@ impl Replay {
     }
 
     fn integer_encoding(&self) -> Integers {
+        // Integers in a StatefulSet's revisions pass through a `float64`, so large ones lose precision.
         if self.kind == "StatefulSet" {
             Integers::Float64
         } else {

@@ -7,7 +7,7 @@ use crate::state::Frame;
 use crate::store::{Stores, use_stores};
 use crate::ui::{Icon, Shape, use_job, use_lang};
 use gloo_events::{EventListener, EventListenerOptions};
-use kubeloupe_core::job::Pace;
+use kubeloupe_core::job::WorkBudget;
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -57,7 +57,7 @@ pub fn Canvas(props: &Props) -> Html {
             let graph = Graph::new(&source, &focus, &request.expansion, request.reveal);
             job.checkpoint().await?;
             let scene = Rc::new(
-                job.run(Scene::new(graph, &source, lang, &mut Pace::default()))
+                job.run(Scene::new(graph, &source, lang, &mut WorkBudget::default()))
                     .await?,
             );
             setter.set(Some(Layout {

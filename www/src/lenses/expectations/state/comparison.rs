@@ -96,7 +96,7 @@ impl Comparison {
         let run = |scenario: Scenario| {
             let world = scenario.world(scenario.seed);
             let recording = Recording::new(&world, options.replica_set.clone());
-            Run::new(world, recording).playing(scenario.into())
+            Run::new(world, recording).with_scenario(scenario.into())
         };
         let origins = (0..scenario.actions.len()).map(Origin::File).collect();
         let mut session = Session::new(run(scenario.clone()));
@@ -307,7 +307,7 @@ impl Comparison {
         let pods = self
             .scenes()
             .iter()
-            .filter_map(|scene| Some(scene.sets.first()?.counts.stored as usize))
+            .filter_map(|scene| Some(scene.replica_sets.first()?.counts.stored as usize))
             .max();
         let mut entries = action.entries(
             &run.world().cluster().names,

@@ -32,7 +32,7 @@ fn act(lens: &mut Comparison, action: UserAction) {
 
 /// The active Pods of both runs at the position.
 fn stored(lens: &Comparison) -> [i64; 2] {
-    [0, 1].map(|run| lens.scenes()[run].sets[0].counts.stored)
+    [0, 1].map(|run| lens.scenes()[run].replica_sets[0].counts.stored)
 }
 
 fn peak(lens: &Comparison, run: usize) -> i64 {
@@ -96,7 +96,7 @@ fn only_the_run_with_expectations_waits_for_a_stale_cache() {
             .syncs
             .iter()
             .any(|sync| sync.verdict == Some(Verdict::Waiting));
-        let end = lens.scenes()[index].sets[0].counts;
+        let end = lens.scenes()[index].replica_sets[0].counts;
         assert_eq!((waited, end.stored, end.cached), (index == 0, 3, 3));
     }
 }
@@ -122,8 +122,9 @@ fn a_quota_rejects_part_of_one_batch_and_then_one_request_per_sync() {
 
 #[test]
 fn a_lost_deletion_blocks_replacements_for_five_minutes() {
-    let at =
-        |seconds| play("lost-deletion", Target::Time(Time::from_secs(seconds))).scenes()[0].sets[0].counts;
+    let at = |seconds| {
+        play("lost-deletion", Target::Time(Time::from_secs(seconds))).scenes()[0].replica_sets[0].counts
+    };
     let counts = [29, 60, 300, 400]
         .map(at)
         .map(|counts| (counts.desired, counts.stored, counts.del));
@@ -151,13 +152,13 @@ fn the_deletion_of_a_recreated_pod_counts_once() {
 #[test]
 fn a_preset_opens_where_expectations_matter() {
     let lens = play("behind", Target::Highlight);
-    let set = &lens.scenes()[0].sets[0];
+    let set = &lens.scenes()[0].replica_sets[0];
     assert_eq!(
         (stored(&lens), set.verdict, set.counts.add),
         ([3, 6], Some(Verdict::Waiting), 3)
     );
     assert_eq!(
-        play("scale-down", Target::Highlight).scenes()[0].sets[0]
+        play("scale-down", Target::Highlight).scenes()[0].replica_sets[0]
             .tracked
             .len(),
         3
@@ -172,7 +173,7 @@ fn an_action_in_the_past_changes_only_later_steps_of_both_runs() {
     assert!(
         lens.scenes()
             .iter()
-            .all(|scene| scene.sets[0].counts.desired == 5)
+            .all(|scene| scene.replica_sets[0].counts.desired == 5)
     );
     lens.seek(usize::MAX, false).unwrap();
     assert_eq!(stored(&lens), [5, 5]);
@@ -227,7 +228,10 @@ fn every_user_action_is_performed_and_exported() {
     let view = RunView::new(lens.session.primary(), lens.time());
     assert_eq!(view.pods.iter().filter(|pod| pod.set.is_none()).count(), 1);
     assert_eq!(
-        (lens.scenes()[0].sets.len(), lens.scenes()[0].losses.len()),
+        (
+            lens.scenes()[0].replica_sets.len(),
+            lens.scenes()[0].pending_losses.len()
+        ),
         (2, 2)
     );
 }
@@ -254,7 +258,10 @@ fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
     lens.seek(usize::MAX, false).unwrap();
     finish(&mut lens);
     assert_eq!(
-        (lens.scenes().len(), lens.scenes()[0].sets[0].counts.stored),
+        (
+            lens.scenes().len(),
+            lens.scenes()[0].replica_sets[0].counts.stored
+        ),
         (1, 7)
     );
 }

@@ -64,7 +64,12 @@ impl UserAction {
             };
             // Each deletion renumbers the younger Pods.
             let earlier = deleted.iter().filter(|&&other| other < index).count();
-            fields["name"] = format!("replicaset/{}/{}", scene.sets.first()?.name, index - earlier).into();
+            fields["name"] = format!(
+                "replicaset/{}/{}",
+                scene.replica_sets.first()?.name,
+                index - earlier
+            )
+            .into();
             deleted.extend((verb == "delete").then_some(index));
         }
         (!entries.is_empty()).then_some(Self::Requests(entries))

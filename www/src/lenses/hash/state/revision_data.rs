@@ -4,7 +4,7 @@ use kubeloupe_core::hash::{Integers, PreparedTemplate, Template, Value, go_json}
 /// The JSON data of a StatefulSet's ControllerRevision, annotated with the field of each byte range (HS-19). JSON omits
 /// unset fields, so no part has [`Origin::Zero`].
 pub(super) fn explain(prepared: &PreparedTemplate, given: &Template) -> AnnotatedDump {
-    let mut encoded = prepared.encoded();
+    let mut encoded = prepared.to_api_value();
     encoded.as_map_mut().set("$patch", Value::text("replace"));
     let mut writer = Writer {
         text: String::from("{\"spec\":{\"template\":"),

@@ -71,7 +71,7 @@ fn recognize(action: &Action, roster: &Roster, kinds: NodeKinds) -> Option<(Faul
         Action::Fault(Fault::Nodes(fault)) => fault,
         _ => return None,
     };
-    let target = |node| roster.find(node).map(FaultTarget::Node);
+    let target = |node| roster.node_index(node).map(FaultTarget::Node);
     let (starts, kind, target) = match fault {
         NodeFault::Node { node, down } => (down, FaultKind::Down, target(node)?),
         NodeFault::Zone { zone, down } => {

@@ -109,7 +109,7 @@ impl RunRequest {
         }
         sort_by_key(&mut scenario.actions, |timed| timed.at);
         let recorder = NodeRecorder::new(self.loaded.roster.clone(), &scenario.config);
-        Ok(Run::without_history(world, recorder).playing(scenario.into()))
+        Ok(Run::without_history(world, recorder).with_scenario(scenario.into()))
     }
 }
 

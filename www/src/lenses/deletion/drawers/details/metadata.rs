@@ -132,7 +132,10 @@ fn read_only_fields(lang: Lang, world: &World, object: &Object) -> Vec<(&'static
         KindSource::Objects => Some(tr!(lang, meta_kind_inferred)),
     };
     let fields = [
-        ("apiVersion", Some(names.text(kind.preferred()).to_owned())),
+        (
+            "apiVersion",
+            Some(names.text(kind.preferred_api_version()).to_owned()),
+        ),
         ("resourceVersion", Some(meta.resource_version.to_string())),
         (
             "generation",

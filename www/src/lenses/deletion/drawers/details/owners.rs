@@ -45,7 +45,10 @@ fn reference(subject: &Subject<'_>, index: usize, owner: &Ownership) -> Html {
         catalog.text(owner.reference.kind),
         catalog.text(owner.reference.name),
     );
-    let (is_controller, blocks) = (owner.reference.controller == Some(true), owner.reference.blocks());
+    let (is_controller, blocks) = (
+        owner.reference.controller == Some(true),
+        owner.reference.blocks_owner_deletion(),
+    );
     let flag = |label: &str, checked: bool, change: Change| {
         html! { <label><input type="checkbox" {checked} disabled={!subject.can_change} onclick={subject.change(change)} />{label}</label> }
     };

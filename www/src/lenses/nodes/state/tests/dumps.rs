@@ -90,10 +90,13 @@ fn a_dump_continues_from_when_it_was_taken() {
     // The first health check finds that the Lease of `mute` is older than the grace period.
     let marks = ["dead", "mute", "well", "apart"].map(|name| mark(name, 0));
     assert_eq!(marks, [Mark::Tainted, Mark::Unknown, Mark::Ready, Mark::Excluded]);
-    assert_eq!([0, 1].map(|seconds| state.zone_at(1, seconds).tainted), [0, 1]);
+    assert_eq!(
+        [0, 1].map(|seconds| state.zone_at(1, seconds).tainted_count),
+        [0, 1]
+    );
     // The taint is two minutes old, and `brief` tolerates it for 30 seconds more. The DaemonSet's Pod stays.
     assert_eq!(
-        [29, 31, 299, 302].map(|seconds| state.zone_at(1, seconds).evicted),
+        [29, 31, 299, 302].map(|seconds| state.zone_at(1, seconds).evicted_count),
         [0, 1, 1, 2]
     );
     assert_eq!(mark("well", 900), Mark::Ready);
@@ -142,7 +145,7 @@ items:
     assert!(snapshot.assumes_ready && snapshot.assumes_tolerations);
     assert_eq!(state.zone_at(0, 4).counts.ready, 2);
     assert_eq!(
-        [300, 499].map(|seconds| state.zone_at(0, seconds).evicted),
+        [300, 499].map(|seconds| state.zone_at(0, seconds).evicted_count),
         [0, 1]
     );
     let none = "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: d}}]}";

@@ -94,7 +94,7 @@ fn a_fault_at_the_end_extends_the_run_and_next_waits_for_it() {
     assert_eq!(failed.after(Msg::Step(StepCommand::Next)).cursor(), at(480));
     let stepped = failed.then(Msg::Step(StepCommand::Next));
     assert!(stepped.cursor() > at(480) && stepped.stepped_from == Some(at(480)));
-    assert!(stepped.zone_at(0, 960).evicted > 0);
+    assert!(stepped.zone_at(0, 960).evicted_count > 0);
 }
 
 #[test]

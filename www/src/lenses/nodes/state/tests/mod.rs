@@ -53,7 +53,7 @@ impl NodesState {
         let history = &self.shown().history;
         let (taints, evictions) = history
             .last_zone_samples()
-            .map(|zone| (zone.tainted, zone.evicted))
+            .map(|zone| (zone.tainted_count, zone.evicted_count))
             .unzip::<_, _, Vec<_>, Vec<_>>();
         [
             history.peak_not_ready,
