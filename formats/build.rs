@@ -1,5 +1,6 @@
-//! Compiles `rules.json` into the tables of `text::rule`. Explanations, details and reasons are separate tables, so
-//! that a WebAssembly module links only the text it uses.
+//! Compiles `rules.json`, which describes the simulated Kubernetes behaviours, into the tables of `text::rule`. There is
+//! one table each for the rules' explanations, their details (title and upstream source) and the reasons that a
+//! forecast prints, so that a WebAssembly module links only the text it uses.
 
 #[path = "../locales/build.rs"]
 mod locales;
@@ -10,11 +11,11 @@ use std::{env, error::Error, fmt::Write, fs, path::Path};
 fn main() -> Result<(), Box<dyn Error>> {
     locales::main();
     println!("cargo::rerun-if-changed=rules.json");
-    let table: Value = serde_json::from_str(&fs::read_to_string("rules.json")?)
+    let rules_json: Value = serde_json::from_str(&fs::read_to_string("rules.json")?)
         .map_err(|error| format!("rules.json: {error}"))?;
-    let version = string_at(&table, "/kubernetes")?;
+    let version = string_at(&rules_json, "/kubernetes")?;
     let [mut explanations, mut details, mut reasons] = [const { String::new() }; 3];
-    for topic in array_field(&table, "topics")? {
+    for topic in array_field(&rules_json, "topics")? {
         for rule in array_field(topic, "rules")? {
             let id = string_at(rule, "/id")?;
             writeln!(
@@ -40,14 +41,14 @@ fn main() -> Result<(), Box<dyn Error>> {
             }
         }
     }
-    let out = env::var("OUT_DIR")?;
+    let out_dir = env::var("OUT_DIR")?;
     for (name, rows) in [
         ("explanations", explanations),
         ("details", details),
         ("reasons", reasons),
     ] {
         fs::write(
-            Path::new(&out).join(format!("rule_{name}.rs")),
+            Path::new(&out_dir).join(format!("rule_{name}.rs")),
             format!("&[{rows}]"),
         )?;
     }

@@ -1,4 +1,4 @@
-//! Declares the app's messages, because the `link` target compiles modules of the app.
+//! Declares the web app's messages, because the `link` fuzz target compiles modules of the web app.
 
 #[path = "../locales/build.rs"]
 mod messages;

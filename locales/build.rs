@@ -104,7 +104,7 @@ fn read_messages(path: &str) -> Result<BTreeMap<String, Variables>> {
     Ok(messages)
 }
 
-/// Collects variables. Returns `None` for references and functions, which cannot be checked here.
+/// Collects variables. Returns `None` for message, term and function references, which cannot be checked here.
 fn visit_pattern(pattern: &Pattern<&str>, variables: &mut Variables) -> Option<()> {
     for element in &pattern.elements {
         let inline = match element {

@@ -26,7 +26,7 @@
 //! let [kind, namespace, parent, child] = ["ConfigMap", "shop", "parent", "child"].map(|s| names.intern(s));
 //!
 //! let config_map = |name, owners: Vec<OwnerReference>| Object {
-//!     kind: cluster.kinds.known(Name::V1, kind).expect("ConfigMap is built in"),
+//!     kind: cluster.kinds.find_by_api_version(Name::V1, kind).expect("ConfigMap is built in"),
 //!     meta: ObjectMeta { name, namespace, uid: name, owner_references: owners.into(), ..Default::default() },
 //!     facts: Facts::None,
 //! };

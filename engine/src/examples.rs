@@ -8,7 +8,7 @@ use crate::scenario_file::ScenarioFile;
 pub struct Example {
     /// The name in links and in the element's `scenario` attribute.
     pub name: &'static str,
-    /// The view that the scenario was written for.
+    /// The view of the app (deletion, nodes, expectations or hash) that the scenario was written for.
     pub lens: Lens,
     /// The content of the scenario file.
     pub text: &'static str,
@@ -49,7 +49,7 @@ impl Example {
             .filter(move |example| example.lens == lens)
     }
 
-    /// The example as a file.
+    /// The example as a scenario file.
     pub fn file(self) -> ScenarioFile {
         ScenarioFile::new(self.name, self.text)
     }

@@ -72,8 +72,9 @@ pub fn annotate(text: &str, lang: Lang) -> Vec<(&str, Option<Term>)> {
     let phrases = terms(lang)
         .into_iter()
         .flat_map(|term| term.phrases.split('|').map(move |phrase| (phrase, term)));
-    // "Waiting" is also an ordinary word. In English, it counts as the class of owner reference only if it is the whole
-    // text, or if the text also mentions "dangling".
+    // "Waiting" is one of the garbage collector's classes of owner reference (solid, dangling, waiting), but also an
+    // ordinary word. In English, it counts as the term only if it is the whole text, or if the text also mentions
+    // "dangling".
     let waiting_is_term = lang != Lang::En || text == "waiting" || text.contains("dangling");
     let phrases: Vec<_> = phrases
         .filter(|(phrase, _)| waiting_is_term || *phrase != "waiting")

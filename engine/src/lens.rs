@@ -21,7 +21,7 @@ impl Lens {
     /// All lenses, in tab order.
     pub const ALL: [Lens; 4] = [Deletion, Nodes, Expectations, Hash];
 
-    /// Returns the lens's name in URLs and in the element's `lens` attribute.
+    /// Returns the lens's name in URLs and in the `lens` attribute of the `<kube-loupe>` HTML element.
     pub fn slug(self) -> &'static str {
         match self {
             Deletion => "deletion",

@@ -1,7 +1,7 @@
-//! Interactive simulations, shared by the app and the npm package.
+//! Interactive simulations, shared by the web app and the npm package.
 //!
 //! A [`Run`] plays a scenario and can return to any of its steps. A [`Session`] puts one or more runs on a common
-//! timeline. A view supplies a [`Recorder`], which collects the data that it draws.
+//! timeline. Each of the app's views supplies a [`Recorder`], which collects the data that the view draws.
 //!
 //! [`kubectl`] turns a command into scenario actions. The modules that are hidden from this documentation exist for the
 //! app and the npm package. Items in them that have been released stay compatible, but items added since then can

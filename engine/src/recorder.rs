@@ -1,11 +1,11 @@
 use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
 
-/// Collects the data that a view draws. Each new step is reported once; seeking reports nothing.
+/// Collects the data that one of the app's views draws. Each new step is reported once; seeking reports nothing.
 ///
 /// Only views that create branches need the last three methods.
 pub trait Recorder {
-    /// Called before a new step. Returns whether the recorder needs the step's effects. If it does not, a run without
-    /// history skips building them.
+    /// Called before a new step. Returns whether the recorder needs the step's effects. If it does not, a run that was
+    /// created with [`Run::without_history`](crate::Run::without_history) skips building them.
     fn before(&mut self, _world: &World, _action: &Action) -> bool {
         true
     }

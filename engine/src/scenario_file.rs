@@ -26,7 +26,7 @@ impl ScenarioFile {
         }
     }
 
-    /// The scenario as input for a reader.
+    /// The scenario's name and text, as input for [`read_scenario`].
     pub fn source(&self) -> Source<'_> {
         Source {
             name: &self.name,

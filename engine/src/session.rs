@@ -54,9 +54,9 @@ impl<R: Recorder> Session<R> {
         if let [run] = &mut self.runs[..] {
             return run.advance(steps);
         }
-        let unfinished = self.runs.iter_mut().filter(|run| !run.is_complete());
+        let unfinished_runs = self.runs.iter_mut().filter(|run| !run.is_complete());
         let mut waits_for_user = false;
-        if let Some(run) = unfinished.min_by_key(|run| run.horizon()) {
+        if let Some(run) = unfinished_runs.min_by_key(|run| run.horizon()) {
             waits_for_user = run.advance(steps)? && !run.is_complete();
         }
         self.extend_timeline();
@@ -120,19 +120,19 @@ impl<R: Recorder> Session<R> {
         times.max().unwrap_or_default()
     }
 
-    /// The first simulated position for which `reached` returns true. `reached` must also return true for all later
+    /// The first simulated position for which `predicate` returns true. `predicate` must also return true for all later
     /// positions.
-    pub fn find(&self, reached: impl Fn(usize) -> bool) -> Option<usize> {
+    pub fn find(&self, predicate: impl Fn(usize) -> bool) -> Option<usize> {
         let (mut low, mut high) = (0, self.length());
         while low < high {
             let middle = usize::midpoint(low, high);
-            (low, high) = if reached(middle) {
+            (low, high) = if predicate(middle) {
                 (low, middle)
             } else {
                 (middle + 1, high)
             };
         }
-        reached(low).then_some(low)
+        predicate(low).then_some(low)
     }
 
     fn extend_timeline(&mut self) {

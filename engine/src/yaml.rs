@@ -1,60 +1,60 @@
 //! Serializes a value as YAML that parses back to the same value.
 
-use kubeloupe_core::hash::{Integers, Value, go_json};
+use kubeloupe_core::hash::{IntegerFormat, Value, go_json};
 
 /// Formats a non-empty mapping in block style, and any other value as JSON.
 pub fn document(value: &Value) -> String {
-    let mut text = String::new();
+    let mut output = String::new();
     match value {
-        Value::Map(fields) if !fields.is_empty() => write_fields(value, 0, &mut text),
-        _ => text.push_str(&go_json(value, Integers::Exact)),
+        Value::Map(fields) if !fields.is_empty() => write_fields(value, 0, &mut output),
+        _ => output.push_str(&go_json(value, IntegerFormat::Exact)),
     }
-    text
+    output
 }
 
-fn write_fields(value: &Value, indent: usize, text: &mut String) {
+fn write_fields(value: &Value, indent: usize, output: &mut String) {
     for (index, (name, value)) in value.entries().iter().enumerate() {
         if index > 0 {
-            write_indent(indent, text);
+            write_indent(indent, output);
         }
-        text.push_str(&format_string(name));
-        text.push(':');
-        write_field_value(value, indent, text);
+        output.push_str(&format_string(name));
+        output.push(':');
+        write_field_value(value, indent, output);
     }
 }
 
 /// Writes the value of a field, after its colon.
-fn write_field_value(value: &Value, indent: usize, text: &mut String) {
+fn write_field_value(value: &Value, indent: usize, output: &mut String) {
     match value {
         Value::Map(fields) if !fields.is_empty() => {
-            text.push('\n');
-            write_indent(indent + 2, text);
-            write_fields(value, indent + 2, text);
+            output.push('\n');
+            write_indent(indent + 2, output);
+            write_fields(value, indent + 2, output);
         }
         Value::List(elements) if !elements.is_empty() => {
-            text.push('\n');
+            output.push('\n');
             for element in elements {
-                write_indent(indent, text);
-                text.push('-');
+                write_indent(indent, output);
+                output.push('-');
                 match element {
                     Value::Map(fields) if !fields.is_empty() => {
-                        text.push(' ');
-                        write_fields(element, indent + 2, text);
+                        output.push(' ');
+                        write_fields(element, indent + 2, output);
                     }
                     // Write any other element as JSON, which is valid YAML. That includes a nested list, which does not
                     // occur in pod templates.
                     other => {
-                        text.push(' ');
-                        text.push_str(&format_inline(other));
-                        text.push('\n');
+                        output.push(' ');
+                        output.push_str(&format_inline(other));
+                        output.push('\n');
                     }
                 }
             }
         }
         other => {
-            text.push(' ');
-            text.push_str(&format_inline(other));
-            text.push('\n');
+            output.push(' ');
+            output.push_str(&format_inline(other));
+            output.push('\n');
         }
     }
 }
@@ -62,7 +62,7 @@ fn write_field_value(value: &Value, indent: usize, text: &mut String) {
 fn format_inline(value: &Value) -> String {
     match value {
         Value::Text(text) => format_string(text),
-        other => go_json(other, Integers::Exact),
+        other => go_json(other, IntegerFormat::Exact),
     }
 }
 
@@ -82,12 +82,12 @@ fn format_string(text: &str) -> String {
     if (has_plain_start || is_uuid) && has_plain_characters && !is_keyword {
         text.to_owned()
     } else {
-        go_json(&Value::text(text), Integers::Exact)
+        go_json(&Value::text(text), IntegerFormat::Exact)
     }
 }
 
-fn write_indent(count: usize, text: &mut String) {
-    text.extend(std::iter::repeat_n(' ', count));
+fn write_indent(count: usize, output: &mut String) {
+    output.extend(std::iter::repeat_n(' ', count));
 }
 
 #[cfg(test)]

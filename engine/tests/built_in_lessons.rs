@@ -32,21 +32,22 @@ fn built_in_lessons_agree_with_the_simulation() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap();
         let mut report = |problem: String| problems.push(format!("{name}: {problem}"));
-        let read_script = read_script(&fs::read_to_string(&path).unwrap());
-        let review = read_script.review(En).unwrap();
+        let script = read_script(&fs::read_to_string(&path).unwrap());
+        let review = script.review(En).unwrap();
         for check in review.checks.iter().filter(|check| !check.ok) {
             report(format!("{}: {}", check.field, check.message));
         }
         for warning in review
             .warnings
             .iter()
-            .chain(&read_script.failed_expectations(En).unwrap())
+            .chain(&script.failed_expectations(En).unwrap())
         {
             report(warning.message.clone());
         }
         if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
             report("the challenge needs a wrong solution".into());
         }
+        // A file name starts with a number, such as `01-`.
         let expected_pictures = Vec::from_iter(
             EXPECTED_IN_PICTURES
                 .iter()
@@ -58,7 +59,7 @@ fn built_in_lessons_agree_with_the_simulation() {
                 true => json!({ "narrow": { "width": 366, "height": 440 } }),
                 false => json!({}),
             };
-            let file = read_script.compile(lang_tag, serde_json::from_value(layouts).unwrap());
+            let file = script.compile(lang_tag, serde_json::from_value(layouts).unwrap());
             serde_json::from_str::<Value>(&file.unwrap()).unwrap()
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
@@ -92,7 +93,7 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
             let can_be_wrong = question["multiple"] == true || answer["correct"] == false;
             if can_be_wrong != answer["why"].is_object() {
                 report(format!(
-                    "only a wrong answer has a reason, and each does: {}",
+                    "every wrong answer, and no other, must have a reason: {}",
                     plain_text(&answer["label"])
                 ));
             }

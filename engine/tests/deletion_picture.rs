@@ -1,4 +1,5 @@
-//! The deletion view's picture: its choice of objects, layout and animations.
+//! The deletion view's picture, which draws the ownership graph beside the garbage collector's queues: its choice of
+//! objects, its layout and its animations. A `Clip` is one animation.
 
 use crate::common::{example_story, run_to_end};
 use kubeloupe_core::object::{Name, Time};
@@ -42,7 +43,8 @@ fn owner_with_pods(count: usize) -> Vec<Value> {
     [config_map("web", &[])].into_iter().chain(pods).collect()
 }
 
-/// A run that was simulated to its end and rewound to its start.
+/// A run that was simulated to its end and rewound to its start. [`KeySteps`] records the steps at which playback
+/// stops.
 struct TestRun(Run<KeySteps>);
 
 impl TestRun {
@@ -56,16 +58,18 @@ impl TestRun {
         TestRun(run)
     }
 
+    /// A run that deletes the ConfigMap `web` with this propagation policy.
     fn deleting_web(objects: &[Value], policy: &str) -> Self {
         let delete =
             json!({"kind": "ConfigMap", "namespace": "x", "name": "web", "propagationPolicy": policy});
         Self::new(objects, json!([{"at": 1, "delete": delete}]))
     }
 
-    fn uid(&self, text: &str) -> Name {
-        self.0.world().cluster().names.find(text).unwrap()
+    fn uid(&self, uid_text: &str) -> Name {
+        self.0.world().cluster().names.find(uid_text).unwrap()
     }
 
+    /// A picture of the objects whose UIDs are `roots` and of their related objects, or of all objects if `roots` is empty.
     fn picture(&self, roots: &[&str]) -> Result<DeletionPicture, TooManyObjects> {
         let (mut picture, roots) = (
             DeletionPicture::default(),
@@ -138,7 +142,7 @@ fn boxes(drawing: &Drawing) -> BTreeMap<String, Rect> {
     boxes.collect()
 }
 
-fn assert_legible(drawing: &Drawing, min_font: f64) {
+fn assert_legible(drawing: &Drawing, min_font_size: f64) {
     let keys: BTreeSet<_> = drawing.groups.iter().map(|group| &group.key).collect();
     assert_eq!(keys.len(), drawing.groups.len(), "{keys:?}");
     for group in &drawing.groups {
@@ -148,7 +152,7 @@ fn assert_legible(drawing: &Drawing, min_font: f64) {
             "{group:?}"
         );
     }
-    assert!(texts(drawing).iter().all(|&(_, size)| size >= min_font));
+    assert!(texts(drawing).iter().all(|&(_, size)| size >= min_font_size));
     let boxes = boxes(drawing);
     for (uid, rect) in &boxes {
         assert!(
@@ -192,13 +196,16 @@ fn a_deletion_animation_shows_causes_before_effects() {
 #[test]
 fn a_grace_period_counts_down_before_the_kubelet_removes_the_pod() {
     let clips = TestRun::deleting_web(&owner_with_pods(1), "Background").clips(DESKTOP);
-    let mut seen = Vec::new();
+    let mut seen_texts = Vec::new();
     for drawing in clips.last().unwrap().drawings() {
         let texts = texts(&drawing).into_iter().map(|(text, _)| text.to_owned());
-        seen.extend(texts.filter(|text| text.starts_with("grace period") || text == "kubelet"));
+        seen_texts.extend(texts.filter(|text| text.starts_with("grace period") || text == "kubelet"));
     }
-    seen.dedup();
-    assert_eq!(seen[..3], ["grace period 30 s", "grace period 0 s", "kubelet"]);
+    seen_texts.dedup();
+    assert_eq!(
+        seen_texts[..3],
+        ["grace period 30 s", "grace period 0 s", "kubelet"]
+    );
 }
 
 #[test]
@@ -212,8 +219,8 @@ fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
         };
         let initial_corners = corners(&run.draw(&picture, viewport));
         assert_eq!(initial_corners.len(), count + 1);
-        let length = run.0.length();
-        let clip = picture.animate(&mut run, 0, length, &Overlays::default(), viewport, Lang::En);
+        let step_count = run.0.length();
+        let clip = picture.animate(&mut run, 0, step_count, &Overlays::default(), viewport, Lang::En);
         assert!(
             clip.duration_millis() <= 5_500 && clip.drawings().len() <= 60,
             "{}",
@@ -238,7 +245,7 @@ fn boxes_stay_in_place_while_objects_are_added_and_edited() {
         config_map("c", &["a"]),
         config_map("d", &["c"]),
     );
-    let versions = [
+    let object_lists = [
         vec![a.clone()],
         vec![a.clone(), config_map("b", &[])],
         vec![a.clone(), config_map("b", &["a"])],
@@ -247,7 +254,7 @@ fn boxes_stay_in_place_while_objects_are_added_and_edited() {
         vec![a, c, d],
     ];
     let (mut picture, mut first_positions) = (DeletionPicture::default(), BTreeMap::new());
-    for objects in versions {
+    for objects in object_lists {
         let run = TestRun::new(&objects, json!([]));
         picture.select(run.0.world(), &[]).unwrap();
         let drawing = run.draw(&picture, DESKTOP);
@@ -287,7 +294,7 @@ fn selected_objects_are_drawn_with_related_objects_up_to_a_limit() {
 }
 
 #[test]
-fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
+fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector_panel() {
     let kinds = [
         "ConfigMap",
         "Secret",
@@ -321,11 +328,11 @@ fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
         assert_legible(&drawing, 13.0);
         assert_eq!((boxes(&drawing).len(), drawing.height), (count + 3, 490.0));
         assert!(labels(&drawing).contains(&"PersistentVolume disk, will be deleted, data will be lost"));
-        let named_count = texts(&drawing)
+        let drawn_name_count = texts(&drawing)
             .iter()
             .filter(|(text, _)| text.starts_with("object-"))
             .count();
-        assert!(count > 41 || named_count == count, "{named_count}");
+        assert!(count > 41 || drawn_name_count == count, "{drawn_name_count}");
     }
 }
 
@@ -363,8 +370,9 @@ fn every_animation_frame_of_the_examples_is_legible() {
         height: None,
         ..lesson_viewport(288.0)
     };
+    // A story is a finished run of an example. Its key frames are the events that a figure shows.
     for story in Example::for_lens(Lens::Deletion).map(|example| example_story(example.name)) {
-        for (viewport, min_font) in [
+        for (viewport, min_font_size) in [
             (figure_viewport, 12.0),
             (lesson_viewport(400.0), 13.0),
             (lesson_viewport(860.0), 13.0),
@@ -373,7 +381,7 @@ fn every_animation_frame_of_the_examples_is_legible() {
                 let mut clip = Clip::default();
                 story.animate(&mut clip, frame_pair[0], frame_pair[1], viewport, Lang::En);
                 clip.drawings()
-                    .for_each(|drawing| assert_legible(&drawing, min_font));
+                    .for_each(|drawing| assert_legible(&drawing, min_font_size));
                 assert_eq!(
                     clip.drawings().last(),
                     Some(story.draw_in_viewport(frame_pair[1], viewport, Lang::En))
@@ -385,12 +393,12 @@ fn every_animation_frame_of_the_examples_is_legible() {
 
 #[test]
 fn lesson_pictures_match_their_captions() {
-    let labels_at = |text: &str, name: &str, subject: &str| {
-        let lesson = Lesson::read(crate::common::source(text)).unwrap();
+    let labels_at = |lesson_yaml: &str, event_name: &str, subject: &str| {
+        let lesson = Lesson::read(crate::common::source(lesson_yaml)).unwrap();
         let story = &lesson.variants[0].story;
         let mut events = story.events().iter();
         let event_index = events
-            .position(|event| event.name == name && event.subject == subject)
+            .position(|event| event.name == event_name && event.subject == subject)
             .unwrap();
         labels(&story.draw_in_viewport(event_index, DESKTOP, Lang::En)).join("\n")
     };
@@ -429,15 +437,17 @@ fn lesson_pictures_match_their_captions() {
 
 #[test]
 fn graphs_with_cycles_and_shared_owners_are_legible() {
-    let mut seed = 1_usize;
-    let mut random = |limit: usize| {
-        seed = (seed * 1_103 + 12_345) % 65_521;
-        seed % limit
+    let mut random_state = 1_usize;
+    let mut random_below = |limit: usize| {
+        random_state = (random_state * 1_103 + 12_345) % 65_521;
+        random_state % limit
     };
     for count in 1..=24 {
-        let names = Vec::from_iter((0..count).map(|number| format!("{}{number}", "name-".repeat(random(7)))));
+        let names =
+            Vec::from_iter((0..count).map(|number| format!("{}{number}", "name-".repeat(random_below(7)))));
         let objects = names.iter().map(|name| {
-            let owners = BTreeSet::from_iter((0..random(3)).map(|_| names[random(count)].as_str()));
+            let owners =
+                BTreeSet::from_iter((0..random_below(3)).map(|_| names[random_below(count)].as_str()));
             config_map(name, &Vec::from_iter(owners))
         });
         let run = TestRun::new(&objects.collect::<Vec<_>>(), json!([]));

@@ -1,4 +1,4 @@
-//! Deletion events: which steps are important, what their captions say, and how a run is summarised.
+//! The events of a deletion: which are marked `important`, what their captions say, and how a run is summarised.
 
 use crate::common::run_to_end;
 use expect_test::expect_file;
@@ -8,6 +8,7 @@ use kubeloupe_engine::{Run, ScenarioFile};
 use kubeloupe_formats::text::Lang;
 use std::fmt::Write;
 
+/// Simulates the scenario to its end, and seeks to its last step.
 fn play(file: &ScenarioFile) -> Run<EventLog> {
     let mut run = run_to_end(Run::from_scenario(
         file.read().unwrap().into(),
@@ -47,6 +48,8 @@ fn end_event(run: &Run<EventLog>) -> KeyEvent {
     run.recorder.end_event(run.world(), run.position())
 }
 
+/// Deletes `a` in the foreground, where `a`, `b` and `c` own each other in a cycle. A finalizer on `d`, a dependent of
+/// `b`, blocks the deletion.
 fn blocked_cycle() -> Run<EventLog> {
     play_scenario(
         &[
@@ -61,7 +64,7 @@ fn blocked_cycle() -> Run<EventLog> {
 
 const NAMESPACE: &str =
     "{apiVersion: v1, kind: Namespace, metadata: {name: ns}, spec: {finalizers: [kubernetes]}}";
-const STORAGE: &str = "{apiVersion: v1, kind: Pod, metadata: {namespace: ns, name: db},
+const STORAGE_OBJECTS: &str = "{apiVersion: v1, kind: Pod, metadata: {namespace: ns, name: db},
     spec: {nodeName: node, volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}},
   {apiVersion: v1, kind: PersistentVolumeClaim, spec: {volumeName: disk},
     metadata: {namespace: ns, name: data, uid: data, finalizers: [kubernetes.io/pvc-protection]}},
@@ -72,7 +75,7 @@ const STORAGE: &str = "{apiVersion: v1, kind: Pod, metadata: {namespace: ns, nam
 fn key_steps_have_short_captions() {
     let play_storage_deletion = |target| {
         play_scenario(
-            &[NAMESPACE, STORAGE],
+            &[NAMESPACE, STORAGE_OBJECTS],
             &format!(
                 "controllers: [namespace, kubelet, pvc-protection, pv-protection, persistentvolume-binder]\nactions: [{{delete: {{{target}}}}}]"
             ),
@@ -119,6 +122,7 @@ fn key_steps_have_short_captions() {
     for (title, run) in examples.into_iter().chain(custom_runs) {
         writeln!(transcript, "# {title}").unwrap();
         for event in run.recorder.events()[1..].iter().chain([&end_event(&run)]) {
+            // `names()` lists all valid event names.
             assert!(names().any(|name| name == event.name), "{event:?}");
             for caption in Lang::ALL.map(|lang| event.caption(lang)) {
                 assert!((1..=170).contains(&caption.chars().count()), "{caption}");

@@ -1,4 +1,5 @@
-//! The drawings and animations of the expectations view.
+//! The drawings and animations of the view that shows a ReplicaSet controller's expectations. A [`Story`] is a finished
+//! run of a scenario, and its key frames are the events that a figure shows.
 
 use crate::common::example_story;
 use kubeloupe_engine::Lens;
@@ -8,17 +9,18 @@ use kubeloupe_engine::picture::{Clip, Group, Rect, Shape};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
-fn key_frame_index(story: &Story, name: &str) -> usize {
+fn key_frame_index(story: &Story, event_name: &str) -> usize {
     let mut events = story.events().iter();
     events
-        .position(|event| event.name == name && event.important)
+        .position(|event| event.name == event_name && event.important)
         .unwrap()
 }
 
-fn draw(story: &Story, name: &str) -> Drawing {
-    story.draw(key_frame_index(story, name), Width::Wide, Lang::En)
+fn draw_key_frame(story: &Story, event_name: &str) -> Drawing {
+    story.draw(key_frame_index(story, event_name), Width::Wide, Lang::En)
 }
 
+/// The groups of shapes of the first run whose keys have this prefix. Each key starts with the index of its run.
 fn groups<'d>(drawing: &'d Drawing, prefix: &str) -> Vec<&'d Group> {
     let prefix = format!("0:{prefix}");
     drawing
@@ -41,12 +43,12 @@ fn group_texts(drawing: &Drawing, prefix: &str) -> String {
 }
 
 /// The successive texts of the groups with these key prefixes, during the animation between two key frames.
-fn animation_states(story: &Story, from: &str, to: &str, prefixes: &[&str]) -> Vec<String> {
+fn animation_states(story: &Story, from_event: &str, to_event: &str, prefixes: &[&str]) -> Vec<String> {
     let mut clip = Clip::default();
     story.animate(
         &mut clip,
-        key_frame_index(story, from),
-        key_frame_index(story, to),
+        key_frame_index(story, from_event),
+        key_frame_index(story, to_event),
         Width::Wide.into(),
         Lang::En,
     );
@@ -61,9 +63,9 @@ fn animation_states(story: &Story, from: &str, to: &str, prefixes: &[&str]) -> V
 fn a_sync_waits_while_events_are_in_flight() {
     let story = example_story("behind");
     let prefixes = ["stored-count", "cached-count", "counter:0", "decision", "event:"];
-    let state = |name| {
+    let state = |event_name| {
         prefixes
-            .map(|prefix| group_texts(&draw(&story, name), prefix))
+            .map(|prefix| group_texts(&draw_key_frame(&story, event_name), prefix))
             .join(", ")
     };
     assert_eq!(
@@ -97,7 +99,7 @@ fn batches_double_one_at_a_time_until_the_quota_rejects_requests() {
         "POST ×8, 10 Pods, 5 rejected",
     ];
     assert_eq!(states[1..], expected);
-    let drawing = draw(&story, "batchFailed");
+    let drawing = draw_key_frame(&story, "batchFailed");
     assert_eq!(group_texts(&drawing, "batch:"), "1|2|4|8");
     assert_eq!(
         group_texts(&drawing, "totals"),
@@ -126,17 +128,20 @@ fn an_event_reaches_the_cache_before_it_lowers_the_counter() {
 #[test]
 fn a_lost_event_stays_visible_and_leads_to_an_extra_pod() {
     let story = example_story("lost-add");
-    assert!(group_texts(&draw(&story, "eventLost"), "event:").starts_with("lost|"));
-    let expired_drawing = draw(&story, "expired");
+    assert!(group_texts(&draw_key_frame(&story, "eventLost"), "event:").starts_with("lost|"));
+    let expired_drawing = draw_key_frame(&story, "expired");
     assert_eq!(group_texts(&expired_drawing, "stored-count"), "4 Pods|1 too many");
     assert_eq!(group_texts(&expired_drawing, "check"), "!|Expectations expired");
-    assert_eq!(group_texts(&draw(&story, "terminating"), "request:"), "DELETE");
-    assert_eq!(group_texts(&draw(&story, "end"), "event:"), "");
+    assert_eq!(
+        group_texts(&draw_key_frame(&story, "terminating"), "request:"),
+        "DELETE"
+    );
+    assert_eq!(group_texts(&draw_key_frame(&story, "end"), "event:"), "");
 }
 
 #[test]
 fn hundreds_of_pods_are_aggregated() {
-    let drawing = draw(&example_story("burst"), "syncWaits");
+    let drawing = draw_key_frame(&example_story("burst"), "syncWaits");
     assert!(drawing.groups.len() < 50, "{}", drawing.groups.len());
     assert_eq!(group_texts(&drawing, "stored-count"), "500 Pods");
     assert_eq!(group_texts(&drawing, "batch:"), "1|2|4|8|16|32|64|128|245");

@@ -1,4 +1,5 @@
-//! Figures: the drawings of the deletion view, frame files and SVG images.
+//! Figures: the drawings of the deletion view, SVG images, and [`FrameFile`]s, which hold precomputed drawings. A
+//! [`Story`] is a finished run of a scenario, and its key frames are the events that a figure shows.
 
 use crate::common::example_story;
 use kubeloupe_engine::examples::Example;
@@ -28,12 +29,12 @@ fn drawings(story: &Story) -> impl Iterator<Item = Drawing> {
     (0..story.events().len()).map(|event_index| story.draw(event_index, Width::Narrow, Lang::En))
 }
 
-/// The successive states of the box or edge whose description starts with `name`; `-` while no such box or edge is
-/// drawn.
-fn states(story: &Story, name: &str) -> Vec<String> {
+/// The successive states of the box or edge whose label starts with `label_prefix`. A state is the rest of the label,
+/// or `-` while no such box or edge is drawn.
+fn states(story: &Story, label_prefix: &str) -> Vec<String> {
     let state = |drawing: Drawing| {
         let mut labels = drawing.groups.into_iter().filter_map(|group| group.label);
-        labels.find_map(|label| match label.strip_prefix(name)? {
+        labels.find_map(|label| match label.strip_prefix(label_prefix)? {
             "" => Some(String::new()),
             rest => rest.strip_prefix(", ").map(str::to_owned),
         })
@@ -65,7 +66,7 @@ fn assert_legible(drawing: &Drawing) {
 
 #[test]
 fn precomputed_frames_equal_a_live_run_and_are_legible() {
-    check_frames(
+    assert_frames_match_live_run(
         Example::for_lens(Lens::Deletion).map(|example| example.name),
         440.0,
     );
@@ -82,11 +83,11 @@ fn frames_of_the_other_views_equal_a_live_run_and_are_legible() {
         "collision",
     ];
     // These views may be taller, because a narrow figure stacks their zones and ReplicaSets vertically.
-    check_frames(names.into_iter(), 480.0);
+    assert_frames_match_live_run(names.into_iter(), 480.0);
 }
 
-fn check_frames(names: impl Iterator<Item = &'static str>, max_height: f64) {
-    for name in names {
+fn assert_frames_match_live_run(example_names: impl Iterator<Item = &'static str>, max_height: f64) {
+    for name in example_names {
         let (precomputed, live) = (example_story(name), example_story(name));
         for lang in Lang::ALL {
             let file = FrameFile::new(&precomputed, lang).unwrap();
@@ -96,15 +97,15 @@ fn check_frames(names: impl Iterator<Item = &'static str>, max_height: f64) {
                 file.frames.len()
             );
             assert!(file.narrow.height <= max_height, "{name}: {}", file.narrow.height);
-            for (frame, event_index) in live.key_frames().into_iter().enumerate() {
+            for (frame_index, event_index) in live.key_frames().into_iter().enumerate() {
                 assert_eq!(
-                    file.frames[frame].caption,
+                    file.frames[frame_index].caption,
                     live.events()[event_index].caption(lang)
                 );
                 for width in [Width::Narrow, Width::Wide] {
                     let drawing = live.draw(event_index, width, lang);
                     assert_legible(&drawing);
-                    assert_eq!(file.drawing(frame, width), Some(drawing));
+                    assert_eq!(file.drawing(frame_index, width), Some(drawing));
                 }
             }
         }
@@ -161,7 +162,7 @@ fn edges_follow_patches_in_a_cycle() {
 }
 
 #[test]
-fn queues_are_drawn_only_if_they_are_used_and_allowed() {
+fn queues_are_drawn_only_if_they_are_used_and_enabled() {
     let story = example_story("foreground");
     let drawing = story.draw(0, Width::Narrow, Lang::En);
     let has_group = |key| drawing.groups.iter().any(|group| group.key == key);

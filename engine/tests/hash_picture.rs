@@ -1,4 +1,5 @@
-//! The events and drawings of the hash figure.
+//! The events and drawings of the figure that shows how a `pod-template-hash` is computed. A [`Story`] is a finished run
+//! of a scenario.
 
 use crate::common::example_story;
 use kubeloupe_engine::figure::{Story, Width};
@@ -32,7 +33,7 @@ fn assert_shows(story: &Story, name: &str, expected: &[&str]) {
 }
 
 #[test]
-fn the_pipeline_computes_the_names_that_the_controller_creates() {
+fn the_figure_computes_the_replica_set_names_that_the_controller_uses() {
     let story = example_story("collision");
     let events_named = |name| story.events().iter().filter(move |event| event.name == name);
     let computed_subjects: Vec<_> = events_named("named")

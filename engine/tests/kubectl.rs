@@ -26,6 +26,7 @@ fn scenario(actions: &[Value]) -> Scenario {
     .unwrap()
 }
 
+/// Runs simulated kubectl commands against the cluster in [`CLUSTER`].
 struct Shell {
     world: World,
     epoch: Epoch,
@@ -38,7 +39,7 @@ impl Shell {
             world: scenario.world(1),
             epoch: scenario.epoch,
         };
-        shell.settle();
+        shell.run_until_idle();
         shell
     }
 
@@ -51,15 +52,15 @@ impl Shell {
         }
     }
 
-    fn settle(&mut self) {
+    fn run_until_idle(&mut self) {
         while let Some(action) = self.world.next(Schedule::Fair) {
             self.world.apply(&action).unwrap();
         }
     }
 
-    fn parse_action(&mut self, entry: &Value) -> Action {
+    fn parse_action(&mut self, action_json: &Value) -> Action {
         read_action(
-            source(&entry.to_string()),
+            source(&action_json.to_string()),
             &mut self.world,
             self.epoch,
             Limits::default(),
@@ -69,11 +70,11 @@ impl Shell {
 
     fn run(&mut self, line: &str) -> Outcome {
         let outcome = run(self.context(), line);
-        for entry in &outcome.actions {
-            let action = self.parse_action(entry);
+        for action_json in &outcome.actions {
+            let action = self.parse_action(action_json);
             self.world.apply(&action).unwrap();
         }
-        self.settle();
+        self.run_until_idle();
         outcome
     }
 }
@@ -84,7 +85,7 @@ fn recorded_commands() -> impl Iterator<Item = (&'static str, &'static str)> {
         .trim_end()
         .split("\n$ ")
         .skip(1)
-        .map(|entry| entry.split_once('\n').unwrap_or((entry, "")))
+        .map(|action_json| action_json.split_once('\n').unwrap_or((action_json, "")))
 }
 
 fn headings(table: &str) -> Vec<&str> {
@@ -120,7 +121,7 @@ fn select_columns(table: &str, selected: &[&str]) -> Vec<String> {
     table.lines().map(filter_line).collect()
 }
 
-fn is_subset(simulated: &Value, real: &Value) -> bool {
+fn is_json_subset(simulated: &Value, real: &Value) -> bool {
     match (simulated, real) {
         (Value::Object(fields), _) => {
             ["name", "finalizers", "ownerReferences", "labels"]
@@ -128,11 +129,11 @@ fn is_subset(simulated: &Value, real: &Value) -> bool {
                 .all(|key| simulated["metadata"][key] == real["metadata"][key])
                 && fields
                     .iter()
-                    .all(|(key, value)| key == "resourceVersion" || is_subset(value, &real[key]))
+                    .all(|(key, value)| key == "resourceVersion" || is_json_subset(value, &real[key]))
         }
         (Value::Array(simulated), Value::Array(real)) => simulated
             .iter()
-            .all(|item| real.iter().any(|other| is_subset(item, other))),
+            .all(|item| real.iter().any(|other| is_json_subset(item, other))),
         _ => simulated == real,
     }
 }
@@ -145,7 +146,7 @@ fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
                 select_columns(simulated, &headings(simulated)) == select_columns(real, &headings(simulated))
             })
     } else if simulated.starts_with('{') && !command.contains("jobs") {
-        is_subset(&simulated.parse().unwrap(), &real.parse().unwrap())
+        is_json_subset(&simulated.parse().unwrap(), &real.parse().unwrap())
     } else {
         simulated == real
     }
@@ -157,14 +158,15 @@ fn output_and_exit_codes_match_real_kubectl() {
     assert_eq!(default_namespace(&shell.world), "shop");
     let mut differences = Vec::new();
     for (command, real) in recorded_commands() {
-        let error = real.strip_suffix("\n[exit code 1]");
+        let error_output = real.strip_suffix("\n[exit code 1]");
         let Outcome {
             output,
             notes,
             failed,
             ..
         } = shell.run(command);
-        if failed != error.is_some() || !outputs_match(command, &output, error.unwrap_or(real)) {
+        if failed != error_output.is_some() || !outputs_match(command, &output, error_output.unwrap_or(real))
+        {
             differences.push(format!(
                 "$ {command}\n{real}\n-- simulated (failed: {failed}, {notes:?}):\n{output}"
             ));
@@ -174,7 +176,7 @@ fn output_and_exit_codes_match_real_kubectl() {
 }
 
 #[test]
-fn tables_have_the_known_columns() {
+fn tables_have_the_expected_columns() {
     let output = Shell::new().run("get all,ns,no,pv,pvc -o wide").output;
     let tables: String = output
         .split("\n\n")
@@ -200,7 +202,7 @@ fn unsupported_commands_are_reported_and_change_nothing() {
         json!({ "op": "copy", "from": "", "path": "/metadata/labels/a" });
         9
     ]);
-    for (line, note) in [
+    for (line, expected_note) in [
         ("apply -f a.yaml", "kubectl scale TYPE NAME"),
         ("delete cm a --dry-run=client", "--dry-run is not supported"),
         ("get cm --force", "get --force is not supported"),
@@ -233,7 +235,7 @@ fn unsupported_commands_are_reported_and_change_nothing() {
     ] {
         let outcome = shell.run(line);
         assert!(
-            outcome.failed && outcome.actions.is_empty() && outcome.notes.concat().contains(note),
+            outcome.failed && outcome.actions.is_empty() && outcome.notes.concat().contains(expected_note),
             "{line}: {outcome:?}"
         );
     }
@@ -373,9 +375,9 @@ fn mutated_commands_never_panic_or_fail_silently() {
     for _ in 0..3_000 {
         let mut words = commands[random_below(commands.len())].clone();
         for _ in 0..=random_below(2) {
-            let pool = [&edge_cases[..], &all_words][random_below(2)];
+            let replacement_words = [&edge_cases[..], &all_words][random_below(2)];
             let index = random_below(words.len()).max(random_below(words.len()));
-            words[index] = pool[random_below(pool.len())];
+            words[index] = replacement_words[random_below(replacement_words.len())];
         }
         let line = words.concat();
         let outcome = run(shell.context(), &line);

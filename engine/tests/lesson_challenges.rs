@@ -1,5 +1,6 @@
-//! Tests challenges through the JSON that the lesson player receives after each input, which is called a *turn*. Covers
-//! moves (the actions offered to the reader), the clock, messages and undo.
+//! Tests challenges, in which the reader of a lesson acts on a cluster to meet goals. After each input, the lesson
+//! player receives a JSON document, which is called a *turn*. The tests cover moves (the actions offered to the
+//! reader), the clock, messages and undo.
 
 use crate::common::docs_example;
 use crate::lesson_scenes::{array_items, compile, job_lesson, plain_text, read_script};
@@ -28,15 +29,17 @@ lesson:
 "#;
 const REMOVE_FINALIZERS: &str = r#"kubectl patch cm db --type=merge -p '{"metadata":{"finalizers":null}}'"#;
 
-fn start_exercise(text: &str) -> Exercise {
+/// Starts the challenge of a lesson. An [`Exercise`] is a challenge in progress.
+fn start_exercise(lesson_yaml: &str) -> Exercise {
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
-    read_script(text).exercise("en", layout).unwrap().unwrap()
+    read_script(lesson_yaml).exercise("en", layout).unwrap().unwrap()
 }
 
 fn parse_turn(json: String) -> Value {
     serde_json::from_str(&json).unwrap()
 }
 
+/// Submits each input, and returns the last turn.
 fn play(exercise: &mut Exercise, inputs: &[&str]) -> Value {
     parse_turn(
         inputs
@@ -47,7 +50,7 @@ fn play(exercise: &mut Exercise, inputs: &[&str]) -> Value {
     )
 }
 
-fn message(turn: &Value) -> String {
+fn tone_and_message(turn: &Value) -> String {
     format!(
         "{}: {}",
         turn["message"]["tone"].as_str().unwrap(),
@@ -55,7 +58,7 @@ fn message(turn: &Value) -> String {
     )
 }
 
-fn find_move(turn: &Value, subject: &str, label: &str) -> String {
+fn find_move_id(turn: &Value, subject: &str, label: &str) -> String {
     let found = array_items(&turn["moves"])
         .find(|candidate| candidate["on"] == subject && plain_text(&candidate["label"]) == label);
     found.unwrap_or_else(|| panic!("{label}: {}", turn["moves"]))["id"]
@@ -68,10 +71,10 @@ fn find_move(turn: &Value, subject: &str, label: &str) -> String {
 fn time_passes_only_when_the_reader_waits() {
     let mut exercise = start_exercise(BACKUP_LESSON);
     let turn = play(&mut exercise, &["kubectl delete cm db"]);
-    assert!(turn["seconds"] == 1.0 && message(&turn).starts_with("neutral"));
+    assert!(turn["seconds"] == 1.0 && tone_and_message(&turn).starts_with("neutral"));
     let turn = play(&mut exercise, &[REMOVE_FINALIZERS]);
     assert_eq!(
-        (&*message(&turn), &turn["goals"][1]["failed"]),
+        (&*tone_and_message(&turn), &turn["goals"][1]["failed"]),
         ("wrong: Too early.", &json!(true))
     );
     assert_eq!(parse_turn(exercise.undo())["seconds"], 1.0);
@@ -85,7 +88,7 @@ fn time_passes_only_when_the_reader_waits() {
     );
     let turn = play(&mut exercise, &["wait", REMOVE_FINALIZERS]);
     assert_eq!(
-        (&*message(&turn), &turn["solved"]),
+        (&*tone_and_message(&turn), &turn["solved"]),
         ("right: Done.", &json!(true))
     );
     let turn = parse_turn(exercise.reset());
@@ -96,14 +99,14 @@ fn time_passes_only_when_the_reader_waits() {
 fn a_wrong_solution_is_explained_only_after_its_full_wait() {
     let mut exercise = start_exercise(BACKUP_LESSON);
     assert!(
-        message(&play(
+        tone_and_message(&play(
             &mut exercise,
             &["wait", "kubectl delete cm db", "wait", "wait"]
         ))
         .starts_with("neutral")
     );
     assert_eq!(
-        message(&play(&mut exercise, &["wait"])),
+        tone_and_message(&play(&mut exercise, &["wait"])),
         "wrong: Nobody removes the other finalizer."
     );
 }
@@ -152,7 +155,7 @@ fn challenge_can_be_solved_with_generated_moves_alone() {
         ("Job shop/report", "Delete"),
     ] {
         assert_eq!(turn["solved"], false);
-        turn = play(&mut exercise, &[&find_move(&turn, subject, label)]);
+        turn = play(&mut exercise, &[&find_move_id(&turn, subject, label)]);
     }
     assert_eq!(turn["solved"], true);
     let solution = &compile(BACKUP_LESSON, "en")["lesson"]["challenge"]["solution"];
@@ -186,13 +189,13 @@ lesson:
         (array_items(&turn["moves"]).count(), &turn["output"]["failed"]),
         (2, &json!(true))
     );
-    let stop_move = find_move(&turn, "Node zone-a-01", "Stop the kubelet");
-    assert_eq!(play(&mut exercise, &[&stop_move, "wait 5m"])["solved"], false);
+    let stop_move_id = find_move_id(&turn, "Node zone-a-01", "Stop the kubelet");
+    assert_eq!(play(&mut exercise, &[&stop_move_id, "wait 5m"])["solved"], false);
     assert_eq!(play(&mut exercise, &["wait", "wait"])["solved"], true);
     exercise.reset();
     let turn = play(&mut exercise, &["stop Node zone-a-02", "wait 6m"]);
     assert_eq!(
-        (&*message(&turn), &turn["goals"][0]["failed"]),
+        (&*tone_and_message(&turn), &turn["goals"][0]["failed"]),
         ("wrong: The Pod runs on the other node.", &json!(true))
     );
 }

@@ -15,18 +15,19 @@ fn read_error(text: &str) -> String {
 
 #[test]
 fn the_error_for_a_missing_event_names_its_possible_causes() {
-    let (job, database) = (docs_example("$schema"), docs_example("Deleting a Database"));
+    // Each argument selects the first example in `docs/lessons.md` that contains it.
+    let (job_example, database_example) = (docs_example("$schema"), docs_example("Deleting a Database"));
     let texts = [
-        job.replace(
+        job_example.replace(
             "name: report, propagationPolicy",
             "name: repor, propagationPolicy",
         ),
-        job.replace("ownerReferences", "ownerReference"),
-        database.replace("{ db.acme.io/backup:", "{ db.acme.io/bakup:"),
-        database
+        job_example.replace("ownerReferences", "ownerReference"),
+        database_example.replace("{ db.acme.io/backup:", "{ db.acme.io/bakup:"),
+        database_example
             .replace("controllers: [\"*\"]\n", "")
             .replace("at: removed StatefulSet", "at: removed Pod"),
-        job.replace("at: removed Pod shop/report-a", "at: removed Secret shop/token"),
+        job_example.replace("at: removed Pod shop/report-a", "at: removed Secret shop/token"),
     ];
     let causes = texts.map(|text| {
         let error = read_error(&text);

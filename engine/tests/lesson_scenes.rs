@@ -1,4 +1,5 @@
-//! Compiled lessons: choices, goals, languages, figures and warnings.
+//! Compiled lessons: choices, goals, languages, figures and warnings. A *scene* is one page of a compiled lesson. The
+//! *main* option of a choice is the one that has no steps of its own, and so continues with the next step.
 
 use crate::common::{docs_example, source};
 use expect_test::expect;
@@ -25,6 +26,7 @@ pub(crate) fn compile(text: &str, lang_tag: &str) -> Value {
     serde_json::from_str(&read_script(text).compile(lang_tag, Layouts::default()).unwrap()).unwrap()
 }
 
+/// Concatenates the spans of a styled text.
 pub(crate) fn plain_text(text: &Value) -> String {
     array_items(&text["spans"])
         .map(|span| span["text"].as_str().unwrap())
@@ -54,6 +56,7 @@ fn object_labels(file: &Value, scene: usize) -> Vec<&str> {
     objects.map(|group| group["label"].as_str().unwrap()).collect()
 }
 
+/// One line per scene: its text, its step, and the scenes that `next`, `back` and its options lead to.
 fn describe_scene_links(file: &Value) -> Vec<String> {
     let describe = |scene: &Value| {
         let options: Value = array_items(&scene["options"])
@@ -233,29 +236,29 @@ fn pods_created_by_the_settle_setting_protect_their_claims() {
         .split_once("lesson:")
         .unwrap()
         .0;
-    let removals = |text: &str, delete_at_seconds: u32| {
+    let removal_delays = |text: &str, delete_at_seconds: u32| {
         let text = format!(
             "{text}actions: [{{ at: {delete_at_seconds}s, delete: {{ kind: Database, namespace: prod, name: orders }} }}]"
         );
         let story = Story::open(ScenarioFile::new("a.yaml", text), StoryOptions::default()).unwrap();
         let removal_events = story.events().iter().filter(|event| event.name == "removed");
-        let mut removal_times = Vec::from_iter(removal_events.map(|event| {
+        let mut delays = Vec::from_iter(removal_events.map(|event| {
             (
                 event.subject.clone(),
                 event.time.0 / 1_000_000_000 - i64::from(delete_at_seconds),
             )
         }));
-        removal_times.sort();
-        removal_times
+        delays.sort();
+        delays
     };
-    let removals_with_settle = removals(text, 0);
+    let delays_with_settle = removal_delays(text, 0);
     assert!(
-        removals_with_settle.contains(&("PersistentVolumeClaim prod/data-orders-0".to_owned(), 50)),
-        "{removals_with_settle:?}"
+        delays_with_settle.contains(&("PersistentVolumeClaim prod/data-orders-0".to_owned(), 50)),
+        "{delays_with_settle:?}"
     );
     assert_eq!(
-        removals_with_settle,
-        removals(&text.replace("settle: true", ""), 60)
+        delays_with_settle,
+        removal_delays(&text.replace("settle: true", ""), 60)
     );
 }
 
@@ -383,7 +386,7 @@ lesson:
 
 #[test]
 fn invalid_choices_are_reported_with_line_and_field() {
-    let choice = |options: &str| {
+    let lesson_with_options = |options: &str| {
         job_lesson(&format!(
             "  steps:\n    - {{ say: a, options: [{options}] }}\n    - say: b"
         ))
@@ -392,13 +395,13 @@ fn invalid_choices_are_reported_with_line_and_field() {
         format!("{{ label: x, steps: [{{ say: a, options: [{inner}] }}, {{ say: b }}] }}")
     });
     let texts = [
-        choice("{ label: x }, { label: v }"),
-        choice("{ label: x, kubectl: kubectl delete job reprot }"),
-        choice("{ label: x, actions: [{ delete: { kind: Jab, name: a } }] }"),
-        choice("{ label: x, name: v }"),
-        choice("{ label: x, after: soon }"),
-        choice(&nested_option),
-        choice(&format!("{{ label: x, steps: [{}] }}", "{ say: a },".repeat(99))),
+        lesson_with_options("{ label: x }, { label: v }"),
+        lesson_with_options("{ label: x, kubectl: kubectl delete job reprot }"),
+        lesson_with_options("{ label: x, actions: [{ delete: { kind: Jab, name: a } }] }"),
+        lesson_with_options("{ label: x, name: v }"),
+        lesson_with_options("{ label: x, after: soon }"),
+        lesson_with_options(&nested_option),
+        lesson_with_options(&format!("{{ label: x, steps: [{}] }}", "{ say: a },".repeat(99))),
         job_lesson("  steps: [{ at: 9s, say: a }, { at: 3s, say: b }]"),
         job_lesson("  steps: [{ at: deleted Job shop/report, say: a }]"),
         docs_example("$schema").replace("at: removed Pod shop/report-a", "at: removed Pod shop/reprot-a"),

@@ -10,6 +10,7 @@ fn read_lesson(text: &str) -> Lesson {
     Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"))
 }
 
+/// The first example lesson in `docs/lessons.md`, which is the one with a `$schema` comment.
 fn example() -> &'static str {
     docs_example("$schema")
 }
@@ -86,24 +87,25 @@ fn the_player_checks_each_prediction_once() {
         player
     };
     assert!(!submit_answer(&[]).feedback(En).unwrap().answered);
-    let wrong_player = submit_answer(&["Secret shop/token"]);
-    assert_eq!(wrong_player.score(), (0, 1));
-    let reasons = wrong_player.feedback(En).unwrap().reasons;
+    let player_after_wrong_answer = submit_answer(&["Secret shop/token"]);
+    assert_eq!(player_after_wrong_answer.score(), (0, 1));
+    let reasons = player_after_wrong_answer.feedback(En).unwrap().reasons;
     assert!(
         reasons[0].starts_with("At ") && reasons[0].contains("report-a"),
         "{reasons:?}"
     );
     assert_eq!(reasons[1], "This does not happen to Secret shop/token.");
 
-    let mut correct_player = submit_answer(&["Secret shop/token", "Pod shop/report-a", "Secret shop/token"]);
-    correct_player.toggle(1);
-    assert!(correct_player.feedback(En).unwrap().correct);
-    (0..5).for_each(|_| correct_player.forward());
+    let mut player_after_right_answer =
+        submit_answer(&["Secret shop/token", "Pod shop/report-a", "Secret shop/token"]);
+    player_after_right_answer.toggle(1);
+    assert!(player_after_right_answer.feedback(En).unwrap().correct);
+    (0..5).for_each(|_| player_after_right_answer.forward());
     assert_eq!(
         (
-            correct_player.page(),
-            correct_player.step(),
-            correct_player.score()
+            player_after_right_answer.page(),
+            player_after_right_answer.step(),
+            player_after_right_answer.score()
         ),
         (3, None, (1, 1))
     );
@@ -141,10 +143,11 @@ fn only_code_and_emphasis_are_markup() {
 
 #[test]
 fn an_attempt_exports_the_run_that_was_evaluated() {
+    // An attempt is the challenge's scenario together with the commands that have been run so far.
     let mut attempt = read_lesson(example()).challenge.unwrap().start().unwrap();
-    let before = attempt.scenario();
+    let initial_scenario = attempt.scenario();
     assert!(attempt.run("kubectl delete job missing", En).failed);
-    assert_eq!(attempt.scenario(), before);
+    assert_eq!(attempt.scenario(), initial_scenario);
     let commands = attempt.commands("Job shop/report");
     attempt.run(
         commands

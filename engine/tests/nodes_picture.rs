@@ -1,4 +1,5 @@
-//! The events, drawings and animations of the nodes view.
+//! The events, drawings and animations of the view that shows node failures and evictions. A [`Story`] is a finished run
+//! of a scenario, and a `Clip` is one animation.
 
 use crate::common::example_story;
 use kubeloupe_engine::figure::{Story, Viewport, Width};
@@ -42,11 +43,11 @@ fn texts(drawing: &Drawing, prefix: &str) -> String {
     texts.collect::<Vec<_>>().join("|")
 }
 
-fn outage_story(zones: u32, nodes: u32, pods: u32) -> Story {
+fn outage_story(zones: u32, nodes_per_zone: u32, pods_per_node: u32) -> Story {
     let scenario = json!({
         "kubeloupe": "v1",
         "controllers": ["kubelet", "nodelifecycle", "tainteviction"],
-        "generate": {"zones": zones, "nodesPerZone": nodes, "podsPerNode": pods},
+        "generate": {"zones": zones, "nodesPerZone": nodes_per_zone, "podsPerNode": pods_per_node},
         "actions": [{"fault": {"zoneOutage": {"zone": "zone-a"}}}],
         "until": "70s",
     });
@@ -175,7 +176,7 @@ fn any_cluster_fits_the_width_of_its_viewport() {
         width: 390.0,
         ..DESKTOP
     };
-    for (zones, nodes, pods) in [
+    for (zones, nodes_per_zone, pods_per_node) in [
         (1, 1, 0),
         (1, 3, 5),
         (2, 13, 40),
@@ -183,12 +184,16 @@ fn any_cluster_fits_the_width_of_its_viewport() {
         (9, 2, 1),
         (2, 101, 1),
     ] {
-        let story = outage_story(zones, nodes, pods);
+        let story = outage_story(zones, nodes_per_zone, pods_per_node);
         for viewport in [DESKTOP, phone, Width::Narrow.into(), Width::Wide.into()] {
             let drawing = story.draw_in_viewport(usize::MAX, viewport, Lang::En);
             assert_eq!(
                 groups(&drawing, "Node ").count() as u32,
-                if nodes > 100 { 0 } else { zones * nodes }
+                if nodes_per_zone > 100 {
+                    0
+                } else {
+                    zones * nodes_per_zone
+                }
             );
             for (group, bounds) in drawing
                 .groups
@@ -201,7 +206,7 @@ fn any_cluster_fits_the_width_of_its_viewport() {
                 );
                 assert!(
                     right <= drawing.width && bottom <= drawing.height,
-                    "{zones} {nodes} {viewport:?} {}",
+                    "{zones} {nodes_per_zone} {viewport:?} {}",
                     group.key
                 );
             }

@@ -84,6 +84,7 @@ fn the_timeline_is_ordered_by_time_however_many_steps_each_advance_takes() {
     assert!(timeline(1).is_sorted());
 }
 
+/// A deviation is a step that differs from the one that the schedule would have chosen.
 #[test]
 fn deviations_list_the_step_that_started_a_branch() {
     let restart = Action::Fault(Fault::RestartControllers);

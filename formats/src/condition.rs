@@ -4,8 +4,8 @@ pub use crate::compat::renamed::condition::*;
 
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::object::{
-    ConditionFact, ConditionMessage, ContentFailure, ContentFault, DiscoveryFailure, FinalizerCount,
-    GroupError, GroupFailure, List, Name, Names, ResourceCount,
+    ConditionMessage, ContentFailure, ContentFault, DiscoveryFailure, FinalizerCount, GroupError,
+    GroupFailure, List, Name, Names, NamespaceCondition, ResourceCount,
 };
 
 const DISCOVERY_PREFIX: &str = "unable to retrieve the complete list of server APIs: ";
@@ -17,18 +17,18 @@ const UNAVAILABLE_MESSAGE: &str = "the server is currently unable to handle the 
 const STALE_PREFIX: &str = "stale GroupVersion discovery: ";
 
 /// Formats the message of one of `namespace`'s conditions, exactly as the namespace controller writes it.
-pub fn message(names: &Names, namespace: &str, condition: &ConditionFact) -> String {
+pub fn message(names: &Names, namespace: &str, condition: &NamespaceCondition) -> String {
     format_message(names, namespace, condition.kind, &condition.message)
 }
 
 /// Replaces a condition's raw message with its structured form. The message stays raw unless formatting the parsed
 /// form reproduces it exactly.
-pub fn parse_raw_message(names: &mut Names, condition: &mut ConditionFact) {
+pub fn parse_raw_message(names: &mut Names, condition: &mut NamespaceCondition) {
     let ConditionMessage::Text(text) = condition.message else {
         return;
     };
     let text = names.text(text).to_owned();
-    let namespace = namespace_of(&text).unwrap_or_default();
+    let namespace = namespace_in_message(&text).unwrap_or_default();
     let Some(parsed) = parse_message(names, condition.kind, &text) else {
         return;
     };
@@ -45,6 +45,7 @@ fn format_message(
 ) -> String {
     match message {
         ConditionMessage::Fine => ok_message(condition_type).to_owned(),
+        // Discovery failed as a whole, not only for some groups.
         ConditionMessage::Discovery(DiscoveryFailure::Whole(error)) => names.text(*error).to_owned(),
         ConditionMessage::Discovery(DiscoveryFailure::Groups(groups)) => {
             let count = groups.len();
@@ -190,7 +191,7 @@ fn parse_group_failure(names: &mut Names, text: &str) -> Option<GroupFailure> {
     })
 }
 
-fn namespace_of(text: &str) -> Option<&str> {
+fn namespace_in_message(text: &str) -> Option<&str> {
     let (_, rest) = text.split_once(ITEMS_REMAIN_PREFIX)?;
     rest.split_once(' ').map(|(namespace, _)| namespace)
 }
@@ -229,7 +230,7 @@ mod tests {
 
     /// Parses `text` as the message of a `condition_type` condition, and formats the result for the namespace `a`.
     fn round_trip(names: &mut Names, condition_type: Name, text: &str) -> (ConditionMessage, String) {
-        let mut condition = ConditionFact {
+        let mut condition = NamespaceCondition {
             kind: condition_type,
             status: Name::TRUE,
             reason: Name::EMPTY,

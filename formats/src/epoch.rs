@@ -56,7 +56,8 @@ impl Default for Epoch {
     }
 }
 
-/// Parses an RFC 3339 timestamp into Unix nanoseconds. Returns `Ok(None)` if it overflows, as Go's zero time does.
+/// Parses an RFC 3339 timestamp into Unix nanoseconds. Returns `Ok(None)` if the result does not fit in an `i64`, as
+/// for Go's zero time.
 pub(crate) fn parse_timestamp(text: &str) -> Result<Option<i64>, InvalidTimestamp> {
     let time = Timestamp::parse(text).ok_or(InvalidTimestamp)?;
     let whole_seconds_ns = time.unix_s.checked_mul(NANOS_PER_SECOND);

@@ -14,11 +14,11 @@ pub(crate) fn to_json<T: Serialize + ?Sized>(value: &T) -> String {
     String::from_utf8(json).expect("serde_json writes UTF-8")
 }
 
-/// Like [`to_json`], but passes the output to `receive` in chunks. Returns the last chunk, which is never empty.
-pub(crate) fn to_json_chunks(value: &impl Serialize, receive: &mut dyn FnMut(&str)) -> String {
+/// Like [`to_json`], but passes the output to `on_chunk` in chunks. Returns the last chunk, which is never empty.
+pub(crate) fn to_json_chunks(value: &impl Serialize, on_chunk: &mut dyn FnMut(&str)) -> String {
     let mut chunks = ChunkWriter {
         pending: Vec::new(),
-        receive,
+        on_chunk,
     };
     value
         .serialize(&mut Serializer::with_formatter(&mut chunks, ReportFormatter))
@@ -31,7 +31,7 @@ const CHUNK_BYTES: usize = 1 << 16;
 
 struct ChunkWriter<'a> {
     pending: Vec<u8>,
-    receive: &'a mut dyn FnMut(&str),
+    on_chunk: &'a mut dyn FnMut(&str),
 }
 
 impl Write for ChunkWriter<'_> {
@@ -52,7 +52,7 @@ impl Write for ChunkWriter<'_> {
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        (self.receive)(str::from_utf8(&self.pending).expect("serde_json writes whole characters"));
+        (self.on_chunk)(str::from_utf8(&self.pending).expect("serde_json writes whole characters"));
         self.pending.clear();
         Ok(())
     }

@@ -33,7 +33,7 @@ pub enum Limit {
     Actions,
     /// Expectations of one scenario.
     Expectations,
-    /// Steps that a scenario may request.
+    /// Simulation steps that a scenario may request with `maxSteps`.
     Steps,
     /// Bytes of one file, unpacked.
     SourceBytes,
@@ -45,7 +45,7 @@ pub enum Limit {
     Nodes,
     /// Entries in each list of a scenario's result: requests, Events, node changes, zone changes and trace steps.
     Recorded,
-    /// Values in an object whose template is hashed.
+    /// JSON values in an object whose pod template is hashed.
     TemplateValues,
 }
 

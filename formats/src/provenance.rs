@@ -18,7 +18,8 @@ pub struct Provenance {
     /// Present when a live cluster was read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub access: Option<Access>,
-    /// Present and true when part of a dump is damaged, cut off, paged or forbidden.
+    /// Present and true when part of a dump is damaged or truncated, when pages of a list are missing, or when listing a
+    /// resource was forbidden.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub incomplete: bool,
 }
@@ -29,7 +30,7 @@ impl Provenance {
         let version = self
             .inferred_version
             .iter()
-            .map(|version| version.describe_with_hint(lang));
+            .map(|version| version.describe_with_override_hint(lang));
         version
             .chain(self.access.iter().flat_map(|access| access.describe(lang)))
             .collect()

@@ -79,8 +79,9 @@ impl SkippedInput {
                 ..entry_at(place, reason.as_str(), 1)
             },
             Note::MoreSkipped(count) => entry_at(&unknown_place, "more", *count),
+            // `FileSkipped` also carries warnings about a file that was read.
             Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
-                Issue::WatchEvents | Issue::NotApplied(_) => return None,
+                Issue::WatchEvents | Issue::FieldNotApplied(_) => return None,
                 Issue::DuplicateKey(_) => entry_at(&error.place, "duplicateKey", 1),
                 _ => entry_at(&error.place, "missing", 1),
             },
@@ -92,6 +93,7 @@ impl SkippedInput {
                     ..entry_at(&error.place, "file", 1)
                 });
             }
+            // Files that were not opened. `first` is the name of the first one.
             Note::FilesPassedOver {
                 why: reason,
                 first,

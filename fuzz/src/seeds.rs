@@ -6,7 +6,7 @@ use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// Writes seeds into the folder that `KUBELOUPE_CORPUS` names. Does nothing if it is not set.
+/// Writes seeds into the folder that the `KUBELOUPE_CORPUS` environment variable names. Does nothing if it is not set.
 pub fn write(seeds: impl FnOnce() -> Vec<Vec<u8>>) {
     let Some(corpus) = env::var_os("KUBELOUPE_CORPUS") else {
         return;

@@ -55,6 +55,7 @@ fn replay_link(shared: &SharedCluster) -> Option<()> {
         let targets = workspace.targets_of(shared);
         workspace.start_deletion(&targets, saved_position.cascade).ok()?;
     }
+    // `chosen` lists the steps that the author chose, each with its position in the run.
     for (position, step) in saved_position.chosen.iter().take(5) {
         workspace
             .play(|run| run.run_ahead(saved_position.schedule, MAX_STEPS))?

@@ -1,4 +1,4 @@
-//! Reads a scenario or a lesson, and runs its first steps.
+//! Reads a scenario or a lesson (a tutorial of the web app), and runs its first steps.
 #![no_main]
 
 use kubeloupe_engine::figure::Width;

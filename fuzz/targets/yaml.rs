@@ -1,4 +1,4 @@
-//! Converts YAML to events, which must be well formed, and decodes arbitrary bytes as events.
+//! Converts YAML to a stream of parser events, which must be well formed. Also decodes arbitrary bytes as such a stream.
 #![no_main]
 
 use kubeloupe_fuzz::seeds;
@@ -16,14 +16,15 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(seeds::documents), |bytes: &[u8]|
 
     let text = String::from_utf8_lossy(bytes);
     let nodes = check(&events(&text, Request { bounds: BOUNDS, refusal: None }));
-    // Request a fault at one of the nodes, as a consumer does to find the position of a node that it rejects.
+    // A consumer that rejects a node parses the text again with `refusal` set, to get an `Event::Fault` with the
+    // node's position. Do that for one of the nodes.
     if let Some(nodes @ 1..) = nodes {
         let rejected_node = Some(RejectedNode { node: bytes.len() as u32 % nodes, as_text: false });
         assert_eq!(check(&events(&text, Request { bounds: BOUNDS, refusal: rejected_node })), None);
     }
 });
 
-/// Returns the number of nodes, or `None` if the events end with a fault.
+/// Checks that the encoded events are well formed. Returns the number of nodes, or `None` if they end with an error.
 fn check(bytes: &[u8]) -> Option<u32> {
     let mut reader = Events::new(bytes);
     // For each open collection: whether it is a mapping, and the number of its children.

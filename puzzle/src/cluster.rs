@@ -9,12 +9,14 @@ use kubeloupe_formats::scenario::Scenario;
 use std::cell::{Ref, RefCell};
 use std::sync::Arc;
 
+/// The finalizer of the puzzle's operator.
 pub(crate) const FINALIZER: &str = "example.com/cleanup";
-/// The finalizer of the other controller.
+/// The finalizer of the backup controller, a second controller that some puzzles include.
 pub(crate) const BACKUP_FINALIZER: &str = "example.com/backup";
-/// Marks the operator's children. Its value is `namespace.name`.
+/// The label of the objects that the operator creates (its *children*). Its value is the `namespace.name` of the
+/// reconciled object.
 pub(crate) const OWNER_LABEL: &str = "example.com/owner";
-const MAX_LABEL_VALUE: usize = 63;
+const MAX_LABEL_VALUE_LENGTH: usize = 63;
 /// A safety limit. The garbage collector needs far fewer steps to make a write or to become idle.
 const MAX_COLLECTOR_STEPS: usize = 1_000;
 
@@ -22,11 +24,11 @@ const MAX_COLLECTOR_STEPS: usize = 1_000;
 pub(crate) struct Cluster {
     /// The kinds and interned strings. Strings are only added, so they stay valid in every state.
     tables: RefCell<apiserver::Cluster>,
-    /// A world without objects, in which the garbage collector runs.
+    /// A simulation without objects. A copy of it runs the garbage collector.
     collector_world: World,
     /// The reconciled object.
     pub object_key: ObjectKey,
-    /// The child that has the fixed name.
+    /// The key of a child that is named after the reconciled object, or `None` if the puzzle has no children.
     pub child_key: Option<ObjectKey>,
     pub finalizer: Name,
     pub backup_finalizer: Name,
@@ -36,23 +38,23 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    pub(crate) fn new(scenario: &Scenario, child: Option<ChildKind>) -> Result<Self, LessonError> {
-        let is_suitable = |object: &Object| {
+    pub(crate) fn new(scenario: &Scenario, child_kind: Option<ChildKind>) -> Result<Self, LessonError> {
+        let is_valid_custom_resource = |object: &Object| {
             let kind = scenario.cluster.kinds.get(object.kind);
-            let name = scenario.cluster.names.text(kind.kind);
-            let is_identifier =
-                name.starts_with(char::is_uppercase) && name.bytes().all(|byte| byte.is_ascii_alphanumeric());
+            let kind_name = scenario.cluster.names.text(kind.kind);
+            let is_identifier = kind_name.starts_with(char::is_uppercase)
+                && kind_name.bytes().all(|byte| byte.is_ascii_alphanumeric());
             is_identifier
                 && kind.custom
                 && kind.is_namespaced()
                 && !object.meta.is_deleting()
                 && object.meta.owner_references.is_empty()
         };
-        let object = match &scenario.objects[..] {
-            [object] if is_suitable(object) => object.key(),
+        let object_key = match &scenario.objects[..] {
+            [object] if is_valid_custom_resource(object) => object.key(),
             _ => {
                 return Err(LessonError::new("objects", |lang| {
-                    tr!(lang, puzzle_one_object).to_owned()
+                    tr!(lang, puzzle_needs_one_object).to_owned()
                 }));
             }
         };
@@ -61,23 +63,28 @@ impl Cluster {
         let mut collector_world = World::new(config, scenario.cluster.clone(), 0);
         collector_world.assume_namespaces();
         let mut cluster = collector_world.cluster().clone();
-        let child = child.and_then(|child| cluster.kind_named((child.group(), child.name())));
-        let child = child.map(|kind| ObjectKey {
+        let child_kind =
+            child_kind.and_then(|child_kind| cluster.kind_named((child_kind.group(), child_kind.name())));
+        let child_key = child_kind.map(|kind| ObjectKey {
             kind,
             namespace: if cluster.kinds.get(kind).is_namespaced() {
-                object.namespace
+                object_key.namespace
             } else {
                 Name::EMPTY
             },
-            name: object.name,
+            name: object_key.name,
         });
         let names = Arc::make_mut(&mut cluster.names);
-        let owner_label_value = format!("{}.{}", names.text(object.namespace), names.text(object.name));
-        if owner_label_value.len() > MAX_LABEL_VALUE {
-            let too_long = |lang| tr!(lang, puzzle_name_too_long, max = MAX_LABEL_VALUE - 1);
-            return Err(LessonError::new("objects[0].metadata.name", too_long));
+        let owner_label_value = format!(
+            "{}.{}",
+            names.text(object_key.namespace),
+            names.text(object_key.name)
+        );
+        if owner_label_value.len() > MAX_LABEL_VALUE_LENGTH {
+            let too_long_message = |lang| tr!(lang, puzzle_name_too_long, max = MAX_LABEL_VALUE_LENGTH - 1);
+            return Err(LessonError::new("objects[0].metadata.name", too_long_message));
         }
-        let prefix = format!("{}-", names.text(object.name));
+        let prefix = format!("{}-", names.text(object_key.name));
         Ok(Cluster {
             finalizer: names.intern(FINALIZER),
             backup_finalizer: names.intern(BACKUP_FINALIZER),
@@ -85,11 +92,12 @@ impl Cluster {
             name_prefix: names.intern(&prefix),
             tables: cluster.into(),
             collector_world,
-            object_key: object,
-            child_key: child,
+            object_key,
+            child_key,
         })
     }
 
+    /// The tables of kinds and of interned strings.
     pub(crate) fn tables(&self) -> Ref<'_, apiserver::Cluster> {
         self.tables.borrow()
     }
@@ -119,8 +127,13 @@ impl Cluster {
         Request { target, verb }
     }
 
-    /// The body that creates an object of the child's kind, with its label.
-    pub(crate) fn new_child(&self, key: ObjectKey, owner: Option<&Object>, generate_name: bool) -> Create {
+    /// The request body that creates a child with [`OWNER_LABEL`], and with an owner reference if `owner` is set.
+    pub(crate) fn child_create_body(
+        &self,
+        key: ObjectKey,
+        owner: Option<&Object>,
+        generate_name: bool,
+    ) -> Create {
         let reference = owner.map(|owner| OwnerReference {
             api_version: self.api_version(owner.key()),
             kind: self.tables().kinds.get(owner.kind).kind,
@@ -180,7 +193,7 @@ impl Cluster {
         for _ in 0..MAX_COLLECTOR_STEPS {
             let action = world.next(Schedule::Fair)?;
             let effects = world.apply(&action).ok()?.effects.into_iter();
-            // A write is reported just before the call that caused it.
+            // `Effect::Written` comes just before the `Effect::Call` of the request that made the write.
             for effect in effects.skip_while(|effect| !matches!(effect, Effect::Written { .. })) {
                 if let Effect::Call(call) = effect {
                     return Some(call.request);

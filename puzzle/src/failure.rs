@@ -28,9 +28,11 @@ pub(crate) enum Failure {
     /// A line uses the object, although it is missing or has not been read.
     MissingObject,
     /// The object never gets its bucket or its child.
-    Incomplete,
+    #[serde(rename = "incomplete")]
+    NeverProvisioned,
     /// The deletion never finishes.
-    Stuck,
+    #[serde(rename = "stuck")]
+    StuckDeletion,
     /// The operator never stops writing, or never stops reconciling an object that is gone.
     NeverSettles,
 }

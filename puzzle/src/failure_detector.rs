@@ -9,9 +9,11 @@ use crate::state::State;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
 
-/// Finds failures. It caches the cycle that each state reaches if only [`Game::fair_move`] is played.
+/// Finds failures. For each state, it caches the cycle that is reached if no user acts and nothing goes wrong, that is,
+/// if only [`Game::fair_move`] is played.
 #[derive(Default)]
 pub(crate) struct FailureDetector {
+    /// Keyed by [`State::canonical_key`].
     final_cycles: Map<Vec<u8>, FinalCycle>,
 }
 
@@ -45,7 +47,7 @@ impl FailureDetector {
         // The length of the path at the last state that had a watch event in transit.
         let mut path_len_at_last_event = None;
         let (pending_failure, cycle_start) = loop {
-            let canonical_key = state.key(&game.level.cluster);
+            let canonical_key = state.canonical_key(&game.level.cluster);
             match self.final_cycles.get(&canonical_key) {
                 Some(&cached) if path.is_empty() => return cached,
                 Some(cached) => break (cached.pending_failure, path.len()),
@@ -73,8 +75,8 @@ impl FailureDetector {
             if !state.pending_events.is_empty() {
                 path_len_at_last_event = Some(path.len());
             }
-            if let Some(next) = game.fair_move(&state) {
-                game.apply(&mut state, next);
+            if let Some(next_move) = game.fair_move(&state) {
+                game.apply(&mut state, next_move);
             }
         };
         for (index, (key, _)) in path.into_iter().enumerate() {
@@ -108,10 +110,10 @@ pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> 
             finalizers
                 .iter()
                 .any(|&name| meta.has_finalizer(name))
-                .then_some(Failure::Stuck)
+                .then_some(Failure::StuckDeletion)
         }
         Some(_) => (spec.bucket.is_some() && !has_bucket || spec.child.is_some() && !has_child)
-            .then_some(Failure::Incomplete),
+            .then_some(Failure::NeverProvisioned),
     };
     pending_failure.or(is_busy.then_some(Failure::NeverSettles))
 }

@@ -6,7 +6,7 @@ use crate::program::{Condition, Exit, Line, Program, ReadSource, Statement, Writ
 use serde_json::Value;
 
 /// The Go code that follows `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains
-/// `WORD`, or if `WORD` is a feature of the level, such as `hasBucket`. Names that start with `$` are replaced.
+/// `WORD`, or if `WORD` is a feature of the puzzle, such as `hasBucket`. Names that start with `$` are placeholders.
 const TEMPLATE: &str = include_str!("go.template");
 
 /// The imports, grouped and ordered as gofmt requires.
@@ -49,42 +49,43 @@ const ERROR: Variable = Variable {
     go_type: "error",
 };
 
-/// One gofmt-clean file, with `Reconcile` first and then only what it needs.
+/// Generates one gofmt-clean file: `Reconcile`, followed by only the declarations that it needs.
 pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
-    let (cluster, child) = (&level.cluster, level.vocabulary.child_kind);
-    let reconcile = reconcile_function(program, child);
+    let (cluster, child_kind) = (&level.cluster, level.vocabulary.child_kind);
+    let reconcile_code = reconcile_function(program, child_kind);
     let has_feature = |word: &str| match word {
         "hasBucket" => level.vocabulary.has_bucket,
-        "hasChild" => child.is_some(),
-        "plainWatch" => child.is_some() && !mentions(&reconcile, "expectations"),
-        "newPod" => child == Some(ChildKind::Pod) && mentions(&reconcile, "newChild"),
-        _ => mentions(&reconcile, word),
+        "hasChild" => child_kind.is_some(),
+        // A watch on the child's kind without the predicate that clears expectations.
+        "plainWatch" => child_kind.is_some() && !contains_identifier(&reconcile_code, "expectations"),
+        "newPod" => child_kind == Some(ChildKind::Pod) && contains_identifier(&reconcile_code, "newChild"),
+        _ => contains_identifier(&reconcile_code, word),
     };
-    let (mut code, mut is_kept) = (reconcile.clone(), true);
+    let (mut code, mut keep_line) = (reconcile_code.clone(), true);
     for line in TEMPLATE.lines() {
         match line.strip_prefix('#') {
-            Some(directive) => is_kept = directive.strip_prefix("if ").is_none_or(has_feature),
-            None if is_kept => code.extend([line, "\n"]),
+            Some(directive) => keep_line = directive.strip_prefix("if ").is_none_or(has_feature),
+            None if keep_line => code.extend([line, "\n"]),
             None => {}
         }
     }
-    let (package, namespace) = match child {
+    let (package, namespace) = match child_kind {
         Some(ChildKind::ClusterRole) => ("rbacv1", r#""""#),
         _ => ("corev1", "req.Namespace"),
     };
     let code = code
         .replace(
             "$Child",
-            &format!("{package}.{}", child.map_or("", ChildKind::name)),
+            &format!("{package}.{}", child_kind.map_or("", ChildKind::name)),
         )
         .replace("$childNamespace", namespace);
 
     let mut variable = level.vocabulary.variable.clone();
-    if mentions(KEYWORDS, &variable) || mentions(&reconcile, &variable) {
+    if contains_identifier(KEYWORDS, &variable) || contains_identifier(&reconcile_code, &variable) {
         variable += "Object";
     }
     let api_version = Value::from(cluster.text(cluster.api_version(cluster.object_key)));
-    // Reading a level accepts only kinds that are exported identifiers in Go.
+    // `Level::read` accepts only kinds that are exported identifiers in Go, so the kind needs no escaping.
     format!(
         "package controller\n\nimport (\n{})\n\n{code}",
         import_lines(&code)
@@ -95,7 +96,7 @@ pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
 }
 
 /// Whether the code has this identifier outside its comment lines.
-fn mentions(code: &str, identifier: &str) -> bool {
+fn contains_identifier(code: &str, identifier: &str) -> bool {
     let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
     let mut words = lines.flat_map(|line| {
         line.split(|character: char| !character.is_ascii_alphanumeric() && character != '$')
@@ -107,7 +108,7 @@ fn import_lines(code: &str) -> String {
     let format_group = |imports: &[&str]| {
         let used_imports = imports.iter().filter(|import| {
             let name = import.split_once(' ').map(|(alias, _)| alias);
-            mentions(
+            contains_identifier(
                 code,
                 name.or(import.trim_matches('"').rsplit('/').next())
                     .unwrap_or_default(),
@@ -120,31 +121,31 @@ fn import_lines(code: &str) -> String {
     IMPORTS.map(format_group).join("\n")
 }
 
-fn reconcile_function(program: &Program, child: Option<ChildKind>) -> String {
+fn reconcile_function(program: &Program, child_kind: Option<ChildKind>) -> String {
     let lines = reachable_lines(program);
     let mut writer = FunctionWriter {
-        is_cluster_scoped: child == Some(ChildKind::ClusterRole),
+        is_cluster_scoped: child_kind == Some(ChildKind::ClusterRole),
         ..FunctionWriter::default()
     };
     let mut rest = &lines[..];
-    while let [line, after @ ..] = rest {
-        rest = after;
+    while let [line, later_lines @ ..] = rest {
+        rest = later_lines;
         if !line.nested {
             writer.close_block();
         }
         let return_if_missing = Statement::ExitIf(Condition::ObjectMissing, Exit::Return);
-        match (line.statement, after) {
-            (Statement::Get(reader), [next, after @ ..])
-                if *next
+        match (line.statement, later_lines) {
+            (Statement::Get(reader), [next_line, later_lines @ ..])
+                if *next_line
                     == (Line {
                         statement: return_if_missing,
                         ..*line
                     }) =>
             {
-                writer.get_or_return(reader);
-                rest = after;
+                writer.write_get_or_return(reader);
+                rest = later_lines;
             }
-            (statement, _) => writer.write_statement(statement, after),
+            (statement, _) => writer.write_statement(statement, later_lines),
         }
     }
     writer.close_block();
@@ -157,18 +158,18 @@ fn reconcile_function(program: &Program, child: Option<ChildKind>) -> String {
     ) {
         writer.write(return_statement(Exit::Return));
     }
-    let note = if lines.len() < program.0.len() {
+    let header_comment = if lines.len() < program.0.len() {
         "// Lines that can never run are left out.\n"
     } else {
         ""
     };
     format!(
-        "{note}func (r *$KindReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {{\n{}{}}}\n",
+        "{header_comment}func (r *$KindReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {{\n{}{}}}\n",
         writer.declarations, writer.body
     )
 }
 
-/// The lines that do not follow an exit in their scope. `go vet` reports the others.
+/// The lines that do not follow an unconditional exit in their scope. `go vet` would report the others as unreachable.
 fn reachable_lines(program: &Program) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     for &line in &program.0 {
@@ -215,10 +216,10 @@ struct FunctionWriter {
     /// The `var` lines, for variables that are first used in a block or read before they are assigned.
     declarations: String,
     body: String,
-    declared: Vec<Variable>,
+    declared_variables: Vec<Variable>,
     /// The names that have certainly been assigned at this point.
-    assigned: Vec<&'static str>,
-    /// The length of `assigned` when the current block opened, or `None` outside a block.
+    assigned_names: Vec<&'static str>,
+    /// The length of `assigned_names` when the current block opened, or `None` outside a block.
     block_start: Option<usize>,
 }
 
@@ -242,16 +243,18 @@ impl FunctionWriter {
             ),
             Statement::If(condition) => {
                 self.write(&format!("if {} {{", condition_expression(condition)));
-                self.block_start = Some(self.assigned.len());
+                self.block_start = Some(self.assigned_names.len());
             }
             Statement::ExitIf(condition, exit) => {
                 self.write(&if_block(condition_expression(condition), return_statement(exit)))
             }
             Statement::Exit(exit) => self.write(return_statement(exit)),
-            Statement::AddFinalizer(write) => self.write(&finalizer_change_code("Add", write)),
-            Statement::RemoveFinalizer(write) => self.write(&finalizer_change_code("Remove", write)),
+            Statement::AddFinalizer(write_method) => self.write(&finalizer_change_code("Add", write_method)),
+            Statement::RemoveFinalizer(write_method) => {
+                self.write(&finalizer_change_code("Remove", write_method))
+            }
             Statement::CreateChild { generate_name, owned } => {
-                self.create_child(generate_name, owned, later_lines)
+                self.write_create_child(generate_name, owned, later_lines)
             }
             Statement::DeleteChild { by_uid: true } => {
                 let call = "r.Delete(ctx, child, client.Preconditions{UID: &child.UID})";
@@ -272,7 +275,7 @@ impl FunctionWriter {
                     "$object.Status.Bucket = bucket\n{}",
                     checked_call("r.Status().Update(ctx, $object)")
                 );
-                let has_bucket = self.assigned.contains(&BUCKET.name);
+                let has_bucket = self.assigned_names.contains(&BUCKET.name);
                 self.write(&if has_bucket {
                     update
                 } else {
@@ -296,9 +299,9 @@ impl FunctionWriter {
         }
     }
 
-    /// The usual form of a read that is followed by a return if the object is missing.
-    fn get_or_return(&mut self, reader: ReadSource) {
-        let operator = if self.can_declare_here(OBJECT) { ":=" } else { "=" };
+    /// Writes the idiomatic `Get` with `client.IgnoreNotFound`, which returns if the object is missing.
+    fn write_get_or_return(&mut self, reader: ReadSource) {
+        let operator = if self.try_declare_here(OBJECT) { ":=" } else { "=" };
         let receiver = if reader == ReadSource::Cache {
             "r"
         } else {
@@ -311,7 +314,7 @@ impl FunctionWriter {
         ));
     }
 
-    fn create_child(&mut self, generate_name: bool, owned: bool, later_lines: &[Line]) {
+    fn write_create_child(&mut self, generate_name: bool, owned: bool, later_lines: &[Line]) {
         self.assign_local("desired", "newChild(req)");
         self.write(if generate_name {
             r#"desired.GenerateName = req.Name + "-""#
@@ -343,11 +346,11 @@ impl FunctionWriter {
     /// Writes a call that returns a value and an error.
     fn assign(&mut self, variable: Variable, call: &str, later_lines: &[Line]) {
         let name = variable.name;
-        self.assigned.push(name);
+        self.assigned_names.push(name);
         if !variable.is_read_in(later_lines) {
             self.write(&if_block(&format!("_, err := {call}; err != nil"), RETURN_ERROR));
-        } else if self.can_declare_here(variable) {
-            self.declared.push(ERROR);
+        } else if self.try_declare_here(variable) {
+            self.declared_variables.push(ERROR);
             self.write(&format!(
                 "{name}, err := {call}\n{}",
                 if_block("err != nil", RETURN_ERROR)
@@ -363,29 +366,34 @@ impl FunctionWriter {
 
     /// Assigns a variable that only one statement uses.
     fn assign_local(&mut self, name: &'static str, value: &str) {
-        let operator = if self.assigned.contains(&name) { "=" } else { ":=" };
-        self.assigned.push(name);
+        let operator = if self.assigned_names.contains(&name) {
+            "="
+        } else {
+            ":="
+        };
+        self.assigned_names.push(name);
         self.write(&format!("{name} {operator} {value}"));
     }
 
-    /// Whether the caller must use `:=`. Otherwise the variable has been declared in the function's scope.
-    fn can_declare_here(&mut self, variable: Variable) -> bool {
-        let is_first = self.block_start.is_none() && !self.declared.contains(&variable);
-        self.declared.extend(is_first.then_some(variable));
+    /// Records the first use of `variable` outside a block and returns `true`; the caller must then use `:=`. Otherwise
+    /// makes sure that the variable is declared in the function's scope, and returns `false`.
+    fn try_declare_here(&mut self, variable: Variable) -> bool {
+        let is_first_use = self.block_start.is_none() && !self.declared_variables.contains(&variable);
+        self.declared_variables.extend(is_first_use.then_some(variable));
         self.declare(variable);
-        is_first
+        is_first_use
     }
 
     fn declare(&mut self, variable: Variable) {
-        if !self.declared.contains(&variable) {
-            self.declared.push(variable);
+        if !self.declared_variables.contains(&variable) {
+            self.declared_variables.push(variable);
             self.declarations += &format!("\tvar {} {}\n", variable.name, variable.go_type);
         }
     }
 
     fn close_block(&mut self) {
         if let Some(length) = self.block_start.take() {
-            self.assigned.truncate(length);
+            self.assigned_names.truncate(length);
             self.write("}");
         }
     }
@@ -416,8 +424,8 @@ fn checked_call_ignoring(call: &str, reason: &str) -> String {
     )
 }
 
-fn finalizer_change_code(verb: &str, write: WriteMethod) -> String {
-    let (copy, call) = match write {
+fn finalizer_change_code(verb: &str, write_method: WriteMethod) -> String {
+    let (copy_statement, call) = match write_method {
         WriteMethod::Update => ("", "r.Update(ctx, $object)"),
         WriteMethod::Patch => (
             "base := $object.DeepCopy(); ",
@@ -429,7 +437,7 @@ fn finalizer_change_code(verb: &str, write: WriteMethod) -> String {
         ),
     };
     if_block(
-        &format!("{copy}controllerutil.{verb}Finalizer($object, finalizer)"),
+        &format!("{copy_statement}controllerutil.{verb}Finalizer($object, finalizer)"),
         &checked_call(call),
     )
 }
@@ -470,12 +478,12 @@ mod tests {
     use kubeloupe_formats::Source;
     use serde_json::json;
 
-    fn generate_go(kind: &str, variable: &str, child: &str, program: &[&str]) -> String {
+    fn generate_go(kind: &str, variable: &str, child_kind: &str, program: &[&str]) -> String {
         let file = json!({
             "kubeloupe": "v1",
             "kinds": [{ "apiVersion": "example.com/v1", "kind": kind }],
             "objects": [{ "apiVersion": "example.com/v1", "kind": kind, "metadata": { "name": "orders", "namespace": "shop" } }],
-            "puzzle": { "title": "Test", "variable": variable, "bucket": "missing", "child": { "kind": child }, "program": "return" },
+            "puzzle": { "title": "Test", "variable": variable, "bucket": "missing", "child": { "kind": child_kind }, "program": "return" },
         });
         let level = Level::read(Source {
             name: "test.json",

@@ -16,11 +16,11 @@ use serde::de::IgnoredAny;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-const MAX_KIB: usize = 64;
+const MAX_FILE_KIB: usize = 64;
 const MAX_ACTIONS: usize = 4;
 /// The maximum length of `fixes`, and of `wrongFixes`.
 const MAX_FIXES: usize = 10;
-const MAX_PALETTE: usize = 20;
+const MAX_PALETTE_LINES: usize = 20;
 /// The top-level fields of a puzzle. The other scenario fields would have no effect.
 const SCENARIO_FIELDS: [&str; 5] = ["kubeloupe", "kubernetes", "kinds", "objects", "puzzle"];
 const RESERVED_WORDS: [&str; 6] = ["api", "bucket", "cache", "child", "cloud", "expectations"];
@@ -57,9 +57,9 @@ impl Level {
     }
 
     fn build(source: Source<'_>) -> Result<Self, LessonError> {
-        if source.bytes.len() > MAX_KIB * 1024 {
+        if source.bytes.len() > MAX_FILE_KIB * 1024 {
             return Err(LessonError::new("", |lang| {
-                tr!(lang, puzzle_file_too_large, max = MAX_KIB)
+                tr!(lang, puzzle_file_too_large, max = MAX_FILE_KIB)
             }));
         }
         let tree = read_tree(source, Limits::default())?;
@@ -77,11 +77,11 @@ impl Level {
         let spec: Spec = parse_at("puzzle", &tree["puzzle"])?;
         validate(&spec)?;
         let cluster = Cluster::new(&scenario, spec.child.map(|child| child.kind))?;
-        let initial = State::start(&cluster, &scenario.objects[0], &spec)?;
+        let initial_state = State::initial(&cluster, &scenario.objects[0], &spec)?;
         check_deletion_can_finish(&spec, &cluster, &scenario.objects[0])?;
         let vocabulary = Vocabulary {
             variable: spec.variable.clone().unwrap_or_else(|| "obj".to_owned()),
-            name: cluster.text(cluster.object_key.name),
+            object_name: cluster.text(cluster.object_key.name),
             child_kind: spec.child.map(|child| child.kind),
             has_bucket: spec.bucket.is_some(),
         };
@@ -91,7 +91,7 @@ impl Level {
             Some(lines) => (lines.iter().enumerate())
                 .map(|(index, line)| vocabulary.parse_statement(line, &format!("puzzle.palette[{index}]")))
                 .collect::<Result<_, _>>()?,
-            None => vocabulary.full_palette(),
+            None => vocabulary.default_palette(),
         };
         let fixes = (spec.fixes.iter().enumerate())
             .map(|(index, text)| parse(text, format!("puzzle.fixes[{index}]")))
@@ -108,7 +108,7 @@ impl Level {
             spec,
             vocabulary,
             cluster,
-            initial_state: initial,
+            initial_state,
             program,
             palette,
             fixes,
@@ -116,7 +116,8 @@ impl Level {
         })
     }
 
-    /// The failure that the learner must cause in `program`. `None` means any.
+    /// The failure that the learner must cause in `program`, or `None` if any failure counts. The file's `goal` applies
+    /// only to the unedited program.
     pub(crate) fn goal(&self, program: &Program) -> Option<Failure> {
         self.spec.goal.filter(|_| *program == self.program)
     }
@@ -134,7 +135,7 @@ fn check_programs_are_strings(section: &Value) -> Result<(), LessonError> {
         .chain(wrong_fixes);
     match programs.find(|(_, program)| program.is_array() || program.is_object()) {
         Some((field, _)) => Err(LessonError::new(format!("puzzle.{field}"), |lang| {
-            tr!(lang, puzzle_program_not_text).to_owned()
+            tr!(lang, puzzle_program_not_string).to_owned()
         })),
         None => Ok(()),
     }
@@ -162,9 +163,9 @@ fn check_deletion_can_finish(spec: &Spec, cluster: &Cluster, object: &Object) ->
         Some(&&name) => Err(LessonError::new("puzzle.actions", |lang| {
             tr!(
                 lang,
-                puzzle_finalizer_stays,
+                puzzle_finalizer_never_removed,
                 finalizer = cluster.text(name),
-                backup = BACKUP_FINALIZER
+                backup_finalizer = BACKUP_FINALIZER
             )
         })),
         None => Ok(()),
@@ -177,7 +178,11 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
     };
     let lengths = [
         ("actions", spec.actions.len(), MAX_ACTIONS),
-        ("palette", spec.palette.as_ref().map_or(0, Vec::len), MAX_PALETTE),
+        (
+            "palette",
+            spec.palette.as_ref().map_or(0, Vec::len),
+            MAX_PALETTE_LINES,
+        ),
         ("fixes", spec.fixes.len(), MAX_FIXES),
         ("wrongFixes", spec.wrong_fixes.len(), MAX_FIXES),
     ];
@@ -195,8 +200,11 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
             tr!(lang, puzzle_bad_variable, reserved = RESERVED_WORDS.join(", "))
         });
     }
-    let needs_field_error =
-        |field, other: &str| field_error(field, &|lang| tr!(lang, puzzle_needs_field, other = other));
+    let needs_field_error = |field, required_field: &str| {
+        field_error(field, &|lang| {
+            tr!(lang, puzzle_needs_field, required_field = required_field)
+        })
+    };
     if spec.fault == Some(Fault::CloudError) && spec.bucket.is_none() {
         return needs_field_error("fault", "puzzle.bucket");
     }
@@ -206,9 +214,9 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
     if spec.actions.contains(&Action::ReuseName) && spec.child.is_none() {
         return needs_field_error("actions", "puzzle.child");
     }
-    let deletion = spec.actions.iter().position(|action| action.is_deletion());
-    let before_deletion = &spec.actions[..deletion.unwrap_or(spec.actions.len())];
-    if before_deletion.contains(&Action::ReuseName) {
+    let deletion_index = spec.actions.iter().position(|action| action.is_deletion());
+    let actions_before_deletion = &spec.actions[..deletion_index.unwrap_or(spec.actions.len())];
+    if actions_before_deletion.contains(&Action::ReuseName) {
         return field_error("actions", &|lang| {
             tr!(lang, puzzle_reuse_before_deletion).to_owned()
         });

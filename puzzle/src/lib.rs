@@ -8,7 +8,8 @@
 //! - The operator manages a *bucket*, which stands for any resource outside the cluster, or a *child* object, or both.
 //! - A *move* is one step of the operator, its watch, the garbage collector or a user. The messages and the docs call a
 //!   sequence of moves an *order*.
-//! - A *fair* move is the next one when no user acts, nothing goes wrong and no event is late.
+//! - The *fair* move of a state is the move that follows if no user acts, nothing goes wrong and no watch event is
+//!   delayed.
 
 #[macro_use]
 extern crate kubeloupe_formats;

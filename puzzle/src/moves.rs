@@ -1,4 +1,5 @@
-//! The moves: which are possible in a state, and what they do.
+//! The moves of a puzzle: which are possible in a state, and what they do. The crate documentation defines *level*,
+//! *move* and *operator*.
 
 use crate::format::{Action, Fault};
 use crate::level::Level;
@@ -24,15 +25,19 @@ pub enum Move {
     /// The operator receives the oldest watch event.
     Deliver,
     /// The operator receives an event before older ones, which are for another kind and so come from another watch.
-    Overtake,
+    #[serde(rename = "overtake")]
+    DeliverOutOfOrder,
     /// The garbage collector makes its next write.
-    Collect,
+    #[serde(rename = "collect")]
+    CollectGarbage,
     /// The level's next action happens.
-    Act,
+    #[serde(rename = "act")]
+    PerformAction,
     /// The operator crashes and restarts.
     Crash,
     /// The operator runs its next line, and the cloud returns an error.
-    Fail,
+    #[serde(rename = "fail")]
+    FailCloudCall,
 }
 
 /// A level with the program that its operator runs.
@@ -43,8 +48,8 @@ pub(crate) struct Game<'a> {
 }
 
 impl Game<'_> {
-    /// The possible moves, in the order of their buttons.
-    pub(crate) fn moves(self, state: &State) -> Vec<Move> {
+    /// The possible moves, in the order of their buttons in the player UI.
+    pub(crate) fn possible_moves(self, state: &State) -> Vec<Move> {
         if state.failure.is_some() {
             return Vec::new();
         }
@@ -54,22 +59,22 @@ impl Game<'_> {
         let candidates = [
             Move::Run,
             Move::Deliver,
-            Move::Overtake,
-            Move::Collect,
-            Move::Act,
+            Move::DeliverOutOfOrder,
+            Move::CollectGarbage,
+            Move::PerformAction,
             Move::Crash,
-            Move::Fail,
+            Move::FailCloudCall,
         ];
         candidates
             .into_iter()
-            .filter(|&candidate| self.allows(state, candidate))
+            .filter(|&candidate| self.is_possible(state, candidate))
             .collect()
     }
 
-    /// The next move when no user acts, nothing goes wrong and no event is late.
+    /// The move that follows if no user acts, nothing goes wrong and no watch event is delayed.
     pub(crate) fn fair_move(self, state: &State) -> Option<Move> {
-        let mut by_priority = [Move::Deliver, Move::Collect, Move::Run].into_iter();
-        by_priority.find(|&candidate| state.failure.is_none() && self.allows(state, candidate))
+        let mut candidates = [Move::Deliver, Move::CollectGarbage, Move::Run].into_iter();
+        candidates.find(|&candidate| state.failure.is_none() && self.is_possible(state, candidate))
     }
 
     /// The index of the line that [`Move::Run`] runs. It is 0 if a reconcile is queued but has not started.
@@ -79,49 +84,55 @@ impl Game<'_> {
             .filter(|&line| line < self.program.0.len())
     }
 
-    fn allows(self, state: &State, next_move: Move) -> bool {
+    fn is_possible(self, state: &State, next_move: Move) -> bool {
         let Level { cluster, spec, .. } = self.level;
-        let fault = spec.fault.filter(|_| !state.fault_used);
+        let available_fault = spec.fault.filter(|_| !state.fault_injected);
         match next_move {
             Move::Run => self.next_line(state).is_some(),
             Move::Deliver => !state.pending_events.is_empty(),
-            Move::Overtake => spec.separate_watches && state.overtaking_event_index().is_some(),
-            Move::Collect => state.collector_write(cluster).is_some(),
-            Move::Act => spec.actions.get(state.actions_done).is_some_and(|&action| {
+            Move::DeliverOutOfOrder => spec.separate_watches && state.out_of_order_event_index().is_some(),
+            Move::CollectGarbage => state.next_collector_write(cluster).is_some(),
+            Move::PerformAction => spec.actions.get(state.actions_done).is_some_and(|&action| {
                 let mut keys = cluster.child_key.iter().chain([&cluster.object_key]);
                 action != Action::ReuseName || keys.all(|key| state.api.get(key).is_none())
             }),
-            Move::Crash => fault == Some(Fault::Crash),
-            Move::Fail => {
+            Move::Crash => available_fault == Some(Fault::Crash),
+            Move::FailCloudCall => {
                 let calls_cloud = |line: usize| self.program.0[line].statement.calls_cloud();
-                fault == Some(Fault::CloudError) && self.next_line(state).is_some_and(calls_cloud)
+                available_fault == Some(Fault::CloudError) && self.next_line(state).is_some_and(calls_cloud)
             }
         }
     }
 
     /// Returns `None`, and changes nothing, if the move is not possible.
     pub(crate) fn apply(self, state: &mut State, next_move: Move) -> Option<MoveReport> {
-        if !self.moves(state).contains(&next_move) {
+        if !self.possible_moves(state).contains(&next_move) {
             return None;
         }
         let cluster = &self.level.cluster;
-        state.fault_used |= matches!(next_move, Move::Crash | Move::Fail);
+        state.fault_injected |= matches!(next_move, Move::Crash | Move::FailCloudCall);
         let (event, request) = match next_move {
-            Move::Run | Move::Fail => {
+            Move::Run | Move::FailCloudCall => {
                 return Some(operator::run_line(
                     cluster,
                     self.program,
                     state,
-                    next_move == Move::Fail,
+                    next_move == Move::FailCloudCall,
                 ));
             }
-            Move::Deliver => (self.deliver(state, 0)?, None),
-            Move::Overtake => (self.deliver(state, state.overtaking_event_index()?)?, None),
-            Move::Collect => (
-                MoveEvent::CollectorWrote,
-                Some((Actor::GarbageCollector, state.collector_write(cluster)?.clone())),
+            Move::Deliver => (self.deliver_event(state, 0)?, None),
+            Move::DeliverOutOfOrder => (
+                self.deliver_event(state, state.out_of_order_event_index()?)?,
+                None,
             ),
-            Move::Act => {
+            Move::CollectGarbage => (
+                MoveEvent::CollectorWrote,
+                Some((
+                    Actor::GarbageCollector,
+                    state.next_collector_write(cluster)?.clone(),
+                )),
+            ),
+            Move::PerformAction => {
                 let action = self.level.spec.actions[state.actions_done];
                 state.actions_done += 1;
                 (
@@ -141,21 +152,21 @@ impl Game<'_> {
         Some(MoveReport { event, call })
     }
 
-    fn deliver(self, state: &mut State, index: usize) -> Option<MoveEvent> {
+    fn deliver_event(self, state: &mut State, index: usize) -> Option<MoveEvent> {
         let cluster = &self.level.cluster;
-        let (change, resource) = state.pending_events.remove(index)?;
+        let (change, snapshot) = state.pending_events.remove(index)?;
         state
             .cache
-            .retain(|cached| cached.object.key() != resource.object.key());
+            .retain(|cached| cached.object.key() != snapshot.object.key());
         if change != Change::Deleted {
-            state.cache.push(resource.clone());
+            state.cache.push(snapshot.clone());
             sort_by_creation(cluster, &mut state.cache);
         }
-        if change == Change::Added && cluster.is_child(&resource.object) {
+        if change == Change::Added && cluster.is_child(&snapshot.object) {
             state.expects_child = false;
         }
-        state.queued |= triggers_reconcile(cluster, &resource.object);
-        Some(MoveEvent::Delivered(change, resource))
+        state.queued |= triggers_reconcile(cluster, &snapshot.object);
+        Some(MoveEvent::Delivered(change, snapshot))
     }
 
     fn action_request(self, state: &State, action: Action) -> Request {
@@ -170,25 +181,28 @@ impl Game<'_> {
             Action::Delete => delete(Policy::Background),
             Action::DeleteForeground => delete(Policy::Foreground),
             Action::Edit => Verb::Patch(Box::new(Patch {
-                // Forces a write, like a change to the spec, which is not simulated.
+                // `touches` forces a write. It stands for a change to the spec, which is not simulated.
                 touches: true,
                 ..Patch::default()
             })),
             Action::ReuseName => {
                 let key = cluster.child_key.unwrap_or(cluster.object_key);
-                let mut body = cluster.new_child(key, None, false);
+                let mut body = cluster.child_create_body(key, None, false);
+                // Without the owner label, the new object is not one of the operator's children.
                 body.object.meta.labels = List::EMPTY;
                 return cluster.request(key, Verb::Create(body.into()));
             }
-            // The backup controller is correct: it changes the current list, and only its own entry.
+            // The backup controller has no race: it reads the stored finalizers, and adds or removes only its own.
             Action::AddFinalizer | Action::RemoveFinalizer => {
-                let stored = state.api.get(&cluster.object_key).map(|object| &object.meta);
-                let finalizers = stored.iter().flat_map(|meta| meta.finalizers.iter().copied());
+                let stored_meta = state.api.get(&cluster.object_key).map(|object| &object.meta);
+                let finalizers = stored_meta
+                    .iter()
+                    .flat_map(|meta| meta.finalizers.iter().copied());
                 let other_finalizers = finalizers.filter(|&name| name != cluster.backup_finalizer);
                 let own_finalizer = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
                 Verb::Patch(Box::new(Patch {
                     finalizers: Some(other_finalizers.chain(own_finalizer).collect()),
-                    resource_version: stored.map(|meta| meta.resource_version),
+                    resource_version: stored_meta.map(|meta| meta.resource_version),
                     ..Patch::default()
                 }))
             }

@@ -1,15 +1,16 @@
-//! Runs the lines of a program, as controller-runtime would run the code that the `go` module generates.
+//! Runs the lines of a program, as controller-runtime would run the code that the `go` module generates. The crate
+//! documentation defines *operator*, *bucket* and *child*.
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
 use crate::program::{Condition, Exit, Program, ReadSource, Statement, WriteMethod};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
-use crate::state::{Bucket, Reconcile, Resource, State};
+use crate::state::{BucketId, ObjectSnapshot, Reconcile, State};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
 use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::sim::Actor;
 
-/// Runs the next line. With `cloud_fails`, it must be a call to the cloud.
+/// Runs the next line. If `cloud_fails` is set, the line must be a call to the cloud, and that call returns an error.
 pub(crate) fn run_line(
     cluster: &Cluster,
     program: &Program,
@@ -58,7 +59,9 @@ pub(crate) fn run_line(
 struct Operator<'a> {
     cluster: &'a Cluster,
     state: &'a mut State,
+    /// The reconcile in progress, which holds the program's variables.
     variables: Reconcile,
+    /// The API call that the current line made.
     call: Option<Call>,
 }
 
@@ -75,8 +78,8 @@ fn done_if(is_done: bool) -> LineResult {
 impl Operator<'_> {
     fn execute(&mut self, statement: Statement) -> Option<LineResult> {
         Some(match statement {
-            Statement::Get(reader) => self.get(reader),
-            Statement::FindChild(reader) => self.find(reader)?,
+            Statement::Get(reader) => self.get_object(reader),
+            Statement::FindChild(reader) => self.find_child(reader)?,
             Statement::If(condition) | Statement::ExitIf(condition, _) => done_if(self.evaluate(condition)?),
             Statement::Exit(_) => LineResult::Done,
             Statement::AddFinalizer(write) => self.set_finalizer(write, true)?,
@@ -103,8 +106,8 @@ impl Operator<'_> {
         response
     }
 
-    fn response_resource(&self, response: &Response) -> Option<Resource> {
-        Some(self.state.resource(self.cluster, response.as_object()?))
+    fn response_snapshot(&self, response: &Response) -> Option<ObjectSnapshot> {
+        Some(self.state.snapshot(self.cluster, response.as_object()?))
     }
 
     fn fail_if(&mut self, has_failed: bool, failure: Failure) {
@@ -118,23 +121,23 @@ impl Operator<'_> {
         Some(self.state.api.get(&self.cluster.object_key)?.meta.is_deleting())
     }
 
-    fn get(&mut self, reader: ReadSource) -> LineResult {
+    fn get_object(&mut self, reader: ReadSource) -> LineResult {
         self.variables.object = match reader {
-            ReadSource::Cache => self.state.cached_resource(self.cluster.object_key).cloned(),
+            ReadSource::Cache => self.state.cached_snapshot(self.cluster.object_key).cloned(),
             ReadSource::Api => {
                 let response = self.send(self.cluster.object_key, Verb::Get);
-                self.response_resource(&response)
+                self.response_snapshot(&response)
             }
         };
         done_if(self.variables.object.is_some())
     }
 
-    fn find(&mut self, reader: ReadSource) -> Option<LineResult> {
+    fn find_child(&mut self, reader: ReadSource) -> Option<LineResult> {
         let candidates = match reader {
             ReadSource::Cache => self.state.cache.clone(),
             ReadSource::Api => {
                 self.send(self.cluster.child_key?, Verb::List);
-                self.state.stored_resources(self.cluster)
+                self.state.stored_snapshots(self.cluster)
             }
         };
         self.variables.child = candidates
@@ -157,10 +160,10 @@ impl Operator<'_> {
         })
     }
 
-    fn set_finalizer(&mut self, write: WriteMethod, present: bool) -> Option<LineResult> {
+    fn set_finalizer(&mut self, write_method: WriteMethod, should_be_present: bool) -> Option<LineResult> {
         let (key, own_finalizer) = (self.cluster.object_key, self.cluster.finalizer);
         let mut object = Object::clone(&self.variables.object.as_ref()?.object);
-        if object.meta.has_finalizer(own_finalizer) == present {
+        if object.meta.has_finalizer(own_finalizer) == should_be_present {
             return Some(LineResult::NoEffect);
         }
         let other_finalizers = object
@@ -169,7 +172,9 @@ impl Operator<'_> {
             .iter()
             .copied()
             .filter(|&name| name != own_finalizer);
-        object.meta.finalizers = other_finalizers.chain(present.then_some(own_finalizer)).collect();
+        object.meta.finalizers = other_finalizers
+            .chain(should_be_present.then_some(own_finalizer))
+            .collect();
         let stored_finalizers = self
             .state
             .api
@@ -179,10 +184,10 @@ impl Operator<'_> {
         let drops_other_finalizer = stored_finalizers
             .copied()
             .any(|name| name != own_finalizer && !object.meta.has_finalizer(name));
-        let verb = match write {
+        let verb = match write_method {
             WriteMethod::Update => Verb::Update(object.into()),
             WriteMethod::Patch | WriteMethod::PatchWithLock => Verb::Patch(Box::new(Patch {
-                resource_version: (write == WriteMethod::PatchWithLock)
+                resource_version: (write_method == WriteMethod::PatchWithLock)
                     .then_some(object.meta.resource_version),
                 finalizers: Some(object.meta.finalizers),
                 ..Patch::default()
@@ -198,10 +203,10 @@ impl Operator<'_> {
 
     /// Stores the response to a successful write in the variable that holds the reconciled object.
     fn store_response(&mut self, response: &Response) -> LineResult {
-        let Some(resource) = self.response_resource(response) else {
+        let Some(snapshot) = self.response_snapshot(response) else {
             return LineResult::Error;
         };
-        self.variables.object = Some(resource);
+        self.variables.object = Some(snapshot);
         LineResult::Done
     }
 
@@ -212,8 +217,8 @@ impl Operator<'_> {
         };
         let mut response = self.send(self.cluster.object_key, Verb::UpdateStatus(object.into()));
         if response.is_success() && self.state.status_bucket.replace(bucket) != Some(bucket) {
-            // The simulated API server does not store this status, so the update changed nothing. This patch forces a new
-            // resourceVersion and a watch event.
+            // The simulated API server does not store this status, so the update changed nothing. A patch with `touches`
+            // forces a new resourceVersion and a watch event.
             let patch = Patch {
                 status: true,
                 touches: true,
@@ -237,12 +242,12 @@ impl Operator<'_> {
         };
         let response = self.send(
             key,
-            Verb::Create(self.cluster.new_child(key, owner, generate_name).into()),
+            Verb::Create(self.cluster.child_create_body(key, owner, generate_name).into()),
         );
         if !response.is_success() {
-            return Some(result_ignoring(&response, Reason::AlreadyExists));
+            return Some(result_ignoring_reason(&response, Reason::AlreadyExists));
         }
-        self.variables.child = self.response_resource(&response);
+        self.variables.child = self.response_snapshot(&response);
         self.state.children_created_while_terminating += u8::from(self.is_terminating() == Some(true));
         let child_count = self
             .state
@@ -263,7 +268,7 @@ impl Operator<'_> {
     fn delete_child(&mut self, by_uid: bool) -> Option<LineResult> {
         let (key, uid) = match &self.variables.child {
             _ if !by_uid => (self.cluster.child_key?, None),
-            Some(Resource { object, .. }) => (object.key(), Some(object.meta.uid)),
+            Some(ObjectSnapshot { object, .. }) => (object.key(), Some(object.meta.uid)),
             None => return Some(LineResult::NoEffect),
         };
         let is_foreign = self
@@ -279,7 +284,7 @@ impl Operator<'_> {
             }),
         );
         if !response.is_success() {
-            return Some(result_ignoring(&response, Reason::NotFound));
+            return Some(result_ignoring_reason(&response, Reason::NotFound));
         }
         self.fail_if(is_foreign, Failure::ForeignDeletion);
         self.fail_if(self.is_terminating() == Some(false), Failure::EarlyCleanup);
@@ -288,10 +293,10 @@ impl Operator<'_> {
 
     fn create_bucket(&mut self, idempotent: bool) -> LineResult {
         let bucket = if idempotent {
-            Bucket::FIXED_NAME
+            BucketId::FIXED_NAME
         } else {
             self.state.last_bucket_id += 1;
-            Bucket(self.state.last_bucket_id)
+            BucketId(self.state.last_bucket_id)
         };
         self.variables.bucket = Some(bucket);
         let is_new = !self.state.buckets.contains(&bucket);
@@ -306,7 +311,7 @@ impl Operator<'_> {
             .object
             .as_ref()
             .and_then(|object| object.status_bucket);
-        let bucket = status_bucket.unwrap_or(Bucket::FIXED_NAME);
+        let bucket = status_bucket.unwrap_or(BucketId::FIXED_NAME);
         let exists = self.state.buckets.contains(&bucket);
         self.state.buckets.retain(|&other| other != bucket);
         self.fail_if(
@@ -318,7 +323,7 @@ impl Operator<'_> {
 }
 
 /// The result of a failed request, for a line that ignores errors with this reason.
-fn result_ignoring(response: &Response, reason: Reason) -> LineResult {
+fn result_ignoring_reason(response: &Response, reason: Reason) -> LineResult {
     if response.reason() == Some(reason) {
         LineResult::NoEffect
     } else {

@@ -1,4 +1,5 @@
-//! The reconciler's language. The `syntax` module has its text form, and the `operator` module runs it.
+//! The small language in which a puzzle's reconciler is written. The `syntax` module has its text form, and the
+//! `operator` module runs it. The crate documentation defines *bucket* and *child*.
 
 pub(crate) const MAX_LINES: usize = 16;
 
@@ -38,7 +39,7 @@ pub(crate) enum Statement {
         idempotent: bool,
     },
     DeleteBucket,
-    /// Expects the watch event for a new child.
+    /// Records an expectation, which stays pending until the watch event for a new child arrives.
     ExpectChild,
 }
 
@@ -91,7 +92,7 @@ impl Statement {
         use Statement::*;
         let readers = [ReadSource::Cache, ReadSource::Api];
         let exits = [self::Exit::Return, self::Exit::Requeue];
-        let writes = [
+        let write_methods = [
             WriteMethod::Update,
             WriteMethod::Patch,
             WriteMethod::PatchWithLock,
@@ -107,20 +108,26 @@ impl Statement {
         }
         conditions.push(Condition::ExpectationsPending);
 
-        let mut all = [readers.map(Get), readers.map(FindChild)].concat();
-        all.extend(conditions.iter().map(|&condition| If(condition)));
+        let mut statements = [readers.map(Get), readers.map(FindChild)].concat();
+        statements.extend(conditions.iter().map(|&condition| If(condition)));
         for exit in exits {
-            all.extend(conditions.iter().map(|&condition| ExitIf(condition, exit)));
+            statements.extend(conditions.iter().map(|&condition| ExitIf(condition, exit)));
         }
-        all.extend(exits.map(Exit));
-        all.extend([writes.map(AddFinalizer), writes.map(RemoveFinalizer)].concat());
+        statements.extend(exits.map(Exit));
+        statements.extend(
+            [
+                write_methods.map(AddFinalizer),
+                write_methods.map(RemoveFinalizer),
+            ]
+            .concat(),
+        );
         for generate_name in [false, true] {
-            all.extend([true, false].map(|owned| CreateChild { generate_name, owned }));
+            statements.extend([true, false].map(|owned| CreateChild { generate_name, owned }));
         }
-        all.extend([false, true].map(|by_uid| DeleteChild { by_uid }));
-        all.extend([true, false].map(|idempotent| CreateBucket { idempotent }));
-        all.extend([UpdateStatus, DeleteBucket, ExpectChild]);
-        all
+        statements.extend([false, true].map(|by_uid| DeleteChild { by_uid }));
+        statements.extend([true, false].map(|idempotent| CreateBucket { idempotent }));
+        statements.extend([UpdateStatus, DeleteBucket, ExpectChild]);
+        statements
     }
 
     pub(crate) fn condition(self) -> Option<Condition> {

@@ -2,7 +2,7 @@
 
 use crate::format::Action;
 use crate::program::Exit;
-use crate::state::Resource;
+use crate::state::ObjectSnapshot;
 use kubeloupe_core::apiserver::{Request, Response};
 use kubeloupe_core::sim::Change;
 
@@ -18,10 +18,11 @@ pub(crate) enum MoveEvent {
         result: LineResult,
         exit: Option<Exit>,
     },
-    Delivered(Change, Resource),
+    /// The operator received a watch event.
+    Delivered(Change, ObjectSnapshot),
     /// The garbage collector made a write.
     CollectorWrote,
-    /// One of the level's actions happened.
+    /// The next of the puzzle's scripted actions happened.
     ActionPerformed(Action),
     Crashed,
 }
@@ -35,6 +36,7 @@ pub(crate) struct Call {
 /// What a line did.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LineResult {
+    /// The line had an effect, a read found an object, or a condition was true.
     Done,
     /// A read found nothing, a condition was false, or there was nothing to change.
     NoEffect,

@@ -1,4 +1,5 @@
-//! Checks a puzzle for its author: its program can fail, its fixes never fail, and its wrong fixes do.
+//! Checks a puzzle for its author: the initial program can fail, the listed fixes never fail, and the listed wrong fixes
+//! can fail.
 
 use crate::captions;
 use crate::failure::Failure;
@@ -19,9 +20,9 @@ use std::rc::Rc;
 /// The player UI has space for this many move buttons.
 const MAX_MOVE_BUTTONS: usize = 4;
 
-/// Checks a puzzle file, and returns its title and the results. `with_runs` adds the requests of each checked
-/// sequence of moves.
-pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, LessonError> {
+/// Checks a puzzle file, and returns its title and the results. With `include_runs`, the result also has `runs`: the API
+/// requests of each checked sequence of moves.
+pub fn review(source: Source<'_>, lang: Lang, include_runs: bool) -> Result<Value, LessonError> {
     let level = Rc::new(Level::read(source)?);
     let mut reviewer = Reviewer {
         level: &level,
@@ -30,8 +31,8 @@ pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, 
         checks: Vec::new(),
         max_branching: 0,
     };
-    let moves = reviewer.check_fails("puzzle.program", &level.program, level.spec.goal);
-    let mut runs = vec![("puzzle.program".to_owned(), &level.program, moves.clone())];
+    let failing_moves = reviewer.check_fails("puzzle.program", &level.program, level.spec.goal);
+    let mut runs = vec![("puzzle.program".to_owned(), &level.program, failing_moves.clone())];
     for (index, (failure, program)) in level.wrong_fixes.iter().enumerate() {
         let field = format!("puzzle.wrongFixes[{index}]");
         let moves = reviewer.check_fails(&field, program, Some(*failure));
@@ -40,9 +41,9 @@ pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, 
     for (index, program) in level.fixes.iter().enumerate() {
         let field = format!("puzzle.fixes[{index}]");
         reviewer.check_never_fails(&field, program);
-        // With the moves that make the level's program fail, a fix may never reach its cleanup, so run it without them too.
+        // The moves that make the initial program fail may never lead a fix to its cleanup, so also run the fix without them.
         runs.push((format!("{field} (fair order)"), program, Vec::new()));
-        runs.push((field, program, moves.clone()));
+        runs.push((field, program, failing_moves.clone()));
     }
     if level.fixes.is_empty() {
         reviewer.add_check(false, "puzzle.fixes", tr!(lang, check_no_fix).to_owned());
@@ -58,7 +59,7 @@ pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, 
     }
     let mut report =
         json!({ "title": level.spec.title.plain(lang), "checks": reviewer.checks, "warnings": [] });
-    if with_runs {
+    if include_runs {
         let traces = runs.iter().map(|(field, program, moves)| {
             trace(
                 Game {
@@ -111,41 +112,42 @@ impl Reviewer<'_> {
     /// Checks that `program` can fail, and returns the shortest sequence of moves that causes the failure.
     fn check_fails(&mut self, field: &str, program: &Program, goal: Option<Failure>) -> Vec<Move> {
         let (verdict, lang) = (self.search(program, goal), self.lang);
-        let message = match goal.filter(|_| verdict.result == SearchResult::Holds) {
+        let message = match goal.filter(|_| verdict.result == SearchResult::NoFailure) {
             Some(goal) => {
-                let any_failure = self.search(program, None);
-                let actual_message = match any_failure.result {
-                    SearchResult::Holds => tr!(lang, check_no_failure).to_owned(),
-                    _ => tr!(lang, check_other_failure, failure = any_failure.message),
+                let any_failure_verdict = self.search(program, None);
+                let actual_message = match any_failure_verdict.result {
+                    SearchResult::NoFailure => tr!(lang, check_no_failure).to_owned(),
+                    _ => tr!(lang, check_other_failure, failure = any_failure_verdict.message),
                 };
                 let goal_message = captions::failure_message(self.level, goal, lang);
                 captions::join_sentences(
                     &[
-                        tr!(lang, check_does_not_break, failure = goal_message),
+                        tr!(lang, check_goal_unreachable, failure = goal_message),
                         actual_message,
                     ],
                     lang,
                 )
             }
-            None => self.describe(program, &verdict),
+            None => self.describe_verdict(program, &verdict),
         };
-        self.add_check(verdict.result == SearchResult::Fails, field, message);
+        self.add_check(verdict.result == SearchResult::FailureFound, field, message);
         verdict.moves
     }
 
     fn check_never_fails(&mut self, field: &str, program: &Program) {
         let verdict = self.search(program, None);
-        let holds = verdict.result == SearchResult::Holds;
-        match self.unavailable_statement(program).filter(|_| holds) {
+        let never_fails = verdict.result == SearchResult::NoFailure;
+        match self.unavailable_statement(program).filter(|_| never_fails) {
             Some(statement) => {
                 let line = self.level.vocabulary.statement_text(statement);
                 self.add_check(false, field, tr!(self.lang, check_not_in_palette, line = line));
             }
-            None => self.add_check(holds, field, self.describe(program, &verdict)),
+            None => self.add_check(never_fails, field, self.describe_verdict(program, &verdict)),
         }
     }
 
-    /// Finds a statement of `fix` that the learner can get neither from the level's program nor from the palette.
+    /// Finds a statement of `fix` that is neither in the initial program nor among those that the learner can add (the
+    /// palette).
     fn unavailable_statement(&self, fix: &Program) -> Option<Statement> {
         fix.0.iter().map(|line| line.statement).find(|&statement| {
             let has_same_variant = |other: &Statement| is_same_variant(*other, statement);
@@ -162,7 +164,7 @@ impl Reviewer<'_> {
     }
 
     /// The verdict's message, followed by its moves.
-    fn describe(&self, program: &Program, verdict: &Verdict) -> String {
+    fn describe_verdict(&self, program: &Program, verdict: &Verdict) -> String {
         if verdict.moves.is_empty() {
             return verdict.message.clone();
         }
@@ -186,21 +188,21 @@ impl Reviewer<'_> {
                         Some(call) => format!("{} ({})", line + 1, captions::status_text(&call.response)),
                         None => (line + 1).to_string(),
                     });
-                    // Consecutive lines are one entry.
+                    // Consecutive program lines are joined into one step.
                     if verdict.moves.get(index + 1) != Some(&Move::Run) {
                         steps.push(tr!(
                             lang,
-                            check_lines,
+                            check_step_run_lines,
                             lines = std::mem::take(&mut line_labels).join(", ")
                         ));
                     }
                 }
-                MoveEvent::Delivered(change, resource) => {
+                MoveEvent::Delivered(change, snapshot) => {
                     let (kind, change) = (
-                        self.level.cluster.kind_name(resource.object.key()),
+                        self.level.cluster.kind_name(snapshot.object.key()),
                         captions::event_type(change),
                     );
-                    steps.push(tr!(lang, check_delivery, kind = kind, change = change));
+                    steps.push(tr!(lang, check_step_deliver_event, kind = kind, change = change));
                 }
                 _ => steps.push(label),
             }
@@ -208,10 +210,10 @@ impl Reviewer<'_> {
         let (failure, count) = (&verdict.message, verdict.moves.len());
         tr!(
             lang,
-            check_order,
+            check_shortest_sequence,
             failure = failure,
             count = count,
-            order = steps.join(" → ")
+            steps = steps.join(" → ")
         )
     }
 }

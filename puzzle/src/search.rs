@@ -1,4 +1,4 @@
-//! A breadth-first search over all sequences of moves.
+//! A breadth-first search over all sequences of a puzzle's moves (see [`Move`]).
 
 use crate::captions;
 use crate::failure::Failure;
@@ -25,7 +25,7 @@ pub struct Search {
     goal: Option<Failure>,
     lang: Lang,
     detector: FailureDetector,
-    seen: Set<Vec<u8>>,
+    seen_keys: Set<Vec<u8>>,
     /// For each state but the first, the index of its predecessor and the move from there.
     predecessors: Vec<(usize, Move)>,
     /// The states to examine, with their indexes.
@@ -40,7 +40,8 @@ pub struct Search {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Verdict {
     pub(crate) result: SearchResult,
-    pub(crate) states: usize,
+    #[serde(rename = "states")]
+    pub(crate) state_count: usize,
     /// The shortest failing sequence of moves, after the moves that the search started from.
     pub(crate) moves: Vec<Move>,
     /// The failure, or the result with the number of states, as sentences.
@@ -52,11 +53,14 @@ pub struct Verdict {
 #[serde(rename_all = "camelCase")]
 pub(crate) enum SearchResult {
     /// No sequence of moves fails.
-    Holds,
+    #[serde(rename = "holds")]
+    NoFailure,
     /// At least one sequence of moves fails.
-    Fails,
+    #[serde(rename = "fails")]
+    FailureFound,
     /// The search reached its limit without a result.
-    TooLarge,
+    #[serde(rename = "tooLarge")]
+    LimitReached,
 }
 
 impl Search {
@@ -68,7 +72,7 @@ impl Search {
         lang: Lang,
     ) -> Self {
         Search {
-            seen: Set::from_iter([start.key(&level.cluster)]),
+            seen_keys: Set::from_iter([start.canonical_key(&level.cluster)]),
             frontier: [(0, start)].into(),
             detector: FailureDetector::default(),
             predecessors: Vec::new(),
@@ -82,8 +86,8 @@ impl Search {
     }
 
     /// The number of distinct states found so far.
-    pub fn states(&self) -> usize {
-        self.seen.len()
+    pub fn state_count(&self) -> usize {
+        self.seen_keys.len()
     }
 
     /// Does a few milliseconds of work, and returns the verdict once there is one.
@@ -93,20 +97,20 @@ impl Search {
             program: &self.program,
         };
         for _ in 0..STATES_PER_CALL {
-            let (lang, states) = (self.lang, self.states());
+            let (lang, state_count) = (self.lang, self.state_count());
             let verdict = |result, moves, message| {
                 Some(Verdict {
                     result,
-                    states,
+                    state_count,
                     moves,
                     message,
                 })
             };
             let Some((index, state)) = self.frontier.pop_front() else {
                 return verdict(
-                    SearchResult::Holds,
+                    SearchResult::NoFailure,
                     Vec::new(),
-                    tr!(lang, puzzle_holds, states = states),
+                    tr!(lang, search_no_failure, states = state_count),
                 );
             };
             if let Some(failure) = self.detector.failure(game, &state) {
@@ -114,20 +118,23 @@ impl Search {
                     continue;
                 }
                 let message = captions::failure_message(game.level, failure, lang);
-                return verdict(SearchResult::Fails, self.moves_to(index), message);
+                return verdict(SearchResult::FailureFound, self.moves_to(index), message);
             }
-            if states > self.max_states {
-                let message = tr!(lang, puzzle_too_many_states, max = self.max_states);
-                return verdict(SearchResult::TooLarge, Vec::new(), message);
+            if state_count > self.max_states {
+                let message = tr!(lang, search_limit_reached, max = self.max_states);
+                return verdict(SearchResult::LimitReached, Vec::new(), message);
             }
-            let moves = game.moves(&state);
+            let moves = game.possible_moves(&state);
             self.max_branching = self.max_branching.max(moves.len());
             for next_move in moves {
-                let mut next = state.clone();
-                game.apply(&mut next, next_move);
-                if self.seen.insert(next.key(&game.level.cluster)) {
+                let mut next_state = state.clone();
+                game.apply(&mut next_state, next_move);
+                if self
+                    .seen_keys
+                    .insert(next_state.canonical_key(&game.level.cluster))
+                {
                     self.predecessors.push((index, next_move));
-                    self.frontier.push_back((self.predecessors.len(), next));
+                    self.frontier.push_back((self.predecessors.len(), next_state));
                 }
             }
         }

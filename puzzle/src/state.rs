@@ -1,4 +1,5 @@
-//! Everything that changes while a puzzle is played, and the key by which a search compares it.
+//! Everything that changes while a puzzle is played, and the key by which a search compares states. The crate
+//! documentation defines *level*, *operator*, *bucket* and *child*.
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
@@ -19,63 +20,64 @@ pub(crate) struct State {
     /// The result of [`Cluster::next_collector_write`], shared by the states that have the same `api`.
     collector_write: Rc<OnceCell<Option<Request>>>,
     /// `status.bucket` of the stored object. The simulated API server stores only the metadata of custom resources.
-    pub status_bucket: Option<Bucket>,
+    pub status_bucket: Option<BucketId>,
     /// The watch events that the operator has not received, oldest first.
-    pub pending_events: VecDeque<(Change, Resource)>,
-    pub cache: Vec<Resource>,
+    pub pending_events: VecDeque<(Change, ObjectSnapshot)>,
+    pub cache: Vec<ObjectSnapshot>,
     /// Whether the object is in the operator's work queue.
     pub queued: bool,
     pub reconcile: Option<Reconcile>,
     /// Set by `expectations.Add()`, until the ADDED event of a child arrives.
     pub expects_child: bool,
-    pub buckets: Vec<Bucket>,
+    pub buckets: Vec<BucketId>,
     pub last_bucket_id: u32,
     /// The number of the level's actions that have run.
     pub actions_done: usize,
-    pub fault_used: bool,
+    /// Whether the level's fault, a crash or a cloud error, has happened. It happens at most once.
+    pub fault_injected: bool,
     /// The number of children that the operator created while the object was Terminating.
     pub children_created_while_terminating: u8,
     /// A failure that has happened. It ends the run.
     pub failure: Option<Failure>,
 }
 
-/// One version of an object.
+/// An object as it was at one resourceVersion.
 #[derive(Clone)]
-pub(crate) struct Resource {
+pub(crate) struct ObjectSnapshot {
     pub object: Arc<Object>,
     /// `status.bucket`
-    pub status_bucket: Option<Bucket>,
+    pub status_bucket: Option<BucketId>,
 }
 
-/// The ID of a bucket.
+/// The ID of a cloud bucket.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Bucket(pub u32);
+pub(crate) struct BucketId(pub u32);
 
 /// A reconcile in progress, with its variables.
 #[derive(Clone, Default)]
 pub(crate) struct Reconcile {
     /// The index of the next line.
     pub line: usize,
-    pub object: Option<Resource>,
-    pub child: Option<Resource>,
-    pub bucket: Option<Bucket>,
+    pub object: Option<ObjectSnapshot>,
+    pub child: Option<ObjectSnapshot>,
+    pub bucket: Option<BucketId>,
 }
 
-impl Bucket {
+impl BucketId {
     /// The bucket that is named after the object.
-    pub(crate) const FIXED_NAME: Bucket = Bucket(0);
+    pub(crate) const FIXED_NAME: BucketId = BucketId(0);
 
     pub(crate) fn name(self, object_name: &str) -> String {
         match self {
-            Bucket::FIXED_NAME => format!("{object_name}-data"),
-            Bucket(id) => format!("bucket-{}", 100 + id),
+            BucketId::FIXED_NAME => format!("{object_name}-data"),
+            BucketId(id) => format!("bucket-{}", 100 + id),
         }
     }
 }
 
 impl State {
     /// Creates the level's objects, and starts the operator.
-    pub(crate) fn start(cluster: &Cluster, object: &Object, spec: &Spec) -> Result<Self, LessonError> {
+    pub(crate) fn initial(cluster: &Cluster, object: &Object, spec: &Spec) -> Result<Self, LessonError> {
         let mut state = State::default();
         Rc::make_mut(&mut state.api).namespaces_assumed = true;
         let mut create = |key, body: Create| {
@@ -86,9 +88,9 @@ impl State {
             );
             let rejection_error = || {
                 let cause = response.as_status().and_then(|status| status.causes.first());
-                let field = cause.map_or("metadata".into(), |cause| wire::field(cause.field));
+                let field = cause.map_or("metadata".into(), |cause| wire::field_path(cause.field));
                 LessonError::new(format!("objects[0].{field}"), |lang| {
-                    tr!(lang, puzzle_object_refused).to_owned()
+                    tr!(lang, puzzle_object_rejected).to_owned()
                 })
             };
             response.as_object().cloned().ok_or_else(rejection_error)
@@ -98,19 +100,19 @@ impl State {
             && child.start != ChildStart::Missing
         {
             let owner = (child.start == ChildStart::Owned).then_some(&*owner);
-            create(key, cluster.new_child(key, owner, false))?;
+            create(key, cluster.child_create_body(key, owner, false))?;
         }
         if spec.bucket == Some(BucketStart::Exists) {
-            state.buckets.push(Bucket::FIXED_NAME);
+            state.buckets.push(BucketId::FIXED_NAME);
         }
         state.restart_operator(cluster);
         Ok(state)
     }
 
-    /// Discards the operator's memory. The cache is filled again, and a reconcile is queued if the object or a child
-    /// exists.
+    /// Discards the operator's in-memory state. The cache is filled again, and a reconcile is queued if the object or a
+    /// child exists.
     pub(crate) fn restart_operator(&mut self, cluster: &Cluster) {
-        self.cache = self.stored_resources(cluster);
+        self.cache = self.stored_snapshots(cluster);
         self.queued = self
             .cache
             .iter()
@@ -123,48 +125,49 @@ impl State {
     pub(crate) fn send(&mut self, cluster: &Cluster, actor: Actor, request: &Request) -> Response {
         let mut api = ApiServer::clone(&self.api);
         let response = cluster.send(&mut api, actor, request);
-        let log = api.take_watch_events();
-        if !log.is_empty() {
+        let events = api.take_watch_events();
+        if !events.is_empty() {
             (self.api, self.collector_write) = (api.into(), Rc::default());
         }
-        for event in log {
+        for event in events {
             self.pending_events
-                .push_back((event.change, self.resource(cluster, &event.object)));
+                .push_back((event.change, self.snapshot(cluster, &event.object)));
         }
         response
     }
 
-    /// An object from the API server, with its current status.
-    pub(crate) fn resource(&self, cluster: &Cluster, object: &Arc<Object>) -> Resource {
-        Resource {
+    /// Pairs an object from the API server with its current `status.bucket`.
+    pub(crate) fn snapshot(&self, cluster: &Cluster, object: &Arc<Object>) -> ObjectSnapshot {
+        ObjectSnapshot {
             object: object.clone(),
             status_bucket: self.status_bucket.filter(|_| object.key() == cluster.object_key),
         }
     }
 
     /// The stored objects, in the order of [`sort_by_creation`].
-    pub(crate) fn stored_resources(&self, cluster: &Cluster) -> Vec<Resource> {
-        let mut resources: Vec<_> = self
+    pub(crate) fn stored_snapshots(&self, cluster: &Cluster) -> Vec<ObjectSnapshot> {
+        let mut snapshots: Vec<_> = self
             .api
             .objects()
-            .map(|object| self.resource(cluster, object))
+            .map(|object| self.snapshot(cluster, object))
             .collect();
-        sort_by_creation(cluster, &mut resources);
-        resources
+        sort_by_creation(cluster, &mut snapshots);
+        snapshots
     }
 
-    pub(crate) fn cached_resource(&self, key: ObjectKey) -> Option<&Resource> {
+    pub(crate) fn cached_snapshot(&self, key: ObjectKey) -> Option<&ObjectSnapshot> {
         self.cache.iter().find(|cached| cached.object.key() == key)
     }
 
     /// Whether the API server has changed or removed the object since this version.
-    pub(crate) fn is_stale(&self, Resource { object, .. }: &Resource) -> bool {
+    pub(crate) fn is_stale(&self, ObjectSnapshot { object, .. }: &ObjectSnapshot) -> bool {
         let stored = self.api.get(&object.key());
         stored.is_none_or(|stored| stored.meta.resource_version != object.meta.resource_version)
     }
 
-    /// The index of the first event whose kind differs from that of the oldest.
-    pub(crate) fn overtaking_event_index(&self) -> Option<usize> {
+    /// The index of the first pending event whose kind differs from that of the oldest. It comes from another watch, so it
+    /// can be delivered first.
+    pub(crate) fn out_of_order_event_index(&self) -> Option<usize> {
         let (_, oldest) = self.pending_events.front()?;
         self.pending_events
             .iter()
@@ -180,7 +183,7 @@ impl State {
             && self.api.get(&cluster.object_key).is_none()
     }
 
-    pub(crate) fn collector_write(&self, cluster: &Cluster) -> Option<&Request> {
+    pub(crate) fn next_collector_write(&self, cluster: &Cluster) -> Option<&Request> {
         (self
             .collector_write
             .get_or_init(|| cluster.next_collector_write(&self.api)))
@@ -191,7 +194,7 @@ impl State {
     ///
     /// Only the equality of resourceVersions, UIDs and bucket IDs affects that behaviour. The key therefore numbers
     /// them by first appearance, which also keeps the number of keys finite.
-    pub(crate) fn key(&self, cluster: &Cluster) -> Vec<u8> {
+    pub(crate) fn canonical_key(&self, cluster: &Cluster) -> Vec<u8> {
         let mut encoder = KeyEncoder {
             cluster,
             bytes: Vec::with_capacity(96),
@@ -200,7 +203,7 @@ impl State {
         let flags = [
             self.queued,
             self.expects_child,
-            self.fault_used,
+            self.fault_injected,
             self.reconcile.is_some(),
         ];
         encoder.bytes.extend(flags.map(u8::from));
@@ -210,17 +213,17 @@ impl State {
             self.children_created_while_terminating,
             failure,
         ]);
-        encoder.write_list(self.stored_resources(cluster).iter(), KeyEncoder::write_resource);
-        encoder.write_list(self.cache.iter(), KeyEncoder::write_resource);
+        encoder.write_list(self.stored_snapshots(cluster).iter(), KeyEncoder::write_snapshot);
+        encoder.write_list(self.cache.iter(), KeyEncoder::write_snapshot);
         encoder.write_list(self.buckets.iter(), KeyEncoder::write_bucket);
-        encoder.write_list(self.pending_events.iter(), |encoder, (change, resource)| {
+        encoder.write_list(self.pending_events.iter(), |encoder, (change, snapshot)| {
             encoder.bytes.push(*change as u8);
-            encoder.write_resource(resource);
+            encoder.write_snapshot(snapshot);
         });
         if let Some(reconcile) = &self.reconcile {
             encoder.bytes.push(reconcile.line as u8);
-            encoder.write_list(reconcile.object.iter(), KeyEncoder::write_resource);
-            encoder.write_list(reconcile.child.iter(), KeyEncoder::write_resource);
+            encoder.write_list(reconcile.object.iter(), KeyEncoder::write_snapshot);
+            encoder.write_list(reconcile.child.iter(), KeyEncoder::write_snapshot);
             encoder.write_list(reconcile.bucket.iter(), KeyEncoder::write_bucket);
         }
         encoder.bytes
@@ -233,10 +236,10 @@ pub(crate) fn triggers_reconcile(cluster: &Cluster, object: &Object) -> bool {
 }
 
 /// Puts the reconciled object first, and the others in the order of their creation.
-pub(crate) fn sort_by_creation(cluster: &Cluster, resources: &mut [Resource]) {
+pub(crate) fn sort_by_creation(cluster: &Cluster, snapshots: &mut [ObjectSnapshot]) {
     let names = &cluster.tables().names;
-    // The simulated API server's UIDs ascend.
-    resources.sort_by(|first, second| names.compare(first.object.meta.uid, second.object.meta.uid));
+    // The simulated API server generates UIDs in ascending order.
+    snapshots.sort_by(|first, second| names.compare(first.object.meta.uid, second.object.meta.uid));
 }
 
 struct KeyEncoder<'a> {
@@ -249,7 +252,7 @@ struct KeyEncoder<'a> {
 enum Identifier {
     Version(u64),
     Uid(Name),
-    Bucket(Bucket),
+    Bucket(BucketId),
 }
 
 impl KeyEncoder<'_> {
@@ -266,17 +269,17 @@ impl KeyEncoder<'_> {
         }
     }
 
-    fn write_bucket(&mut self, &bucket: &Bucket) {
-        self.bytes.push((bucket == Bucket::FIXED_NAME).into());
+    fn write_bucket(&mut self, &bucket: &BucketId) {
+        self.bytes.push((bucket == BucketId::FIXED_NAME).into());
         self.write_id(Identifier::Bucket(bucket));
     }
 
-    fn write_resource(
+    fn write_snapshot(
         &mut self,
-        Resource {
+        ObjectSnapshot {
             object,
-            status_bucket: status,
-        }: &Resource,
+            status_bucket,
+        }: &ObjectSnapshot,
     ) {
         let (cluster, meta) = (self.cluster, &object.meta);
         let flags = [
@@ -293,6 +296,6 @@ impl KeyEncoder<'_> {
         self.write_list(meta.finalizers.iter(), |encoder, name| {
             encoder.bytes.extend((name.index() as u32).to_le_bytes())
         });
-        self.write_list(status.iter(), KeyEncoder::write_bucket);
+        self.write_list(status_bucket.iter(), KeyEncoder::write_bucket);
     }
 }

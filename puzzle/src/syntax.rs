@@ -1,4 +1,4 @@
-//! The text form of programs. A level has few possible lines, so parsing is a lookup among them.
+//! The text form of programs. A puzzle allows few distinct statements, so parsing is a lookup among them.
 
 use crate::format::ChildKind;
 use crate::program::{Condition, Exit, Line, MAX_LINES, Program, ReadSource, Statement, WriteMethod};
@@ -9,18 +9,18 @@ use std::mem::discriminant;
 
 pub(crate) const INDENT: &str = "  ";
 
-/// The names that appear in a level's lines.
+/// The names that appear in a puzzle's program, and the features that determine which statements it can use.
 pub(crate) struct Vocabulary {
     /// The variable that holds the reconciled object.
     pub variable: String,
     /// The name of the reconciled object.
-    pub name: String,
+    pub object_name: String,
     pub child_kind: Option<ChildKind>,
     pub has_bucket: bool,
 }
 
 impl Vocabulary {
-    /// The statements that the level can use.
+    /// The statements that the puzzle can use.
     pub(crate) fn statements(&self) -> Vec<Statement> {
         let mut statements = Statement::all();
         statements.retain(|statement| {
@@ -30,8 +30,9 @@ impl Vocabulary {
         statements
     }
 
-    /// The default palette: one statement from each group of statements that differ only in their arguments.
-    pub(crate) fn full_palette(&self) -> Vec<Statement> {
+    /// The statements that the learner can add if the puzzle lists none: one from each group of statements that differ only
+    /// in their arguments.
+    pub(crate) fn default_palette(&self) -> Vec<Statement> {
         let mut palette: Vec<Statement> = Vec::new();
         for statement in self.statements() {
             if !palette
@@ -46,16 +47,19 @@ impl Vocabulary {
 
     /// The text of a statement, split around its arguments.
     pub(crate) fn statement_parts(&self, statement: Statement) -> Vec<String> {
-        let (variable, child) = (&self.variable, self.child_kind.map_or("", ChildKind::name));
+        let (variable, child_kind) = (&self.variable, self.child_kind.map_or("", ChildKind::name));
         let choose = |flag, yes, no| if flag { yes } else { no };
         let reader_text = |reader| choose(reader == ReadSource::Cache, "cache", "api");
         let exit_text = |exit| choose(exit == Exit::Return, "return", "requeue");
-        let finalizer_text =
-            |write: WriteMethod, change| format!("api.|{write:?}|({variable}, {change} finalizer)");
+        let finalizer_text = |write_method: WriteMethod, change| {
+            format!("api.|{write_method:?}|({variable}, {change} finalizer)")
+        };
         // `|` marks the boundaries between the parts.
         let text = match statement {
-            Statement::Get(source) => format!("{variable} = |{}|.Get({})", reader_text(source), self.name),
-            Statement::FindChild(source) => format!("child = |{}|.Find({child})", reader_text(source)),
+            Statement::Get(source) => {
+                format!("{variable} = |{}|.Get({})", reader_text(source), self.object_name)
+            }
+            Statement::FindChild(source) => format!("child = |{}|.Find({child_kind})", reader_text(source)),
             Statement::If(condition) => format!("if |{}|:", self.condition_text(condition)),
             Statement::ExitIf(condition, exit_kind) => {
                 format!(
@@ -65,15 +69,18 @@ impl Vocabulary {
                 )
             }
             Statement::Exit(exit_kind) => exit_text(exit_kind).to_owned(),
-            Statement::AddFinalizer(write) => finalizer_text(write, "add"),
-            Statement::RemoveFinalizer(write) => finalizer_text(write, "remove"),
+            Statement::AddFinalizer(write_method) => finalizer_text(write_method, "add"),
+            Statement::RemoveFinalizer(write_method) => finalizer_text(write_method, "remove"),
             Statement::CreateChild { generate_name, owned } => format!(
-                "api.Create({child}, |{}|, |{}|)",
+                "api.Create({child_kind}, |{}|, |{}|)",
                 choose(generate_name, "generateName", "fixedName"),
                 choose(owned, "owned", "unowned")
             ),
             Statement::DeleteChild { by_uid } => {
-                format!("api.Delete({child}, |{}|)", choose(by_uid, "byUID", "byName"))
+                format!(
+                    "api.Delete({child_kind}, |{}|)",
+                    choose(by_uid, "byUID", "byName")
+                )
             }
             Statement::UpdateStatus => format!("api.UpdateStatus({variable}, bucket)"),
             Statement::CreateBucket { idempotent } => {
@@ -117,20 +124,20 @@ impl Vocabulary {
             parts.remove(index);
             parts
         };
-        let mut all = self.statements();
-        all.retain(|&other| {
+        let mut statements = self.statements();
+        statements.retain(|&other| {
             is_same_variant(other, statement) && other_parts(other) == other_parts(statement)
         });
-        all
+        statements
     }
 
     /// `field` is the path that errors report for the text.
     pub(crate) fn parse_statement(&self, text: &str, field: &str) -> Result<Statement, LessonError> {
-        (self.look_up(text))
-            .ok_or_else(|| LessonError::new(field, |lang| self.explain_unknown(text.trim(), lang)))
+        (self.find_statement(text))
+            .ok_or_else(|| LessonError::new(field, |lang| self.unknown_line_message(text.trim(), lang)))
     }
 
-    fn look_up(&self, text: &str) -> Option<Statement> {
+    fn find_statement(&self, text: &str) -> Option<Statement> {
         let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
         let normalized = without_spaces(text);
         self.statements()
@@ -138,7 +145,7 @@ impl Vocabulary {
             .find(|&statement| without_spaces(&self.statement_text(statement)) == normalized)
     }
 
-    fn explain_unknown(&self, line: &str, lang: Lang) -> String {
+    fn unknown_line_message(&self, line: &str, lang: Lang) -> String {
         let mentions = |words: &[&str]| words.iter().any(|word| line.contains(word));
         let texts: Vec<String> = self
             .statements()
@@ -148,12 +155,14 @@ impl Vocabulary {
         let candidates: Vec<&str> = texts.iter().map(String::as_str).collect();
         let (before_colon, after_colon) = line.split_once(':').unwrap_or_default();
         let remedy = if !self.has_bucket && mentions(&["bucket"]) {
-            tr!(lang, puzzle_needs_field, other = "puzzle.bucket")
+            tr!(lang, puzzle_needs_field, required_field = "puzzle.bucket")
         } else if self.child_kind.is_none()
             && mentions(&["child", "expectations", "api.Create", "api.Delete"])
         {
-            tr!(lang, puzzle_needs_field, other = "puzzle.child")
-        } else if self.look_up(&format!("{before_colon}:")).is_some() && self.look_up(after_colon).is_some() {
+            tr!(lang, puzzle_needs_field, required_field = "puzzle.child")
+        } else if self.find_statement(&format!("{before_colon}:")).is_some()
+            && self.find_statement(after_colon).is_some()
+        {
             tr!(lang, puzzle_needs_block).to_owned()
         } else if let Some(nearest) = closest_match(line, &candidates) {
             tr!(
@@ -163,12 +172,12 @@ impl Vocabulary {
                 variable = self.variable
             )
         } else {
-            let forms: Vec<String> = self
-                .full_palette()
+            let examples: Vec<String> = self
+                .default_palette()
                 .into_iter()
                 .map(|statement| self.statement_text(statement))
                 .collect();
-            tr!(lang, puzzle_examples, examples = forms.join("; "))
+            tr!(lang, puzzle_examples, examples = examples.join("; "))
         };
         tr!(lang, puzzle_unknown_line, line = line, remedy = remedy)
     }
@@ -216,7 +225,7 @@ impl Vocabulary {
             let opens_block = matches!(statement, Statement::If(_));
             if nested && (opens_block || !is_in_block) {
                 return Err(LessonError::new(field, |lang| {
-                    tr!(lang, puzzle_bad_indentation, block = opens_block)
+                    tr!(lang, puzzle_bad_indentation, opens_block = opens_block)
                 }));
             }
             is_in_block = nested || opens_block;

@@ -4,37 +4,37 @@ use crate::cluster::Cluster;
 use crate::go;
 use crate::moves::{Game, Move};
 use crate::report::{Call, MoveEvent};
-use crate::state::{Resource, State};
+use crate::state::{ObjectSnapshot, State};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Body, Verb};
 use kubeloupe_core::sim::Actor;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
-/// Plays `planned_moves`, skipping the impossible ones. Then plays [`Game::fair_move`] and the remaining actions until
-/// a state repeats.
+/// Plays `planned_moves`, skipping the impossible ones. Then lets the cluster run without faults ([`Game::fair_move`])
+/// and performs the puzzle's remaining actions, until a state repeats. `field` is the program's path in the puzzle file.
 pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Value {
     let (level, mut state) = (game.level, game.level.initial_state.clone());
     let stored_objects_json = |state: &State| {
         Vec::from_iter(
             state
-                .stored_resources(&level.cluster)
+                .stored_snapshots(&level.cluster)
                 .iter()
-                .map(|resource| object_json(game, resource)),
+                .map(|snapshot| object_json(game, snapshot)),
         )
     };
-    let objects = stored_objects_json(&state);
-    let (mut moves, mut requests, mut seen) = (Vec::new(), Vec::new(), Set::default());
+    let initial_objects = stored_objects_json(&state);
+    let (mut moves, mut requests, mut seen_keys) = (Vec::new(), Vec::new(), Set::default());
     let mut planned_moves = planned_moves.iter().copied();
     while let Some(next_move) = planned_moves.next().or_else(|| {
         let next = game.fair_move(&state).or(game
-            .moves(&state)
+            .possible_moves(&state)
             .into_iter()
-            .find(|&candidate| candidate == Move::Act));
-        next.filter(|_| seen.insert(state.key(&level.cluster)))
+            .find(|&candidate| candidate == Move::PerformAction));
+        next.filter(|_| seen_keys.insert(state.canonical_key(&level.cluster)))
     }) {
         let bucket = state.reconcile.as_ref().and_then(|variables| variables.bucket);
-        let previous_status = state.status_bucket;
+        let previous_status_bucket = state.status_bucket;
         let Some(report) = game.apply(&mut state, next_move) else {
             continue;
         };
@@ -51,22 +51,22 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
             Verb::Update(body) => {
                 request["body"] = object_json(
                     game,
-                    &Resource {
+                    &ObjectSnapshot {
                         object: body.clone().into(),
-                        status_bucket: previous_status,
+                        status_bucket: previous_status_bucket,
                     },
                 )
             }
             Verb::UpdateStatus(body) => {
                 request["body"] = object_json(
                     game,
-                    &Resource {
+                    &ObjectSnapshot {
                         object: body.clone().into(),
                         status_bucket: bucket,
                     },
                 )
             }
-            // The `edit` action, which changes only the spec.
+            // Only the `edit` action sets `touches`, which stands for a change to the spec.
             Verb::Patch(patch) if patch.touches => {
                 request["body"] = json!({ "spec": { "revision": moves.len() } })
             }
@@ -83,7 +83,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
         requests.push(request);
     }
     // A failure ends the run, but not the garbage collector's work.
-    while let Some(write) = state.collector_write(&level.cluster).cloned() {
+    while let Some(write) = state.next_collector_write(&level.cluster).cloned() {
         let call = Call {
             response: state.send(&level.cluster, Actor::GarbageCollector, &write),
             request: write,
@@ -97,7 +97,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
         "program": level.vocabulary.program_lines(game.program),
         "go": go::generate_source(level, game.program),
         "moves": moves,
-        "objects": objects,
+        "objects": initial_objects,
         "requests": requests,
         "final": stored_objects_json(&state),
     })
@@ -105,7 +105,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
 
 fn request_json(game: Game<'_>, state: &State, Call { request, response }: &Call) -> Value {
     let (cluster, target): (&Cluster, _) = (&game.level.cluster, request.target);
-    let to_json = |object| object_json(game, &state.resource(cluster, object));
+    let to_json = |object| object_json(game, &state.snapshot(cluster, object));
     let mut output = json!({
         "verb": if matches!(request.verb, Verb::UpdateStatus(_)) { "updateStatus" } else { wire::verb(&request.verb) },
         "apiVersion": cluster.text(target.api_version),
@@ -129,15 +129,15 @@ fn request_json(game: Game<'_>, state: &State, Call { request, response }: &Call
 
 fn object_json(
     game: Game<'_>,
-    Resource {
+    ObjectSnapshot {
         object,
-        status_bucket: status,
-    }: &Resource,
+        status_bucket,
+    }: &ObjectSnapshot,
 ) -> Value {
     let cluster = &game.level.cluster;
     let mut output = wire::object_metadata_json(&cluster.tables(), Default::default(), object);
-    if let Some(bucket) = status {
-        output["status"] = json!({ "bucket": bucket.name(&game.level.vocabulary.name) });
+    if let Some(bucket) = status_bucket {
+        output["status"] = json!({ "bucket": bucket.name(&game.level.vocabulary.object_name) });
     }
     output
 }

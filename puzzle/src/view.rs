@@ -10,7 +10,7 @@ use crate::report::MoveReport;
 use crate::search::Search;
 use crate::state::State;
 use crate::{captions, go};
-use kubeloupe_engine::lesson::{Language, LessonError, RichText, Text};
+use kubeloupe_engine::lesson::{LessonError, ReaderLanguage, RichText, Text};
 use kubeloupe_engine::picture::Clip;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
@@ -19,10 +19,10 @@ use std::rc::Rc;
 
 const MAX_MOVES: usize = 200;
 
-/// A level in the reader's language. Its methods take the learner's program and moves, and keep no state.
+/// A puzzle in the learner's language. Its methods take the learner's program and moves, and keep no state.
 pub struct Puzzle {
     level: Rc<Level>,
-    language: Language,
+    language: ReaderLanguage,
 }
 
 /// What a puzzle shows before the first move.
@@ -53,7 +53,8 @@ pub struct Introduction {
     max_lines: usize,
     max_moves: usize,
     /// What the search assumes, as sentences.
-    bounds: Vec<String>,
+    #[serde(rename = "bounds")]
+    search_bounds: Vec<String>,
 }
 
 /// A line of a program.
@@ -67,7 +68,8 @@ pub struct Line {
     nested: bool,
     opens_block: bool,
     /// What the line does.
-    about: String,
+    #[serde(rename = "about")]
+    description: String,
     /// The text in pieces.
     parts: Vec<Part>,
 }
@@ -93,11 +95,14 @@ pub struct Turn {
     /// The failure to cause.
     goal: String,
     /// The index of the line that `run` would run.
-    next: Option<usize>,
+    #[serde(rename = "next")]
+    next_line: Option<usize>,
     /// The index of the line that the last move ran.
-    last: Option<usize>,
+    #[serde(rename = "last")]
+    last_line: Option<usize>,
     /// The possible moves with their button labels, primary button first. Empty unless the outcome is `open`.
-    pub(crate) offers: Vec<(Move, String)>,
+    #[serde(rename = "offers")]
+    pub(crate) possible_moves: Vec<(Move, String)>,
     pub(crate) outcome: Outcome,
 }
 
@@ -107,10 +112,14 @@ pub struct Turn {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Outcome {
-    Open,
-    Broken,
-    Other,
-    Ended,
+    #[serde(rename = "open")]
+    InProgress,
+    #[serde(rename = "broken")]
+    GoalReached,
+    #[serde(rename = "other")]
+    OtherFailure,
+    #[serde(rename = "ended")]
+    OutOfMoves,
 }
 
 /// The state after a sequence of moves, and the state before the last move with that move's report.
@@ -120,7 +129,7 @@ type Replay = (State, Option<(State, MoveReport)>);
 impl Puzzle {
     pub fn read(source: Source<'_>, language_tag: &str) -> Result<Self, LessonError> {
         let level = Level::read(source)?;
-        let language = Language::new(language_tag, &level.spec.lang);
+        let language = ReaderLanguage::new(language_tag, &level.spec.lang);
         Ok(Puzzle {
             level: level.into(),
             language,
@@ -142,16 +151,16 @@ impl Puzzle {
             story: rich_text(&spec.story),
             hint: rich_text(&spec.hint),
             rule: rich_text(&spec.rule),
-            heading: format!("Reconcile({})", vocabulary.name),
+            heading: format!("Reconcile({})", vocabulary.object_name),
             program: vocabulary.program_lines(&self.level.program),
             palette: self.level.palette.iter().map(palette_line).collect(),
             max_lines: MAX_LINES,
             max_moves: MAX_MOVES,
-            bounds: captions::search_bounds(&self.level, self.lang()),
+            search_bounds: captions::search_bounds(&self.level, self.lang()),
         }
     }
 
-    pub fn describe(&self, lines: &[String]) -> Result<Vec<Line>, String> {
+    pub fn describe_program(&self, lines: &[String]) -> Result<Vec<Line>, String> {
         Ok(self
             .parse(lines)?
             .0
@@ -176,40 +185,46 @@ impl Puzzle {
             ),
             None => (
                 painter.still_clip(&state),
-                vec![tr!(lang, turn_start, name = level.vocabulary.name)],
+                vec![tr!(lang, turn_start, name = level.vocabulary.object_name)],
             ),
         };
-        let (goal, mut possible_moves) = (level.goal(&program), game.moves(&state));
-        let (outcome, note) = match FailureDetector::default().failure(game, &state) {
+        let (goal, mut possible_moves) = (level.goal(&program), game.possible_moves(&state));
+        let (outcome, outcome_sentence) = match FailureDetector::default().failure(game, &state) {
             Some(failure) if goal.is_none_or(|goal| goal == failure) => (
-                Outcome::Broken,
+                Outcome::GoalReached,
                 Some(captions::failure_explanation(level, &state, failure, lang)),
             ),
             Some(failure) => (
-                Outcome::Other,
+                Outcome::OtherFailure,
                 Some(captions::failure_message(level, failure, lang)),
             ),
-            None if possible_moves.is_empty() => (Outcome::Ended, Some(tr!(lang, turn_ended).to_owned())),
-            None if moves.len() == MAX_MOVES => {
-                (Outcome::Ended, Some(tr!(lang, turn_too_long, max = MAX_MOVES)))
-            }
-            None if state.pending_events.len() >= MAX_PENDING_EVENTS => {
-                (Outcome::Open, Some(tr!(lang, turn_lag, max = MAX_PENDING_EVENTS)))
-            }
-            None if goal.is_some_and(Failure::is_leak) && unfinished_work(game, &state) == goal => {
-                (Outcome::Open, Some(tr!(lang, turn_not_final).to_owned()))
-            }
-            None => (Outcome::Open, None),
+            None if possible_moves.is_empty() => (
+                Outcome::OutOfMoves,
+                Some(tr!(lang, turn_no_moves_left).to_owned()),
+            ),
+            None if moves.len() == MAX_MOVES => (
+                Outcome::OutOfMoves,
+                Some(tr!(lang, turn_too_many_moves, max = MAX_MOVES)),
+            ),
+            None if state.pending_events.len() >= MAX_PENDING_EVENTS => (
+                Outcome::InProgress,
+                Some(tr!(lang, turn_pending_event_limit, max = MAX_PENDING_EVENTS)),
+            ),
+            None if goal.is_some_and(Failure::is_leak) && unfinished_work(game, &state) == goal => (
+                Outcome::InProgress,
+                Some(tr!(lang, turn_leak_not_certain).to_owned()),
+            ),
+            None => (Outcome::InProgress, None),
         };
-        sentences.extend(note);
-        possible_moves.retain(|_| outcome == Outcome::Open);
+        sentences.extend(outcome_sentence);
+        possible_moves.retain(|_| outcome == Outcome::InProgress);
         Ok(Turn {
             clip,
             caption: captions::join_sentences(&sentences, lang),
             goal: captions::goal_message(level, goal, lang),
-            next: game.next_line(&state).filter(|_| outcome == Outcome::Open),
-            last: last_move.and_then(|(_, report)| report.line()),
-            offers: possible_moves
+            next_line: game.next_line(&state).filter(|_| outcome == Outcome::InProgress),
+            last_line: last_move.and_then(|(_, report)| report.line()),
+            possible_moves: possible_moves
                 .into_iter()
                 .map(|next_move| (next_move, captions::move_label(game, &state, next_move, lang)))
                 .collect(),
@@ -217,8 +232,9 @@ impl Puzzle {
         })
     }
 
-    /// Searches from the state after `moves`: with `for_goal` for the level's goal, and otherwise for any failure.
-    pub fn search(&self, lines: &[String], moves: &[Move], for_goal: bool) -> Result<Search, String> {
+    /// Searches from the state after `moves`. If `goal_only` is set, only the failure that is the puzzle's goal counts.
+    /// Otherwise any failure does.
+    pub fn search(&self, lines: &[String], moves: &[Move], goal_only: bool) -> Result<Search, String> {
         let program = self.parse(lines)?;
         let (state, _) = self.replay(
             Game {
@@ -227,7 +243,7 @@ impl Puzzle {
             },
             moves,
         )?;
-        let goal = self.level.goal(&program).filter(|_| for_goal);
+        let goal = self.level.goal(&program).filter(|_| goal_only);
         Ok(Search::new(self.level.clone(), program, state, goal, self.lang()))
     }
 
@@ -248,12 +264,12 @@ impl Puzzle {
 
     fn replay(&self, game: Game<'_>, moves: &[Move]) -> Result<Replay, String> {
         if moves.len() > MAX_MOVES {
-            return Err(tr!(self.lang(), turn_too_long, max = MAX_MOVES));
+            return Err(tr!(self.lang(), turn_too_many_moves, max = MAX_MOVES));
         }
         let (mut state, mut last_move) = (self.level.initial_state.clone(), None);
         for (index, &next_move) in moves.iter().enumerate() {
             let before = state.clone();
-            let impossible_error = || tr!(self.lang(), turn_impossible, number = index + 1);
+            let impossible_error = || tr!(self.lang(), turn_impossible_move, number = index + 1);
             last_move = Some((
                 before,
                 game.apply(&mut state, next_move).ok_or_else(impossible_error)?,
@@ -264,17 +280,17 @@ impl Puzzle {
 
     fn describe_line(&self, program::Line { statement, nested }: program::Line) -> Line {
         let vocabulary = &self.level.vocabulary;
-        let part = |(index, text)| {
-            let option = |other| {
+        let build_part = |(index, text)| {
+            let build_option = |alternative| {
                 (
-                    vocabulary.statement_parts(other).swap_remove(index),
-                    vocabulary.statement_text(other),
+                    vocabulary.statement_parts(alternative).swap_remove(index),
+                    vocabulary.statement_text(alternative),
                 )
             };
             let options: Vec<_> = vocabulary
                 .alternatives(statement, index)
                 .into_iter()
-                .map(option)
+                .map(build_option)
                 .collect();
             Part {
                 text,
@@ -285,12 +301,12 @@ impl Puzzle {
             text: vocabulary.statement_text(statement),
             nested,
             opens_block: matches!(statement, Statement::If(_)),
-            about: captions::describe_statement(&self.level, statement, self.lang()),
+            description: captions::describe_statement(&self.level, statement, self.lang()),
             parts: vocabulary
                 .statement_parts(statement)
                 .into_iter()
                 .enumerate()
-                .map(part)
+                .map(build_part)
                 .collect(),
         }
     }

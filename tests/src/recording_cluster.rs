@@ -5,7 +5,7 @@ use kubeloupe_core::object::{DefaultPolicy, Kind, KindSource, Names, Scope, Serv
 use std::sync::Arc;
 
 /// The group and kind of each built-in resource that the recorded garbage collector monitored.
-const MONITORED: [(&str, &str); 7] = [
+const MONITORED_KINDS: [(&str, &str); 7] = [
     ("", "ConfigMap"),
     ("", "Secret"),
     ("", "Pod"),
@@ -16,24 +16,24 @@ const MONITORED: [(&str, &str); 7] = [
 ];
 
 /// The kind, resource and scope of each custom resource. Both are monitored.
-const CUSTOM: [(&str, &str, Scope); 2] = [
+const CUSTOM_KINDS: [(&str, &str, Scope); 2] = [
     ("Widget", "widgets", Scope::Namespaced),
     ("ClusterWidget", "clusterwidgets", Scope::Cluster),
 ];
 
 /// Returns the cluster of the garbage collector recordings for Kubernetes `1.minor`.
 ///
-/// Nine kinds are monitored. The REST mapper knows all other built-in kinds, but they have no monitor.
-/// `nope.example.com/v1 Ghost` and `extensions/v1beta1` are unknown.
+/// The garbage collector monitors nine kinds. The REST mapper also knows all other built-in kinds. It does not know the
+/// kind `Ghost` of `nope.example.com/v1`, or the API version `extensions/v1beta1`.
 pub fn recording_cluster(minor: u32) -> Cluster {
     let mut names = Names::default();
     let mut kinds = builtin_kinds(&mut names, minor);
     for id in kinds.ids() {
         let kind = kinds.get(id);
-        let monitored = MONITORED.contains(&(names.text(kind.group), names.text(kind.kind)));
+        let monitored = MONITORED_KINDS.contains(&(names.text(kind.group), names.text(kind.kind)));
         kinds.get_mut(id).monitored = monitored;
     }
-    for (kind, resource, scope) in CUSTOM {
+    for (kind, resource, scope) in CUSTOM_KINDS {
         kinds.add(custom_kind(&mut names, kind, resource, scope));
     }
     Cluster {

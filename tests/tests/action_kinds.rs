@@ -1,14 +1,15 @@
-//! `Action` and `Effect` cannot gain variants, so newer actions are encoded in existing variants and decoded as an
-//! [`ActionKind`], and newer information about an effect is an [`EffectDetail`]. These tests cover both.
+//! `Action` and `Effect` are released enums that cannot gain variants. Further actions are therefore encoded in their
+//! variants and decoded as an [`ActionKind`], and further information about an effect is an [`EffectDetail`]. These
+//! tests cover both.
 
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::sim::{Action, ActionKind, Agent, Effect, EffectDetail, ExtendedAction, Fault, Schedule};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::result::StepResult;
-use kubeloupe_formats::scenario::{Scenario, as_scale, bind_action, read_scenario};
+use kubeloupe_formats::scenario::{Scenario, as_scale, read_scenario, resolve_action};
 
-fn scenario(action: &str) -> Scenario {
+fn scenario_with_action(action: &str) -> Scenario {
     let text = format!(
         "
 kubeloupe: v1
@@ -36,8 +37,9 @@ fn describe_action(scenario: &Scenario, action: &Action) -> String {
 }
 
 #[test]
-fn scale_is_an_extended_action_that_bind_action_turns_into_a_basic_one() {
-    let scenario = scenario("scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 7 }");
+fn scale_is_an_extended_action_that_resolves_to_a_basic_one() {
+    let scenario =
+        scenario_with_action("scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 7 }");
     let (names, action) = (&scenario.cluster.names, &scenario.actions[0].action);
     let (
         ActionKind::Extended {
@@ -56,7 +58,7 @@ fn scale_is_an_extended_action_that_bind_action_turns_into_a_basic_one() {
     );
     assert_eq!(as_scale(names, request), Some(("web", 7)));
     assert_eq!(
-        bind_action(&scenario.world(1), action).kind(names),
+        resolve_action(&scenario.world(1), action).kind(names),
         ActionKind::Basic
     );
 }
@@ -78,7 +80,7 @@ fn loss_of_one_event_type_is_encoded_as_a_reserved_count() {
             "lose the next deletion of pods",
         ),
     ] {
-        let scenario = scenario(&format!("fault: {{ {fault}: {{ kind: Pod }} }}"));
+        let scenario = scenario_with_action(&format!("fault: {{ {fault}: {{ kind: Pod }} }}"));
         let action = &scenario.actions[0].action;
         assert!(
             matches!(action.kind(&scenario.cluster.names), ActionKind::LoseNext { loss, .. } if loss == expected_loss)
@@ -90,7 +92,7 @@ fn loss_of_one_event_type_is_encoded_as_a_reserved_count() {
 
 #[test]
 fn reserved_count_in_a_scenario_is_not_decoded_as_loss_of_one_event_type() {
-    let scenario = scenario("fault: { loseEvents: { kind: Pod, count: 4294967294 } }");
+    let scenario = scenario_with_action("fault: { loseEvents: { kind: Pod, count: 4294967294 } }");
     assert_eq!(
         scenario.actions[0].action.kind(&scenario.cluster.names),
         ActionKind::Basic
@@ -98,12 +100,13 @@ fn reserved_count_in_a_scenario_is_not_decoded_as_loss_of_one_event_type() {
 }
 
 #[test]
-fn sync_names_its_controller_in_the_action_and_in_the_details_of_its_calls() {
-    let scenario = scenario("delete: { kind: PersistentVolumeClaim, namespace: shop, name: data }");
+fn sync_action_and_its_call_details_name_the_controller() {
+    let scenario =
+        scenario_with_action("delete: { kind: PersistentVolumeClaim, namespace: shop, name: data }");
     let mut world = scenario.world(1);
     world.apply(&scenario.actions[0].action).unwrap();
     assert_eq!(world.last_effect_details(), []);
-    let mut callers = Vec::new();
+    let mut call_details = Vec::new();
     while let Some(action) = world.next(Schedule::Fair) {
         let step = world.apply(&action).unwrap();
         let names = &world.cluster().names;
@@ -116,6 +119,7 @@ fn sync_names_its_controller_in_the_action_and_in_the_details_of_its_calls() {
                     ..
                 }
             ));
+            // A sync is encoded as the wake-up of a finalizer's controller, with a reserved finalizer name.
             let Action::Wake(Agent::Finalizer { finalizer, .. }) = action else {
                 panic!("{action:?}")
             };
@@ -124,8 +128,8 @@ fn sync_names_its_controller_in_the_action_and_in_the_details_of_its_calls() {
                 describe_action(&scenario, &action),
                 "sync pvc-protection PersistentVolumeClaim shop/data"
             );
-            callers.push(detail.clone());
+            call_details.push(detail.clone());
         }
     }
-    assert_eq!(callers, [EffectDetail::Caller("pvc-protection")]);
+    assert_eq!(call_details, [EffectDetail::Caller("pvc-protection")]);
 }

@@ -2,12 +2,14 @@
 //!
 //! Fields of `*.expect.json`:
 //!
-//! - `final`: the objects that remain, each with `ref`, `finalizers`, `deleting` and `owners` (as `Kind name`).
+//! - `final`: the objects that remain, each with `ref` (`Kind namespace/name`), `finalizers`, `deleting` and `owners`
+//!   (as `Kind name`).
 //! - `absent`: the objects that are gone. Every object must be in `final` or in `absent`.
 //! - `events`: all Events.
 //! - `calls`: a subsequence of the controllers' calls. An empty list means that they made none.
 //! - `namespaces`: the final `phase`, `specFinalizers` and `conditions` (type to `status reason`) of some namespaces.
-//! - `refused`: all actions that the API server rejected, as `verb ref code reason rule`.
+//! - `refused`: all actions that the API server rejected, as `verb ref code reason rule`. `rule` is a rule id such as
+//!   `API-11`.
 //! - `order: fair`: the result depends on the order of steps, so random schedules are not run.
 //! - `known_failure`: the reason why the case must fail.
 //!
@@ -104,13 +106,13 @@ fn run(path: &Path, expected: &Value) -> Result<(), String> {
 fn read_scenario_file(path: &Path) -> Result<Scenario, String> {
     let bytes = std::fs::read(path).map_err(|error| error.to_string())?;
     let directory = path.parent().unwrap_or(Path::new(""));
-    let mut load = |name: &str| std::fs::read(directory.join(name)).map_err(|error| error.to_string());
+    let mut read_file = |name: &str| std::fs::read(directory.join(name)).map_err(|error| error.to_string());
     let name = path.to_string_lossy();
     let source = Source {
         name: &name,
         bytes: &bytes,
     };
-    read_scenario(source, &mut load, Limits::default()).map_err(|error| error.to_string())
+    read_scenario(source, &mut read_file, Limits::default()).map_err(|error| error.to_string())
 }
 
 /// Compares `result` with `expected`. `check_timing` is false for random schedules, which change times and Events.
@@ -125,6 +127,7 @@ fn compare(
         mismatches.push(format!("not quiescent after {} steps", result.steps));
     }
     for (expectation, declaration) in result.expectations.iter().zip(&scenario.expectations) {
+        // An expectation with `at` applies at a specific time.
         if !expectation.ok && (check_timing || declaration.at.is_none()) {
             let (reference, expected, actual) =
                 (&expectation.reference, &expectation.expected, &expectation.actual);
@@ -402,13 +405,13 @@ fn compare_calls(result: &ScenarioResult, expected: &[Value], mismatches: &mut V
     if expected.is_empty() && !calls.is_empty() {
         mismatches.push(format!("{} calls of controllers, expected none", calls.len()));
     }
-    let mut remaining = calls.iter();
+    let mut remaining_calls = calls.iter();
     for entry in expected {
         let is_match = |call: &&Value| {
             let fields = entry.as_object().into_iter().flatten();
             fields.into_iter().all(|(field, value)| call[field] == *value)
         };
-        if remaining.find(is_match).is_none() {
+        if remaining_calls.find(is_match).is_none() {
             mismatches.push(format!("call {entry} is missing or out of order"));
         }
     }

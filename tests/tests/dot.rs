@@ -168,6 +168,7 @@ fn forecast_accepts_a_dot_graph_as_input() {
         .expect("the object exists");
     let forecast = forecaster.forecast(&[pod], Cascade::Background);
     assert!(forecast.quiescent);
+    // `unobserved` counts the virtual or missing nodes, which do not become objects.
     let counts = forecaster.notes().iter().find_map(|note| match note {
         Note::FromGraph {
             objects,

@@ -57,6 +57,7 @@ fn exported_objects_round_trip_and_give_the_same_forecast() {
                 .unwrap_or_else(|error| panic!("{dump}: {error:?}"))
         };
         let (original, reloaded) = (analyse(&original_dump.0), analyse(&reloaded_dump.0));
+        // A verdict is the forecast's result for one object.
         assert!(!original.forecasts()[0].verdicts.is_empty(), "{dump}");
         assert_eq!(original.text(Lang::En), reloaded.text(Lang::En), "{dump}");
     }

@@ -269,6 +269,8 @@ fn json_syntax_errors_agree_with_serde_json() {
             assert!(is_parsed, "{}: {actual}", String::from_utf8_lossy(&bytes));
         } else if parsed.is_err_and(|error| error.is_eof()) {
             truncated_count += 1;
+            // An error message starts with the name of its source. `read_in_slices` adds the source named `given` as a
+            // file that must be valid.
             assert!(
                 actual.starts_with("given"),
                 "{}: {actual}",

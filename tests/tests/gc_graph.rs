@@ -32,6 +32,7 @@ impl Fuzzer {
             namespace_controller: false,
             ..Config::default()
         };
+        // The recording cluster serves the built-in kinds and a few custom ones, such as `Widget`.
         let mut world = World::new(config, recording_cluster(37), seed);
         for namespace in ["a", "b"] {
             let cluster = world.cluster_mut();
@@ -171,7 +172,7 @@ impl Fuzzer {
         }
         let action = enabled_actions.swap_remove(self.random.below(enabled_actions.len()));
         match action {
-            // An event that has already entered the store as part of a batch cannot be dropped.
+            // An event that has already entered the informer's store as part of a batch cannot be dropped.
             Action::Deliver(informer) if self.random.below(40) == 0 && !self.has_pending_batch(informer) => {
                 Action::Drop(informer)
             }

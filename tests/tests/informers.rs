@@ -33,6 +33,7 @@ fn idle_world_and_actions(version: &str) -> (World, Vec<Action>) {
     let scenario = read_scenario_as(source, &mut failing_loader, Limits::default(), &version_choice)
         .expect("the input is readable");
     let mut world = World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
+    // Treat the namespace as existing, although the scenario does not list it.
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
     assert!(world.run_silently(Schedule::Fair, None, 1_000));

@@ -154,7 +154,7 @@ fn inputs(limit: Limit) -> Vec<(u64, Input)> {
         Limit::Steps => vec![(70, scenario(json!({"maxSteps": 70})))],
         Limit::Nodes => vec![(3, generated_scenario())],
         Limit::TemplateValues => vec![(7, Input::Template(template.into()))],
-        // This limit truncates a result and rejects no input.
+        // This limit truncates the lists in a scenario's result and rejects no input.
         Limit::Recorded => Vec::new(),
     }
 }

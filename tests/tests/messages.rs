@@ -96,7 +96,8 @@ fn strip_stored_details(message: &str) -> String {
     stripped + rest
 }
 
-/// The effects of three scenarios that together cover many effect types.
+/// The [`Effect`]s that the steps of three scenarios report, each with the cluster after its step. Together they cover
+/// many effect types.
 fn effects() -> Vec<(Effect, Cluster)> {
     let mut effects = Vec::new();
     for text in [

@@ -17,6 +17,7 @@ use std::sync::Arc;
 
 #[test]
 fn namespace_deleter_matches_recordings() {
+    // The numbers are the expected counts of recordings and of comparisons.
     check_recordings("namespace.jsonl.gz", 161, 5340);
 }
 
@@ -186,8 +187,11 @@ fn empty_discovery() -> Config {
 
 /// A world in which discovery returns only these resources of the core group.
 fn harness_with_resources(config: Config, resources: &[&str], dump: &str) -> Harness {
-    let probe = Harness::new(config.clone(), dump);
-    let kinds = resources.iter().map(|resource| probe.kind(resource)).collect();
+    let lookup_harness = Harness::new(config.clone(), dump);
+    let kinds = resources
+        .iter()
+        .map(|resource| lookup_harness.kind(resource))
+        .collect();
     Harness::new(
         Config {
             namespace_resources: Some(kinds),
@@ -462,6 +466,7 @@ fn stuck_namespaces_of_a_real_cluster_are_unchanged_until_discovery_recovers() {
     let initial_resource_version = harness.world.api().last_version();
     for namespace in ["legacy", "team-x"] {
         let facts = harness.facts(namespace).expect("a namespace");
+        // `ConditionMessage::Text` holds a message that could not be parsed.
         let all_parsed = facts
             .conditions
             .iter()

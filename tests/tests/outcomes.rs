@@ -51,8 +51,8 @@ fn recorded_deletions() -> BTreeMap<String, RecordedDeletion> {
 
 /// Parses `KIND/NAME -n NAMESPACE POLICY`, `raw KIND/NAME` or `none`.
 fn parse_key(key: &str) -> (Option<String>, Cascade) {
-    let words: Vec<&str> = key.split(' ').collect();
-    let (target, namespace, cascade) = match words.as_slice() {
+    let parts: Vec<&str> = key.split(' ').collect();
+    let (target, namespace, cascade) = match parts.as_slice() {
         ["none"] => return (None, Cascade::Background),
         ["raw", target] => (*target, None, Cascade::ApiDefault),
         [target, "-n", namespace, policy] => (*target, Some(*namespace), policy_of(policy)),
@@ -126,7 +126,7 @@ fn reference(forecaster: &Forecaster, object: &Object) -> String {
     }
 }
 
-/// The forecast's outcomes in the recording's notation. Kept, uncollectable and untouched objects are omitted.
+/// The forecast's outcomes in the recording's notation. Objects that the deletion leaves unchanged are omitted.
 fn forecast_outcomes(forecaster: &Forecaster, run: &ForecastRun, forecast: &Forecast) -> Outcomes {
     let mut outcomes = Outcomes::new();
     for verdict in &forecast.verdicts {
@@ -137,6 +137,7 @@ fn forecast_outcomes(forecaster: &Forecaster, run: &ForecastRun, forecast: &Fore
     outcomes
 }
 
+/// Converts a [`Verdict`], the forecast's result for one object. Returns `None` if the object is unchanged.
 fn outcome_in_recording_notation(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
     let final_object = || {
         run.world()

@@ -20,7 +20,7 @@ fn gc_on_random_schedules_matches_recordings() {
 }
 
 #[test]
-fn gc_on_designed_scenarios_matches_recordings() {
+fn gc_on_scripted_scenarios_matches_recordings() {
     check_recordings("designed.jsonl.gz", 67, 1713);
 }
 

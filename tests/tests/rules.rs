@@ -77,7 +77,7 @@ fn every_cited_id_has_an_entry() {
 }
 
 #[test]
-fn vectors_name_rules_that_exist() {
+fn gc_vectors_cite_only_existing_rules() {
     let vectors = kubeloupe_tests::vectors::read_vectors(&repo_root().join("tests/vectors/gc"));
     for (name, vector) in vectors.expect("vectors are readable") {
         for id in vector["rules"]

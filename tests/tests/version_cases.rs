@@ -74,16 +74,16 @@ fn check_case(switch: Switch) -> Result<(), String> {
     }
     for (on, expected) in [(false, &expected["off"]), (true, &expected["on"])] {
         let version = expected["kubernetes"].as_str().ok_or("kubernetes is missing")?;
-        let by_version =
+        let version_choice =
             VersionChoice::from_args(Some(version), &[], &[]).map_err(|error| error.to_string())?;
-        if switch.is_on_in(by_version.minor()) != on {
+        if switch.is_on_in(version_choice.minor()) != on {
             return Err(format!("{version} does not default the switch to {on}"));
         }
-        let by_override = VersionChoice {
+        let override_choice = VersionChoice {
             switches: vec![(switch, on)],
             ..VersionChoice::default()
         };
-        for choice in [by_version, by_override] {
+        for choice in [version_choice, override_choice] {
             let scenario = parse_scenario(&text, &choice)?;
             let result = if expected["before"] == "delete" {
                 run_with_actions_before_delete(&scenario)
@@ -116,30 +116,31 @@ fn parse_scenario(text: &str, choice: &VersionChoice) -> Result<Scenario, String
         name: "case.yaml",
         bytes: text.as_bytes(),
     };
-    let mut no_files = |name: &str| Err(format!("no file {name}"));
-    read_scenario_as(source, &mut no_files, Limits::default(), choice).map_err(|error| error.to_string())
+    let mut failing_file_loader = |name: &str| Err(format!("no file {name}"));
+    read_scenario_as(source, &mut failing_file_loader, Limits::default(), choice)
+        .map_err(|error| error.to_string())
 }
 
 fn compare(result: &Value, expected: &Value) -> Result<(), String> {
     let objects = result["objects"].as_array().ok_or("no objects")?;
     let find_object = |reference: &str| objects.iter().find(|entry| entry["ref"] == reference);
-    for (reference, expected_outcome) in fields(&expected["fates"]) {
+    for (reference, expected_outcome) in object_entries(&expected["fates"]) {
         let found = find_object(reference).map_or(json!("untouched"), |entry| entry["fate"].clone());
         check_equal(&format!("fate of {reference}"), &found, expected_outcome)?;
     }
-    for (reference, expected_time) in fields(&expected["at"]) {
+    for (reference, expected_time) in object_entries(&expected["at"]) {
         let found = find_object(reference).map_or(Value::Null, |entry| entry["at"].clone());
         check_equal(&format!("time of {reference}"), &found, expected_time)?;
     }
-    for (reference, metadata) in fields(&expected["final"]) {
+    for (reference, metadata) in object_entries(&expected["final"]) {
         let stored = result["final"].as_array().into_iter().flatten();
         let stored = stored.map(|entry| (reference_of(entry), &entry["metadata"]));
-        let (_, found) = stored
+        let (_, stored_metadata) = stored
             .into_iter()
             .find(|(stored_reference, _)| stored_reference == reference)
             .ok_or_else(|| format!("{reference} is not stored"))?;
-        for (field, value) in fields(metadata) {
-            check_equal(&format!("{field} of {reference}"), &found[field], value)?;
+        for (field, value) in object_entries(metadata) {
+            check_equal(&format!("{field} of {reference}"), &stored_metadata[field], value)?;
         }
     }
     if let Some(codes) = expected["codes"].as_array() {
@@ -153,7 +154,7 @@ fn compare(result: &Value, expected: &Value) -> Result<(), String> {
     Ok(())
 }
 
-fn fields(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
+fn object_entries(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()
 }
 
@@ -203,7 +204,7 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
                     .map(|timed_action| timed_action.action.clone())
                     .collect()
             }
-            // Stop the worker before its first API call, so that each call is a separate step.
+            // `Attempt` processes a whole queue item. `Take` stops before the first API call, so each call is one step.
             Action::Attempt(worker) => vec![Action::Take(worker)],
             other => vec![other],
         };

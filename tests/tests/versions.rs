@@ -97,7 +97,7 @@ fn core_does_not_compare_minor_versions_outside_the_tables() {
 }
 
 #[test]
-fn the_rules_of_a_switch_exist() {
+fn every_rule_id_of_a_switch_exists() {
     let rule_ids: Vec<&str> = kubeloupe_formats::text::RULES.iter().map(|(id, _)| *id).collect();
     for &switch in Switch::ALL {
         for rule in switch.rules() {
@@ -119,8 +119,8 @@ fn try_parse_scenario(text: &str, version: &VersionChoice) -> Result<Scenario, L
         name: "test.yaml",
         bytes: text.as_bytes(),
     };
-    let mut no_files = |name: &str| Err(format!("no file {name}"));
-    read_scenario_as(source, &mut no_files, Limits::default(), version)
+    let mut failing_file_loader = |name: &str| Err(format!("no file {name}"));
+    read_scenario_as(source, &mut failing_file_loader, Limits::default(), version)
 }
 
 #[test]
@@ -300,7 +300,7 @@ fn switches_markdown_table() -> String {
         if let Some(patch) = row.patch {
             enabled_versions.push_str(&format!(" (from {patch})"));
         }
-        // The only evidence for this switch comes from releases older than 1.29.
+        // `older` means that the only evidence for the switch comes from releases before 1.29.
         if row.older {
             enabled_versions.push_str(" (*older*)");
         }

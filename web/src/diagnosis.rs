@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct DiagnosisHandle {
     pub(crate) run: DiagnosisRun,
-    /// The loaded dump that is being diagnosed.
+    /// Holds the simulated cluster that is being diagnosed.
     pub(crate) forecaster: Rc<Forecaster>,
     pub(crate) findings: Option<Findings>,
     /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
@@ -72,6 +72,7 @@ impl DiagnosisHandle {
 impl DiagnosisHandle {
     fn report(&self, language: &str) -> Result<FullReport, JsValue> {
         let mut report = self.findings()?.full_report(Lang::of_tag(language));
+        // `left_out` lists the parts of the input that were skipped.
         report.left_out = SkippedInput::of_notes(self.forecaster.notes(), self.forecaster.cluster());
         Ok(report)
     }

@@ -151,7 +151,7 @@ impl DumpHandle {
         self.steps as f64
     }
 
-    /// Notes on what the reader assumed, synthesized or skipped, one per line.
+    /// Notes on what was assumed, synthesized or skipped while the input was read, one per line.
     #[wasm_bindgen(js_name = remarks)]
     pub fn notes(&self, language: &str) -> Result<String, JsValue> {
         let forecaster = self.forecaster()?;
@@ -269,15 +269,16 @@ impl DumpHandle {
         let mut diagnosis_options = DiagnosisOptions::new(coverage, Some(forecaster.epoch()));
         diagnosis_options.time_is_known |= self.options.now.is_some();
         diagnosis_options.namespace = namespace;
-        if let Some(problem) = diagnosis_options.empty_input_message(forecaster, lang) {
+        if let Some(empty_input_message) = diagnosis_options.empty_input_message(forecaster, lang) {
             let notes = self.notes(if lang == Lang::Zh { "zh" } else { "en" })?;
             let details = notes.lines().take(if self.object_count() == 0 { 3 } else { 0 });
             return Err(js_error(
-                &details.fold(problem, |message, line| format!("{message} {line}")),
+                &details.fold(empty_input_message, |message, line| format!("{message} {line}")),
                 "input",
             ));
         }
         Ok(DiagnosisHandle {
+            // A diagnosis is based on the baseline run, which simulates the cluster without deleting anything.
             run: DiagnosisRun::new(forecaster.start_baseline(), diagnosis_options),
             forecaster: forecaster.clone(),
             findings: None,
@@ -286,7 +287,7 @@ impl DumpHandle {
     }
 }
 
-/// The configuration for a snapshot of Kubernetes 1.`minor`.
+/// The simulator configuration for a dump or a live cluster of Kubernetes 1.`minor`.
 fn snapshot_config(options: &CommandOptions, minor: u32) -> Result<Config, JsValue> {
     let mut config = Config::for_snapshot(options.controllers);
     let mut version = options.version.clone();
@@ -337,12 +338,12 @@ impl DumpHandle {
         })?;
         let forecaster = self.forecaster()?;
         selection.access = self.provenance.access.as_ref();
-        let (keys, caveats) = selection
+        let (target_keys, caveats) = selection
             .resolve_with_caveats(forecaster)
             .map_err(|error| selection_error(&error, forecaster.notes(), self.options.lang))?;
         Ok(ForecastHandle {
             forecaster: forecaster.clone(),
-            analysis_run: Some(DeletionAnalysisRun::of_keys(keys, &cascades)),
+            analysis_run: Some(DeletionAnalysisRun::of_keys(target_keys, &cascades)),
             analysis: None,
             caveats,
             version_notes: self.options.version.ineffective_settings(),

@@ -8,14 +8,15 @@ use kubeloupe_formats::{LoadError, Problem, tr};
 use wasm_bindgen::JsValue;
 
 /// The error for invalid input. Its `code` is `yaml` if the input needs the YAML parser and none is registered, and
-/// otherwise `input`. Its `place` has `source`, `document`, `line`, `column` and `field`, where they are known.
+/// otherwise `input`. Its `place` property locates the error by `source`, `document`, `line`, `column` and `field`,
+/// where they are known.
 pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
     let code = match error.problem {
         Problem::YamlNotBuiltIn => "yaml",
         _ => "input",
     };
     let exception = js_error(&describe_error(error, lang), code);
-    let place = Object::new();
+    let js_location = Object::new();
     let LoadError {
         place: location,
         field,
@@ -23,7 +24,7 @@ pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
     } = error;
     for (name, text) in [("source", &location.source), ("field", field)] {
         if !text.is_empty() {
-            set_property(&place, name, JsString::from(text.as_str()).into());
+            set_property(&js_location, name, JsString::from(text.as_str()).into());
         }
     }
     // Lines and columns are below 2^53, so the casts are exact.
@@ -34,10 +35,10 @@ pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
     ];
     for (name, number) in numbers {
         if number > 0.0 {
-            set_property(&place, name, JsValue::from_f64(number));
+            set_property(&js_location, name, JsValue::from_f64(number));
         }
     }
-    set_property(&exception, "place", place.into());
+    set_property(&exception, "place", js_location.into());
     exception
 }
 
@@ -48,8 +49,8 @@ pub(crate) fn rejected_error(message: &str, reason: &str) -> JsValue {
     exception
 }
 
-/// The error for an invalid selection. Its `code` is `input` for a manifest, `option` for a selector, and otherwise
-/// `target`.
+/// The error for an invalid selection of objects to delete. Its `code` is `input` for a manifest, `option` for a
+/// label selector, and otherwise `target`.
 pub(crate) fn selection_error(error: &SelectionError, notes: &[Note], lang: Lang) -> JsValue {
     let code = match error {
         SelectionError::Unreadable(error) => return input_error(error, lang),

@@ -23,7 +23,7 @@ pub struct ForecastHandle {
     pub(crate) provenance: Provenance,
     /// Warnings about the selection of the targets.
     pub(crate) caveats: Vec<Caveat>,
-    /// Notes on switches and gates that do not affect the simulation.
+    /// Notes on the requested version switches and feature gates that do not affect the simulation.
     pub(crate) version_notes: Vec<Note>,
 }
 
@@ -72,13 +72,14 @@ impl ForecastHandle {
         report_to_js(&self.analysis()?.full_report(), &self.provenance, || self.json())
     }
 
-    /// Whether data is or may be destroyed under any of the policies.
+    /// Whether data is or may be destroyed under any of the simulated propagation policies.
     #[wasm_bindgen(js_name = losesData)]
     pub fn loses_data(&self) -> Result<bool, JsValue> {
         Ok(self.analysis()?.loses_data())
     }
 
-    /// The policies under which a condition of `--fail-on` is met, separated by commas.
+    /// The propagation policies, separated by commas, under which `condition` is met. `condition` is a value of the
+    /// CLI's `--fail-on` option.
     #[wasm_bindgen(js_name = policiesMeeting)]
     pub fn policies_meeting_condition(&self, condition: &str) -> Result<String, JsValue> {
         Ok(self.analysis()?.policies_meeting_condition(condition).join(", "))
@@ -93,7 +94,7 @@ impl ForecastHandle {
         describe_notes(&notes, self.forecaster.cluster(), Lang::of_tag(language)).join("\n")
     }
 
-    /// Whether an object is left stuck under any of the policies.
+    /// Whether an object is left stuck in deletion under any of the simulated propagation policies.
     #[wasm_bindgen(js_name = leavesStuck)]
     pub fn leaves_stuck_objects(&self) -> Result<bool, JsValue> {
         Ok(self.analysis()?.leaves_stuck())

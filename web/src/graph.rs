@@ -19,7 +19,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct GraphReport {
     graph: SimulatedGraph,
-    /// Whether the DOT output reproduces the debug endpoint's UIDs for missing owners, or corrects them.
+    /// Whether the DOT output lists a missing owner under its dependent's UID, as the garbage collector's debug endpoint
+    /// does, or under its own UID.
     form: DotForm,
 }
 
@@ -39,7 +40,7 @@ impl GraphReport {
         })
     }
 
-    /// Notes on what the reader assumed, synthesized or skipped, one per line.
+    /// Notes on what was assumed, synthesized or skipped while the input was read, one per line.
     #[wasm_bindgen(js_name = remarks)]
     pub fn notes(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);

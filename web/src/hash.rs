@@ -70,8 +70,9 @@ impl TemplatesHandle {
 #[derive(Debug)]
 pub struct HashResult {
     report: HashReport,
+    /// Whether the input is complete, and the Kubernetes version inferred from it.
     provenance: Provenance,
-    /// The reader's notes about the input.
+    /// Notes on what was assumed or skipped while the input was read.
     notes: Vec<Note>,
 }
 
@@ -131,22 +132,22 @@ impl HashResult {
     }
 }
 
-/// Computes the hash of every pod template in `sources`. For a ReplicaSet, the report also names the versions that
-/// produce its label.
+/// Computes the hash of every pod template that `reader` has read. For a ReplicaSet, the report also names the versions
+/// that produce its label.
 ///
 /// `kubernetes` is a version such as `1.37`, or `all`. `collision_count` overrides the count in each object's status.
 /// `explain` adds each field's contribution, and the differences between revisions, two templates or two versions.
 #[wasm_bindgen(js_name = hashTemplates)]
 pub fn compute_hashes(
-    sources: TemplatesHandle,
+    reader: TemplatesHandle,
     kubernetes: Option<String>,
     collision_count: Option<i32>,
     explain: bool,
 ) -> Result<HashResult, JsValue> {
-    let lang = sources.lang;
+    let lang = reader.lang;
     let minors = parse_minors(kubernetes.as_deref())
         .ok_or_else(|| invalid_version_error(kubernetes.as_deref(), &["all"], lang))?;
-    let templates = sources.finish()?;
+    let templates = reader.finish()?;
     let provenance = provenance_of(&templates, kubernetes.as_deref());
     let options = HashOptions {
         minors: provenance
@@ -196,13 +197,14 @@ fn provenance_of(templates: &Templates, kubernetes: Option<&str>) -> Provenance 
 #[derive(Debug)]
 pub struct CollisionResult {
     report: CollisionReport,
+    /// Whether the input is complete, and the Kubernetes version inferred from it.
     provenance: Provenance,
     notes: Vec<Note>,
 }
 
 #[wasm_bindgen(js_class = CollisionAnswer)]
 impl CollisionResult {
-    /// The reader's notes about the input, one per line.
+    /// Notes on what was assumed or skipped while the input was read, one per line.
     #[wasm_bindgen(js_name = remarks)]
     pub fn notes(&self, language: &str) -> String {
         describe_notes(&self.notes, &Cluster::default(), Lang::of_tag(language)).join("\n")
@@ -227,20 +229,20 @@ impl CollisionResult {
     }
 }
 
-/// Searches for a template that has `image` in its first container and the same hash as the first template in
-/// `sources`. `kubernetes` is a version such as `1.37`. The search tries a few hundred thousand candidates.
+/// Searches for a template that has `image` in its first container and the same hash as the first template that
+/// `reader` has read. `kubernetes` is a version such as `1.37`. The search tries a few hundred thousand candidates.
 #[wasm_bindgen(js_name = findCollision)]
 pub fn search_for_collision(
-    sources: TemplatesHandle,
+    reader: TemplatesHandle,
     image: &str,
     kubernetes: Option<String>,
 ) -> Result<CollisionResult, JsValue> {
-    let lang = sources.lang;
+    let lang = reader.lang;
     let minors = parse_minors(kubernetes.as_deref()).unwrap_or_default();
     let &[minor] = &minors[..] else {
         return Err(invalid_version_error(kubernetes.as_deref(), &[], lang));
     };
-    let templates = sources.finish()?;
+    let templates = reader.finish()?;
     let provenance = provenance_of(&templates, kubernetes.as_deref());
     let minor = provenance
         .inferred_version

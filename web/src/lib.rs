@@ -45,7 +45,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(start)]
 pub fn start() {
     panic::install_hook();
-    // Link the Chinese messages into the module. Unlike the app, this module cannot load them on demand, because its
-    // API is synchronous.
+    // Link the Chinese messages into the module. Unlike the web app, this module cannot load them on demand, because
+    // its API is synchronous.
     kubeloupe_formats::catalogue::chinese::link();
 }

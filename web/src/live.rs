@@ -83,6 +83,7 @@ impl LiveHandle {
         retry_after_s: Option<u32>,
         body: Vec<u8>,
     ) -> Result<(), JsValue> {
+        // `Reply::Answer` is an HTTP response with any status.
         let reply = Reply::Answer {
             status,
             retry_after_s,

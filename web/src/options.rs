@@ -26,8 +26,8 @@ pub struct CommandOptions {
 
 #[wasm_bindgen(js_class = Question)]
 impl CommandOptions {
-    /// `language` is `en` or `zh`. `kubernetes` is the version to simulate, such as `1.37`. `switches` (`NAME=on`) and
-    /// `gates` (`NAME=true`) override that version's defaults.
+    /// `language` is `en` or `zh`. `kubernetes` is the version to simulate, such as `1.37`. `switches` (`NAME=on`)
+    /// override behaviours that differ between versions, and `gates` (`NAME=true`) override feature gates.
     #[wasm_bindgen(constructor)]
     pub fn new(
         language: &str,
@@ -64,7 +64,7 @@ impl CommandOptions {
         Ok(())
     }
 
-    /// Overrides the scenario's schedule (`fair`, `random` or `manual`) and seed.
+    /// Overrides the scenario's random seed and its schedule, which chooses each step: `fair`, `random` or `manual`.
     #[wasm_bindgen(js_name = schedule)]
     pub fn set_schedule(&mut self, schedule: Option<String>, seed: Option<u64>) -> Result<(), JsValue> {
         self.schedule = match schedule.as_deref() {

@@ -26,6 +26,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Clone, Debug)]
 pub struct SimulationHandle {
     scenario: Arc<Scenario>,
+    /// Holds the simulation's only run, with its history.
     session: Session<Logs>,
     lang: Lang,
 }
@@ -106,7 +107,7 @@ impl SimulationHandle {
         })
     }
 
-    /// Notes on what the reader assumed, synthesized or skipped, one per line.
+    /// Notes on what was assumed, synthesized or skipped while the scenario was read, one per line.
     #[wasm_bindgen(js_name = remarks)]
     pub fn notes(&self) -> String {
         describe_notes(&self.scenario.notes, self.run().world().cluster(), self.lang).join("\n")
@@ -123,13 +124,15 @@ impl SimulationHandle {
         format!("1.{}", self.run().world().cluster().minor)
     }
 
-    /// Applies the enabled action with this id, and returns the step.
+    /// Applies the action that has this id in the `enabled` view (the actions that are possible now), and returns the
+    /// step.
     #[wasm_bindgen(js_name = applyValue)]
     pub fn apply_value(&mut self, id: &str) -> Result<JsValue, JsValue> {
         to_js(&self.apply_by_id(id)?)
     }
 
-    /// Applies a request or fault, and returns the step. `action` is a scenario action in JSON, without `at`.
+    /// Applies an API request or injects a fault, and returns the step. `action` is a scenario action in JSON, without
+    /// `at`.
     #[wasm_bindgen(js_name = requestValue)]
     pub fn request_value(&mut self, action: &str) -> Result<JsValue, JsValue> {
         to_js(&self.apply_request(action)?)
@@ -183,7 +186,7 @@ impl SimulationHandle {
         self.session.position()
     }
 
-    /// The number of known steps. After seeking backwards, it exceeds `position`.
+    /// The number of steps in the history. After seeking backwards, it exceeds `position`.
     pub fn length(&self) -> usize {
         self.session.length()
     }
@@ -217,7 +220,7 @@ impl SimulationHandle {
     /// The stored object named `Kind namespace/name`, or `null`.
     #[wasm_bindgen(js_name = objectValue)]
     pub fn object_value(&self, reference: &str) -> Result<JsValue, JsValue> {
-        to_js(&self.context().object(reference))
+        to_js(&self.view_context().object(reference))
     }
 }
 
@@ -226,7 +229,7 @@ impl SimulationHandle {
 impl SimulationHandle {
     /// The actions that are possible now.
     pub fn enabled_actions(&self) -> String {
-        to_json(&self.context().enabled())
+        to_json(&self.view_context().enabled())
     }
 
     /// See [`Self::apply_value`].
@@ -254,17 +257,17 @@ impl SimulationHandle {
 
     /// See [`Self::object_value`].
     pub fn object(&self, reference: &str) -> Option<String> {
-        self.context().object(reference).as_ref().map(to_json)
+        self.view_context().object(reference).as_ref().map(to_json)
     }
 }
 
 impl SimulationHandle {
-    fn context(&self) -> Context<'_> {
+    fn view_context(&self) -> Context<'_> {
         Context::new(self.run().world(), self.scenario.epoch, self.lang)
     }
 
     fn serialize_view<S: Serializer>(&self, name: &str, serializer: S) -> Option<Result<S::Ok, S::Error>> {
-        let context = self.context();
+        let context = self.view_context();
         Some(match name {
             "objects" => serializer.collect_seq(context.objects()),
             "graph" => serializer.collect_seq(context.graph()),
@@ -293,7 +296,7 @@ impl SimulationHandle {
     }
 
     fn apply_by_id(&mut self, id: &str) -> Result<Step, JsValue> {
-        let action = find_action(&self.context(), id).ok_or_else(|| {
+        let action = find_action(&self.view_context(), id).ok_or_else(|| {
             rejected_error(&tr!(self.lang, error_action_not_enabled, id = id), "notEnabled")
         })?;
         self.apply_action(&action)
@@ -325,7 +328,7 @@ impl SimulationHandle {
     }
 
     fn last_step(&self, action: &Action) -> Step {
-        (self.position() - 1, action, self.run().effects()).to_view(&self.context())
+        (self.position() - 1, action, self.run().effects()).to_view(&self.view_context())
     }
 }
 

@@ -86,7 +86,7 @@ pub fn max_file_bytes() -> f64 {
     Limits::default().get(Limit::SourceBytes) as f64
 }
 
-/// Adds all inputs to a reader. The two readers have the same methods, but no common trait.
+/// Adds all inputs to a [`DumpReader`] or a [`TemplateReader`]. They have the same methods, but no common trait.
 macro_rules! add_all {
     ($sources:expr, $reader:expr) => {{
         let mut reader = $reader;

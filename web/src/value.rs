@@ -14,7 +14,7 @@ pub(crate) fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
 }
 
 pub(crate) fn to_json(value: &impl Serialize) -> String {
-    serde_json::to_string(value).expect("views have only string keys")
+    serde_json::to_string(value).expect("all map keys are strings")
 }
 
 /// Converts a report to a JavaScript object, and adds the fields of its [`Provenance`].

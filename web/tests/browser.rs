@@ -1,4 +1,5 @@
-//! Runs the module in a browser, and checks that its digests equal the native ones and that its errors are readable.
+//! Runs the module in a browser, and checks that its digests (hashes of the simulation state) equal those of the
+//! native build and that its errors are readable.
 
 mod handles;
 
@@ -8,11 +9,11 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-const SHOP_JSON: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/everything.json");
-const SHOP_YAML: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/all-cm-secret.yaml");
+const SHOP_DUMP_JSON: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/everything.json");
+const SHOP_DUMP_YAML: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/all-cm-secret.yaml");
 const EXPECTED_DIGESTS: &str = include_str!("../../tests/digests/expected.txt");
 
-fn sources(name: &str, bytes: &[u8]) -> Sources {
+fn sources_with_file(name: &str, bytes: &[u8]) -> Sources {
     kubeloupe_formats::input::use_yaml_parser(kubeloupe_yaml::events);
     let mut sources = Sources::new();
     sources.add(name.to_owned(), bytes.to_vec(), false);
@@ -35,8 +36,8 @@ fn assert_native_digests(dump_name: &str, bytes: &[u8], target: &str) {
             .lines()
             .find_map(|line| line.strip_prefix(&row_prefix))
             .expect("the row is recorded");
-        let report =
-            run_forecast(sources(dump_name, bytes), target, Some(cascade)).expect("the forecast succeeds");
+        let report = run_forecast(sources_with_file(dump_name, bytes), target, Some(cascade))
+            .expect("the forecast succeeds");
         assert!(
             report.contains(digest),
             "{row_prefix}: {digest} is not in the report"
@@ -46,13 +47,13 @@ fn assert_native_digests(dump_name: &str, bytes: &[u8], target: &str) {
 
 #[wasm_bindgen_test]
 fn json_gives_the_native_digests() {
-    assert_native_digests("everything.json", SHOP_JSON, "deploy/shop/web");
-    assert_native_digests("everything.json", SHOP_JSON, "ns/shop");
+    assert_native_digests("everything.json", SHOP_DUMP_JSON, "deploy/shop/web");
+    assert_native_digests("everything.json", SHOP_DUMP_JSON, "ns/shop");
 }
 
 #[wasm_bindgen_test]
 fn yaml_gives_the_native_digests() {
-    assert_native_digests("all-cm-secret.yaml", SHOP_YAML, "sts/data/pg");
+    assert_native_digests("all-cm-secret.yaml", SHOP_DUMP_YAML, "sts/data/pg");
 }
 
 fn error_message(error: &JsValue) -> String {
@@ -65,7 +66,7 @@ fn error_message(error: &JsValue) -> String {
 
 #[wasm_bindgen_test]
 fn truncated_dump_error_names_the_file() {
-    let broken = sources("broken.json", &SHOP_JSON[..2000]);
+    let broken = sources_with_file("broken.json", &SHOP_DUMP_JSON[..2000]);
     let error = run_forecast(broken, "deploy/web", None).expect_err("the input is invalid");
     assert!(
         error_message(&error).contains("broken.json"),
@@ -76,7 +77,11 @@ fn truncated_dump_error_names_the_file() {
 
 #[wasm_bindgen_test]
 fn unknown_target_error_names_the_target() {
-    let error = run_forecast(sources("shop.json", SHOP_JSON), "deploy/shop/wbe", None)
-        .expect_err("the input is invalid");
+    let error = run_forecast(
+        sources_with_file("shop.json", SHOP_DUMP_JSON),
+        "deploy/shop/wbe",
+        None,
+    )
+    .expect_err("the input is invalid");
     assert!(error_message(&error).contains("wbe"), "{}", error_message(&error));
 }

@@ -1,7 +1,7 @@
 //! Generates JavaScript bindings: `bindgen MODULE.wasm OUT_DIR OUT_NAME [restartable]`.
 //!
 //! The result is an ES module whose `init` takes the WebAssembly module or its URL, so it works in pages, workers and
-//! Node.
+//! Node. A `restartable` module can be reinitialised after a panic.
 
 use std::{env, process::ExitCode};
 

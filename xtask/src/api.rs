@@ -8,12 +8,12 @@ use std::{
 
 use crate::{
     TaskResult, files, npm,
-    process::{self, status},
+    process::{self, print_status},
     suite, tools,
     workspace::Workspace,
 };
 
-pub(crate) const SUITE: &str = "tests/api";
+pub(crate) const SUITE_FOLDER: &str = "tests/api";
 
 const SEMVER_CHECKS: &str = "cargo-semver-checks";
 const SEMVER_CHECKS_VERSION: &str = "0.51.0";
@@ -21,6 +21,7 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 /// The folders of the library crates. Each package is named `kubeloupe-FOLDER`.
 const LIBRARIES: [&str; 4] = ["core", "yaml", "formats", "engine"];
 
+/// The commit of each release whose API must still be supported.
 const RELEASE_COMMITS: [&str; 2] = ["0a554b4", "ff55295"];
 
 pub(crate) fn check(workspace: &Workspace) -> TaskResult {
@@ -32,11 +33,11 @@ pub(crate) fn check(workspace: &Workspace) -> TaskResult {
         .map(|commit| release_api_folder(workspace, commit))
         .collect::<TaskResult<Vec<_>>>()?;
 
-    let checker = suite::bundle(workspace, SUITE)?;
+    let checker = suite::bundle(workspace, SUITE_FOLDER)?;
     process::run(
         Command::new(npm::find_node()?)
             .args(["--test", "--test-reporter=spec"])
-            .arg(workspace.path(SUITE).join("main.test.mjs"))
+            .arg(workspace.path(SUITE_FOLDER).join("main.test.mjs"))
             .env("KUBELOUPE_API_CHECKER", &checker),
     )?;
     process::run(
@@ -50,9 +51,9 @@ pub(crate) fn check(workspace: &Workspace) -> TaskResult {
     for (commit, release_folder) in RELEASE_COMMITS.iter().zip(&release_folders) {
         for baseline in files::list(release_folder)? {
             let file = baseline.file_name().unwrap_or_default();
-            status("Comparing", &format!("{} with {commit}", file.display()));
-            // The checker wrote `unhidden`, a copy of the current API without `#[doc(hidden)]`, because cargo-semver-checks
-            // skips hidden items.
+            print_status("Comparing", &format!("{} with {commit}", file.display()));
+            // The suite in `tests/api` wrote `unhidden`, a copy of the current API without `#[doc(hidden)]`, because
+            // cargo-semver-checks skips hidden items.
             process::run(
                 Command::new(&semver_checks)
                     .args(["semver-checks", "--release-type", "minor", "--baseline-rustdoc"])
@@ -76,7 +77,7 @@ fn release_api_folder(workspace: &Workspace, commit: &str) -> TaskResult<PathBuf
     if folder.is_dir() {
         return Ok(folder);
     }
-    status("Documenting", &format!("release {commit}"));
+    print_status("Documenting", &format!("release {commit}"));
     // Unpack the sources outside the checkout, so that cargo does not treat them as part of the workspace.
     let sources = std::env::temp_dir().join(format!("kubeloupe-{commit}-{}", std::process::id()));
     files::recreate_folder(&sources)?;

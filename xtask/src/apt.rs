@@ -7,7 +7,7 @@ use crate::{TaskResult, process};
 /// Installs `packages`. Fails with `unavailable_message` if apt-get is missing or needs a password.
 pub(crate) fn install(packages: &[&str], unavailable_message: &str) -> TaskResult {
     process::read_stdout(&mut apt_get(&["--version"])).map_err(|_| unavailable_message)?;
-    process::status(
+    process::print_status(
         "Installing",
         &format!("{} with apt-get (about a minute)", packages.join(" and ")),
     );

@@ -10,8 +10,8 @@ const NODE_SECTIONS: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"
 /// Sections in `tests/src/bin/bench.rs`, which measure the crates natively.
 const NATIVE_SECTIONS: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];
 
-/// Measures how an article's figures, the app's home page and a lesson load over a slow connection. It needs a browser,
-/// and runs only when it is named.
+/// Measures how the figures (animated diagrams) embedded in an article, the web app's home page and an interactive
+/// lesson load over a slow connection. It needs a browser, and runs only when it is named.
 const FIGURES_SECTION: &str = "figures";
 
 /// Measures the largest supported cluster in a browser tab, and runs only when it is named.
@@ -20,7 +20,7 @@ const TAB_SECTION: &str = "tab";
 /// Measures the frame rate of the app's animations in a browser, and runs only when it is named.
 const MOTION_SECTION: &str = "motion";
 
-/// Measures how long each built-in puzzle takes to reach a verdict in a browser.
+/// Measures how long the web app takes to judge each of its built-in puzzles in a browser.
 const PUZZLES_SECTION: &str = "puzzles";
 
 /// Takes `[--dist FOLDER] [SECTION…]`.
@@ -83,15 +83,15 @@ fn run_in_node(workspace: &Workspace, dist_folder: Option<PathBuf>, sections: &[
     if dist_folder.is_none() {
         dist::build_package(workspace, Profile::Optimised)?;
     }
-    let (source, out_folder) = (
+    let (bench_folder, out_folder) = (
         workspace.path("tests/bench"),
         workspace.target_dir().join("bench"),
     );
-    npm::install(&source)?;
+    npm::install(&bench_folder)?;
     npm::install(&workspace.npm_package_dir())?;
     process::run(
         Command::new(npm::bin_path(&workspace.npm_package_dir(), "esbuild"))
-            .current_dir(source)
+            .current_dir(bench_folder)
             .args(["main.ts", "programs/*.ts", "--bundle", "--platform=node"])
             .args(["--format=esm", "--out-extension:.js=.mjs", "--log-level=warning"])
             // The CommonJS build of `yaml` cannot be bundled into an ES module.

@@ -9,7 +9,7 @@ use std::{
 
 use crate::{
     TaskResult,
-    process::{self, status},
+    process::{self, print_status},
     tools,
     workspace::Workspace,
 };
@@ -34,7 +34,7 @@ impl Bindgen {
         }
         let program = built_binary_path(workspace, "bindgen");
         if !program.is_file() {
-            status("Compiling", "wasm-bindgen (about half a minute, once)");
+            print_status("Compiling", "wasm-bindgen (about half a minute, once)");
         }
         build(workspace, "bindgen", &["bindgen"])?;
         Ok(Self::Built(program))
@@ -75,7 +75,7 @@ pub(crate) fn install_cli(workspace: &Workspace) -> TaskResult<PathBuf> {
     if let Some(runner) = find() {
         return Ok(runner);
     }
-    status("Compiling", "the wasm-bindgen CLI (about a minute, once)");
+    print_status("Compiling", "the wasm-bindgen CLI (about a minute, once)");
     // The binaries are built under other names and then copied. A binary named `wasm-bindgen` would be a crate
     // `wasm_bindgen` with this package's version, which rustc rejects.
     let programs = [("bindgen-cli", CLI), ("bindgen-test-runner", TEST_RUNNER)];
@@ -93,7 +93,8 @@ pub(crate) fn install_cli(workspace: &Workspace) -> TaskResult<PathBuf> {
 /// Builds binaries of this package that need `feature`.
 fn build(workspace: &Workspace, feature: &str, binaries: &[&str]) -> TaskResult {
     let mut build = process::cargo(workspace, &["build", "--quiet", "--profile", "test"]);
-    // Selecting the app builds nothing more. It enables the app's features of common dependencies, so they are reused.
+    // Selecting the web app's package compiles no extra code. It enables the same features of shared dependencies as
+    // other builds do, so cargo reuses those dependencies.
     build.args(["--package", "xtask", "--package", "kubeloupe-www"]);
     build.arg(format!("--features=xtask/{feature}"));
     process::run_quietly(build.args(binaries.iter().map(|binary| format!("--bin={binary}"))))

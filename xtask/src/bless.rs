@@ -1,6 +1,6 @@
 use crate::{
     TaskResult,
-    process::{self, status},
+    process::{self, print_status},
     workspace::Workspace,
 };
 
@@ -8,6 +8,6 @@ use crate::{
 pub(crate) fn run(workspace: &Workspace, filters: &[&str]) -> TaskResult {
     let mut tests = process::cargo(workspace, &["test", "--workspace", "--no-fail-fast", "--"]);
     process::run(tests.args(filters).env("UPDATE_EXPECT", "1"))?;
-    status("Blessed", "see `git diff` for what has changed");
+    print_status("Blessed", "see `git diff` for what has changed");
     Ok(())
 }

@@ -52,7 +52,7 @@ pub(crate) fn find_or_install_fastest(workspace: &Workspace) -> TaskResult<PathB
     let attempt_marker = workspace.tools_dir().join(format!("{HEADLESS_SHELL}.attempted"));
     if tools::find_on_path(HEADLESS_SHELL).is_none() && !attempt_marker.exists() {
         if install_headless_shell().is_err() {
-            process::status(
+            process::print_status(
                 "Note",
                 &format!("the tests run faster with {HEADLESS_SHELL} on the PATH"),
             );

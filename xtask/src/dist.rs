@@ -1,4 +1,4 @@
-//! Builds the npm package and the app, and checks their sizes.
+//! Builds the npm package and the web app, and checks their sizes.
 
 use std::{
     path::{Path, PathBuf},
@@ -9,7 +9,7 @@ use crate::{
     TaskResult, files, lessons,
     modules::{self, Profile},
     npm,
-    process::{self, status},
+    process::{self, print_status},
     site::{self, FileNaming},
     sizes::{self, Artifact},
     workspace::Workspace,
@@ -18,6 +18,9 @@ use crate::{
 const SINGLE_FILE_APP: &str = "dist/kubeloupe.html";
 
 // The size ceilings of the artifacts in `report_sizes`, in kB after gzip. A build that exceeds one fails.
+//
+// The engine is the npm package's simulator without a UI. The package's custom HTML element shows the player (the web
+// app's UI), or a precomputed figure (an animated diagram) or lesson.
 const ENGINE_CEILING_KB: u64 = 1_325;
 const PLAYER_CEILING_KB: u64 = 2_800;
 const YAML_CEILING_KB: u64 = 140;
@@ -58,7 +61,7 @@ pub(crate) fn build_app_and_tarball(workspace: &Workspace) -> TaskResult<PathBuf
             .current_dir(workspace.npm_package_dir()),
     )?;
     let tarball = format!("dist/{}", name.trim());
-    status("Packed", &tarball);
+    print_status("Packed", &tarball);
     Ok(workspace.path(&tarball))
 }
 
@@ -75,7 +78,7 @@ pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResu
     for licence in ["LICENSE-MIT", "LICENSE-APACHE"] {
         files::write(&package.join(licence), &files::read(&workspace.path(licence))?)?;
     }
-    status(
+    print_status(
         "Bundling",
         match profile {
             Profile::Quick | Profile::Watch => {
@@ -94,7 +97,7 @@ pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResu
 
 /// Packs `dist/app` into one HTML file that works without a server.
 fn build_single_file_app(workspace: &Workspace) -> TaskResult {
-    status("Packing", SINGLE_FILE_APP);
+    print_status("Packing", SINGLE_FILE_APP);
     process::run(
         Command::new(npm::find_node()?)
             .arg(workspace.path("xtask/single.mjs"))

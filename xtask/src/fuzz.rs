@@ -9,7 +9,7 @@ use std::{
 
 use crate::{
     TaskResult,
-    process::{self, status},
+    process::{self, print_status},
     tools,
     workspace::Workspace,
 };
@@ -59,7 +59,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     let mut findings = Vec::new();
     for (name, max_len, program) in built_targets.collect::<TaskResult<Vec<_>>>()? {
         let folder = workspace.target_dir().join("fuzz").join(name);
-        status(
+        print_status(
             "Fuzzing",
             &format!("{name} for {seconds} s in {}", folder.display()),
         );

@@ -1,4 +1,5 @@
-//! Precomputes the home page's figure and the built-in lessons, so that the app can play them without WebAssembly.
+//! Precomputes the animated diagram on the home page and the built-in interactive lessons, so that the web app can
+//! play them without WebAssembly.
 
 use std::{
     path::{Path, PathBuf},
@@ -7,7 +8,7 @@ use std::{
 
 use crate::{
     TaskResult, files, npm,
-    process::{self, status},
+    process::{self, print_status},
     texts,
     workspace::Workspace,
 };
@@ -19,7 +20,7 @@ pub(crate) fn precompute(
     bindings: &Path,
     count: Option<usize>,
 ) -> TaskResult<PathBuf> {
-    status("Precomputing", "lessons");
+    print_status("Precomputing", "lessons");
     let (script, folder) = (bindings.join("precompute.mjs"), bindings.join("lessons"));
     files::recreate_folder(&folder)?;
     // Node would otherwise read the bindings as CommonJS, if the target folder is outside the repository.

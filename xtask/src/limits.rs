@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::{TaskResult, dist, modules::Profile, npm, process, suite, workspace::Workspace};
 
-pub(crate) const SUITE: &str = "tests/limits";
+pub(crate) const SUITE_FOLDER: &str = "tests/limits";
 
 /// Takes `[--dist FOLDER] [FILTER…]`, and runs the cases whose names contain a filter, or all of them.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
@@ -17,6 +17,6 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         }
     };
     let cli = dist_folder.join("cli.js");
-    let suite = suite::bundle(workspace, SUITE)?;
+    let suite = suite::bundle(workspace, SUITE_FOLDER)?;
     process::run(Command::new(npm::find_node()?).arg(suite).arg(cli).args(filters))
 }

@@ -95,7 +95,7 @@ fn run(args: &[&str]) -> TaskResult {
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),
-        // A hook in Trunk.toml.
+        // Run by a build hook in Trunk.toml, to add the text files that the web app loads on demand.
         ["texts"] => {
             let folder = env::var("TRUNK_STAGING_DIR").map_err(|_| "only Trunk runs this command")?;
             texts::write(&workspace, folder.as_ref())

@@ -11,17 +11,17 @@ use crate::{
     TaskResult,
     bindgen::Bindgen,
     files, fingerprint, npm,
-    process::{self, status},
+    process::{self, print_status},
     tools::{self, WASM_TARGET},
     workspace::Workspace,
 };
 
-/// The app's module. `www/boot.js` imports it by this name.
-pub(crate) const APP: &str = "kubeloupe-www";
+/// The web app's module. `www/boot.js` imports it by this name.
+pub(crate) const APP_MODULE: &str = "kubeloupe-www";
 /// The YAML parser's module, which `www/boot.js` imports too.
-pub(crate) const YAML: &str = "kubeloupe-yaml";
+pub(crate) const YAML_MODULE: &str = "kubeloupe-yaml";
 /// The npm package's module, without a UI.
-pub(crate) const ENGINE: &str = "kubeloupe_web";
+pub(crate) const ENGINE_MODULE: &str = "kubeloupe_web";
 
 /// Older versions of wasm-opt reject the compiler's output.
 const WASM_OPT_VERSION: &str = "132";
@@ -49,7 +49,7 @@ const WASM_FEATURES: [&str; 8] = [
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Profile {
-    /// Compiles quickly. `serve` and `test` share this build.
+    /// Compiles quickly. `cargo xtask serve` and `cargo xtask test` share this build.
     Quick,
     /// Like `Quick`, with incremental compilation for repeated builds.
     Watch,
@@ -58,7 +58,7 @@ pub(crate) enum Profile {
 }
 
 impl Profile {
-    fn cargo_name(self) -> &'static str {
+    fn cargo_profile_name(self) -> &'static str {
         match self {
             Self::Quick | Self::Watch => "test",
             Self::Optimised => "wasm",
@@ -75,7 +75,7 @@ impl Profile {
                 "--target",
                 WASM_TARGET,
                 "--profile",
-                self.cargo_name(),
+                self.cargo_profile_name(),
             ],
         );
         if self == Self::Quick {
@@ -127,15 +127,17 @@ fn quick_rustflags() -> Vec<&'static str> {
 /// Builds all modules, and returns the folder with `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` for each.
 pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
     match profile {
-        Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP, YAML, ENGINE]),
+        Profile::Quick | Profile::Watch => {
+            compile(workspace, profile, &[APP_MODULE, YAML_MODULE, ENGINE_MODULE])
+        }
         Profile::Optimised => build_optimised(workspace),
     }
 }
 
-/// Builds only the modules that the app loads, unless they are optimised.
+/// Builds the modules that the web app loads. The optimised profile always builds all modules.
 pub(crate) fn build_app(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
     match profile {
-        Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP, YAML]),
+        Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP_MODULE, YAML_MODULE]),
         Profile::Optimised => build_optimised(workspace),
     }
 }
@@ -144,7 +146,7 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResul
     tools::install_rust_targets(&[WASM_TARGET])?;
     let mut build = profile.cargo(workspace, "build");
     build.arg("--bins");
-    if names.contains(&ENGINE) {
+    if names.contains(&ENGINE_MODULE) {
         build.arg("--lib");
     }
     if profile != Profile::Optimised {
@@ -163,7 +165,7 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResul
             continue;
         }
         // All custom elements on a page share the app's module, so it must be able to restart after a panic.
-        bindgen.generate(&module, &folder, name, name == APP)?;
+        bindgen.generate(&module, &folder, name, name == APP_MODULE)?;
     }
     Ok(folder)
 }
@@ -177,24 +179,28 @@ fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
     if fs::read_to_string(&fingerprint_path)
         .is_ok_and(|stored_fingerprint| stored_fingerprint == source_fingerprint)
     {
-        status(
+        print_status(
             "Fresh",
             &format!("WebAssembly modules of sources {source_fingerprint}"),
         );
         return Ok(folder);
     }
-    status(
+    print_status(
         "Building",
         &format!("WebAssembly modules of sources {source_fingerprint}"),
     );
     // Remove the old fingerprint file first, so that an interrupted build is not reused.
     files::recreate_folder(&folder)?;
-    compile(workspace, Profile::Optimised, &[APP, YAML, ENGINE])?;
+    compile(
+        workspace,
+        Profile::Optimised,
+        &[APP_MODULE, YAML_MODULE, ENGINE_MODULE],
+    )?;
     let optimise_module = |name: &str| optimise(workspace, &folder.join(format!("{name}_bg.wasm")));
     thread::scope(|scope| {
-        let app_thread = scope.spawn(|| optimise_module(APP));
-        optimise_module(ENGINE)?;
-        optimise_module(YAML)?;
+        let app_thread = scope.spawn(|| optimise_module(APP_MODULE));
+        optimise_module(ENGINE_MODULE)?;
+        optimise_module(YAML_MODULE)?;
         app_thread.join().map_err(|_| "wasm-opt panicked")?
     })?;
     // Record the fingerprint only if no source changed during the build. An edit may or may not be in the modules.
@@ -208,7 +214,7 @@ fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
 fn optimise(workspace: &Workspace, module: &Path) -> TaskResult {
     let program = tools::find(workspace, "wasm-opt", WASM_OPT_VERSION)
         .unwrap_or_else(|| npm::bin_path(&workspace.npm_package_dir(), "wasm-opt"));
-    status(
+    print_status(
         "Optimising",
         &module.file_name().unwrap_or_default().to_string_lossy(),
     );

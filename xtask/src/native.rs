@@ -4,10 +4,12 @@ use std::process::Command;
 
 use crate::{TaskResult, context::Context, process, test_counts::TestCounts, workspace::Workspace};
 
+/// The cargo arguments that select the tests of every package except `kubeloupe-core`.
 const NON_CORE_TESTS: &[&str] = &["--workspace", "--exclude=kubeloupe-core", "--tests"];
 
-/// Cargo compiles the core a second time for its unit tests, which are too short to need optimisation. The app has no
-/// library, so selecting it only enables its features of common dependencies, which are then reused.
+/// The cargo arguments that select the unit tests of `kubeloupe-core`. Cargo compiles that crate a second time for
+/// them, and they are too short to need optimisation. `kubeloupe-www` has no library, so selecting it only enables its
+/// features of shared dependencies, which cargo then reuses.
 const CORE_UNIT_TESTS: &[&str] = &[
     "--package=kubeloupe-core",
     "--package=kubeloupe-www",
@@ -31,9 +33,9 @@ pub(crate) fn lint(context: &Context) -> TaskResult {
         let args = ["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"];
         return process::run(&mut process::cargo(workspace, &args));
     }
-    let build_all = ["build", "--profile=test", "--lib", "--bins", "--examples"];
+    let build_args = ["build", "--profile=test", "--lib", "--bins", "--examples"];
     for (args, selection) in [
-        (&build_all[..], NON_CORE_TESTS),
+        (&build_args[..], NON_CORE_TESTS),
         (&["test", "--no-run"], CORE_UNIT_TESTS),
     ] {
         let mut build = cargo_with_clippy(workspace, args);

@@ -22,7 +22,7 @@ const PACKAGE_COMPAT_TESTS: [&str; 2] = ["tests/compat/package.test.mjs", "tests
 const APP_COMPAT_TEST: &str = "tests/compat/app.test.mjs";
 
 /// The tests that also run on the optimised build. Together they load each module and entry point, and compare
-/// digests with the native build and with earlier releases.
+/// digests (hashes of the simulation state) with the native build and with earlier releases.
 const SMOKE_TESTS: [&str; 7] = [
     "tests/compat/package.test.mjs",
     "tests/e2e/offline.test.mjs",
@@ -36,7 +36,7 @@ const SMOKE_TESTS: [&str; 7] = [
 /// Builds and tests the npm package.
 pub(crate) fn test_package(context: &Context, counts: &mut TestCounts) -> TaskResult {
     let workspace = context.workspace;
-    for suite in [api::SUITE, conformance::SUITE, limits::SUITE] {
+    for suite in [api::SUITE_FOLDER, conformance::SUITE_FOLDER, limits::SUITE_FOLDER] {
         suite::type_check(workspace, suite)?;
     }
     dist::build_package(workspace, context.profile)?;

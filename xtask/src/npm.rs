@@ -6,7 +6,7 @@ use std::{
 
 use crate::{
     TaskResult,
-    process::{self, status},
+    process::{self, print_status},
     tools,
     workspace::Workspace,
 };
@@ -32,7 +32,7 @@ pub(crate) fn find_node() -> TaskResult<PathBuf> {
     Ok(node)
 }
 
-/// Sets the V8 flags that suit the quick WebAssembly build, for a Node process and its children.
+/// Sets the V8 flags that suit the unoptimised WebAssembly build, for a Node process and its children.
 pub(crate) fn tune_for_quick_build(workspace: &Workspace, node: &mut Command) {
     let options = env::var("NODE_OPTIONS").unwrap_or_default();
     let preload = workspace.path("tests/e2e/helpers/quick-wasm.cjs");
@@ -61,7 +61,7 @@ pub(crate) fn install(package: &Path) -> TaskResult {
     let relative_path = package
         .strip_prefix(env::current_dir().unwrap_or_default())
         .unwrap_or(package);
-    status(
+    print_status(
         "Installing",
         &format!("the npm packages of {} (a few seconds)", relative_path.display()),
     );

@@ -27,8 +27,8 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     command
 }
 
-/// The cargo option that disables incremental compilation, which makes a first build about 10% slower.
-/// `CARGO_INCREMENTAL=1` overrides it.
+/// The cargo option that disables incremental compilation. Incremental compilation makes a first build about 10%
+/// slower. `CARGO_INCREMENTAL=1` overrides this option.
 pub(crate) const NO_INCREMENTAL_FLAG: &str = "--config=profile.test.incremental=false";
 
 /// Runs a command with inherited output.
@@ -119,7 +119,7 @@ pub(crate) fn run_quietly(command: &mut Command) -> TaskResult {
 }
 
 /// Prints a progress line in cargo's format.
-pub(crate) fn status(verb: &str, detail: &str) {
+pub(crate) fn print_status(verb: &str, detail: &str) {
     eprintln!("{verb:>12} {detail}");
 }
 

@@ -76,7 +76,7 @@ fn install_mkdocs(workspace: &Workspace, suite: &Path) -> TaskResult<PathBuf> {
         [suite, &environment].map(|folder| folder.join("requirements.txt"));
     let requirements_text = files::read(&requirements)?;
     if !fs::read(&installed_requirements).is_ok_and(|installed_text| installed_text == requirements_text) {
-        process::status("Installing", "MkDocs into target/tools");
+        process::print_status("Installing", "MkDocs into target/tools");
         process::run(
             Command::new("python3")
                 .args(["-m", "venv", "--clear"])

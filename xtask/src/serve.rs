@@ -11,7 +11,7 @@ use std::{
 use crate::{
     TaskResult, files,
     modules::{self, Profile},
-    process::{self, status},
+    process::{self, print_status},
     server::Server,
     site::{self, FileNaming},
     tools,
@@ -53,7 +53,7 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult {
         Profile::Quick
     };
     build(workspace, &folder, profile)?;
-    status(
+    print_status(
         "Serving",
         &format!(
             "{url} (ready after {:.1} s; Ctrl-C stops)",
@@ -94,8 +94,8 @@ fn watch(workspace: &Workspace, folder: &Path) -> TaskResult {
         if newest.is_some_and(|newest| newest > last_build_time) {
             last_build_time = SystemTime::now();
             match build(workspace, folder, Profile::Watch) {
-                Ok(()) => status("Rebuilt", "reload the page to see it"),
-                Err(message) => status("Failed", &message),
+                Ok(()) => print_status("Rebuilt", "reload the page to see it"),
+                Err(message) => print_status("Failed", &message),
             }
         }
     }
@@ -116,7 +116,7 @@ fn open_in_browser(url: &str) {
     let opener = ["xdg-open", "open"].into_iter().find_map(tools::find_on_path);
     let opened = opener.is_some_and(|opener| process::run_quietly(Command::new(opener).arg(url)).is_ok());
     if !opened {
-        status(
+        print_status(
             "Note",
             &format!("no browser could be started; open {url} yourself"),
         );

@@ -1,4 +1,4 @@
-//! Assembles the app's static site from `index.html` and the compiled modules.
+//! Assembles the web app's static site from `index.html` and the compiled WebAssembly modules.
 
 use std::{
     hash::{DefaultHasher, Hash, Hasher},
@@ -8,7 +8,7 @@ use std::{
 use crate::{
     TaskResult,
     files::{self, read, read_text, recreate_folder, write},
-    modules::{APP, ENGINE, YAML},
+    modules::{APP_MODULE, ENGINE_MODULE, YAML_MODULE},
     page::{AssetKind, Page},
     texts,
     workspace::Workspace,
@@ -52,8 +52,8 @@ impl Site<'_> {
     }
 }
 
-/// Writes `index.html` and its assets to `out`. `bindings` is a folder from [`crate::modules`], and `lessons` one from
-/// [`crate::lessons`].
+/// Writes `index.html` and its assets to `out`. `bindings` is the folder that [`crate::modules::build_app`] returns,
+/// and `lessons` is the folder that [`crate::lessons::precompute`] returns.
 pub(crate) fn assemble(
     workspace: &Workspace,
     bindings: &Path,
@@ -68,7 +68,7 @@ pub(crate) fn assemble(
         naming,
         asset_entries: Vec::new(),
     };
-    for name in [APP, YAML] {
+    for name in [APP_MODULE, YAML_MODULE] {
         for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
             site.write_and_register(&file, &read(&bindings.join(&file))?)?;
         }
@@ -143,10 +143,14 @@ fn service_worker(workspace: &Workspace, out: &Path) -> TaskResult<String> {
     ))
 }
 
-/// Copies the modules to `out` under their names in the npm package, and joins the app's style sheets into
-/// `player.css`.
+/// Copies the WebAssembly modules to `out` under their names in the npm package, where the web app is called `player`,
+/// and joins the app's style sheets into `player.css`.
 pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) -> TaskResult {
-    for (from, to) in [(APP, "player"), (YAML, "yaml"), (ENGINE, "engine")] {
+    for (from, to) in [
+        (APP_MODULE, "player"),
+        (YAML_MODULE, "yaml"),
+        (ENGINE_MODULE, "engine"),
+    ] {
         for suffix in [".js", ".d.ts", "_bg.wasm"] {
             let bytes = read(&bindings.join(format!("{from}{suffix}")))?;
             write(&out.join(format!("{to}{suffix}")), &bytes)?;

@@ -20,7 +20,7 @@ pub(crate) struct Artifact {
 
 impl Artifact {
     /// The error message, if this size exceeds the ceiling.
-    fn violation(&self, gzip_bytes: u64) -> Option<String> {
+    fn ceiling_violation(&self, gzip_bytes: u64) -> Option<String> {
         let ceiling = self.ceiling_kb.filter(|ceiling| gzip_bytes > ceiling * 1000)?;
         Some(format!(
             "{} is {} kB after gzip, above its ceiling of {ceiling} kB",
@@ -43,7 +43,7 @@ pub(crate) fn report(artifacts: &[Artifact], encodings: &[&str]) -> TaskResult {
             let bytes = measure(&artifact.files, encoding)?.iter().sum();
             table += &format!("{:>12}", format_kb(bytes));
             if encoding == "gzip" {
-                violations.extend(artifact.violation(bytes));
+                violations.extend(artifact.ceiling_violation(bytes));
             }
         }
         let ceiling = artifact
@@ -116,8 +116,8 @@ mod tests {
 
     #[test]
     fn ceiling_has_no_tolerance() {
-        assert!(lock_file_artifact(Some(100)).violation(100_000).is_none());
-        assert!(lock_file_artifact(Some(100)).violation(100_001).is_some());
+        assert!(lock_file_artifact(Some(100)).ceiling_violation(100_000).is_none());
+        assert!(lock_file_artifact(Some(100)).ceiling_violation(100_001).is_some());
     }
 
     #[test]

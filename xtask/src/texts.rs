@@ -1,4 +1,5 @@
-//! The text files that the app and the custom element load on demand: Chinese messages, the rule table and samples.
+//! The text files that the web app and the npm package's custom HTML element load on demand: Chinese messages, the
+//! table of rule ids, and sample cluster dumps.
 
 use std::path::Path;
 
@@ -10,7 +11,7 @@ const COPIED_FILES: [&str; 3] = [
     "www/samples/stuck.json",
 ];
 
-/// The crates in the app's module that have messages.
+/// The crates in the web app's WebAssembly module that have messages in `locales`.
 const CRATES_WITH_MESSAGES: [&str; 4] = ["formats", "engine", "puzzle", "www"];
 
 /// The name and content of each file.
@@ -29,7 +30,7 @@ pub(crate) fn write(workspace: &Workspace, folder: &Path) -> TaskResult {
         .try_for_each(|(name, bytes)| files::write(&folder.join(name), bytes))
 }
 
-/// Joins the files in the format that `kubeloupe_formats::catalogue::chinese` reads.
+/// Joins the Chinese `.ftl` files into one text, in the format that `kubeloupe_formats::catalogue::chinese` reads.
 fn chinese_messages(workspace: &Workspace) -> TaskResult<String> {
     let mut joined = String::new();
     for name in CRATES_WITH_MESSAGES {

@@ -6,7 +6,7 @@ use std::{
 
 use crate::{
     TaskResult,
-    process::{self, status},
+    process::{self, print_status},
     workspace::Workspace,
 };
 
@@ -56,7 +56,7 @@ pub(crate) fn install_with_conda_or_cargo(
     if find_installed().is_none()
         && let Some(micromamba) = find_on_path("micromamba")
     {
-        status(
+        print_status(
             "Installing",
             &format!("{name} {version} from conda-forge into target/tools"),
         );
@@ -71,7 +71,7 @@ pub(crate) fn install_with_conda_or_cargo(
             "--prefix",
         ]);
         if let Err(error) = process::run(create.arg(&environment).arg(format!("{name}={version}"))) {
-            status("Warning", &error);
+            print_status("Warning", &error);
         }
     }
     find_installed().map_or_else(|| install_cargo_tool(workspace, name, version), Ok)
@@ -103,7 +103,7 @@ pub(crate) fn install_rust_targets(targets: &[&str]) -> TaskResult {
             missing.join(", ")
         ));
     }
-    status(
+    print_status(
         "Installing",
         &format!("Rust targets {} (about 10 s)", missing.join(", ")),
     );
@@ -114,7 +114,7 @@ pub(crate) fn install_rust_targets(targets: &[&str]) -> TaskResult {
 fn install(workspace: &Workspace, package: &str, version: &str) -> TaskResult {
     let tools = workspace.tools_dir();
     if find_on_path("cargo-binstall").is_some() {
-        status(
+        print_status(
             "Installing",
             &format!("{package} {version} into target/tools (prebuilt)"),
         );
@@ -123,12 +123,12 @@ fn install(workspace: &Workspace, package: &str, version: &str) -> TaskResult {
         if process::run(&mut binstall).is_ok() {
             return Ok(());
         }
-        status(
+        print_status(
             "Warning",
             "cargo binstall has failed, so the source is compiled instead",
         );
     }
-    status(
+    print_status(
         "Installing",
         &format!("{package} {version} into target/tools (compiles for a few minutes)"),
     );

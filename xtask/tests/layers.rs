@@ -165,7 +165,8 @@ impl Scanner<'_> {
         }
     }
 
-    /// Records the edge of `reference`, and those of the imports that its path goes through.
+    /// Records the edge of `reference`, and those of the imports that its path goes through. `suffix` holds the path
+    /// segments that follow `reference.target`.
     fn record_edges(
         &self,
         reference: &Reference,

@@ -324,6 +324,8 @@ impl Builder {
             })
     }
 
+    /// Applies the merge keys of the mapping whose keys start at `first_key`, removes its overridden entries, and records
+    /// its duplicate keys.
     #[cold]
     fn resolve_keys(&mut self, first_key: usize) -> Result<(), ParseError> {
         let keys = &self.keys[first_key..];
@@ -377,6 +379,7 @@ fn locate_rejected_node(events_with_positions: &[u8], rejected: RejectedNode) ->
         };
         if node_index == rejected.node {
             let fault = match events.read() {
+                // Only the position is needed, so the message is empty.
                 _ if !rejected.as_text => Fault::Syntax(""),
                 // A boolean or null where a string is required.
                 Ok(Event::Null | Event::Bool(_)) => Fault::Word,

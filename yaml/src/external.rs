@@ -49,6 +49,7 @@ pub fn parse(text: &str, request: Request) -> Vec<u8> {
         bounds.depth,
         bounds.aliases,
         bounds.expansion,
+        // The node's index, and whether it was rejected because a string is required.
         rejected_node.map(|rejected| rejected.node),
         rejected_node.is_some_and(|rejected| rejected.as_text),
     );

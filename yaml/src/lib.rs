@@ -17,6 +17,7 @@
 //! use kubeloupe_yaml::{Bounds, Event, Events, Request, events};
 //!
 //! let bounds = Bounds { depth: 64, aliases: 100, expansion: 10_000 };
+//! // `refusal` is set only to find the position of a node that the caller rejected.
 //! let bytes = events("kind: Pod", Request { bounds, refusal: None });
 //!
 //! let mut reader = Events::new(&bytes);

@@ -16,7 +16,7 @@ pub(crate) struct Entry<'b> {
 }
 
 /// The result of [`resolve`].
-pub(crate) struct Resolved {
+pub(crate) struct ResolvedMapping {
     /// The entries that were not overridden: first the mapping's own, then those that merge keys added.
     pub(crate) bytes: Vec<u8>,
     /// The indexes of the entries that repeat an earlier key.
@@ -26,7 +26,8 @@ pub(crate) struct Resolved {
 /// Applies the entries in order, as go-yaml v2 does: a merge key overrides the keys before it.
 ///
 /// The error is the index of a merge key whose value is not a mapping or a list of mappings.
-pub(crate) fn resolve(entries: &[Entry<'_>]) -> Result<Resolved, usize> {
+pub(crate) fn resolve(entries: &[Entry<'_>]) -> Result<ResolvedMapping, usize> {
+    // Each entry, with whether a merge key added it.
     let mut candidates: Vec<(Entry<'_>, bool)> = Vec::new();
     let mut own_keys = BTreeMap::new();
     let mut duplicates = Vec::new();
@@ -53,7 +54,7 @@ pub(crate) fn resolve(entries: &[Entry<'_>]) -> Result<Resolved, usize> {
             }
         }
     }
-    Ok(Resolved { bytes, duplicates })
+    Ok(ResolvedMapping { bytes, duplicates })
 }
 
 /// The entries that the value of a merge key adds. In a list of mappings, the first one takes precedence.

@@ -1,4 +1,4 @@
-//! Runs the two parsers.
+//! Parses YAML with granit-parser, and with libyaml as a fallback.
 //!
 //! granit-parser implements YAML 1.2, the format of scenario files. kubectl uses a port of libyaml, which also accepts
 //! some text that YAML 1.2 forbids, such as `[cat, -]`. libyaml is therefore tried if granit-parser reports a syntax
@@ -13,7 +13,8 @@ use std::collections::BTreeMap;
 
 const MULTIPLE_DOCUMENTS_MESSAGE: &str = "expected a single document";
 
-/// The marker with which support bundles redact addresses. It is not quoted, so a parser reads it as an alias.
+/// The marker that replaces redacted addresses in a support bundle (a diagnostic archive of a cluster). It is not
+/// quoted, so a parser reads it as an alias.
 const REDACTED: &str = "***HIDDEN***";
 /// A plain scalar of the same length, which replaces [`REDACTED`] during parsing.
 const PLACEHOLDER: &str = "___HIDDEN___";

@@ -55,8 +55,8 @@ impl<'t> Scalar<'t> {
         }
     }
 
-    /// Whether this number is also accepted where a string is required. Scenario files of format v1 may use such a
-    /// number as a string, because YAML 1.2 reads spellings such as `0_10` as strings.
+    /// Whether this number is also accepted where a string is required. Scenario files (`kubeloupe: v1`) may use such a
+    /// number as a string, because YAML 1.2 reads literals such as `0_10` as strings.
     pub(crate) fn is_accepted_as_string(self) -> bool {
         let digits = self.text.trim_start_matches(['+', '-']).as_bytes();
         self.tag.is_none() && matches!(digits, [b'0', b'x' | b'o' | b'b', b'_', ..] | [b'0', b'_', ..])

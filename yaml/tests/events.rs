@@ -126,6 +126,7 @@ fn invalid_documents_end_with_a_fault() {
 #[test]
 fn a_rejected_node_is_located() {
     let text = "a: 1\nb:\n  - x: &x [yes]\n  - *x\nc: {d: 1, d: 2, <<: {e: 3}}\n";
+    // `as_text` means that a string is required. `Fault::Word` reports a boolean or null in its place.
     for (node, as_text, line, column, fault) in [
         (2, false, 1, 4, Fault::Syntax("")),
         (2, true, 1, 4, Fault::Number),
@@ -144,7 +145,7 @@ fn a_rejected_node_is_located() {
 }
 
 #[test]
-fn each_bound_is_named_when_it_is_exceeded() {
+fn exceeding_a_bound_gives_the_matching_fault() {
     let nested = |depth: usize, inner: &str| format!("{}{inner}{}", "[".repeat(depth), "]".repeat(depth));
     for (text, expected) in [
         (nested(64, ""), None),

@@ -4,6 +4,7 @@ use crate::model::{Action, DueReason, Item, WatchEvent};
 use crate::object::Time;
 use alloc::vec::Vec;
 
+/// Lets the simulation drive the timer-driven actors in [`Agents`], such as the scheduler and the kubelets.
 impl Controller for Agents {
     fn on_write(&mut self, event: &WatchEvent, is_initial: bool, cx: &mut Context<'_>) {
         let arrival_time = if is_initial {

@@ -10,11 +10,12 @@ use alloc::vec::Vec;
 /// A callback that sends a request to the API server and returns the response.
 pub type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
 
-/// The timers of all [`Agent`]s. Each agent has at most one timer, set to the earliest time requested.
+/// The timers of all [`Agent`]s: simplified actors, such as a kubelet, that run when their timer fires. Each agent has
+/// at most one timer, set to the earliest time requested.
 #[derive(Clone, Debug, Default)]
 pub struct Agents {
     /// The agents, ordered by due time and then by sequence number.
-    due: SortedMap<(Time, u64), Agent>,
+    queue: SortedMap<(Time, u64), Agent>,
     /// For each agent, its due time, its sequence number, and the UID of the object that it acts on.
     timers: Map<Agent, (Time, u64, Name)>,
     /// For each kind whose CRD is being cleaned up, the key of that CRD.
@@ -98,7 +99,7 @@ impl Agents {
         self.suspended
             .values()
             .flatten()
-            .any(|&(suspended, _)| suspended == agent)
+            .any(|&(other, _)| other == agent)
     }
 
     fn set_timer(&mut self, agent: Agent, due: Time, uid: Name) {
@@ -106,17 +107,17 @@ impl Agents {
             if existing_due <= due && (timer_uid == uid || uid == Name::EMPTY) {
                 return;
             }
-            self.due.remove(&(existing_due, sequence));
+            self.queue.remove(&(existing_due, sequence));
         }
         self.sequence += 1;
-        self.due.insert((due, self.sequence), agent);
+        self.queue.insert((due, self.sequence), agent);
         self.timers.insert(agent, (due, self.sequence, uid));
     }
 
     /// Suspends an agent until [`resume`](Self::resume) is called for `node`.
     pub fn suspend(&mut self, agent: Agent, node: Name) {
         if let Some((due, sequence, uid)) = self.timers.remove(&agent) {
-            self.due.remove(&(due, sequence));
+            self.queue.remove(&(due, sequence));
             self.suspended.entry(node).or_default().push((agent, uid));
         }
     }
@@ -130,25 +131,27 @@ impl Agents {
 
     /// Retries the start of the pods that have a node but are not ready.
     pub(crate) fn resume_bound_pods(&mut self, now: Time) {
-        let waiting_by_node = self.suspended.iter().filter(|(node, agents)| {
+        let pod_starts_by_node = self.suspended.iter().filter(|(node, agents)| {
             **node != Name::EMPTY
                 && agents
                     .iter()
                     .all(|(agent, _)| matches!(agent, Agent::PodStart(_)))
         });
-        for node in waiting_by_node.map(|(node, _)| *node).collect::<Vec<Name>>() {
+        for node in pod_starts_by_node.map(|(node, _)| *node).collect::<Vec<Name>>() {
             self.resume(node, now);
         }
     }
 
     /// The earliest timer and its agent.
     pub fn next_timer(&self) -> Option<(Time, Agent)> {
-        self.due.first_key_value().map(|(&(due, _), &agent)| (due, agent))
+        self.queue
+            .first_key_value()
+            .map(|(&(due, _), &agent)| (due, agent))
     }
 
     /// The first time after `now` at which an agent is due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
-        self.due
+        self.queue
             .range_from(&(Time(now.0.saturating_add(1)), 0))
             .next()
             .map(|(&(due, _), _)| due)
@@ -156,7 +159,7 @@ impl Agents {
 
     /// The agents that are due, earliest first.
     pub fn ready(&self, now: Time) -> impl Iterator<Item = Agent> {
-        self.due
+        self.queue
             .iter()
             .take_while(move |((due, _), _)| *due <= now)
             .map(|(_, &agent)| agent)
@@ -164,10 +167,11 @@ impl Agents {
 
     /// All timers, earliest first.
     pub fn iter(&self) -> impl Iterator<Item = (Time, Agent)> {
-        self.due.iter().map(|(&(due, _), &agent)| (due, agent))
+        self.queue.iter().map(|(&(due, _), &agent)| (due, agent))
     }
 
-    /// Runs `agent`, or returns `false` if it has no timer. `is_unresponsive` reports whether a node's kubelet is down.
+    /// Runs `agent` and returns `true`, or returns `false` if the agent has no timer. `is_unresponsive` reports whether a
+    /// node's kubelet is down.
     pub fn wake(
         &mut self,
         cluster: &Cluster,
@@ -179,7 +183,7 @@ impl Agents {
         let Some((due, sequence, uid)) = self.timers.remove(&agent) else {
             return false;
         };
-        self.due.remove(&(due, sequence));
+        self.queue.remove(&(due, sequence));
         match agent {
             Agent::Kubelet(key) => kubelet::confirm_deletion(cluster, key, uid, send),
             Agent::Finalizer { key, finalizer } => {
@@ -202,16 +206,16 @@ impl Agents {
         true
     }
 
-    /// Adds the timers to a digest.
+    /// Adds the timers to the digest (hash) of the simulation's state.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         // Suspended agents are reflected in the state of their pods, so only their number is added.
         if self.scheduler.cursor() > 0 {
             digester.number(self.scheduler.cursor());
         }
-        for suspended in self.suspended.values() {
-            digester.number(suspended.len() as u64);
+        for agents in self.suspended.values() {
+            digester.number(agents.len() as u64);
         }
-        for (&(due, _), agent) in &self.due {
+        for (&(due, _), agent) in &self.queue {
             digester.signed(due.0);
             let (tag, key, finalizer) = match agent {
                 Agent::Kubelet(key) => (1, key, Name::EMPTY),

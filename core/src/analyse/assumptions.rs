@@ -10,7 +10,8 @@ use alloc::vec::Vec;
 /// Returns placeholders for referenced owners whose kind is served, but has no objects in the dump.
 ///
 /// Such owners are assumed to exist, because a dump of only pods does not imply that there are no ReplicaSets. A
-/// verdict that depends on such an owner reports [`Assumption::OwnerExists`](super::Assumption::OwnerExists).
+/// [`Verdict`](super::Verdict) that depends on such an owner reports
+/// [`Assumption::OwnerExists`](super::Assumption::OwnerExists).
 pub fn assumed_owners(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Object>> {
     let seen_kinds: Set<KindId> = objects.iter().map(|object| object.kind).collect();
     let (dumped_uids, mut assumed_uids) = (Uids::from_objects(objects), Set::default());
@@ -50,8 +51,8 @@ pub fn assumed_owners(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Obj
 /// How long a pod can remain after its grace period ends if its kubelet is healthy.
 const OVERDUE_AFTER: Duration = Duration::from_secs(60);
 
-/// Returns the UIDs of the pods whose grace period ended long before the dump was taken. Their kubelets are assumed
-/// never to confirm their termination.
+/// Returns the UIDs of the pods whose grace period ended long before the dump was taken, which is at `Time::START`.
+/// Their kubelets are assumed never to confirm their termination.
 pub fn unconfirmed_pods<'a>(objects: impl Iterator<Item = &'a Object>) -> Set<Name> {
     let is_overdue = |pod: &&Object| {
         let grace_period_end = pod.meta.deletion_timestamp;

@@ -60,7 +60,7 @@ pub enum Concern {
     DependentsMissing,
     /// The Namespace is deleted, and the snapshot has no claims at all.
     ClaimsNotDumped,
-    /// The claim is deleted, but the run did not apply its volume's reclaim policy.
+    /// The claim is deleted, but its volume's reclaim policy was not applied in the simulation.
     VolumeNotReclaimed,
     /// The new pod cannot be scheduled.
     Unschedulable,
@@ -166,11 +166,12 @@ impl Caveat {
     }
 }
 
-/// Adds the caveats and outages of a finished run to `impact`, and the limits of the simulation that affect it.
+/// Adds to `impact` the caveats and outages of a finished simulation run, and the limits of the simulation that affect
+/// the result.
 pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
     let mut concerns = Set::default();
     let (query, starts_pods) = (&impact.forecast.question, world.config().pod_start.is_some());
-    let controllers = world.config().selected().unwrap_or_default();
+    let selected_controllers = world.config().selected().unwrap_or_default();
     (impact.outages, impact.simulation_limits) = world.with_reconcile_context(|cx| {
         for verdict in impact.relevant_verdicts() {
             let key = verdict.object.key();
@@ -178,7 +179,7 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
                 concerns.extend(startup_concern(cx, key).map(|concern| (concern, key)));
                 for (required_key, _) in required_objects(cx, &verdict.object, Some(Purpose::Startup)) {
                     if cx.is_absent(required_key)
-                        && cx.gone_since(required_key).is_none()
+                        && cx.known_absent_since(required_key).is_none()
                         && !is_missing_config_map(cx, required_key)
                     {
                         concerns.insert((Concern::ConfigurationAssumed, required_key));
@@ -194,7 +195,7 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
                 .filter(move |verdict| outcomes.contains(&verdict.fate))
                 .map(|verdict| &*verdict.object)
         };
-        let (mut deleted, mut created) = (
+        let (mut deleted_objects, mut created_objects) = (
             objects_with_outcome(&[
                 ObjectOutcome::Deleted,
                 ObjectOutcome::Deleting,
@@ -202,15 +203,15 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
             ]),
             objects_with_outcome(&[ObjectOutcome::Created]),
         );
-        let changes = Changes::new(cx, &query.delete, &mut deleted, &mut created);
+        let changes = Changes::new(cx, &query.delete, &mut deleted_objects, &mut created_objects);
         add_endangered_claims(cx, &changes, &mut concerns);
         (
-            outages(cx, &changes, controllers),
+            outages(cx, &changes, selected_controllers),
             limits::relevant_limits(cx, &changes),
         )
     });
-    let ignores_node_controllers = !controllers.is_wildcard()
-        && (controllers.contains("nodelifecycle") || controllers.contains("tainteviction"));
+    let ignores_node_controllers = !selected_controllers.is_wildcard()
+        && (selected_controllers.contains("nodelifecycle") || selected_controllers.contains("tainteviction"));
     let object_caveats = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));
     impact
         .caveats
@@ -240,6 +241,7 @@ fn collect_concerns(
     concerns: &mut Set<(Concern, ObjectKey)>,
 ) -> Option<()> {
     let (object, key, snapshot_gaps) = (&*verdict.object, verdict.object.key(), cx.snapshot_gaps?);
+    // The simulation-only field `status.lostBackend` marks an APIService whose Service or pods were deleted.
     if verdict.cites_rule(Rule("CTL-23"))
         && cx.get(key).is_some()
         && cx.fields(object)["status"]["lostBackend"] == true
@@ -319,7 +321,8 @@ fn collect_concerns(
     if cx.is_kind(key.kind, CLAIM) {
         concerns.extend(claim_concern(cx, object).map(|concern| (concern, key)));
     }
-    // Report the claims that are deleted with this pod, but are not in the snapshot.
+    // Report the claims that are deleted with this pod, but are not in the snapshot. Only the mount of a generic
+    // ephemeral volume has a `template`.
     for mount in volumes::mounts(cx, object) {
         if cx.last_known(mount.claim).is_none()
             && (mount.template.is_some() || cx.is_terminating(key.namespace))

@@ -1,7 +1,7 @@
 //! Derives each object's verdict (its outcome, with an explanation) from the history and final state of a run.
 
 use super::object_id::{ObjectId, Uids};
-use super::ownership::{owner_of, rootless_objects};
+use super::ownership::{objects_kept_by_cycles, owner_of};
 use super::run::{RunView, relative_time};
 use super::run_log::{ObjectHistory, RunLog};
 use super::{Assumption, Baseline, ExplanationStep, ObjectOutcome, Reason, Verdict, WaitsFor};
@@ -17,8 +17,8 @@ use alloc::vec::Vec;
 /// The maximum number of objects, from the dependent up through its owners, that an explanation covers.
 const MAX_EXPLANATION_DEPTH: usize = 12;
 
-/// Returns the verdicts for all initial and created objects, except untouched ones.
-/// Times are relative to `time_origin`.
+/// Returns the verdicts for all initial and created objects, except untouched ones. Times are relative to
+/// `time_origin`. `baseline` is the result of the same run without the deletion.
 pub(super) async fn derive_verdicts(
     run: &RunView<'_>,
     time_origin: Time,
@@ -51,7 +51,8 @@ pub(super) async fn derive_verdicts(
         log,
         assumed_uids,
         initial_uids,
-        rootless_objects: rootless_objects(&world.cluster().kinds, world.api(), work_budget).await,
+        objects_kept_by_cycles: objects_kept_by_cycles(&world.cluster().kinds, world.api(), work_budget)
+            .await,
         kubelet_deadlines: if quiescent {
             Map::default()
         } else {
@@ -59,17 +60,20 @@ pub(super) async fn derive_verdicts(
         },
         quiescent,
     };
-    let blocking_by_owner = blocking_dependents(world);
+    let blockers_by_owner = blocking_dependents(world);
     let mut verdicts = Vec::new();
     for object in initial_objects.iter().chain(&created) {
         work_budget.record_work(2).await;
-        let is_requested = |history: &ObjectHistory| {
+        let is_deleted_by_user = |history: &ObjectHistory| {
             history
                 .explanation
                 .iter()
                 .any(|step| step.reason == Reason::Requested)
         };
-        if assumed_uids.contains(&object.meta.uid) && !final_state.history(object).is_some_and(is_requested) {
+        // Skip the placeholders for objects that are only assumed to exist, unless the user deletes them.
+        if assumed_uids.contains(&object.meta.uid)
+            && !final_state.history(object).is_some_and(is_deleted_by_user)
+        {
             continue;
         }
         let (outcome, at) = final_state.outcome(object);
@@ -86,7 +90,7 @@ pub(super) async fn derive_verdicts(
             fate: outcome,
             at: at.map(|at| relative_time(time_origin, at)),
             why: explanation,
-            waits_for: final_state.waits_for(object, outcome, &blocking_by_owner),
+            waits_for: final_state.blockers(object, outcome, &blockers_by_owner),
             assumes: final_state.assumptions(object, outcome),
             // Whether the object has the same outcome without the deletion.
             anyway: baseline_outcome.is_some_and(|(baseline_outcome, _)| *baseline_outcome == outcome),
@@ -102,13 +106,15 @@ pub(super) async fn derive_verdicts(
 struct FinalState<'a> {
     world: &'a World,
     log: &'a RunLog,
+    /// The UIDs of the placeholders for objects that are assumed to exist.
     assumed_uids: &'a Set<Name>,
     initial_uids: Uids,
     /// The objects that only an ownership cycle keeps alive.
-    rootless_objects: Set<ObjectKey>,
+    objects_kept_by_cycles: Set<ObjectKey>,
     /// The time at which each pod's kubelet would confirm its termination. Empty unless the run stopped early, at its
     /// step limit or time limit.
     kubelet_deadlines: Map<ObjectKey, Time>,
+    /// Whether the run reached a state in which nothing changes any more.
     quiescent: bool,
 }
 
@@ -146,7 +152,7 @@ impl FinalState<'_> {
         }
         let was_kept = history.is_some_and(|history| history.kept_at.is_some());
         if (!was_kept && self.collection_obstacle(stored).is_some())
-            || self.rootless_objects.contains(&object.key())
+            || self.objects_kept_by_cycles.contains(&object.key())
         {
             return (ObjectOutcome::Uncollectable, None);
         }
@@ -214,12 +220,12 @@ impl FinalState<'_> {
                 at: relative_time(time_origin, step.at),
                 ..step.clone()
             }));
-            if let Some(cause) = self.world.write_cause_of(id.uid)
+            if let Some(trigger_object) = self.world.write_cause_of(id.uid)
                 && let Some(reconciler_step) = chain[first_new_step..]
                     .iter_mut()
                     .find(|step| step.rule.is_reconciler_rule())
             {
-                reconciler_step.refs.push(self.identity(cause));
+                reconciler_step.refs.push(self.identity(trigger_object));
             }
             let is_caused_by_owner =
                 |step: &&ExplanationStep| matches!(step.reason, Reason::OwnersAbsent | Reason::OwnerWaits);
@@ -252,49 +258,51 @@ impl FinalState<'_> {
         chain
     }
 
-    fn waits_for(
+    fn blockers(
         &self,
         object: &Object,
         outcome: ObjectOutcome,
-        blocking_by_owner: &Map<Name, Vec<Arc<Object>>>,
+        blockers_by_owner: &Map<Name, Vec<Arc<Object>>>,
     ) -> Vec<WaitsFor> {
-        let mut waits = Vec::new();
+        let mut blockers = Vec::new();
         if outcome == ObjectOutcome::Uncollectable {
             if let Some((Reason::UnmappedOwner, reference)) = self.collection_obstacle(object) {
                 let OwnerReference {
                     api_version, kind, ..
                 } = reference;
-                waits.push(WaitsFor::UnmappedKind { api_version, kind });
+                blockers.push(WaitsFor::UnmappedKind { api_version, kind });
             }
-            return waits;
+            return blockers;
         }
         let Some(stored) = self.stored(object).filter(|stored| stored.meta.is_deleting()) else {
-            return waits;
+            return blockers;
         };
         for &finalizer in &stored.meta.finalizers {
             match finalizer {
-                Name::FOREGROUND_DELETION if blocking_by_owner.contains_key(&object.meta.uid) => {
-                    let dependents = blocking_by_owner[&object.meta.uid].iter();
-                    waits.extend(dependents.map(|dependent| WaitsFor::Dependent(self.identity(dependent))));
+                Name::FOREGROUND_DELETION if blockers_by_owner.contains_key(&object.meta.uid) => {
+                    let dependents = blockers_by_owner[&object.meta.uid].iter();
+                    blockers
+                        .extend(dependents.map(|dependent| WaitsFor::Dependent(self.identity(dependent))));
                 }
-                _ => waits.push(WaitsFor::Finalizer(finalizer)),
+                _ => blockers.push(WaitsFor::Finalizer(finalizer)),
             }
             // For the CRD cleanup and `orphan` finalizers, also add the objects that prevent the finalizer's removal.
             if finalizer == Name::CUSTOM_RESOURCE_CLEANUP {
                 let instances = self.instances(stored);
-                waits.extend(instances.map(|instance| WaitsFor::Instance(self.identity(instance))));
+                blockers.extend(instances.map(|instance| WaitsFor::Instance(self.identity(instance))));
             } else if finalizer == Name::ORPHAN {
                 let rejected_patches = self
                     .history(object)
                     .into_iter()
                     .flat_map(|history| &history.rejected_patches);
-                waits.extend(
+                // `Refusal` is a dependent whose orphaning patch the API server rejects.
+                blockers.extend(
                     rejected_patches.map(|rejected_patch| WaitsFor::Refusal(rejected_patch.dependent)),
                 );
             }
         }
         if !stored.meta.grace_period_is_zero() {
-            waits.push(match &stored.facts {
+            blockers.push(match &stored.facts {
                 Facts::Pod(pod) if pod.node == Name::EMPTY => WaitsFor::NoNode,
                 Facts::Pod(pod) if self.world.is_kubelet_down(pod.node) => WaitsFor::SilentNode(pod.node),
                 _ => WaitsFor::Kubelet,
@@ -303,9 +311,9 @@ impl FinalState<'_> {
         if let Facts::Namespace(facts) = &stored.facts
             && !facts.spec_finalizers.is_empty()
         {
-            waits.push(WaitsFor::NamespaceContent);
+            blockers.push(WaitsFor::NamespaceContent);
         }
-        waits
+        blockers
     }
 
     /// Returns the remaining custom resources of the kind that `crd` defines.
@@ -346,6 +354,7 @@ impl FinalState<'_> {
             } else if self.assumed_uids.contains(&uid) {
                 assumptions.insert(Assumption::OwnerExists { kind, name, uid });
             } else if !self.initial_uids.contains(&uid) && self.initial_uids.contains(&object.meta.uid) {
+                // The owner is not in the dump, and is assumed not to exist.
                 assumptions.insert(Assumption::OwnerOutside { kind, name, uid });
             }
         }
@@ -404,26 +413,26 @@ fn kubelet_deadlines(world: &World) -> Map<ObjectKey, Time> {
 
 /// For the uid of each object with the foreground finalizer, the objects with a blocking reference to it.
 fn blocking_dependents(world: &World) -> Map<Name, Vec<Arc<Object>>> {
-    let mut blocking_by_owner: Map<Name, Vec<Arc<Object>>> = Map::default();
-    let waiting_owners = world
+    let mut blockers_by_owner: Map<Name, Vec<Arc<Object>>> = Map::default();
+    let foreground_owners = world
         .api()
         .objects()
         .filter(|object| object.meta.has_finalizer(Name::FOREGROUND_DELETION));
-    let waiting_uids: Set<Name> = waiting_owners.map(|object| object.meta.uid).collect();
-    if waiting_uids.is_empty() {
-        return blocking_by_owner;
+    let foreground_uids: Set<Name> = foreground_owners.map(|object| object.meta.uid).collect();
+    if foreground_uids.is_empty() {
+        return blockers_by_owner;
     }
     for object in world.api().objects() {
         for reference in
             object.meta.owner_references.iter().filter(|reference| {
-                reference.blocks_owner_deletion() && waiting_uids.contains(&reference.uid)
+                reference.blocks_owner_deletion() && foreground_uids.contains(&reference.uid)
             })
         {
-            blocking_by_owner
+            blockers_by_owner
                 .entry(reference.uid)
                 .or_default()
                 .push(object.clone());
         }
     }
-    blocking_by_owner
+    blockers_by_owner
 }

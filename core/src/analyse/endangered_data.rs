@@ -5,7 +5,7 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, NODE, VOLUME};
 use crate::controllers::limits::Changes;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::controllers::{ReconcileContext, placement, pods, startup, text, values_at_path, volumes};
+use crate::controllers::{ReconcileContext, json_str, placement, pods, startup, values_at_path, volumes};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 
@@ -15,7 +15,7 @@ pub(super) fn add_endangered_claims(
     concerns: &mut Set<(Concern, ObjectKey)>,
 ) {
     let removed_nodes = changes
-        .removed
+        .permanently_deleted
         .iter()
         .copied()
         .filter(|object| cx.is_kind(object.kind, NODE));
@@ -23,7 +23,8 @@ pub(super) fn add_endangered_claims(
     if !removed_nodes.is_empty() {
         for volume in cx.list(VOLUME, None) {
             concerns.extend(
-                stranded_claim(cx, volume, &removed_nodes).map(|claim| (Concern::VolumeOnDeletedNode, claim)),
+                claim_lost_with_nodes(cx, volume, &removed_nodes)
+                    .map(|claim| (Concern::VolumeOnDeletedNode, claim)),
             );
         }
     }
@@ -34,7 +35,7 @@ pub(super) fn add_endangered_claims(
         cx.cluster.kinds.get(object.kind).custom
             && finalizers.any(|finalizer| finalizer.contains("pvc") && is_operator_finalizer(finalizer))
     };
-    let custom_resources = changes.removed.iter().filter(deletes_claims);
+    let custom_resources = changes.permanently_deleted.iter().filter(deletes_claims);
     let operator_namespaces: Set<Name> = custom_resources.map(|object| object.meta.namespace).collect();
     if removed_nodes.is_empty() && operator_namespaces.is_empty() {
         return;
@@ -74,7 +75,7 @@ pub(super) fn add_endangered_claims(
 
 /// The volume's claim, if the volume is on one of `removed_nodes` and no other node can reach the volume. A volume that
 /// is tied only to a zone or region is network storage, which outlives its nodes.
-fn stranded_claim(
+fn claim_lost_with_nodes(
     cx: &mut ReconcileContext<'_>,
     volume: &Object,
     removed_nodes: &[&Object],
@@ -83,18 +84,18 @@ fn stranded_claim(
     let selector = startup::node_affinity(&fields);
     let terms = selector.get("nodeSelectorTerms")?;
     let is_zone_or_region_key =
-        |key: &&serde_json::Value| text(key).ends_with("zone") || text(key).ends_with("region");
+        |key: &&serde_json::Value| json_str(key).ends_with("zone") || json_str(key).ends_with("region");
     let is_network_storage = !fields["spec"]["local"].is_object()
         && values_at_path(terms, "matchFields").is_empty()
         && values_at_path(terms, "matchExpressions.key")
             .iter()
             .all(is_zone_or_region_key);
     let matches_affinity = |node: &Object| placement::matches_node_selector(cx, selector, node);
-    let is_stranded = !is_network_storage
+    let is_lost = !is_network_storage
         && removed_nodes.iter().copied().any(matches_affinity)
         && !cx
             .list(NODE, None)
             .any(|node| !node.meta.is_deleting() && matches_affinity(node));
     cx.referenced_key(CLAIM, &fields["spec"]["claimRef"])
-        .filter(|_| is_stranded)
+        .filter(|_| is_lost)
 }

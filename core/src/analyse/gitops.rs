@@ -11,9 +11,9 @@ use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use crate::sim::World;
 use alloc::vec::Vec;
 
-/// The caveats of the Argo CD and Flux objects that a finished run has deleted.
+/// The caveats of the Argo CD and Flux objects that were deleted in a finished simulation run.
 pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
-    let (mut caveats, mut seen, mut possibly_deleted) = (Vec::new(), Set::default(), Vec::new());
+    let (mut caveats, mut seen, mut keys_at_risk) = (Vec::new(), Set::default(), Vec::new());
     world.with_reconcile_context(|cx| {
         for verdict in impact.relevant_verdicts() {
             let (object, key) = (&verdict.object, verdict.object.key());
@@ -33,14 +33,14 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
                 if let Caveat::Exempt(exemption, _, objects) = &caveat
                     && exemption.may_not_prevent_deletion()
                 {
-                    possibly_deleted.extend_from_slice(objects);
+                    keys_at_risk.extend_from_slice(objects);
                 }
                 caveats.push(caveat);
             }
         }
     });
-    if !possibly_deleted.is_empty() {
-        let claims = claims_deleted_with(world, possibly_deleted).into_iter();
+    if !keys_at_risk.is_empty() {
+        let claims = claims_deleted_with(world, keys_at_risk).into_iter();
         caveats.extend(claims.map(|claim| Caveat::About(Concern::DataLossPossible, claim)));
     }
     caveats
@@ -51,8 +51,10 @@ impl ForecastRun {
     #[doc(hidden)]
     pub fn blocked_finalization_caveats(&self) -> Vec<Caveat> {
         self.world().clone().with_reconcile_context(|cx| {
-            let terminating = cx.objects().filter(|object| object.meta.is_deleting());
-            let mut caveats: Vec<Caveat> = terminating.flat_map(|object| exemptions(cx, object)).collect();
+            let terminating_objects = cx.objects().filter(|object| object.meta.is_deleting());
+            let mut caveats: Vec<Caveat> = terminating_objects
+                .flat_map(|object| exemptions(cx, object))
+                .collect();
             caveats.retain(
                 |caveat| matches!(caveat, Caveat::Exempt(exemption, ..) if exemption.blocks_finalization()),
             );
@@ -67,27 +69,27 @@ fn exemptions(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Caveat> {
     let mut caveats = Vec::new();
     let inventory = operators::inventory(cx, owner);
     for (exemption, objects) in inventory.into_iter().flat_map(|inventory| inventory.exemptions) {
-        let remaining = objects.iter().filter(|object| !object.meta.is_deleting());
-        let remaining: Vec<ObjectKey> = remaining.map(|object| object.key()).collect();
+        let remaining_objects = objects.iter().filter(|object| !object.meta.is_deleting());
+        let remaining_keys: Vec<ObjectKey> = remaining_objects.map(|object| object.key()).collect();
         let applies = match exemption {
             Exemption::ApplicationSetPolicy => false,
             Exemption::ApprovalRequired | Exemption::ProjectMissing => cx.get(owner.key()).is_some(),
-            _ => !remaining.is_empty(),
+            _ => !remaining_keys.is_empty(),
         };
         if applies {
-            caveats.push(Caveat::Exempt(exemption, owner.key(), remaining));
+            caveats.push(Caveat::Exempt(exemption, owner.key(), remaining_keys));
         }
     }
     caveats
 }
 
-/// The claims whose data may be destroyed if the objects in `deleted_keys` are deleted.
-fn claims_deleted_with(world: &mut World, mut deleted_keys: Vec<ObjectKey>) -> Vec<ObjectKey> {
-    let (mut all_deleted_keys, mut deleted_namespaces, mut deleted_kinds) =
+/// The claims whose data may be destroyed if the objects in `pending_keys` are deleted.
+fn claims_deleted_with(world: &mut World, mut pending_keys: Vec<ObjectKey>) -> Vec<ObjectKey> {
+    let (mut deleted_keys, mut deleted_namespaces, mut deleted_kinds) =
         (Set::default(), Set::<Name>::default(), Vec::new());
     let mut claims = world.with_reconcile_context(|cx| {
-        while let Some(key) = deleted_keys.pop() {
-            let Some(object) = cx.get(key).filter(|_| all_deleted_keys.insert(key)) else {
+        while let Some(key) = pending_keys.pop() {
+            let Some(object) = cx.get(key).filter(|_| deleted_keys.insert(key)) else {
                 continue;
             };
             if cx.is_kind(key.kind, NAMESPACE) {
@@ -97,7 +99,7 @@ fn claims_deleted_with(world: &mut World, mut deleted_keys: Vec<ObjectKey>) -> V
                 deleted_kinds.extend(defines);
             }
             if let Some(nested_inventory) = operators::inventory(cx, object) {
-                deleted_keys.extend(nested_inventory.objects.into_iter().map(Object::key));
+                pending_keys.extend(nested_inventory.objects.into_iter().map(Object::key));
             }
         }
         let claims = cx.list(CLAIM, None).filter(|claim| !claim.meta.is_deleting());
@@ -108,7 +110,7 @@ fn claims_deleted_with(world: &mut World, mut deleted_keys: Vec<ObjectKey>) -> V
     claims.retain(|&claim| {
         let (mut ancestors, mut seen) = (alloc::vec![claim], Set::default());
         while let Some(key) = ancestors.pop() {
-            if all_deleted_keys.contains(&key)
+            if deleted_keys.contains(&key)
                 || deleted_namespaces.contains(&key.namespace)
                 || deleted_kinds.contains(&key.kind)
             {

@@ -46,8 +46,8 @@ impl Impact {
         }
     }
 
-    /// Whether the verdict is relevant to the deletion. A verdict is relevant if the deletion causes it, or if its
-    /// object is a target of the deletion or is in a target Namespace whose delete request was accepted.
+    /// Whether the verdict is relevant to the deletion. It is relevant if the deletion causes the outcome, if the object is
+    /// a target of the deletion, or if the object is in a target Namespace whose delete request was accepted.
     pub fn is_relevant(&self, verdict: &Verdict) -> bool {
         is_relevant(&self.cluster, &self.forecast, verdict)
     }
@@ -79,6 +79,7 @@ pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verd
             .iter()
             .any(|verdict| verdict.object.key() == *target)
     };
+    // `question` is the deletion that was simulated.
     forecast.question.delete.iter().any(|target| {
         [key, verdict.object.key()].contains(target)
             || is_removed
@@ -107,6 +108,7 @@ impl Verdict {
         }
         let references = self.object.meta.owner_references.iter();
         let mut owners: Vec<Name> = references.map(|owner| owner.uid).collect();
+        // `why` is the explanation. A step whose `of` field is unset is about the object itself.
         for step in self.why.iter().filter(|step| step.of.is_none()) {
             let is_cited = |uid: &Name| step.refs.iter().any(|owner| owner.uid == *uid);
             match step.reason {

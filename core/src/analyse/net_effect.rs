@@ -33,21 +33,23 @@ pub(super) fn reduce(
         .map(|baseline| baseline.created_counts.clone())
         .unwrap_or_default();
     verdicts.retain_mut(|verdict| {
-        // Omit an object that the garbage collector also keeps in the baseline, the run without the deletion
-        // (`anyway`). The collector checks some owners when it starts, which is unrelated to the deletion.
+        // Omit an object that the garbage collector also keeps in the baseline, the run without the deletion.
+        // `anyway` means that the outcome is the same there. The collector checks some owners when it starts, which
+        // is unrelated to the deletion.
         if verdict.fate == ObjectOutcome::Kept && verdict.anyway {
             return false;
         }
         if verdict.fate != ObjectOutcome::Kept {
+            // `why` is the explanation, and `SolidOwner` is the reason for keeping an object that has a live owner.
             verdict.why.retain(|step| step.reason != Reason::SolidOwner);
         }
-        let before = verdict.object.clone();
+        let initial = verdict.object.clone();
         let stored = world
             .api()
-            .get(&before.key())
-            .filter(|current| ObjectId::from_object(current) == ObjectId::from_object(&before));
+            .get(&initial.key())
+            .filter(|current| ObjectId::from_object(current) == ObjectId::from_object(&initial));
         let Some(current) = stored else {
-            return initial_uids.contains(&before.meta.uid);
+            return initial_uids.contains(&initial.meta.uid);
         };
         let mut add_explanation = |rule| {
             if !verdict.why.iter().any(|step| step.rule.is_reconciler_rule()) {
@@ -63,18 +65,18 @@ pub(super) fn reduce(
                 });
             }
         };
-        if !initial_uids.contains(&before.meta.uid) {
+        if !initial_uids.contains(&initial.meta.uid) {
             add_explanation(Rule("CTL-1"));
             verdict.fate = ObjectOutcome::Created;
             let count = baseline_counts
-                .entry(creation_key(&before, initial_uids))
+                .entry(creation_key(&initial, initial_uids))
                 .or_default();
             verdict.anyway = *count > 0;
             *count = count.saturating_sub(1);
             return true;
         }
         let is_adopted = controller_of(current).is_some_and(|owner| {
-            !before
+            !initial
                 .meta
                 .owner_references
                 .iter()
@@ -84,7 +86,7 @@ pub(super) fn reduce(
             add_explanation(Rule("CTL-2"));
             verdict.fate = ObjectOutcome::Changed;
         }
-        let (old, new) = (&before.meta, &current.meta);
+        let (old, new) = (&initial.meta, &current.meta);
         verdict.fate != ObjectOutcome::Changed
             || (&old.owner_references, &old.finalizers, &old.labels)
                 != (&new.owner_references, &new.finalizers, &new.labels)

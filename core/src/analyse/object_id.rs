@@ -1,4 +1,4 @@
-//! Identifies objects within a run.
+//! Identifies objects within a simulation run.
 
 use crate::model::Identity;
 use crate::object::{Kinds, Name, Object, ObjectKey};

@@ -10,7 +10,7 @@ use crate::sim::{Effect, World};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Records the steps of a world that the caller drives, and derives a verdict for each object.
+/// Records the steps of a [`World`] that the caller drives, and derives a [`Verdict`] for each object.
 #[derive(Clone, Debug)]
 pub struct Observer {
     initial_objects: Vec<Arc<Object>>,

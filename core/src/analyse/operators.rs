@@ -37,7 +37,7 @@ fn is_workload(cluster: &Cluster, object: &Object) -> bool {
 }
 
 /// For each custom kind, the workloads that share an owner with the kind's CRD, as in a Crossplane package.
-fn packaged_operators<'a>(
+fn operators_by_kind<'a>(
     cluster: &Cluster,
     initial_objects: &'a [Arc<Object>],
 ) -> Map<KindId, Vec<&'a Object>> {
@@ -67,7 +67,7 @@ fn packaged_operators<'a>(
 }
 
 /// Returns the UIDs of the objects that no operator will finalize: those that are stuck even without the deletion, and
-/// those whose [`packaged_operators`] are all being removed.
+/// those whose operators (see [`operators_by_kind`]) are all being removed.
 pub(super) fn unfinalizable_uids(
     initial_objects: &[Arc<Object>],
     world: &World,
@@ -87,7 +87,7 @@ pub(super) fn unfinalizable_uids(
                 || owners.len() > 0 && owners.all(|owner| owner.is_none_or(|owner| owner.meta.is_deleting()))
         })
     };
-    let mut operators = packaged_operators(world.cluster(), initial_objects);
+    let mut operators = operators_by_kind(world.cluster(), initial_objects);
     operators.retain(|_, workloads| workloads.iter().all(is_removed));
     let stuck_objects = forecast
         .verdicts
@@ -136,11 +136,11 @@ pub(super) fn removed_operator_caveats(initial_objects: &[Arc<Object>], impact: 
     if objects_by_finalizer.is_empty() {
         return Vec::new();
     }
-    let packaged_operators = packaged_operators(cluster, initial_objects);
+    let operators_by_kind = operators_by_kind(cluster, initial_objects);
     let warnings = objects_by_finalizer
         .iter()
         .filter_map(|(&(kind, finalizer), &object)| {
-            let operator = match packaged_operators.get(&kind) {
+            let operator = match operators_by_kind.get(&kind) {
                 Some(candidates) => candidates
                     .iter()
                     .find_map(|workload| workloads.get(&workload.meta.uid)),
@@ -172,9 +172,9 @@ fn name_suggests_operator(cluster: &Cluster, workload: &Object, kind: KindId, fi
     if finalizer.contains("argocd.argoproj.io") {
         return name.ends_with("application-controller");
     }
-    let has_operator_word = ["operator", "controller", "manager"]
+    let has_operator_keyword = ["operator", "controller", "manager"]
         .iter()
-        .any(|word| name.contains(word));
+        .any(|keyword| name.contains(keyword));
     let domain = finalizer.split('/').next().unwrap_or_default();
     let keywords = domain
         .split('.')
@@ -184,5 +184,5 @@ fn name_suggests_operator(cluster: &Cluster, workload: &Object, kind: KindId, fi
         |keyword: &str| alloc::format!("-{name}-").contains(&alloc::format!("-{}-", keyword.to_lowercase()));
     keywords
         .chain(kind.custom.then(|| names.text(kind.kind)))
-        .any(|keyword| name == keyword || has_operator_word && name_contains(keyword))
+        .any(|keyword| name == keyword || has_operator_keyword && name_contains(keyword))
 }

@@ -30,43 +30,44 @@ pub(super) fn owner_of<'a>(
 
 /// Returns the objects whose chains of owners never reach a root, that is, an object without existing owners. Each
 /// returned object is in an ownership cycle, or is a transitive dependent of an object in a cycle.
-pub(super) async fn rootless_objects(
+pub(super) async fn objects_kept_by_cycles(
     kinds: &Kinds,
     api: &ApiServer,
     work_budget: &mut WorkBudget,
 ) -> Set<ObjectKey> {
-    let mut unreached: Map<ObjectKey, &Object> = Map::default();
+    let mut candidates: Map<ObjectKey, &Object> = Map::default();
     for object in api.objects() {
         if !is_near_root(kinds, api, object) {
-            unreached.insert(object.key(), object);
+            candidates.insert(object.key(), object);
         }
         work_budget.record_work(2).await;
     }
     let mut dependents: Map<ObjectKey, Vec<ObjectKey>> = Map::default();
-    let mut reached: Vec<ObjectKey> = Vec::new();
-    for (&key, object) in &unreached {
+    // The candidates that are known to lead to a root.
+    let mut rooted_keys: Vec<ObjectKey> = Vec::new();
+    for (&key, object) in &candidates {
         for owner in owners(kinds, api, object) {
-            if unreached.contains_key(&owner.key()) {
+            if candidates.contains_key(&owner.key()) {
                 dependents.entry(owner.key()).or_default().push(key);
             } else {
-                reached.push(key);
+                rooted_keys.push(key);
             }
         }
     }
-    while let Some(key) = reached.pop() {
-        if unreached.remove(&key).is_some() {
-            reached.extend(dependents.get(&key).into_iter().flatten());
+    while let Some(key) = rooted_keys.pop() {
+        if candidates.remove(&key).is_some() {
+            rooted_keys.extend(dependents.get(&key).into_iter().flatten());
         }
     }
-    unreached.into_keys().collect()
+    candidates.into_keys().collect()
 }
 
 /// Whether following the first existing owner a few times leads to an object without existing owners. This fast path
 /// covers nearly every object and does not allocate.
 fn is_near_root(kinds: &Kinds, api: &ApiServer, object: &Object) -> bool {
-    const DEPTH: usize = 6;
+    const MAX_DEPTH: usize = 6;
     let mut chain = core::iter::successors(Some(object), |object| owners(kinds, api, object).next());
-    chain.nth(DEPTH).is_none()
+    chain.nth(MAX_DEPTH).is_none()
 }
 
 fn owners<'a>(kinds: &'a Kinds, api: &'a ApiServer, object: &'a Object) -> impl Iterator<Item = &'a Object> {

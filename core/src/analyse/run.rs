@@ -41,8 +41,8 @@ pub struct ForecastRun {
     unchanged_targets: Vec<ObjectKey>,
     /// `None` while the run continues.
     end: Option<RunEnd>,
-    /// The number of parts of the world that [`ForecastRun::unshare`] has copied since the last step.
-    copied_parts: u8,
+    /// The number of large stores of the world that [`ForecastRun::unshare`] has copied since the last step.
+    copied_store_count: u8,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -130,7 +130,7 @@ impl ForecastRun {
             requested_at: None,
             unchanged_targets: Vec::new(),
             end: None,
-            copied_parts: 0,
+            copied_store_count: 0,
             query,
             world,
         }
@@ -161,20 +161,20 @@ impl ForecastRun {
             if self.requested_at.is_some() || self.end.is_some() || self.world.is_settled() {
                 return true;
             }
-            self.next_step();
+            self.take_step();
         }
         false
     }
 
-    /// Copies one large part of the world that this run still shares with a clone, and returns whether it copied a
-    /// part. The next step would otherwise copy all shared parts at once, so callers that work in [slices](crate::job)
-    /// call this until it returns `false`.
+    /// Copies one large store of the world, such as a cache, that this run still shares with a clone, and returns whether
+    /// it copied one. The next step would otherwise copy all shared stores at once, so callers that work in
+    /// [slices](crate::job) call this until it returns `false`.
     pub fn unshare(&mut self) -> bool {
         let is_idle = self.end.is_some() || self.query.delete.is_empty() && self.world.is_quiescent();
-        // Limit the number of copies between two steps. If the caller clones the run after each slice, the copied parts
-        // become shared again, and the copying would never end.
-        let has_copied = !is_idle && self.copied_parts < 16 && self.world.unshare();
-        self.copied_parts += u8::from(has_copied);
+        // Limit the number of copies between two steps. If the caller clones the run after each slice, the copied
+        // stores become shared again, and the copying would never end.
+        let has_copied = !is_idle && self.copied_store_count < 16 && self.world.unshare();
+        self.copied_store_count += u8::from(has_copied);
         has_copied
     }
 
@@ -236,18 +236,18 @@ impl ForecastRun {
         Arc::make_mut(&mut self.log).record(kinds, effects.as_slice(), self.world.now());
         self.steps += 1;
         self.end = None;
-        self.copied_parts = 0;
+        self.copied_store_count = 0;
         Some(effects.take())
     }
 
-    /// The objects at the start of the run, without the assumed ones.
+    /// The objects at the start of the run, without the placeholders for owners that are assumed to exist.
     pub fn objects(&self) -> impl Iterator<Item = &Arc<Object>> {
         self.initial_objects
             .iter()
             .filter(|object| !self.assumed_uids.contains(&object.meta.uid))
     }
 
-    /// A run from the same initial objects, before the controllers have seen them.
+    /// A new run from the same initial objects, in the state before the controllers have seen them.
     pub(super) async fn restarted(&self, work_budget: &mut WorkBudget) -> Self {
         let mut world = self.world.empty_copy(self.initial_cluster());
         world
@@ -256,7 +256,7 @@ impl ForecastRun {
         Self::from_world(world, self.query.clone(), self.assumed_uids.clone(), self.limits)
     }
 
-    fn next_step(&mut self) {
+    fn take_step(&mut self) {
         let elapsed = self.world.now() - self.requested_at.unwrap_or(self.started_at);
         if self.steps >= self.limits.steps || elapsed > self.limits.until - Time::START {
             self.end = Some(RunEnd::Stopped);
@@ -265,6 +265,7 @@ impl ForecastRun {
         match self.world.next(Schedule::Fair) {
             None => self.end = Some(RunEnd::Quiescent),
             Some(action) => {
+                // If only ineffective retries would run before the next timer, skip ahead to that timer.
                 let idle_until = (action == Action::Advance)
                     .then(|| self.world.idle_until())
                     .flatten();
@@ -287,13 +288,13 @@ impl ForecastRun {
             if self.requested_at.is_none() && self.world.is_settled() {
                 self.send_deletes();
             } else {
-                self.next_step();
+                self.take_step();
             }
         }
         self.end.is_some()
     }
 
-    /// Takes all remaining steps, for a [`Job`](crate::job::Job).
+    /// Takes all remaining steps, pausing between time slices, for use in a [`Job`](crate::job::Job).
     pub async fn run_in_slices(&mut self, work_budget: &mut WorkBudget) {
         while self.unshare() || !self.advance(SLICE_STEPS) {
             work_budget.end_slice().await;

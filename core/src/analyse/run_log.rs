@@ -1,4 +1,4 @@
-//! Records what happens to each object during a run.
+//! Records what happens to each object during a simulation run.
 
 use super::object_id::ObjectId;
 use super::{ExplanationStep, Reason, RejectedPatch};
@@ -146,11 +146,11 @@ impl RunLog {
     }
 
     fn owners_of_class(&self, item: &Identity, class: ReferenceClass) -> Vec<Identity> {
-        let matching = self
+        let classifications = self
             .classifications
             .iter()
             .filter(|(_, reference_class, _)| *reference_class == class);
-        matching
+        classifications
             .map(|(reference, ..)| Identity::of_reference(reference, item.namespace))
             .collect()
     }
@@ -158,6 +158,7 @@ impl RunLog {
     fn record_decision(&mut self, id: ObjectId, item: &Identity, decision: &Decision, rule: Rule, at: Time) {
         match decision {
             Decision::Keep => {
+                // As upstream, a reference is *solid* if its owner exists and is not waiting for its dependents.
                 let owners = self.owners_of_class(item, ReferenceClass::Solid);
                 self.history_mut(id).kept_at = Some(at);
                 self.history_mut(id).collection_obstacle = None;
@@ -229,7 +230,7 @@ impl RunLog {
                 if has_lost_reference(before, after) {
                     self.history_mut(id).reference_removed_at = Some(at);
                     if actor == Actor::GarbageCollector
-                        && !matches!(self.last_decision, Some((decided_id, _)) if decided_id == id)
+                        && !matches!(self.last_decision, Some((decision_id, _)) if decision_id == id)
                     {
                         let removed_references = before.meta.owner_references.iter();
                         let removed_references = removed_references.filter(|reference| {

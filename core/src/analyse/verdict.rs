@@ -13,7 +13,7 @@ pub enum ObjectOutcome {
     Deleted,
     /// The object remains, but lost an owner reference.
     Orphaned,
-    /// The garbage collector examined the object and kept it, because it has a solid (live) owner.
+    /// The garbage collector examined the object and kept it, because it has a live owner (upstream: a *solid* owner).
     Kept,
     /// The object is terminating, and no running controller will remove it.
     Stuck,
@@ -25,6 +25,7 @@ pub enum ObjectOutcome {
     Created,
     /// The object was modified in some other way.
     Changed,
+    /// Nothing happened to the object.
     Untouched,
 }
 
@@ -91,7 +92,8 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// A reconciler acted on the object. The accompanying rule says why: see [`Rule::is_reconciler_rule`].
+    /// A [reconciler](crate::controllers) acted on the object. The accompanying rule says why: see
+    /// [`Rule::is_reconciler_rule`].
     pub const RECONCILED: Reason = Reason::ServiceRemoved;
 }
 
@@ -238,6 +240,6 @@ pub struct Forecast {
     pub unchanged: Vec<ObjectKey>,
     /// The number of simulation steps.
     pub steps: u64,
-    /// Digest of the final state.
+    /// A hash of the final state.
     pub digest: u128,
 }

@@ -52,9 +52,9 @@ impl ApiServer {
         Ok(())
     }
 
-    /// Starts serving the kind of a new CRD.
-    pub(super) fn after_creation(&self, cx: &mut Context<'_>, created: &Object) {
-        if let Facts::Crd(facts) = created.facts
+    /// Starts serving the kind that `object` defines, if it is a CRD.
+    pub(super) fn after_creation(&self, cx: &mut Context<'_>, object: &Object) {
+        if let Facts::Crd(facts) = object.facts
             && let Some(kind) = facts.defines
             && !cx.cluster.kinds.get(kind).is_served()
         {
@@ -63,13 +63,13 @@ impl ApiServer {
     }
 
     /// Stops serving the kind of a removed CRD, and releases the IP addresses of a removed Service.
-    pub(super) fn after_removal(&mut self, cx: &mut Context<'_>, removed: &Object) {
-        if let Facts::Crd(facts) = removed.facts
+    pub(super) fn after_removal(&mut self, cx: &mut Context<'_>, object: &Object) {
+        if let Facts::Crd(facts) = object.facts
             && let Some(kind) = facts.defines
         {
             set_served(cx, kind, false);
         }
-        self.release_addresses(cx, removed);
+        self.release_addresses(cx, object);
     }
 }
 

@@ -16,7 +16,7 @@ impl ApiServer {
         target: &Target,
         create: &Create,
     ) -> ApiResult<Response> {
-        self.create_with(cx, target, create, false)
+        self.create_object(cx, target, create, false)
     }
 
     /// Handles a PUT of a missing object whose kind allows create-on-update (API-18).
@@ -29,11 +29,11 @@ impl ApiServer {
         let mut object = body.clone();
         object.meta.name = target.name;
         let keep_timestamps = !cx.cluster.has(Switch::ApiCreateByPutClearsSystemFields);
-        self.create_with(cx, target, &Create::new(object), keep_timestamps)
+        self.create_object(cx, target, &Create::new(object), keep_timestamps)
     }
 
     /// With `keep_timestamps`, the body's creation timestamp, deletion timestamp and grace period are preserved.
-    fn create_with(
+    fn create_object(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
@@ -81,9 +81,9 @@ impl ApiServer {
         if create.dry_run {
             return Ok(Response::object(201, Arc::new(object)));
         }
-        let created = self.write(cx, object, Rule("API-15"));
-        self.after_creation(cx, &created);
-        Ok(Response::object(201, created))
+        let created_object = self.write(cx, object, Rule("API-15"));
+        self.after_creation(cx, &created_object);
+        Ok(Response::object(201, created_object))
     }
 
     /// Rejects creation in a terminating or missing namespace (NS-4).

@@ -11,8 +11,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The status code of a successful DELETE (API-21).
-pub(super) fn status_code(options: &DeleteOptions, removed: bool) -> u16 {
-    if !removed && options.orphan_dependents == Some(false) {
+pub(super) fn status_code(options: &DeleteOptions, is_removed: bool) -> u16 {
+    if !is_removed && options.orphan_dependents == Some(false) {
         202
     } else {
         200
@@ -56,7 +56,7 @@ impl ApiServer {
         };
         match kind_specific_response {
             Some(response) => Ok(response),
-            None => self.delete_generically(cx, &stored, options),
+            None => self.delete_generic_object(cx, &stored, options),
         }
     }
 
@@ -69,7 +69,7 @@ impl ApiServer {
     ) -> ApiResult<Response> {
         validate_options(cx, options)?;
         let objects = self.list(&cx.cluster.names, target.kind, target.namespace);
-        // In newer versions, each object is deleted with its own copy of the options.
+        // In newer Kubernetes versions, each object is deleted with its own copy of the options.
         let shares_options = !cx.cluster.has(Switch::ApiPrivateDeleteOptions);
         let mut options = options.clone();
         for object in &objects {
@@ -82,7 +82,7 @@ impl ApiServer {
         Ok(Response::list(objects))
     }
 
-    fn delete_generically(
+    fn delete_generic_object(
         &mut self,
         cx: &mut Context<'_>,
         stored: &Arc<Object>,
@@ -161,7 +161,7 @@ impl ApiServer {
         stored: &Arc<Object>,
         options: &DeleteOptions,
     ) -> ApiResult<Response> {
-        let removed = if options.is_dry_run() {
+        let removed_object = if options.is_dry_run() {
             stored.clone()
         } else {
             self.remove(cx, &stored.key(), Rule("API-13"))?
@@ -170,7 +170,7 @@ impl ApiServer {
         if cx.cluster.kinds.get(stored.kind).graceful {
             return Ok(Response {
                 code: 200,
-                body: Body::Object(removed),
+                body: Body::Object(removed_object),
             });
         }
         Ok(Response::removed(stored.meta.uid))
@@ -215,6 +215,7 @@ fn begin_graceful_deletion(
     options: &DeleteOptions,
 ) -> GracefulDeletion {
     let kind = cx.cluster.kinds.get(object.kind);
+    // Newer Kubernetes versions treat a negative grace period as 1 second.
     let negative_is_one = cx.cluster.has(Switch::ApiNegativeGraceIsOne);
     let one_if_negative = |seconds: i64| {
         if seconds < 0 && negative_is_one {
@@ -240,14 +241,14 @@ fn begin_graceful_deletion(
             return GracefulDeletion::Pending;
         };
         let new_deadline = deadline + Duration::from_secs(requested_seconds.saturating_sub(current_seconds));
-        let in_the_past =
+        let is_in_past =
             new_deadline < cx.now.truncate_to_seconds() && cx.cluster.has(Switch::ApiGraceNeverIntoPast);
-        meta.deletion_timestamp = Some(if in_the_past {
+        meta.deletion_timestamp = Some(if is_in_past {
             cx.now.truncate_to_seconds()
         } else {
             new_deadline
         });
-        meta.deletion_grace_period_s = Some(if in_the_past && requested_seconds > 0 {
+        meta.deletion_grace_period_s = Some(if is_in_past && requested_seconds > 0 {
             1
         } else {
             requested_seconds

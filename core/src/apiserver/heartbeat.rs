@@ -30,6 +30,7 @@ impl ApiServer {
             name: node.meta.name,
         };
         let lease_facts = Facts::Lease(LeaseFacts {
+            // `heartbeat.at` is the time on the node's clock. It is truncated to the precision of `renewTime`.
             renew_time: Some(Time(heartbeat.at.0.div_euclid(1_000).saturating_mul(1_000))),
         });
         let lease = match self.get(&key) {
@@ -120,7 +121,7 @@ fn with_kubelet_conditions(
     ];
     let mut conditions: Vec<NodeCondition> = stored.to_vec();
     for (kind, status, reason) in kubelet_conditions {
-        let new = NodeCondition {
+        let new_condition = NodeCondition {
             kind,
             status,
             reason,
@@ -128,12 +129,12 @@ fn with_kubelet_conditions(
             last_transition: Some(at),
         };
         match conditions.iter_mut().find(|condition| condition.kind == kind) {
-            None => conditions.push(new),
+            None => conditions.push(new_condition),
             Some(condition) if condition.status == status => {
                 condition.last_heartbeat = Some(at);
                 condition.reason = reason;
             }
-            Some(condition) => *condition = new,
+            Some(condition) => *condition = new_condition,
         }
     }
     conditions.into()

@@ -1,5 +1,5 @@
 //! Injected failures make the API server fail some requests for one object. They reproduce a failure that is visible
-//! in a dump of a cluster, without simulating the cause, such as a broken admission webhook.
+//! in a dump of a cluster, without simulating its cause (for example, a broken admission webhook).
 
 use super::ApiServer;
 use crate::model::{Actor, Cluster, Request, Verb};
@@ -24,7 +24,7 @@ pub enum FailingRequest {
 /// Makes the API server fail some requests for one object with an internal error.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct InjectedFailure {
-    pub(crate) requests: FailingRequest,
+    pub(crate) request_type: FailingRequest,
     /// The failure ends when this object, such as a webhook configuration, is deleted.
     pub(crate) source: Option<ObjectKey>,
 }
@@ -35,10 +35,10 @@ impl ApiServer {
         if self.injected_failures.is_empty() {
             return false;
         }
-        let should_fail = |key: ObjectKey, requests| {
+        let should_fail = |key: ObjectKey, request_type| {
             let mut failures = self.injected_failures.get(&key).into_iter().flatten();
             failures.any(|failure| {
-                failure.requests == requests
+                failure.request_type == request_type
                     && failure.source.is_none_or(|source| self.get(&source).is_some())
             })
         };

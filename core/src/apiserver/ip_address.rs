@@ -6,16 +6,16 @@ use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 
 impl ApiServer {
-    /// Deletes the IPAddress objects of a removed Service. Upstream's allocator does this with ordinary DELETE
-    /// requests.
-    pub(super) fn release_addresses(&mut self, cx: &mut Context<'_>, removed: &Object) {
-        let kind = cx.cluster.kinds.get(removed.kind);
+    /// Deletes the IPAddress objects of the removed `object`, if it is a Service. Upstream's allocator does this with
+    /// ordinary DELETE requests.
+    pub(super) fn release_addresses(&mut self, cx: &mut Context<'_>, object: &Object) {
+        let kind = cx.cluster.kinds.get(object.kind);
         if kind.group != Name::EMPTY || cx.cluster.names.text(kind.kind) != "Service" {
             return;
         }
         let index_key = IndexKey::AddressOf {
-            namespace: removed.meta.namespace,
-            name: removed.meta.name,
+            namespace: object.meta.namespace,
+            name: object.meta.name,
         };
         let addresses: Vec<ObjectKey> = self.store.lookup_index(index_key).to_vec();
         let mut cx = Context {

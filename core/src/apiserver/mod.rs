@@ -35,7 +35,8 @@ pub(crate) use injected_failure::InjectedFailure;
 pub use server::ApiServer;
 pub use validation::NameForm;
 
-/// Interns a string. The name table is shared between cloned worlds, so it is only copied if the string is new.
+/// Interns a string. The string table is shared between clones of a simulation, so it is copied only if the string is
+/// new.
 pub(crate) fn intern(cluster: &mut Cluster, text: &str) -> Name {
     match cluster.names.find(text) {
         Some(name) => name,

@@ -8,7 +8,7 @@ use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Namespaces that cannot be deleted (NS-4).
+/// Namespaces that cannot be deleted (NS-4; upstream: `immortalNamespaces`).
 const IMMORTAL_NAMESPACES: [&str; 3] = ["default", "kube-public", "kube-system"];
 
 pub(super) fn is_namespace(cluster: &Cluster, kind: KindId) -> bool {
@@ -155,7 +155,7 @@ impl ApiServer {
 /// `orphanDependents: false` means Foreground.
 fn finalizers_for_policy(stored: &List<Name>, options: &DeleteOptions) -> List<Name> {
     // `orphan_dependents` and `policy` are the values of the delete options that select `finalizer`.
-    let should_have = |finalizer: Name, orphan_dependents: bool, policy: Policy| {
+    let is_selected = |finalizer: Name, orphan_dependents: bool, policy: Policy| {
         if let Some(orphan) = options.orphan_dependents {
             orphan == orphan_dependents
         } else if let Some(requested_policy) = options.policy {
@@ -166,10 +166,10 @@ fn finalizers_for_policy(stored: &List<Name>, options: &DeleteOptions) -> List<N
     };
     let mut finalizers: Vec<Name> = stored.to_vec();
     for (finalizer, is_required) in [
-        (Name::ORPHAN, should_have(Name::ORPHAN, true, Policy::Orphan)),
+        (Name::ORPHAN, is_selected(Name::ORPHAN, true, Policy::Orphan)),
         (
             Name::FOREGROUND_DELETION,
-            should_have(Name::FOREGROUND_DELETION, false, Policy::Foreground),
+            is_selected(Name::FOREGROUND_DELETION, false, Policy::Foreground),
         ),
     ] {
         if !is_required {

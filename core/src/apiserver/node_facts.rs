@@ -6,7 +6,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Applies a node status update. Timestamps are truncated to seconds.
-pub(super) fn with_status(stored: &NodeFacts, body: &NodeFacts) -> Facts {
+pub(super) fn apply_status_update(stored: &NodeFacts, body: &NodeFacts) -> Facts {
     let conditions = body.conditions.iter().map(|condition| NodeCondition {
         last_heartbeat: condition.last_heartbeat.map(Time::truncate_to_seconds),
         last_transition: condition.last_transition.map(Time::truncate_to_seconds),
@@ -19,7 +19,7 @@ pub(super) fn with_status(stored: &NodeFacts, body: &NodeFacts) -> Facts {
 }
 
 /// Applies a node spec update, keeping the stored conditions.
-pub(super) fn with_spec(stored: &NodeFacts, body: &NodeFacts) -> Facts {
+pub(super) fn apply_spec_update(stored: &NodeFacts, body: &NodeFacts) -> Facts {
     Facts::Node(Arc::new(NodeFacts {
         conditions: stored.conditions.clone(),
         ..body.clone()
@@ -28,7 +28,7 @@ pub(super) fn with_spec(stored: &NodeFacts, body: &NodeFacts) -> Facts {
 
 /// Applies a patch to a node's taints and `unschedulable` field, or to a pod's conditions. `patch.status` means that
 /// the patch targets the status subresource.
-pub(super) fn patch(facts: &mut Facts, patch: &Patch) {
+pub(super) fn apply_patch(facts: &mut Facts, patch: &Patch) {
     match facts {
         Facts::Node(node) => {
             if let Some(taints) = patch.taints.as_ref().filter(|_| !patch.status) {

@@ -11,23 +11,31 @@ const DEFAULT_GRACE_PERIOD_S: i64 = 30;
 ///
 /// Scenario files may omit most fields of a pod. So a body without a node keeps the stored node, and a body with no
 /// node, no tolerations and the default grace period keeps the whole stored spec.
-pub(super) fn with_spec(stored: &PodFacts, body: &PodFacts, adds_default_tolerations: bool) -> Option<Facts> {
+pub(super) fn apply_spec_update(
+    stored: &PodFacts,
+    body: &PodFacts,
+    adds_default_tolerations: bool,
+) -> Option<Facts> {
     let mut pod = stored.clone();
     let has_spec = body.node != Name::EMPTY
         || body.termination_grace_period_s != DEFAULT_GRACE_PERIOD_S
         || !tolerations(body).is_empty();
-    let mut admitted = Facts::Pod(body.clone());
-    add_default_tolerations(&mut admitted);
-    if let (Facts::Pod(admitted), true) = (&admitted, has_spec) {
+    let mut defaulted_facts = Facts::Pod(body.clone());
+    add_default_tolerations(&mut defaulted_facts);
+    if let (Facts::Pod(defaulted_body), true) = (&defaulted_facts, has_spec) {
         let is_valid = [Name::EMPTY, stored.node].contains(&body.node)
             && body.termination_grace_period_s == stored.termination_grace_period_s
             && tolerations(stored)
                 .iter()
-                .all(|old| is_preserved(old, tolerations(admitted)));
+                .all(|old| is_preserved(old, tolerations(defaulted_body)));
         if !is_valid {
             return None;
         }
-        let new_tolerations = tolerations(if adds_default_tolerations { admitted } else { body });
+        let new_tolerations = tolerations(if adds_default_tolerations {
+            defaulted_body
+        } else {
+            body
+        });
         if new_tolerations != tolerations(stored) {
             Arc::make_mut(pod.detail.get_or_insert_default()).tolerations =
                 new_tolerations.iter().copied().collect();

@@ -51,17 +51,17 @@ impl ApiServer {
         }
         let mut object = Object::clone(&stored);
         if is_status_update {
-            object.facts = with_status(&stored.facts, &body.facts);
+            object.facts = apply_status_update(&stored.facts, &body.facts);
         } else {
             object.meta.labels = body.meta.labels.clone();
             object.meta.finalizers = body.meta.finalizers.clone();
             object.meta.owner_references = references::deduplicated(cx.cluster, &body.meta.owner_references);
             object.facts = match (&stored.facts, &body.facts) {
                 (Facts::Pod(stored), Facts::Pod(body)) => {
-                    pod_update::with_spec(stored, body, self.tolerations_defaulted)
+                    pod_update::apply_spec_update(stored, body, self.tolerations_defaulted)
                         .ok_or_else(|| Response::failure(Reason::Invalid))?
                 }
-                (stored, body) => with_spec(stored, body),
+                (stored, body) => apply_spec_update(stored, body),
             };
             object.meta.generation += i64::from(bumps_generation(cx.cluster, &stored.facts, &object.facts));
         }
@@ -74,7 +74,7 @@ impl ApiServer {
 }
 
 /// Applies a status update, keeping the stored spec. For a Deployment this also updates the annotations (DP-3).
-fn with_status(stored: &Facts, body: &Facts) -> Facts {
+fn apply_status_update(stored: &Facts, body: &Facts) -> Facts {
     match (stored, body) {
         (Facts::ReplicaSet(stored), Facts::ReplicaSet(body)) => {
             Facts::ReplicaSet(Arc::new(ReplicaSetFacts {
@@ -105,13 +105,13 @@ fn with_status(stored: &Facts, body: &Facts) -> Facts {
             pod.detail.clone_from(&body.detail);
             Facts::Pod(pod)
         }
-        (Facts::Node(stored), Facts::Node(body)) => node_facts::with_status(stored, body),
+        (Facts::Node(stored), Facts::Node(body)) => node_facts::apply_status_update(stored, body),
         _ => stored.clone(),
     }
 }
 
 /// Applies a spec update, keeping the stored status.
-fn with_spec(stored: &Facts, body: &Facts) -> Facts {
+fn apply_spec_update(stored: &Facts, body: &Facts) -> Facts {
     match (stored, body) {
         (Facts::ReplicaSet(stored), Facts::ReplicaSet(body)) => {
             Facts::ReplicaSet(Arc::new(ReplicaSetFacts {
@@ -132,7 +132,7 @@ fn with_spec(stored: &Facts, body: &Facts) -> Facts {
             }))
         }
         (Facts::Revision(_), Facts::Revision(_)) | (_, Facts::Lease(_)) => body.clone(),
-        (Facts::Node(stored), Facts::Node(body)) => node_facts::with_spec(stored, body),
+        (Facts::Node(stored), Facts::Node(body)) => node_facts::apply_spec_update(stored, body),
         _ => stored.clone(),
     }
 }

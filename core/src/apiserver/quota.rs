@@ -32,8 +32,8 @@ impl ApiServer {
             pod.meta.namespace == object.meta.namespace
                 && !matches!(&pod.facts, Facts::Pod(facts) if facts.phase.is_finished())
         };
-        let used = self.of_kind(object.kind).filter(uses_quota).count();
-        if used < limit as usize {
+        let pod_count = self.of_kind(object.kind).filter(uses_quota).count();
+        if pod_count < limit as usize {
             Ok(())
         } else {
             Err(Response::failure(Reason::Forbidden))

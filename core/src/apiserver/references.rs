@@ -60,10 +60,11 @@ fn strategic_merge(references: &List<OwnerReference>, directives: &[OwnerDirecti
             None => entries.push(*reference),
         }
     }
-    let rank = |uid: Name| patch_entries.iter().position(|reference| reference.uid == uid);
-    let (mut from_patch, unpatched): (Vec<_>, Vec<_>) =
-        entries.into_iter().partition(|entry| rank(entry.uid).is_some());
-    sort_by_key(&mut from_patch, |entry| rank(entry.uid));
+    let patch_position = |uid: Name| patch_entries.iter().position(|reference| reference.uid == uid);
+    let (mut from_patch, unpatched): (Vec<_>, Vec<_>) = entries
+        .into_iter()
+        .partition(|entry| patch_position(entry.uid).is_some());
+    sort_by_key(&mut from_patch, |entry| patch_position(entry.uid));
     interleaved(&unpatched, &from_patch, &stored_entries).into()
 }
 
@@ -89,7 +90,8 @@ fn interleaved(
     from_patch: &[OwnerReference],
     stored_entries: &[OwnerReference],
 ) -> Vec<OwnerReference> {
-    let position = |entry: &OwnerReference| stored_entries.iter().position(|other| other.uid == entry.uid);
+    let stored_position =
+        |entry: &OwnerReference| stored_entries.iter().position(|other| other.uid == entry.uid);
     let mut merged = Vec::with_capacity(unpatched.len() + from_patch.len());
     let (mut unpatched_iter, mut patch_iter) = (unpatched.iter().peekable(), from_patch.iter().peekable());
     loop {
@@ -98,7 +100,7 @@ fn interleaved(
             (Some(_), None) => true,
             (None, Some(_)) => false,
             (Some(unpatched_entry), Some(patch_entry)) => {
-                matches!((position(unpatched_entry), position(patch_entry)), (Some(a), Some(b)) if a < b)
+                matches!((stored_position(unpatched_entry), stored_position(patch_entry)), (Some(a), Some(b)) if a < b)
             }
         };
         merged.extend(if unpatched_first {

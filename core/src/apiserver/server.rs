@@ -22,7 +22,7 @@ pub struct ApiServer {
     pub(super) store: Arc<Store>,
     pub(super) last_version: u64,
     /// The watch events since the last call to [`ApiServer::take_watch_events`].
-    log: Vec<WatchEvent>,
+    watch_events: Vec<WatchEvent>,
 }
 
 /// The context of one request.
@@ -39,7 +39,7 @@ pub(super) struct Context<'a> {
 pub(super) type ApiResult<T> = Result<T, Response>;
 
 impl ApiServer {
-    /// Handles a request from `actor`. Each write is appended to the watch log and reported in `effects`.
+    /// Handles a request from `actor`. Each write queues a watch event, and is reported in `effects`.
     pub fn handle(
         &mut self,
         cluster: &mut Cluster,
@@ -57,7 +57,7 @@ impl ApiServer {
             actor,
             effects,
         };
-        let result = route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request));
+        let result = check_route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request));
         result.unwrap_or_else(|error| error)
     }
 
@@ -85,7 +85,7 @@ impl ApiServer {
     }
 
     /// Stores an object unchanged, including its UID, resourceVersion and timestamps, and emits no event. Use this to
-    /// load a world.
+    /// load the initial state of a simulation.
     pub fn insert(&mut self, object: Arc<Object>) {
         self.last_version = self.last_version.max(object.meta.resource_version);
         self.store_mut().insert(object);
@@ -151,11 +151,11 @@ impl ApiServer {
 
     /// Takes the watch events written since the last call, in order.
     pub fn take_watch_events(&mut self) -> Vec<WatchEvent> {
-        core::mem::take(&mut self.log)
+        core::mem::take(&mut self.watch_events)
     }
 
     /// Generates the UID for the object that the next write creates. It is derived from that write's resourceVersion,
-    /// so it stays unique after a world is exported and reloaded.
+    /// so it stays unique after the simulated cluster is exported and reloaded.
     pub(super) fn next_uid(&self, names: &mut Names) -> Name {
         names.intern(&alloc::format!(
             "5eed0000-0000-4000-8000-{:012x}",
@@ -213,7 +213,7 @@ impl ApiServer {
         rule: Rule,
     ) {
         let actor = cx.actor;
-        self.log.push(WatchEvent {
+        self.watch_events.push(WatchEvent {
             change,
             object: after.clone(),
             at: cx.now,
@@ -229,7 +229,7 @@ impl ApiServer {
 }
 
 /// Checks that the request's path exists and supports its verb.
-fn route(cluster: &Cluster, request: &Request) -> ApiResult<()> {
+fn check_route(cluster: &Cluster, request: &Request) -> ApiResult<()> {
     let Target {
         kind,
         api_version,

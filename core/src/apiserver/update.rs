@@ -111,7 +111,7 @@ fn apply_patch(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
         let is_retained = |finalizer: &&Name| !patch.removed_finalizers.contains(finalizer);
         meta.finalizers = meta.finalizers.iter().filter(is_retained).copied().collect();
     }
-    // The status subresource ignores owner references.
+    // A patch of the status subresource (`patch.status`) cannot change owner references.
     if let Some(references) = patch.owner_references.as_ref().filter(|_| !patch.status) {
         meta.owner_references = references::apply_patch(&meta.owner_references, references);
     }
@@ -124,7 +124,7 @@ fn apply_patch(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
     if let (Some(phase), true, Facts::Pod(facts)) = (patch.pod_phase, patch.status, &mut object.facts) {
         facts.phase = phase;
     }
-    node_facts::patch(&mut object.facts, patch);
+    node_facts::apply_patch(&mut object.facts, patch);
     if namespace::is_namespace(cx.cluster, object.kind) {
         namespace::set_name_label(cx.cluster, &mut object);
     }

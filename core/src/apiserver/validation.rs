@@ -269,12 +269,19 @@ fn has_dns_label_syntax(text: &str) -> bool {
     matches_pattern(text, is_lowercase_alphanumeric, |byte| byte == b'-')
 }
 
-/// Accepts a non-empty string of `outer` and `inner` bytes that starts and ends with an `outer` byte.
-fn matches_pattern(text: &str, outer: impl Fn(&u8) -> bool, inner: impl Fn(u8) -> bool) -> bool {
+/// Accepts a non-empty string whose first and last bytes satisfy `is_edge_byte`, and whose other bytes satisfy either
+/// predicate.
+fn matches_pattern(
+    text: &str,
+    is_edge_byte: impl Fn(&u8) -> bool,
+    is_inner_byte: impl Fn(u8) -> bool,
+) -> bool {
     let bytes = text.as_bytes();
-    bytes.first().is_some_and(&outer)
-        && bytes.last().is_some_and(&outer)
-        && bytes.iter().all(|byte| outer(byte) || inner(*byte))
+    bytes.first().is_some_and(&is_edge_byte)
+        && bytes.last().is_some_and(&is_edge_byte)
+        && bytes
+            .iter()
+            .all(|byte| is_edge_byte(byte) || is_inner_byte(*byte))
 }
 
 fn cause(reason: CauseReason, field: Field) -> Cause {

@@ -31,10 +31,10 @@ pub enum ActionKind {
         controller: &'static str,
         key: ObjectKey,
     },
-    /// The workload controllers will miss the next matching watch events of a kind.
+    /// The workload controllers will miss the next watch events of `kind` that match `loss`.
     #[non_exhaustive]
     LoseNext { kind: KindId, loss: EventLoss },
-    /// A scenario's action on one object. `kubeloupe_formats::scenario::bind_action` resolves it before it is applied.
+    /// A scenario's action on one object. `kubeloupe_formats::scenario::resolve_action` resolves it before it is applied.
     #[non_exhaustive]
     Extended { action: ExtendedAction, target: Target },
 }
@@ -106,7 +106,7 @@ impl Action {
         decoded.unwrap_or(ActionKind::Basic)
     }
 
-    /// The sync of `key` by the reconciler with this [id](Cluster::reconciler_id).
+    /// The action in which the reconciler with this [id](Cluster::reconciler_id) syncs the object `key`.
     pub(crate) fn sync(reconciler: Name, key: ObjectKey) -> Self {
         Action::Wake(Agent::Finalizer {
             key,
@@ -116,7 +116,7 @@ impl Action {
 }
 
 impl Cluster {
-    /// Identifies a reconciler in actions and digests.
+    /// Returns the interned id of the reconciler `name`. The id identifies it in actions and in hashes of the state.
     pub(crate) fn reconciler_id(&mut self, name: &str) -> Name {
         intern(self, &format!("{SYNC_PREFIX}{name}"))
     }

@@ -8,23 +8,23 @@ use crate::model::{Patch, Request, Verb};
 use crate::object::{Name, Names, Object};
 use alloc::format;
 
-/// Attaches `fields`, the JSON text described at [`Names::fields`], to the body of a client's request.
-pub fn attach_fields(names: &mut Names, body: &mut Object, fields: Name) {
-    attach(names, &mut body.meta.uid, fields);
+/// Attaches `fields_json`, the interned JSON text described at [`Names::fields`], to the body of a client's request.
+pub fn attach_fields(names: &mut Names, body: &mut Object, fields_json: Name) {
+    attach(names, &mut body.meta.uid, fields_json);
 }
 
-/// Like [`attach_fields`] for a patch, whose `fields` are merged into those of the object.
-pub fn attach_patch_fields(names: &mut Names, patch: &mut Patch, fields: Name) {
-    attach(names, patch.uid.get_or_insert_default(), fields);
+/// Like [`attach_fields`], for a patch. The fields in `fields_json` are merged into those of the object.
+pub fn attach_patch_fields(names: &mut Names, patch: &mut Patch, fields_json: Name) {
+    attach(names, patch.uid.get_or_insert_default(), fields_json);
 }
 
-fn attach(names: &mut Names, uid: &mut Name, fields: Name) {
-    let placeholder = format!("{}#{:x}", names.text(*uid), names.hash_of(fields));
+fn attach(names: &mut Names, uid: &mut Name, fields_json: Name) {
+    let placeholder = format!("{}#{:x}", names.text(*uid), names.hash_of(fields_json));
     *uid = names.intern(&placeholder);
-    names.set_fields(*uid, fields);
+    names.set_fields(*uid, fields_json);
 }
 
-/// Reverses [`attach_fields`] or [`attach_patch_fields`] and returns the fields.
+/// Reverses [`attach_fields`] or [`attach_patch_fields`], and returns the interned JSON text of the fields.
 pub fn detach_fields(names: &Names, request: &mut Request) -> Option<Name> {
     let uid = match &mut request.verb {
         Verb::Create(create) => &mut create.object.meta.uid,
@@ -32,11 +32,11 @@ pub fn detach_fields(names: &Names, request: &mut Request) -> Option<Name> {
         Verb::Patch(patch) => patch.uid.as_mut()?,
         _ => return None,
     };
-    let fields = names.interned_fields(*uid)?;
-    let suffix = format!("#{:x}", names.hash_of(fields));
+    let fields_json = names.interned_fields(*uid)?;
+    let suffix = format!("#{:x}", names.hash_of(fields_json));
     *uid = names.find(names.text(*uid).strip_suffix(&suffix)?)?;
     if let Verb::Patch(patch) = &mut request.verb {
         patch.uid = patch.uid.filter(|uid| *uid != Name::EMPTY);
     }
-    Some(fields)
+    Some(fields_json)
 }

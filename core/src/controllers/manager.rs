@@ -11,16 +11,19 @@ use alloc::boxed::Box;
 
 /// Owns the controllers of a simulated cluster, and routes queues and informers to them.
 ///
-/// Add new controllers only at the end of [`Manager::all`]. The order of that array determines the order of steps,
-/// which permalinks depend on.
+/// Add new controllers only at the end of [`Manager::all`]. The order of that array determines the order of the
+/// simulation's steps, and permalinks (URLs that replay a simulation) depend on that order.
 #[derive(Clone, Debug)]
 pub(crate) struct Manager {
     pub(crate) gc: GarbageCollector,
+    /// The controllers of ReplicaSets and Deployments, and the revision history of StatefulSets and DaemonSets.
     pub(crate) workloads: Workloads,
     pub(crate) namespaces: NamespaceController,
+    /// The node lifecycle and taint eviction controllers, if enabled.
     pub(crate) nodes: Option<Box<Nodes>>,
-    /// The timers of the timer-driven actors, such as kubelets; see [`Agent`](crate::model::Agent).
+    /// The timers of the *agents*: timer-driven actors such as kubelets. See [`Agent`](crate::model::Agent).
     pub(crate) agents: Agents,
+    /// The level-triggered controllers that share one cache and queue.
     pub(crate) reconcilers: Reconcilers,
 }
 

@@ -19,5 +19,5 @@ pub(crate) use builtin::{job, placement, pods, references, startup};
 pub use limits::{LIMITS, Limit, rule_matches};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, kinds};
-pub(crate) use reconcile::{ReconcileContext, Reconcilers, items, text, values_at_path};
+pub(crate) use reconcile::{ReconcileContext, Reconcilers, json_array, json_str, values_at_path};
 pub use set::ControllerSet;

@@ -67,7 +67,7 @@ impl ControllerSet {
     }
 
     /// Whether this set is equivalent to `*`: it has all controllers, or exactly the first 23. Earlier releases had
-    /// only those 23, and their permalinks list them by name instead of using `*`.
+    /// only those 23, and their permalinks (URLs that replay a simulation) list them by name instead of using `*`.
     pub(crate) fn is_wildcard(self) -> bool {
         const LEGACY_ALL_MASK: u64 = (1 << 24) - 2;
         self == Self::all() || self.0 == LEGACY_ALL_MASK
@@ -80,7 +80,7 @@ impl ControllerSet {
 }
 
 impl Config {
-    /// The configuration for a snapshot of a running cluster; see [`Config::is_snapshot`].
+    /// The configuration for a snapshot (a dump) of a running cluster; see [`Config::is_snapshot`].
     pub fn for_snapshot(controllers: ControllerSet) -> Self {
         let mut config = Config::default();
         config.select(controllers, true);
@@ -121,7 +121,7 @@ impl Config {
         self.overrides.snapshot
     }
 
-    /// Whether any reconciler is selected.
+    /// Whether any [reconciler](crate::controllers) is selected: a controller without its own field in [`Config`].
     pub fn runs_reconcilers(&self) -> bool {
         self.selected()
             .is_some_and(|set| set.0 >> NON_RECONCILER_NAMES.len() != 0)

@@ -9,11 +9,12 @@ const NO_SLOT: u32 = u32::MAX;
 pub struct AbsentOwnerCache {
     capacity: usize,
     entries: Vec<Entry>,
-    index: Map<Identity, u32>,
+    slot_by_owner: Map<Identity, u32>,
     newest: u32,
     oldest: u32,
 }
 
+/// An entry of a doubly linked list in order of use. `newer` and `older` are slots: indexes into `entries`.
 #[derive(Clone, Copy, Debug)]
 struct Entry {
     owner: Identity,
@@ -26,7 +27,7 @@ impl AbsentOwnerCache {
         AbsentOwnerCache {
             capacity: capacity as usize,
             entries: Vec::new(),
-            index: Map::default(),
+            slot_by_owner: Map::default(),
             newest: NO_SLOT,
             oldest: NO_SLOT,
         }
@@ -34,7 +35,7 @@ impl AbsentOwnerCache {
 
     /// Inserts an owner as the most recently used entry. Returns the evicted owner, if any.
     pub(super) fn add(&mut self, owner: Identity) -> Option<Identity> {
-        if let Some(&slot) = self.index.get(&owner) {
+        if let Some(&slot) = self.slot_by_owner.get(&owner) {
             self.touch(slot);
             return None;
         }
@@ -45,23 +46,23 @@ impl AbsentOwnerCache {
                 newer: NO_SLOT,
                 older: NO_SLOT,
             });
-            self.index.insert(owner, slot);
+            self.slot_by_owner.insert(owner, slot);
             self.push_front(slot);
             return None;
         }
         let slot = self.oldest;
         let evicted = self.entries.get(slot as usize)?.owner;
         self.unlink(slot);
-        self.index.remove(&evicted);
+        self.slot_by_owner.remove(&evicted);
         self.entries[slot as usize].owner = owner;
-        self.index.insert(owner, slot);
+        self.slot_by_owner.insert(owner, slot);
         self.push_front(slot);
         Some(evicted)
     }
 
     /// Returns whether the owner is cached. A hit makes it the most recently used entry.
     pub(super) fn has(&mut self, owner: &Identity) -> bool {
-        match self.index.get(owner) {
+        match self.slot_by_owner.get(owner) {
             Some(&slot) => {
                 self.touch(slot);
                 true

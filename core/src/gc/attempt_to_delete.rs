@@ -16,9 +16,9 @@ use crate::versions::{Switch, Switches};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Once this many terminating dependents block an owner, a forecast or diagnosis stops requeueing them. Upstream
-/// requeues them on every attempt to process an owner in foreground deletion, although processing them does nothing
-/// (GC-32). Upstream's behaviour takes a quadratic number of steps.
+/// Once this many terminating dependents block an owner, a [forecast or diagnosis](crate::analyse) stops requeueing
+/// them. Upstream requeues them on every attempt to process an owner in foreground deletion, although processing them
+/// does nothing (GC-32). Upstream's behaviour takes a quadratic number of steps.
 const SKIP_TERMINATING_THRESHOLD: u32 = 1_024;
 
 const QUEUE: QueueName = QueueName::AttemptToDelete;
@@ -28,9 +28,10 @@ const QUEUE: QueueName = QueueName::AttemptToDelete;
 pub(super) struct DeleteWorker {
     attempt: Option<Attempt>,
     /// The UIDs of the owners found to be absent ([`ReferenceClass::Dangling`]) so far. Attempts reuse this buffer.
-    dangling: Vec<Name>,
-    /// Like `dangling`, for the owners that are in foreground deletion ([`ReferenceClass::Waiting`]).
-    waiting: Vec<Name>,
+    dangling_owners: Vec<Name>,
+    /// Like `dangling_owners`, for the owners that wait for their dependents in foreground deletion
+    /// ([`ReferenceClass::Waiting`]).
+    waiting_owners: Vec<Name>,
 }
 
 /// An attempt that is waiting for a response.
@@ -40,9 +41,9 @@ struct Attempt {
     identity: Identity,
     step: Step,
     /// The object as read from the API server, whose references are being classified.
-    live: Option<Arc<Object>>,
+    live_object: Option<Arc<Object>>,
     /// The number of owners found so far that exist and are not in foreground deletion ([`ReferenceClass::Solid`]).
-    solid_owners: u32,
+    solid_owner_count: u32,
     request: Request,
     backoff_until: Option<Time>,
 }
@@ -58,11 +59,12 @@ enum Step {
     Strip(ReferencePatch),
     /// Sets `blockOwnerDeletion` to false on the object's references, to break a possible cycle.
     Unblock(ReferencePatch),
-    /// Deletes the object. `with_version` adds a resourceVersion precondition.
+    /// Deletes the object. `with_resource_version` adds a resourceVersion precondition.
     Delete {
         policy: Policy,
-        with_version: bool,
+        with_resource_version: bool,
     },
+    /// Reads the object again after the DELETE returned a conflict.
     ReadAfterConflict {
         policy: Policy,
     },
@@ -80,12 +82,12 @@ enum NextAction {
 struct RunningAttempt<'a> {
     node: NodeId,
     identity: Identity,
-    live: Option<Arc<Object>>,
-    solid_owners: u32,
-    /// The version-dependent behaviours that are enabled.
+    live_object: Option<Arc<Object>>,
+    solid_owner_count: u32,
+    /// The behaviours that are enabled in the simulated Kubernetes version.
     switches: Switches,
-    dangling: &'a mut Vec<Name>,
-    waiting: &'a mut Vec<Name>,
+    dangling_owners: &'a mut Vec<Name>,
+    waiting_owners: &'a mut Vec<Name>,
 }
 
 impl DeleteWorker {
@@ -102,17 +104,17 @@ impl DeleteWorker {
     }
 
     pub(super) fn begin(&mut self, node: NodeId, shared: &mut SharedState, cx: &mut GcContext) {
-        self.dangling.clear();
-        self.waiting.clear();
+        self.dangling_owners.clear();
+        self.waiting_owners.clear();
         let identity = shared.graph[node].identity();
         let mut running = RunningAttempt {
             node,
             identity,
-            live: None,
-            solid_owners: 0,
+            live_object: None,
+            solid_owner_count: 0,
             switches: shared.switches,
-            dangling: &mut self.dangling,
-            waiting: &mut self.waiting,
+            dangling_owners: &mut self.dangling_owners,
+            waiting_owners: &mut self.waiting_owners,
         };
         let next = running.begin(shared, cx);
         self.attempt = running.suspend_or_finish(next, shared, cx);
@@ -130,11 +132,11 @@ impl DeleteWorker {
         let mut running = RunningAttempt {
             node: attempt.node,
             identity: attempt.identity,
-            live: attempt.live,
-            solid_owners: attempt.solid_owners,
+            live_object: attempt.live_object,
+            solid_owner_count: attempt.solid_owner_count,
             switches: shared.switches,
-            dangling: &mut self.dangling,
-            waiting: &mut self.waiting,
+            dangling_owners: &mut self.dangling_owners,
+            waiting_owners: &mut self.waiting_owners,
         };
         let next = running.handle_response(attempt.step, response, shared, cx);
         self.attempt = running.suspend_or_finish(next, shared, cx);
@@ -144,25 +146,28 @@ impl DeleteWorker {
         let Some(attempt) = &self.attempt else {
             return digester.number(0);
         };
-        shared.graph.digest_id(attempt.node, cluster, digester);
+        shared.graph.digest_identity(attempt.node, cluster, digester);
         digester.number(match attempt.step {
             Step::ReadItem => 1,
             Step::ReadOwner { reference_index } => 0x100 + reference_index as u64,
             Step::Strip(patch) => 0x10 + patch.digest_state(),
             Step::Unblock(patch) => 0x20 + patch.digest_state(),
-            Step::Delete { with_version, .. } => 0x30 + u64::from(with_version),
+            Step::Delete {
+                with_resource_version,
+                ..
+            } => 0x30 + u64::from(with_resource_version),
             Step::ReadAfterConflict { .. } => 0x40,
             Step::RemoveFinalizer(removal) => {
-                let (conflict_count, patching) = removal.digest_state();
-                0x50 + 2 * conflict_count as u64 + u64::from(patching)
+                let (conflict_count, is_patch_pending) = removal.digest_state();
+                0x50 + 2 * conflict_count as u64 + u64::from(is_patch_pending)
             }
         });
-        if let Some(live) = &attempt.live {
-            digester.object(cluster, live);
+        if let Some(live_object) = &attempt.live_object {
+            digester.object(cluster, live_object);
         }
-        digester.number(u64::from(attempt.solid_owners));
+        digester.number(u64::from(attempt.solid_owner_count));
         digester.signed(attempt.backoff_until.map_or(i64::MIN, |until| until.0));
-        for list in [&self.dangling, &self.waiting] {
+        for list in [&self.dangling_owners, &self.waiting_owners] {
             digester.number(list.len() as u64);
             for &uid in list {
                 digester.name(&cluster.names, uid);
@@ -190,16 +195,16 @@ impl RunningAttempt<'_> {
         let RunningAttempt {
             node,
             identity,
-            live,
-            solid_owners,
+            live_object,
+            solid_owner_count,
             ..
         } = self;
         Some(Attempt {
             node,
             identity,
             step,
-            live,
-            solid_owners,
+            live_object,
+            solid_owner_count,
             request,
             backoff_until,
         })
@@ -207,6 +212,7 @@ impl RunningAttempt<'_> {
 
     fn begin(&mut self, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         let node = &shared.graph[self.node];
+        // A virtual node represents an owner that is known only from a reference.
         if node.is_virtual() {
             let current = shared.graph.find(self.identity.uid);
             if current.is_none_or(|current| !shared.graph[current].is_virtual()) {
@@ -246,7 +252,8 @@ impl RunningAttempt<'_> {
             Step::ReadItem => self.on_item_read(response, shared, cx),
             Step::ReadOwner { reference_index } => self.on_owner_read(reference_index, response, shared, cx),
             Step::Strip(mut patch) => {
-                let progress = patch.handle_response(response, ReferenceChange::Strip(self.dangling), cx);
+                let progress =
+                    patch.handle_response(response, ReferenceChange::Strip(self.dangling_owners), cx);
                 self.continue_strip(patch, progress)
             }
             Step::Unblock(mut patch) => {
@@ -254,9 +261,10 @@ impl RunningAttempt<'_> {
                 let progress = patch.handle_response(response, ReferenceChange::Unblock(&owners), cx);
                 self.continue_unblock(patch, progress, cx)
             }
-            Step::Delete { policy, with_version } => {
-                self.on_delete_response(policy, with_version, response, shared, cx)
-            }
+            Step::Delete {
+                policy,
+                with_resource_version,
+            } => self.on_delete_response(policy, with_resource_version, response, shared, cx),
             Step::ReadAfterConflict { policy } => self.on_conflict_read(policy, response, shared, cx),
             Step::RemoveFinalizer(mut removal) => {
                 let progress = removal.handle_response(response, cx);
@@ -274,20 +282,20 @@ impl RunningAttempt<'_> {
         if response.code == 404 {
             return self.report_missing(Rule("GC-34"), shared, cx);
         }
-        let Some(live) = response.as_object().filter(|_| response.is_success()) else {
+        let Some(live_object) = response.as_object().filter(|_| response.is_success()) else {
             return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
         };
-        if live.meta.uid != self.identity.uid {
+        if live_object.meta.uid != self.identity.uid {
             return self.report_missing(Rule("GC-34"), shared, cx);
         }
         if shared.graph[self.node].is_deleting_dependents() {
             return self.process_deleting_dependents(shared, cx);
         }
-        if live.meta.owner_references.is_empty() {
+        if live_object.meta.owner_references.is_empty() {
             self.record_decision(Decision::NoOwners, Rule("GC-37"), cx);
             return NextAction::End(Outcome::Success(QueueReason::Done, Rule("GC-37")));
         }
-        self.live = Some(live.clone());
+        self.live_object = Some(live_object.clone());
         self.classify(0, shared, cx)
     }
 
@@ -303,24 +311,30 @@ impl RunningAttempt<'_> {
         const RULE: Rule = Rule("GC-50");
         let uid = self.identity.uid;
         let Blockers {
-            total: blocking,
-            terminating,
+            total: blocking_count,
+            terminating: terminating_count,
         } = shared.graph.blockers(self.node);
-        if blocking == 0 {
+        if blocking_count == 0 {
             let finalizer = Name::FOREGROUND_DELETION;
             self.record_decision(Decision::RemoveFinalizer(finalizer), RULE, cx);
             let (removal, progress) = FinalizerRemoval::begin(self.identity, finalizer, cx);
             return self.continue_finalizer_removal(removal, progress, cx);
         }
-        self.record_decision(Decision::WaitForDependents { blocking }, RULE, cx);
-        let skips_terminating = shared.skips_no_ops && terminating >= SKIP_TERMINATING_THRESHOLD;
+        self.record_decision(
+            Decision::WaitForDependents {
+                blocking: blocking_count,
+            },
+            RULE,
+            cx,
+        );
+        let skips_terminating = shared.skips_no_ops && terminating_count >= SKIP_TERMINATING_THRESHOLD;
         let should_enqueue = |graph: &Graph, dependent: NodeId| {
             let dependent = &graph[dependent];
             dependent.blocker_contribution(uid).total > 0
                 && !dependent.is_deleting_dependents()
                 && !(skips_terminating && dependent.is_being_deleted())
         };
-        if !skips_terminating || terminating < blocking {
+        if !skips_terminating || terminating_count < blocking_count {
             shared.enqueue_dependents_to_delete(self.node, should_enqueue, QueueReason::OwnerWaits, RULE, cx);
         }
         NextAction::End(Outcome::Success(QueueReason::Done, RULE))
@@ -330,10 +344,10 @@ impl RunningAttempt<'_> {
     /// `classifyReferences`; GC-38).
     fn classify(&mut self, first: usize, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         const RULE: Rule = Rule("GC-39");
-        let Some(live) = self.live.clone() else {
+        let Some(live_object) = self.live_object.clone() else {
             return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-30")));
         };
-        for (index, reference) in live.meta.owner_references.iter().enumerate().skip(first) {
+        for (index, reference) in live_object.meta.owner_references.iter().enumerate().skip(first) {
             let item_namespace = self.identity.namespace;
             let absent_owner = [Name::EMPTY, item_namespace].into_iter().find_map(|namespace| {
                 let owner = Identity::of_reference(reference, namespace);
@@ -383,7 +397,7 @@ impl RunningAttempt<'_> {
                 }
             };
         }
-        self.decide(&live, shared, cx)
+        self.decide(&live_object, shared, cx)
     }
 
     fn on_owner_read(
@@ -394,9 +408,9 @@ impl RunningAttempt<'_> {
         cx: &mut GcContext,
     ) -> NextAction {
         let reference = self
-            .live
+            .live_object
             .as_ref()
-            .and_then(|live| live.meta.owner_references.get(index))
+            .and_then(|live_object| live_object.meta.owner_references.get(index))
             .copied();
         let owner = response.as_object().filter(|_| response.is_success());
         let (Some(reference), true) = (reference, owner.is_some() || response.code == 404) else {
@@ -435,9 +449,9 @@ impl RunningAttempt<'_> {
         cx: &mut GcContext,
     ) {
         match class {
-            ReferenceClass::Solid => self.solid_owners += 1,
-            ReferenceClass::Dangling => self.dangling.push(reference.uid),
-            ReferenceClass::Waiting => self.waiting.push(reference.uid),
+            ReferenceClass::Solid => self.solid_owner_count += 1,
+            ReferenceClass::Dangling => self.dangling_owners.push(reference.uid),
+            ReferenceClass::Waiting => self.waiting_owners.push(reference.uid),
         }
         let (item, reference) = (self.identity, *reference);
         cx.fx.push(|| Effect::Classified {
@@ -450,16 +464,16 @@ impl RunningAttempt<'_> {
     }
 
     /// Decides whether to keep, patch or delete the object once all its references are classified (GC-41).
-    fn decide(&mut self, live: &Object, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
+    fn decide(&mut self, live_object: &Object, shared: &mut SharedState, cx: &mut GcContext) -> NextAction {
         const RULE: Rule = Rule("GC-41");
-        if self.solid_owners > 0 {
-            self.dangling.append(self.waiting);
-            if self.dangling.is_empty() {
+        if self.solid_owner_count > 0 {
+            self.dangling_owners.append(self.waiting_owners);
+            if self.dangling_owners.is_empty() {
                 self.record_decision(Decision::Keep, RULE, cx);
                 return NextAction::End(Outcome::Success(QueueReason::Done, RULE));
             }
             let item = self.identity;
-            let uids = &*self.dangling;
+            let uids = &*self.dangling_owners;
             cx.fx.push(|| Effect::Decided {
                 item,
                 decision: Decision::StripReferences { uids: uids.clone() },
@@ -469,7 +483,7 @@ impl RunningAttempt<'_> {
             return self.continue_strip(patch, progress);
         }
         let graph = &shared.graph;
-        if !self.waiting.is_empty() && graph.dependents_len(self.node) > 0 {
+        if !self.waiting_owners.is_empty() && graph.dependents_len(self.node) > 0 {
             if graph
                 .dependents(self.node)
                 .any(|dependent| graph[dependent].is_deleting_dependents())
@@ -481,9 +495,9 @@ impl RunningAttempt<'_> {
             }
             return self.delete(Policy::Foreground, cx);
         }
-        let policy = if live.meta.has_finalizer(Name::ORPHAN) {
+        let policy = if live_object.meta.has_finalizer(Name::ORPHAN) {
             Policy::Orphan
-        } else if live.meta.has_finalizer(Name::FOREGROUND_DELETION) {
+        } else if live_object.meta.has_finalizer(Name::FOREGROUND_DELETION) {
             Policy::Foreground
         } else {
             Policy::Background
@@ -538,28 +552,42 @@ impl RunningAttempt<'_> {
     }
 
     /// Builds the DELETE, with a UID precondition and optionally a resourceVersion precondition (GC-43).
-    fn delete_request(&mut self, policy: Policy, with_version: bool, cx: &mut GcContext) -> NextAction {
+    fn delete_request(
+        &mut self,
+        policy: Policy,
+        with_resource_version: bool,
+        cx: &mut GcContext,
+    ) -> NextAction {
         let Ok(target) = request_target(&self.identity, cx.mapper) else {
             return NextAction::End(Outcome::Retry(QueueReason::UnmappedKind, Rule("GC-43")));
         };
-        let resource_version = self.live.as_ref().map(|live| live.meta.resource_version);
+        let resource_version = self
+            .live_object
+            .as_ref()
+            .map(|live_object| live_object.meta.resource_version);
         let options = DeleteOptions {
             policy: Some(policy),
             uid: Some(self.identity.uid),
-            resource_version: resource_version.filter(|_| with_version),
+            resource_version: resource_version.filter(|_| with_resource_version),
             ..DeleteOptions::default()
         };
         let request = Request {
             target,
             verb: Verb::Delete(options),
         };
-        NextAction::Call(Step::Delete { policy, with_version }, request)
+        NextAction::Call(
+            Step::Delete {
+                policy,
+                with_resource_version,
+            },
+            request,
+        )
     }
 
     fn on_delete_response(
         &mut self,
         policy: Policy,
-        with_version: bool,
+        with_resource_version: bool,
         response: &Response,
         shared: &mut SharedState,
         cx: &mut GcContext,
@@ -571,7 +599,7 @@ impl RunningAttempt<'_> {
             return self.on_delete_not_found(shared, cx);
         }
         if response.code == 409
-            && with_version
+            && with_resource_version
             && let Ok(target) = request_target(&self.identity, cx.mapper)
         {
             return NextAction::Call(
@@ -596,17 +624,21 @@ impl RunningAttempt<'_> {
     ) -> NextAction {
         const RULE: Rule = Rule("GC-44");
         if response.code == 404 {
+            // In newer versions, an object that has disappeared since the conflict counts as a 404 from the DELETE.
             if self.switches.has(Switch::GcConflictGoneIsNotFound) {
                 return self.on_delete_not_found(shared, cx);
             }
             return NextAction::End(Outcome::Success(QueueReason::Gone, RULE));
         }
         let current = response.as_object().filter(|_| response.is_success());
-        let owners_unchanged = current.zip(self.live.as_ref()).is_some_and(|(current, live)| {
-            current.meta.uid == self.identity.uid
-                && current.meta.resource_version != live.meta.resource_version
-                && current.meta.owner_references == live.meta.owner_references
-        });
+        let owners_unchanged =
+            current
+                .zip(self.live_object.as_ref())
+                .is_some_and(|(current, live_object)| {
+                    current.meta.uid == self.identity.uid
+                        && current.meta.resource_version != live_object.meta.resource_version
+                        && current.meta.owner_references == live_object.meta.owner_references
+                });
         if owners_unchanged {
             self.record_decision(Decision::RetryWithUidOnly, RULE, cx);
             return self.delete_request(policy, false, cx);

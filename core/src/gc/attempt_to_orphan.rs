@@ -31,7 +31,7 @@ struct Attempt {
     identity: Identity,
     step: Step,
     /// Whether any patch failed, in which case the owner keeps its `orphan` finalizer.
-    failed: bool,
+    has_failed_patch: bool,
     request: Request,
     backoff_until: Option<Time>,
 }
@@ -58,7 +58,7 @@ enum NextAction {
 struct RunningAttempt<'a> {
     node: NodeId,
     identity: Identity,
-    failed: bool,
+    has_failed_patch: bool,
     dependents: &'a [Identity],
 }
 
@@ -103,7 +103,7 @@ impl OrphanWorker {
         let mut running = RunningAttempt {
             node,
             identity,
-            failed: false,
+            has_failed_patch: false,
             dependents: &self.dependents,
         };
         let next = running.patch_dependents_from(0, cx);
@@ -122,13 +122,13 @@ impl OrphanWorker {
         let Attempt {
             node,
             identity,
-            failed,
+            has_failed_patch,
             ..
         } = attempt;
         let mut running = RunningAttempt {
             node,
             identity,
-            failed,
+            has_failed_patch,
             dependents: &self.dependents,
         };
         let next = match attempt.step {
@@ -167,13 +167,13 @@ impl OrphanWorker {
         let mut running = RunningAttempt {
             node,
             identity,
-            failed: false,
+            has_failed_patch: false,
             dependents: &self.dependents,
         };
         let Some(NextAction::Call(step, request)) = running.next_patch(0, mapper) else {
             return false;
         };
-        (attempt.step, attempt.request, attempt.failed) = (step, request, running.failed);
+        (attempt.step, attempt.request, attempt.has_failed_patch) = (step, request, running.has_failed_patch);
         true
     }
 
@@ -181,18 +181,18 @@ impl OrphanWorker {
         let Some(attempt) = &self.attempt else {
             return digester.number(0);
         };
-        shared.graph.digest_id(attempt.node, cluster, digester);
+        shared.graph.digest_identity(attempt.node, cluster, digester);
         digester.number(match attempt.step {
             Step::Strip {
                 dependent_index,
                 patch,
             } => 0x10 + 4 * dependent_index as u64 + patch.digest_state(),
             Step::RemoveFinalizer(removal) => {
-                let (conflict_count, patching) = removal.digest_state();
-                1 + 2 * conflict_count as u64 + u64::from(patching)
+                let (conflict_count, is_patch_pending) = removal.digest_state();
+                1 + 2 * conflict_count as u64 + u64::from(is_patch_pending)
             }
         });
-        digester.number(u64::from(attempt.failed));
+        digester.number(u64::from(attempt.has_failed_patch));
         digester.signed(attempt.backoff_until.map_or(i64::MIN, |until| until.0));
         for dependent in &self.dependents {
             dependent.digest(cluster, digester);
@@ -234,14 +234,14 @@ impl RunningAttempt<'_> {
         let RunningAttempt {
             node,
             identity,
-            failed,
+            has_failed_patch,
             ..
         } = self;
         Some(Attempt {
             node,
             identity,
             step,
-            failed,
+            has_failed_patch,
             request,
             backoff_until,
         })
@@ -262,7 +262,7 @@ impl RunningAttempt<'_> {
                         request,
                     ));
                 }
-                _ => self.failed = true,
+                _ => self.has_failed_patch = true,
             }
         }
         None
@@ -273,7 +273,7 @@ impl RunningAttempt<'_> {
         if let Some(next) = self.next_patch(first, cx.mapper) {
             return next;
         }
-        if self.failed {
+        if self.has_failed_patch {
             return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-55")));
         }
         let finalizer = Name::ORPHAN;
@@ -306,7 +306,7 @@ impl RunningAttempt<'_> {
             }
             // A deleted dependent has no reference to remove.
             Progress::Done | Progress::Failed { not_found: true } => {}
-            Progress::Failed { not_found: false } => self.failed = true,
+            Progress::Failed { not_found: false } => self.has_failed_patch = true,
         }
         self.patch_dependents_from(dependent_index + 1, cx)
     }

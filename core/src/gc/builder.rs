@@ -24,14 +24,14 @@ impl SharedState {
                 identity,
             },
         });
-        let (change, object, starts_orphaning, starts_waiting) = match change {
-            GraphChange::VirtualDelete(_) => return self.virtual_delete(identity, cx),
+        let (change, object, starts_orphaning, starts_foreground_deletion) = match change {
+            GraphChange::VirtualDelete(_) => return self.process_virtual_delete(identity, cx),
             GraphChange::Observed {
                 change,
                 object,
                 starts_orphaning,
-                starts_waiting,
-            } => (*change, &**object, *starts_orphaning, *starts_waiting),
+                starts_waiting: starts_foreground_deletion,
+            } => (*change, &**object, *starts_orphaning, *starts_foreground_deletion),
         };
         let mut node = self.graph.find(identity.uid);
         if let Some(found) = node
@@ -41,12 +41,14 @@ impl SharedState {
         }
         let node = match (change, node) {
             (Change::Deleted, None) => return,
-            (Change::Deleted, Some(node)) => return self.remove(node, identity, Rule("GC-17"), cx),
-            (_, None) => self.insert(identity, object, cx),
-            (_, Some(node)) => self.update(node, object, starts_waiting && !starts_orphaning, cx),
+            (Change::Deleted, Some(node)) => return self.remove_node(node, identity, Rule("GC-17"), cx),
+            (_, None) => self.insert_node(identity, object, cx),
+            (_, Some(node)) => {
+                self.update_node(node, object, starts_foreground_deletion && !starts_orphaning, cx)
+            }
         };
         self.graph.update_blocker_counts(node);
-        self.process_transitions(node, starts_orphaning, starts_waiting, cx);
+        self.process_transitions(node, starts_orphaning, starts_foreground_deletion, cx);
     }
 
     /// Marks a virtual node as observed, and returns the node that now represents the object (GC-13).
@@ -80,11 +82,18 @@ impl SharedState {
                 }
             }
         }
-        // Queue the dependents whose references disagree with the observed identity.
-        let mismatches =
+        // Queue the dependents whose references disagree with the observed identity. Upstream calls a reference's
+        // apiVersion, kind, name and UID its coordinates.
+        let has_mismatched_reference =
             |graph: &Graph, dependent| match_owner(&graph[dependent], &observed_identity).has_mismatch;
-        self.enqueue_dependents_to_delete(node, mismatches, QueueReason::BadCoordinates, RULE, cx);
-        let new_node = self.replace(node, observed_identity);
+        self.enqueue_dependents_to_delete(
+            node,
+            has_mismatched_reference,
+            QueueReason::BadCoordinates,
+            RULE,
+            cx,
+        );
+        let new_node = self.replace_node(node, observed_identity);
         self.graph.node_mut(new_node).set_observed();
         cx.fx.push(|| Effect::NodeObserved {
             node: observed_identity,
@@ -94,7 +103,7 @@ impl SharedState {
         new_node
     }
 
-    fn replace(&mut self, node: NodeId, identity: Identity) -> NodeId {
+    fn replace_node(&mut self, node: NodeId, identity: Identity) -> NodeId {
         let SharedState {
             graph,
             attempt_to_delete,
@@ -107,7 +116,7 @@ impl SharedState {
     }
 
     /// Adds a node for a newly observed object (GC-14).
-    fn insert(&mut self, identity: Identity, object: &Object, cx: &mut GcContext) -> NodeId {
+    fn insert_node(&mut self, identity: Identity, object: &Object, cx: &mut GcContext) -> NodeId {
         let meta = &object.meta;
         let mut node = Node::new_observed(identity, meta.owner_references.clone());
         if meta.is_deleting() {
@@ -121,12 +130,18 @@ impl SharedState {
             node: identity,
             rule: Rule("GC-14"),
         });
-        self.link(node, meta.owner_references.iter(), cx);
+        self.link_to_owners(node, meta.owner_references.iter(), cx);
         node
     }
 
     /// Updates the node of a known object (GC-15).
-    fn update(&mut self, node: NodeId, object: &Object, starts_waiting: bool, cx: &mut GcContext) -> NodeId {
+    fn update_node(
+        &mut self,
+        node: NodeId,
+        object: &Object,
+        starts_foreground_deletion: bool,
+        cx: &mut GcContext,
+    ) -> NodeId {
         let meta = &object.meta;
         let old = self.graph[node].owners().clone();
         let new = &meta.owner_references;
@@ -134,13 +149,13 @@ impl SharedState {
         let diff = (old != *new).then(|| ReferenceDiff::between(&old, new));
         let diff = diff.filter(|diff| !diff.is_empty(&old, new));
         let starts_deletion = meta.is_deleting() && !self.graph[node].is_being_deleted();
-        if diff.is_some() || starts_deletion || starts_waiting {
+        if diff.is_some() || starts_deletion || starts_foreground_deletion {
             cx.fx.push(|| Effect::NodeUpdated {
                 node: self.graph[node].identity(),
                 added: diff.iter().flat_map(|diff| diff.added(new)).copied().collect(),
                 removed: diff.iter().flat_map(|diff| diff.removed(&old)).copied().collect(),
                 being_deleted: starts_deletion,
-                deleting_dependents: starts_waiting,
+                deleting_dependents: starts_foreground_deletion,
                 rule: Rule("GC-15"),
             });
         }
@@ -160,7 +175,7 @@ impl SharedState {
                 }
             }
             self.graph.node_mut(node).set_owners(new.clone());
-            self.link(node, diff.added(new), cx);
+            self.link_to_owners(node, diff.added(new), cx);
             for reference in diff.removed(&old) {
                 if let Some(owner) = self.graph.find(reference.uid) {
                     self.graph.unlink(owner, node);
@@ -179,13 +194,13 @@ impl SharedState {
         &mut self,
         node: NodeId,
         starts_orphaning: bool,
-        starts_waiting: bool,
+        starts_foreground_deletion: bool,
         cx: &mut GcContext,
     ) {
         const RULE: Rule = Rule("GC-16");
         if starts_orphaning {
             self.enqueue_to_orphan(node, QueueReason::StartsOrphaning, RULE, cx);
-        } else if starts_waiting {
+        } else if starts_foreground_deletion {
             self.graph.node_mut(node).set_deleting_dependents();
             self.enqueue_dependents_to_delete(node, |_, _| true, QueueReason::OwnerWaits, RULE, cx);
             self.enqueue_to_delete(node, QueueReason::StartsWaiting, RULE, cx);
@@ -193,7 +208,7 @@ impl SharedState {
     }
 
     /// Links a node to its owners, adding a virtual node for each unknown owner (GC-10).
-    fn link<'r>(
+    fn link_to_owners<'r>(
         &mut self,
         node: NodeId,
         references: impl Iterator<Item = &'r OwnerReference>,
@@ -237,7 +252,7 @@ impl SharedState {
     }
 
     /// Removes a node after a delete event (GC-17) or a virtual delete event (GC-18).
-    fn remove(&mut self, node: NodeId, event_identity: Identity, rule: Rule, cx: &mut GcContext) {
+    fn remove_node(&mut self, node: NodeId, event_identity: Identity, rule: Rule, cx: &mut GcContext) {
         self.graph.detach(node);
         cx.fx.push(|| Effect::NodeRemoved {
             node: self.graph[node].identity(),
@@ -267,7 +282,7 @@ impl SharedState {
     }
 
     /// Processes a worker's report that no object has this identity (GC-18).
-    fn virtual_delete(&mut self, absent_identity: Identity, cx: &mut GcContext) {
+    fn process_virtual_delete(&mut self, absent_identity: Identity, cx: &mut GcContext) {
         const RULE: Rule = Rule("GC-18");
         let Some(node) = self.graph.find(absent_identity.uid) else {
             return;
@@ -287,13 +302,19 @@ impl SharedState {
             owner_identity == absent_identity
         };
         if should_remove {
-            return self.remove(node, absent_identity, RULE, cx);
+            return self.remove_node(node, absent_identity, RULE, cx);
         }
         if has_match {
             self.remember_absent(absent_identity, RULE, cx);
-            let matches =
+            let has_matching_reference =
                 |graph: &Graph, dependent| match_owner(&graph[dependent], &absent_identity).has_match;
-            self.enqueue_dependents_to_delete(node, matches, QueueReason::OwnerRemoved, RULE, cx);
+            self.enqueue_dependents_to_delete(
+                node,
+                has_matching_reference,
+                QueueReason::OwnerRemoved,
+                RULE,
+                cx,
+            );
         }
         if is_virtual
             && owner_identity == absent_identity
@@ -301,7 +322,7 @@ impl SharedState {
                 alternate_identity(&self.graph, node, &absent_identity, &cx.cluster.names)
         {
             let rule = Rule("GC-25");
-            let new_node = self.replace(node, candidate);
+            let new_node = self.replace_node(node, candidate);
             cx.fx.push(|| Effect::NodeReidentified {
                 node: candidate,
                 was: owner_identity,
@@ -321,20 +342,19 @@ impl SharedState {
 /// The difference between two lists of owner references, keyed by UID (upstream: `referencesDiffs`; GC-11).
 struct ReferenceDiff {
     /// The index and value of each UID's last occurrence in the old list.
-    old: Map<Name, (usize, OwnerReference)>,
-    /// The UIDs in the new list.
-    new: Map<Name, ()>,
+    old_by_uid: Map<Name, (usize, OwnerReference)>,
+    new_uids: Map<Name, ()>,
 }
 
 impl ReferenceDiff {
     fn between(old: &[OwnerReference], new: &[OwnerReference]) -> Self {
         ReferenceDiff {
-            old: old
+            old_by_uid: old
                 .iter()
                 .enumerate()
                 .map(|(index, &reference)| (reference.uid, (index, reference)))
                 .collect(),
-            new: new.iter().map(|reference| (reference.uid, ())).collect(),
+            new_uids: new.iter().map(|reference| (reference.uid, ())).collect(),
         }
     }
 
@@ -346,17 +366,17 @@ impl ReferenceDiff {
 
     fn added<'a>(&'a self, new: &'a [OwnerReference]) -> impl Iterator<Item = &'a OwnerReference> {
         new.iter()
-            .filter(|reference| !self.old.contains_key(&reference.uid))
+            .filter(|reference| !self.old_by_uid.contains_key(&reference.uid))
     }
 
     /// The removed references, one per UID, in the order of the old list.
     fn removed<'a>(&'a self, old: &'a [OwnerReference]) -> impl Iterator<Item = &'a OwnerReference> {
         old.iter().enumerate().filter_map(|(index, reference)| {
             let is_last = self
-                .old
+                .old_by_uid
                 .get(&reference.uid)
                 .is_some_and(|&(last, _)| last == index);
-            (is_last && !self.new.contains_key(&reference.uid)).then_some(reference)
+            (is_last && !self.new_uids.contains_key(&reference.uid)).then_some(reference)
         })
     }
 
@@ -365,7 +385,7 @@ impl ReferenceDiff {
         new: &'a [OwnerReference],
     ) -> impl Iterator<Item = (&'a OwnerReference, &'a OwnerReference)> {
         new.iter().filter_map(|reference| {
-            let (_, old) = self.old.get(&reference.uid)?;
+            let (_, old) = self.old_by_uid.get(&reference.uid)?;
             (old != reference).then_some((old, reference))
         })
     }

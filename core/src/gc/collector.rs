@@ -71,7 +71,8 @@ impl GarbageCollector {
         }
     }
 
-    /// Sets whether the collector may omit attempts that change nothing, which speeds up a forecast or diagnosis.
+    /// Sets whether the collector may omit attempts that change nothing, which speeds up a
+    /// [forecast or diagnosis](crate::analyse).
     pub(crate) fn set_skips_no_ops(&mut self, enabled: bool) {
         self.shared.skips_no_ops = enabled;
     }
@@ -359,12 +360,12 @@ impl GarbageCollector {
         }
     }
 
-    /// Adds the collector's state to a digest.
+    /// Adds the collector's state to a digest: a hash that identifies the state of the simulation.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         run_to_completion(self.digest_in_slices(cluster, digester, &mut WorkBudget::default()));
     }
 
-    /// Like [`digest`](Self::digest), but pauses whenever `work_budget` has used up one slice (its budget of work).
+    /// Like [`digest`](Self::digest), but works in slices: it pauses whenever `work_budget` is used up.
     pub(crate) async fn digest_in_slices(
         &self,
         cluster: &Cluster,

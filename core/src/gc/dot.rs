@@ -180,8 +180,9 @@ impl Vertex {
         text.push_str("  ");
         write_quoted(text, uid);
         text.push_str(" [\n");
-        let dot = if group.is_empty() { "" } else { "." };
-        let mut label = format!("uid={uid}\nnamespace={namespace}\n{kind}.{version}{dot}{group}/{name}\n");
+        let group_separator = if group.is_empty() { "" } else { "." };
+        let mut label =
+            format!("uid={uid}\nnamespace={namespace}\n{kind}.{version}{group_separator}{group}/{name}\n");
         let flags: Vec<&str> = [
             (self.being_deleted, "beingDeleted"),
             (self.deleting_dependents, "deletingDependents"),

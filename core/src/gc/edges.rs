@@ -62,8 +62,8 @@ impl Links {
 struct Edge {
     owner: NodeId,
     dependent: NodeId,
-    previous: u32,
-    next: u32,
+    previous_dependent: u32,
+    next_dependent: u32,
     next_owner: u32,
     /// This edge's contribution to the owner's [`Blockers`].
     contribution: Blockers,
@@ -73,8 +73,8 @@ struct Edge {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Edges {
     edges: Vec<Edge>,
-    /// The head of the free list, which is linked through `next`.
-    free: Option<u32>,
+    /// The head of the free list, which is linked through [`Edge::next_dependent`].
+    first_free: Option<u32>,
 }
 
 impl Edges {
@@ -95,14 +95,14 @@ impl Edges {
         let edge = Edge {
             owner,
             dependent,
-            previous: NO_EDGE,
-            next: NO_EDGE,
+            previous_dependent: NO_EDGE,
+            next_dependent: NO_EDGE,
             next_owner: NO_EDGE,
             contribution: Blockers::NONE,
         };
-        if let Some(index) = self.free {
-            let next = self.edges[index as usize].next;
-            self.free = (next != NO_EDGE).then_some(next);
+        if let Some(index) = self.first_free {
+            let next = self.edges[index as usize].next_dependent;
+            self.first_free = (next != NO_EDGE).then_some(next);
             self.edges[index as usize] = edge;
             return index;
         }
@@ -111,29 +111,33 @@ impl Edges {
     }
 
     pub(super) fn free_edge(&mut self, index: u32) {
-        self.edges[index as usize].next = self.free.unwrap_or(NO_EDGE);
-        self.free = Some(index);
+        self.edges[index as usize].next_dependent = self.first_free.unwrap_or(NO_EDGE);
+        self.first_free = Some(index);
     }
 
     pub(super) fn append_dependent(&mut self, owner: &mut Links, index: u32) {
-        self.edges[index as usize].previous = owner.last_dependent;
+        self.edges[index as usize].previous_dependent = owner.last_dependent;
         match owner.last_dependent {
             NO_EDGE => owner.first_dependent = index,
-            last => self.edges[last as usize].next = index,
+            last => self.edges[last as usize].next_dependent = index,
         }
         owner.last_dependent = index;
         owner.dependent_count += 1;
     }
 
     pub(super) fn remove_dependent(&mut self, owner: &mut Links, index: u32) {
-        let Edge { previous, next, .. } = self.edges[index as usize];
+        let Edge {
+            previous_dependent: previous,
+            next_dependent: next,
+            ..
+        } = self.edges[index as usize];
         match previous {
             NO_EDGE => owner.first_dependent = next,
-            previous => self.edges[previous as usize].next = next,
+            previous => self.edges[previous as usize].next_dependent = next,
         }
         match next {
             NO_EDGE => owner.last_dependent = previous,
-            next => self.edges[next as usize].previous = previous,
+            next => self.edges[next as usize].previous_dependent = previous,
         }
         owner.dependent_count -= 1;
         self.set_blockers(owner, index, Blockers::NONE);
@@ -189,7 +193,7 @@ impl Edges {
     }
 
     pub(super) fn next_dependent(&self, index: u32) -> Option<u32> {
-        Some(self.edges[index as usize].next).filter(|&next| next != NO_EDGE)
+        Some(self.edges[index as usize].next_dependent).filter(|&next| next != NO_EDGE)
     }
 
     /// Moves all dependents from the links `from` to the links `to`, which belong to `owner` and must have no dependents.
@@ -198,7 +202,7 @@ impl Edges {
         while cursor != NO_EDGE {
             let edge = &mut self.edges[cursor as usize];
             edge.owner = owner;
-            cursor = edge.next;
+            cursor = edge.next_dependent;
         }
         (to.first_dependent, to.last_dependent, to.dependent_count) =
             (from.first_dependent, from.last_dependent, from.dependent_count);

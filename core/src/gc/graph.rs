@@ -169,7 +169,8 @@ impl Graph {
         violations
     }
 
-    /// Reports the detached nodes that neither a queue nor another detached node refers to.
+    /// Reports the detached nodes that neither a queue nor another detached node refers to. A node's `pin_count` is the
+    /// number of detached nodes that list it as a dependent.
     pub(super) fn leaked(&self, is_queued: impl Fn(NodeId) -> bool) -> impl Iterator<Item = GraphViolation> {
         let leaked = self
             .nodes
@@ -312,13 +313,13 @@ impl Graph {
     }
 
     /// Adds a node to a digest by identity. The node's ID is omitted, because the ID only reflects creation order.
-    pub(super) fn digest_id(&self, id: NodeId, cluster: &Cluster, digester: &mut Digester) {
+    pub(super) fn digest_identity(&self, id: NodeId, cluster: &Cluster, digester: &mut Digester) {
         let Some(node) = self.get(id) else { return };
         node.identity().digest(cluster, digester);
         digester.number(u64::from(self.contains(id)));
     }
 
-    /// Adds all nodes to a digest, independently of creation order. Pauses whenever `work_budget` has used up its work budget.
+    /// Adds all nodes to a digest, independently of creation order. Pauses whenever `work_budget` is used up.
     pub(super) async fn digest(
         &self,
         cluster: &Cluster,
@@ -329,7 +330,7 @@ impl Graph {
         for (id, node) in self.allocated_nodes() {
             work_budget.record_work(1).await;
             let mut node_digest = Digester::default();
-            self.digest_id(id, cluster, &mut node_digest);
+            self.digest_identity(id, cluster, &mut node_digest);
             node_digest.number(
                 u64::from(node.is_virtual())
                     | u64::from(node.is_being_deleted()) << 1

@@ -35,8 +35,8 @@ impl Controller for GarbageCollector {
         Some((self.next_due().filter(|due| *due > now)?, DueReason::Collector))
     }
 
-    fn is_quiescent(&self, _: Time, is_futile: &dyn Fn(&Item) -> bool) -> bool {
-        self.delayed_items().all(|item| is_futile(&item))
+    fn is_quiescent(&self, _: Time, is_retry_futile: &dyn Fn(&Item) -> bool) -> bool {
+        self.delayed_items().all(|item| is_retry_futile(&item))
     }
 }
 

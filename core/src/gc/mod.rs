@@ -23,7 +23,7 @@ mod uid_index;
 
 pub use crate::compat::renamed::gc::*;
 pub use crate::informer::MonitorStores;
-pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, Round};
+pub use crate::model::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, ResyncOutcome};
 pub use absent_owner_cache::AbsentOwnerCache;
 pub use collector::{GarbageCollector, GcContext};
 pub use discovery::{

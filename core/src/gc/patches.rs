@@ -123,7 +123,7 @@ impl ReferencePatch {
         self.stage == PatchStage::Strategic
     }
 
-    /// The progress of the patch, for digests.
+    /// The progress of the patch, as a number to add to a digest of the simulation's state.
     pub(super) fn digest_state(&self) -> u64 {
         self.stage as u64
     }
@@ -135,7 +135,7 @@ impl ReferencePatch {
         cx: &GcContext,
     ) -> Progress {
         match self.stage {
-            PatchStage::Strategic if response.code == 415 => self.fall_back(change, cx),
+            PatchStage::Strategic if response.code == 415 => self.fall_back_to_merge_patch(change, cx),
             PatchStage::Strategic | PatchStage::Merge if response.is_success() => Progress::Done,
             PatchStage::Read if response.is_success() => match response.as_object() {
                 Some(object) => self.merge_patch_request(object, change, cx),
@@ -145,9 +145,9 @@ impl ReferencePatch {
         }
     }
 
-    /// Reads the object for a merge patch: from the monitor's cache if possible, otherwise with a GET. Both use the
-    /// graph node's namespace, even if the kind is cluster-scoped.
-    fn fall_back(&mut self, change: ReferenceChange, cx: &GcContext) -> Progress {
+    /// Reads the object for a merge patch: from the cache of the collector's informer (monitor) if possible, otherwise
+    /// with a GET. Both use the graph node's namespace, even if the kind is cluster-scoped.
+    fn fall_back_to_merge_patch(&mut self, change: ReferenceChange, cx: &GcContext) -> Progress {
         let Identity {
             api_version,
             namespace,
@@ -242,7 +242,7 @@ pub(super) struct FinalizerRemoval {
     finalizer: Name,
     conflict_count: usize,
     /// Whether the pending request is the PATCH, rather than the GET that precedes it.
-    patching: bool,
+    is_patch_pending: bool,
 }
 
 impl FinalizerRemoval {
@@ -251,7 +251,7 @@ impl FinalizerRemoval {
             identity,
             finalizer,
             conflict_count: 0,
-            patching: false,
+            is_patch_pending: false,
         };
         (removal, removal.read_request(cx))
     }
@@ -267,7 +267,7 @@ impl FinalizerRemoval {
     }
 
     pub(super) fn handle_response(&mut self, response: &Response, cx: &mut GcContext) -> Progress {
-        if self.patching {
+        if self.is_patch_pending {
             return self.on_patch_response(response, cx);
         }
         if response.code == 404 {
@@ -295,7 +295,7 @@ impl FinalizerRemoval {
             finalizers: Some(remaining),
             ..Patch::default()
         };
-        self.patching = true;
+        self.is_patch_pending = true;
         Progress::Call(Request {
             target,
             verb: Verb::Patch(Box::new(body)),
@@ -313,7 +313,7 @@ impl FinalizerRemoval {
             return failure_from_response(response);
         };
         self.conflict_count += 1;
-        self.patching = false;
+        self.is_patch_pending = false;
         match self.read_request(cx) {
             Progress::Call(request) => {
                 let actor = Actor::GarbageCollector;
@@ -328,8 +328,8 @@ impl FinalizerRemoval {
         }
     }
 
-    /// The progress of the removal, for digests.
+    /// The progress of the removal, for a digest of the simulation's state.
     pub(super) fn digest_state(&self) -> (usize, bool) {
-        (self.conflict_count, self.patching)
+        (self.conflict_count, self.is_patch_pending)
     }
 }

@@ -1,46 +1,47 @@
 //! Starts and stops the collector's informers (monitors) to match discovery, and decides when the workers may run.
 
 use super::{DeletableResources, Monitors, Resource};
-use crate::model::Round;
+use crate::model::ResyncOutcome;
 use crate::object::{Duration, Names, Time};
 use crate::sorted::SortedSet;
 use crate::versions::{Switch, Switches};
 
-/// The interval between discovery rounds, and the timeout for monitors to sync (C-3, C-4).
+/// The interval between rounds (iterations) of the discovery loop, and the timeout for monitors to sync (C-3, C-4).
 pub const SYNC_PERIOD: Duration = Duration::from_secs(30);
 /// The delay before a failed round is retried in 1.31 and earlier (GC-71).
 const RETRY_PERIOD: Duration = Duration::from_millis(100);
 
 /// The collector's periodic discovery loop (upstream: `GarbageCollector.Sync`; GC-71).
 ///
-/// It has no timer. Call [`ResourceSync::start_round_if_due`] or [`ResourceSync::poll_monitors`] at [`ResourceSync::next_due`].
+/// It has no timer. Call [`ResourceSync::start_round_if_due`] or [`ResourceSync::poll_monitors`] at
+/// [`ResourceSync::next_due`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ResourceSync {
     period: Duration,
-    /// The version-dependent behaviours that are enabled.
+    /// The behaviours that are enabled in the simulated Kubernetes version.
     switches: Switches,
-    /// The resources of the last round that ended with [`Round::Accepted`].
-    accepted: SortedSet<Resource>,
+    /// The resources of the last *accepted* round: one that updated the monitors and needs no retry.
+    accepted_resources: SortedSet<Resource>,
     monitors: Monitors,
     monitor_wait: Option<MonitorWait>,
     /// Whether a round found changed resources and the resync has not succeeded yet. Set only in 1.31 and earlier.
     resyncing: bool,
-    next_round: Time,
+    next_round_at: Time,
     repeating_failure: Option<RepeatingFailure>,
     error_count: u64,
 }
 
-/// When the last round failed, and the interval at which it would keep failing.
+/// The time at which the last round failed, and the interval at which later rounds would fail in the same way.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct RepeatingFailure {
     since: Time,
     interval: Duration,
 }
 
-/// A wait for the monitors of `resources` to sync, which times out at `until`.
+/// A wait for the monitors of `resources` to sync.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct MonitorWait {
-    until: Time,
+    deadline: Time,
     resources: SortedSet<Resource>,
 }
 
@@ -50,11 +51,11 @@ impl ResourceSync {
         ResourceSync {
             period,
             switches,
-            accepted: SortedSet::new(),
+            accepted_resources: SortedSet::new(),
             monitors: Monitors::default(),
             monitor_wait: None,
             resyncing: false,
-            next_round: now,
+            next_round_at: now,
             repeating_failure: None,
             error_count: 0,
         }
@@ -67,51 +68,51 @@ impl ResourceSync {
         discovered: &DeletableResources,
         is_mapped: impl FnMut(Resource) -> bool,
         now: Time,
-    ) -> Round {
-        if self.monitor_wait.is_some() || now < self.next_round {
+    ) -> ResyncOutcome {
+        if self.monitor_wait.is_some() || now < self.next_round_at {
             // No round is due.
-            return Round::Resting;
+            return ResyncOutcome::Resting;
         }
         let mut resources = discovered.resources.clone();
         if resources.is_empty() {
             self.error_count += 1;
             self.schedule_next_round(now, true);
-            self.record_failure(now, self.next_round - now);
-            return Round::NothingFound;
+            self.record_failure(now, self.next_round_at - now);
+            return ResyncOutcome::NothingFound;
         }
         // Keep monitoring a synced resource if discovery failed for its group version.
-        let retained = self.accepted.iter().copied().filter(|resource| {
+        let retained = self.accepted_resources.iter().copied().filter(|resource| {
             discovered.failed.contains(&resource.api_version) && self.monitors.is_resource_synced(*resource)
         });
         resources.extend(retained);
-        if resources == self.accepted && !self.resyncing {
+        if resources == self.accepted_resources && !self.resyncing {
             self.schedule_next_round(now, false);
-            return Round::Unchanged;
+            return ResyncOutcome::Unchanged;
         }
         self.resyncing = self.pauses_workers();
         if !self.monitors.sync(names, &resources, is_mapped).is_empty() {
             self.error_count += 1;
             self.schedule_next_round(now, true);
-            self.record_failure(now, self.next_round - now);
-            return Round::MonitorsFailed;
+            self.record_failure(now, self.next_round_at - now);
+            return ResyncOutcome::MonitorsFailed;
         }
         self.monitor_wait = Some(MonitorWait {
-            until: now + self.period,
+            deadline: now + self.period,
             resources,
         });
         self.poll_monitors(now)
     }
 
     /// Ends the wait for the monitors if all have synced or the timeout has expired.
-    pub fn poll_monitors(&mut self, now: Time) -> Round {
+    pub fn poll_monitors(&mut self, now: Time) -> ResyncOutcome {
         let Some(wait) = self.monitor_wait.take() else {
             // The loop is not waiting for monitors.
-            return Round::Resting;
+            return ResyncOutcome::Resting;
         };
         let synced = self.monitors.is_synced();
-        if !synced && now < wait.until {
+        if !synced && now < wait.deadline {
             self.monitor_wait = Some(wait);
-            return Round::Waiting;
+            return ResyncOutcome::Waiting;
         }
         if !synced {
             self.error_count += 1;
@@ -119,13 +120,13 @@ impl ResourceSync {
                 self.schedule_next_round(now, true);
                 // The next round will also wait for the full timeout.
                 self.record_failure(now, Duration(self.period.0.saturating_add(RETRY_PERIOD.0)));
-                return Round::TimedOut;
+                return ResyncOutcome::TimedOut;
             }
         }
-        self.accepted = wait.resources;
+        self.accepted_resources = wait.resources;
         self.resyncing = false;
         self.schedule_next_round(now, false);
-        Round::Accepted
+        ResyncOutcome::Accepted
     }
 
     fn pauses_workers(&self) -> bool {
@@ -135,7 +136,7 @@ impl ResourceSync {
     fn schedule_next_round(&mut self, now: Time, failed: bool) {
         self.repeating_failure = None;
         let retry = failed && self.resyncing;
-        self.next_round = now + if retry { RETRY_PERIOD } else { self.period };
+        self.next_round_at = now + if retry { RETRY_PERIOD } else { self.period };
     }
 
     fn record_failure(&mut self, since: Time, interval: Duration) {
@@ -146,25 +147,25 @@ impl ResourceSync {
     pub fn next_due(&self) -> Time {
         self.monitor_wait
             .as_ref()
-            .map_or(self.next_round, |wait| wait.until)
+            .map_or(self.next_round_at, |wait| wait.deadline)
     }
 
     /// The start of the first round at or after `now`. This lets the caller skip rounds that would repeat the last
     /// result.
     pub fn round_at_or_after(&self, now: Time) -> Time {
-        let overdue = (now - self.next_round).0.max(0);
+        let overdue = (now - self.next_round_at).0.max(0);
         let interval = self
             .repeating_failure
             .map_or(self.period, |failure| failure.interval)
             .0
             .max(1);
         let skipped_rounds = overdue / interval + i64::from(overdue % interval > 0);
-        self.next_round + Duration(skipped_rounds.saturating_mul(interval))
+        self.next_round_at + Duration(skipped_rounds.saturating_mul(interval))
     }
 
     /// The time at which the current wait for monitors times out, or `None` if the loop is not waiting.
     pub fn monitor_wait_deadline(&self) -> Option<Time> {
-        self.monitor_wait.as_ref().map(|wait| wait.until)
+        self.monitor_wait.as_ref().map(|wait| wait.deadline)
     }
 
     /// Returns whether a resync is in progress or awaiting a retry. Always `false` in 1.32 and later.
@@ -174,7 +175,7 @@ impl ResourceSync {
 
     /// The resources of the last accepted round.
     pub fn accepted(&self) -> &SortedSet<Resource> {
-        &self.accepted
+        &self.accepted_resources
     }
 
     pub fn monitors(&self) -> &Monitors {

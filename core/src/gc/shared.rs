@@ -21,9 +21,9 @@ pub(super) struct SharedState {
     /// Counters of `graph_changes`, for its queue metrics.
     pub(super) changes_added: u64,
     pub(super) changes_taken: u64,
-    /// The version-dependent behaviours that are enabled.
+    /// The behaviours that are enabled in the simulated Kubernetes version.
     pub(super) switches: Switches,
-    /// Set during the steps of a forecast or diagnosis, which may omit attempts that change nothing.
+    /// Set during the steps of a [forecast or diagnosis](crate::analyse), which may omit attempts that change nothing.
     pub(super) skips_no_ops: bool,
 }
 
@@ -31,7 +31,8 @@ pub(super) struct SharedState {
 /// an item is to reset its backoff.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Outcome {
-    /// The item is forgotten, unless its node is still virtual, in which case the item is requeued.
+    /// The item is forgotten, unless its node is still virtual (known only from an owner reference), in which case the
+    /// item is requeued.
     Success(QueueReason, Rule),
     /// The item is forgotten.
     Forget(QueueReason, Rule),
@@ -40,6 +41,7 @@ pub(super) enum Outcome {
 }
 
 impl SharedState {
+    /// Whether either work queue refers to the node: it is queued, being processed or delayed, or has a failure count.
     pub(super) fn is_queued(&self, node: NodeId) -> bool {
         self.attempt_to_delete.is_tracked(node) || self.attempt_to_orphan.is_tracked(node)
     }
@@ -222,17 +224,17 @@ impl SharedState {
             if let GraphChange::Observed {
                 object,
                 starts_orphaning,
-                starts_waiting,
+                starts_waiting: starts_foreground_deletion,
                 ..
             } = change
             {
                 digester.object(cluster, object);
-                digester.number(u64::from(*starts_orphaning) * 2 + u64::from(*starts_waiting));
+                digester.number(u64::from(*starts_orphaning) * 2 + u64::from(*starts_foreground_deletion));
             }
         }
         for queue in [&self.attempt_to_delete, &self.attempt_to_orphan] {
             queue.digest(digester, |node, digester| {
-                self.graph.digest_id(node, cluster, digester)
+                self.graph.digest_identity(node, cluster, digester)
             });
         }
         digester.number(self.absent_owners.len() as u64);

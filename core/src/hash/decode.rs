@@ -1,6 +1,6 @@
 //! Decodes a JSON template according to the Go types of one Kubernetes version.
 
-use super::field_path::{FieldPath, Step};
+use super::field_path::{FieldPath, PathSegment};
 use super::leaf::{Leaf, leaf_type};
 use super::schema::{self, Kind, NEWEST_MINOR, OLDEST_MINOR, Type, type_at};
 use super::{ExpectedType, HashError, Quantity, Value, ValueMap};
@@ -122,7 +122,7 @@ impl<'v> Decoder<'v> {
                 self.unknown_fields.push(self.path.child_path(name));
                 continue;
             };
-            self.path.push(Step::Field(name));
+            self.path.push(PathSegment::Field(name));
             if let Some(value) = self.decode_value(field_type, value)? {
                 decoded.push((name.clone(), value));
             }
@@ -134,7 +134,7 @@ impl<'v> Decoder<'v> {
     fn decode_list(&mut self, ty: &Type, elements: &'v [Value]) -> Result<Value, HashError> {
         let mut decoded = Vec::with_capacity(elements.len());
         for (index, element) in elements.iter().enumerate() {
-            self.path.push(Step::Index(index));
+            self.path.push(PathSegment::Index(index));
             decoded.push(self.decode_value(ty, element)?.unwrap_or_else(|| zero_value(ty)));
             self.path.pop();
         }
@@ -144,7 +144,7 @@ impl<'v> Decoder<'v> {
     fn decode_map(&mut self, ty: &Type, map: &'v ValueMap) -> Result<Value, HashError> {
         let mut decoded: Vec<(Box<str>, Value)> = Vec::with_capacity(map.len());
         for (key, value) in map.iter() {
-            self.path.push(Step::Key(key));
+            self.path.push(PathSegment::Key(key));
             let value = self.decode_value(ty, value)?.unwrap_or_else(|| zero_value(ty));
             decoded.push((key.clone(), value));
             self.path.pop();
@@ -188,8 +188,8 @@ impl<'v> Decoder<'v> {
             },
             Leaf::Time => match value {
                 Value::Text(text) => match parse_api_time(text) {
-                    Some(unix_s) => {
-                        let formatted = format_api_time(unix_s);
+                    Some(unix_seconds) => {
+                        let formatted = format_api_time(unix_seconds);
                         Ok((formatted != ZERO_TIME).then(|| Value::Text(formatted.into())))
                     }
                     None => Err(HashError::Time {

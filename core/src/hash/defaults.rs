@@ -20,12 +20,12 @@ pub(super) fn set_defaults(template: &mut Value, minor: u32) {
     let sets_host_ports = minor < 28 && spec.get("hostNetwork") == Some(&Value::Bool(true));
     for list in CONTAINER_LISTS {
         let sets_host_ports = sets_host_ports && list != "ephemeralContainers";
-        for_each(spec, list, |container| {
+        update_elements(spec, list, |container| {
             set_container_defaults(container, sets_host_ports)
         });
     }
     let sources = volume_sources(minor);
-    for_each(spec, "volumes", |volume| {
+    update_elements(spec, "volumes", |volume| {
         set_volume_defaults(volume, &sources, minor)
     });
 }
@@ -39,29 +39,29 @@ fn set_container_defaults(container: &mut ValueMap, sets_host_ports: bool) {
     set_default_text(container, "imagePullPolicy", policy);
     set_default_text(container, "terminationMessagePath", "/dev/termination-log");
     set_default_text(container, "terminationMessagePolicy", "File");
-    for_each(container, "ports", |port| {
+    update_elements(container, "ports", |port| {
         set_default_text(port, "protocol", "TCP");
         if sets_host_ports && let Some(container_port) = port.get("containerPort").cloned() {
             set_default(port, "hostPort", container_port);
         }
     });
     for name in ["livenessProbe", "readinessProbe", "startupProbe"] {
-        if_present(container, name, set_probe_defaults);
+        update_if_present(container, name, set_probe_defaults);
     }
-    if_present(container, "lifecycle", |lifecycle| {
+    update_if_present(container, "lifecycle", |lifecycle| {
         for hook in ["postStart", "preStop"] {
-            if_present(lifecycle, hook, |hook| {
-                if_present(hook, "httpGet", set_http_get_defaults)
+            update_if_present(lifecycle, hook, |hook| {
+                update_if_present(hook, "httpGet", set_http_get_defaults)
             });
         }
     });
-    for_each(container, "env", |variable| {
-        if_present(variable, "valueFrom", |source| {
-            if_present(source, "fieldRef", |field| {
+    update_elements(container, "env", |variable| {
+        update_if_present(variable, "valueFrom", |source| {
+            update_if_present(source, "fieldRef", |field| {
                 set_default_text(field, "apiVersion", "v1")
             });
-            if_present(source, "resourceFieldRef", set_default_divisor);
-            if_present(source, "fileKeyRef", |key| {
+            update_if_present(source, "resourceFieldRef", set_default_divisor);
+            update_if_present(source, "fileKeyRef", |key| {
                 set_default(key, "optional", Value::Bool(false))
             });
         });
@@ -77,8 +77,8 @@ fn set_probe_defaults(probe: &mut ValueMap) {
     ] {
         set_default(probe, name, Value::Int(value));
     }
-    if_present(probe, "httpGet", set_http_get_defaults);
-    if_present(probe, "grpc", |grpc| {
+    update_if_present(probe, "httpGet", set_http_get_defaults);
+    update_if_present(probe, "grpc", |grpc| {
         set_default(grpc, "service", Value::text(""))
     });
 }
@@ -112,54 +112,54 @@ fn set_volume_defaults(volume: &mut ValueMap, sources: &[&str], minor: u32) {
     }
     const DEFAULT_MODE: Value = Value::Int(0o644);
     for name in ["secret", "configMap"] {
-        if_present(volume, name, |source| {
+        update_if_present(volume, name, |source| {
             set_default(source, "defaultMode", DEFAULT_MODE)
         });
     }
-    if_present(volume, "downwardAPI", |source| {
+    update_if_present(volume, "downwardAPI", |source| {
         set_default(source, "defaultMode", DEFAULT_MODE);
-        for_each(source, "items", set_downward_api_item_defaults);
+        update_elements(source, "items", set_downward_api_item_defaults);
     });
-    if_present(volume, "projected", |source| {
+    update_if_present(volume, "projected", |source| {
         set_default(source, "defaultMode", DEFAULT_MODE);
-        for_each(source, "sources", |source| {
-            if_present(source, "downwardAPI", |source| {
-                for_each(source, "items", set_downward_api_item_defaults)
+        update_elements(source, "sources", |source| {
+            update_if_present(source, "downwardAPI", |source| {
+                update_elements(source, "items", set_downward_api_item_defaults)
             });
-            if_present(source, "serviceAccountToken", |token| {
+            update_if_present(source, "serviceAccountToken", |token| {
                 set_default(token, "expirationSeconds", Value::Int(3_600));
             });
         });
     });
-    if_present(volume, "hostPath", |source| {
+    update_if_present(volume, "hostPath", |source| {
         set_default(source, "type", Value::text(""))
     });
-    if_present(volume, "iscsi", |source| {
+    update_if_present(volume, "iscsi", |source| {
         set_default_text(source, "iscsiInterface", "default")
     });
-    if_present(volume, "rbd", |source| {
+    update_if_present(volume, "rbd", |source| {
         set_default_text(source, "pool", "rbd");
         set_default_text(source, "user", "admin");
         set_default_text(source, "keyring", "/etc/ceph/keyring");
     });
-    if_present(volume, "azureDisk", |source| {
+    update_if_present(volume, "azureDisk", |source| {
         set_default_text(source, "cachingMode", "ReadWrite");
         set_default_text(source, "kind", "Shared");
         set_default_text(source, "fsType", "ext4");
         set_default(source, "readOnly", Value::Bool(false));
     });
-    if_present(volume, "scaleIO", |source| {
+    update_if_present(volume, "scaleIO", |source| {
         set_default_text(source, "storageMode", "ThinProvisioned");
         set_default_text(source, "fsType", "xfs");
     });
-    if_present(volume, "ephemeral", |source| {
-        if_present(source, "volumeClaimTemplate", |template| {
+    update_if_present(volume, "ephemeral", |source| {
+        update_if_present(source, "volumeClaimTemplate", |template| {
             set_default_text(template.map_mut("spec"), "volumeMode", "Filesystem");
         });
     });
     // DF-20: before 1.35 the feature gate is off, and the volume is dropped.
     if minor >= 35 {
-        if_present(volume, "image", |source| {
+        update_if_present(volume, "image", |source| {
             let reference = source.get("reference").and_then(Value::as_text);
             let policy = default_pull_policy(reference.unwrap_or_default());
             set_default_text(source, "pullPolicy", policy);
@@ -168,10 +168,10 @@ fn set_volume_defaults(volume: &mut ValueMap, sources: &[&str], minor: u32) {
 }
 
 fn set_downward_api_item_defaults(item: &mut ValueMap) {
-    if_present(item, "fieldRef", |field| {
+    update_if_present(item, "fieldRef", |field| {
         set_default_text(field, "apiVersion", "v1")
     });
-    if_present(item, "resourceFieldRef", set_default_divisor);
+    update_if_present(item, "resourceFieldRef", set_default_divisor);
 }
 
 /// DF-11: a missing divisor is stored as `0`, which go-spew prints differently from an unset quantity, so the hash
@@ -192,14 +192,14 @@ fn set_default(map: &mut ValueMap, name: &str, value: Value) {
 }
 
 /// Calls `change` on the field `name` if it is a map.
-fn if_present(map: &mut ValueMap, name: &str, change: impl FnOnce(&mut ValueMap)) {
+fn update_if_present(map: &mut ValueMap, name: &str, change: impl FnOnce(&mut ValueMap)) {
     if let Some(Value::Map(map)) = map.get_mut(name) {
         change(map);
     }
 }
 
 /// Calls `change` on each map in the list `name`.
-fn for_each(map: &mut ValueMap, name: &str, mut change: impl FnMut(&mut ValueMap)) {
+fn update_elements(map: &mut ValueMap, name: &str, mut change: impl FnMut(&mut ValueMap)) {
     if let Some(Value::List(elements)) = map.get_mut(name) {
         for element in elements {
             if let Value::Map(map) = element {

@@ -2,7 +2,7 @@
 //! (SP-1 … SP-12).
 
 use super::decode::ZERO_TIME;
-use super::field_path::Step;
+use super::field_path::PathSegment;
 use super::fnv32::Fnv1a;
 use super::leaf::{Leaf, LocalTimeZone, dump_quantity, dump_time, leaf_type};
 use super::quantity::write_int;
@@ -13,25 +13,25 @@ use alloc::string::String;
 
 /// Receives a dump in chunks, along with the boundaries of its fields.
 pub(super) trait Sink {
-    fn text(&mut self, text: &str);
+    fn write_text(&mut self, text: &str);
 
-    /// Starts a field, list element or map entry. `field` is set if `step` is a struct field.
-    fn enter(&mut self, step: Step<'_>, field: Option<&'static Field>) {
-        let _ = (step, field);
+    /// Starts a field, list element or map entry. `field` is set if `segment` is a struct field.
+    fn enter(&mut self, segment: PathSegment<'_>, field: Option<&'static Field>) {
+        let _ = (segment, field);
     }
 
-    /// Ends the most recently entered step.
+    /// Ends the most recently entered segment.
     fn leave(&mut self) {}
 }
 
 impl Sink for Fnv1a {
-    fn text(&mut self, text: &str) {
+    fn write_text(&mut self, text: &str) {
         self.write(text.as_bytes());
     }
 }
 
 impl Sink for String {
-    fn text(&mut self, text: &str) {
+    fn write_text(&mut self, text: &str) {
         self.push_str(text);
     }
 }
@@ -61,10 +61,10 @@ struct Dumper<'s, S> {
 impl<S: Sink> Dumper<'_, S> {
     /// Writes a value preceded by its type name.
     fn write_typed(&mut self, ty: &'static Type, value: Option<&Value>) {
-        self.sink.text("(");
+        self.sink.write_text("(");
         // The type's Go name, such as `v1.PodSpec`.
-        self.sink.text(ty.printed);
-        self.sink.text(")");
+        self.sink.write_text(ty.printed);
+        self.sink.write_text(")");
         self.write_value(ty, value, true);
     }
 
@@ -78,26 +78,28 @@ impl<S: Sink> Dumper<'_, S> {
         match ty.kind {
             Kind::Bool => {
                 let is_true = value == Some(&Value::Bool(true));
-                self.sink.text(if is_true { "true" } else { "false" });
+                self.sink.write_text(if is_true { "true" } else { "false" });
             }
             Kind::Int32 | Kind::Int64 | Kind::Int | Kind::Uint | Kind::Uint8 | Kind::Uint64 => {
                 self.write_integer(value);
             }
-            Kind::String => self.sink.text(value.and_then(Value::as_text).unwrap_or_default()),
+            Kind::String => self
+                .sink
+                .write_text(value.and_then(Value::as_text).unwrap_or_default()),
             Kind::Struct(..) => self.write_struct(ty, value.map_or(&[], Value::entries)),
             Kind::Pointer(target) => match value {
-                None => self.sink.text("<nil>"),
+                None => self.sink.write_text("<nil>"),
                 value => self.write_value(type_at(target), value, addressable),
             },
             Kind::Slice(element) => match value {
-                None => self.sink.text("<nil>"),
+                None => self.sink.write_text("<nil>"),
                 Some(value) => self.write_list(type_at(element), value.elements()),
             },
             Kind::Map(_, element) => match value {
-                None => self.sink.text("<nil>"),
+                None => self.sink.write_text("<nil>"),
                 Some(value) => self.write_map(type_at(element), value.entries()),
             },
-            Kind::Opaque => self.sink.text("<nil>"),
+            Kind::Opaque => self.sink.write_text("<nil>"),
         }
     }
 
@@ -106,23 +108,24 @@ impl<S: Sink> Dumper<'_, S> {
             Some(Value::Int(int)) => *int,
             _ => 0,
         };
-        write_int(int, &mut |text| self.sink.text(text));
+        write_int(int, &mut |text| self.sink.write_text(text));
     }
 
     fn write_struct(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
         let mut separator = "{";
         for field in schema::fields(ty, self.options.minor) {
-            self.sink.text(separator);
+            self.sink.write_text(separator);
             separator = " ";
-            self.sink.enter(Step::Field(field.json), Some(field));
-            self.sink.text(field.go);
-            self.sink.text(":");
+            self.sink.enter(PathSegment::Field(field.json), Some(field));
+            // The field's Go name, such as `RestartPolicy`.
+            self.sink.write_text(field.go);
+            self.sink.write_text(":");
             // `field.of` is the index of the field's type.
             let field_type = type_at(field.of);
             if field.is_inline() {
-                self.sink.text("(");
-                self.sink.text(field_type.printed);
-                self.sink.text(")");
+                self.sink.write_text("(");
+                self.sink.write_text(field_type.printed);
+                self.sink.write_text(")");
                 self.write_struct(field_type, entries);
             } else {
                 let value = entries.iter().find(|(name, _)| **name == *field.json);
@@ -130,39 +133,39 @@ impl<S: Sink> Dumper<'_, S> {
             }
             self.sink.leave();
         }
-        self.sink.text("}");
+        self.sink.write_text("}");
     }
 
     fn write_list(&mut self, ty: &'static Type, elements: &[Value]) {
-        self.sink.text("[");
+        self.sink.write_text("[");
         for (index, element) in elements.iter().enumerate() {
             if index > 0 {
-                self.sink.text(" ");
+                self.sink.write_text(" ");
             }
-            self.sink.enter(Step::Index(index), None);
+            self.sink.enter(PathSegment::Index(index), None);
             self.write_value(ty, Some(element), true);
             self.sink.leave();
         }
-        self.sink.text("]");
+        self.sink.write_text("]");
     }
 
     fn write_map(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
-        self.sink.text("map[");
+        self.sink.write_text("map[");
         for (index, (key, value)) in entries.iter().enumerate() {
             if index > 0 {
-                self.sink.text(" ");
+                self.sink.write_text(" ");
             }
-            self.sink.enter(Step::Key(key), None);
-            self.sink.text(key);
-            self.sink.text(":");
+            self.sink.enter(PathSegment::Key(key), None);
+            self.sink.write_text(key);
+            self.sink.write_text(":");
             self.write_value(ty, Some(value), false);
             self.sink.leave();
         }
-        self.sink.text("]");
+        self.sink.write_text("]");
     }
 
     fn write_leaf(&mut self, leaf: Leaf, value: Option<&Value>, addressable: bool) {
-        let mut write = |text: &str| self.sink.text(text);
+        let mut write = |text: &str| self.sink.write_text(text);
         let text = value.and_then(Value::as_text);
         match leaf {
             Leaf::Quantity => dump_quantity(

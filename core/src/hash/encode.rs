@@ -12,7 +12,7 @@ use core::fmt::Write as _;
 
 /// How [`go_json`] formats integers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Integers {
+pub enum IntegerFormat {
     /// With full precision.
     Exact,
     /// After a round trip through `float64`, as in StatefulSet revisions: 9223372036854775807 becomes
@@ -58,8 +58,8 @@ impl Encoder {
                 continue;
             }
             // HS-21: from 1.34, a zero `creationTimestamp` is omitted like other empty fields.
-            let zero_time = leaf_type(field_type) == Some(Leaf::Time) && is_zero_time(value);
-            if zero_time && self.minor >= 34 {
+            let has_zero_time = leaf_type(field_type) == Some(Leaf::Time) && is_zero_time(value);
+            if has_zero_time && self.minor >= 34 {
                 continue;
             }
             out.push((field.json.into(), self.encode_value(field_type, value)));
@@ -123,22 +123,22 @@ fn is_empty(ty: &Type, value: Option<&Value>) -> bool {
 }
 
 /// Serializes a value as Go's `json.Marshal` does: no whitespace, keys in byte order, and HTML characters escaped.
-pub fn go_json(value: &Value, integers: Integers) -> String {
+pub fn go_json(value: &Value, integer_format: IntegerFormat) -> String {
     let mut text = String::new();
-    write_value(value, integers, &mut text);
+    write_value(value, integer_format, &mut text);
     text
 }
 
-fn write_value(value: &Value, integers: Integers, out: &mut String) {
+fn write_value(value: &Value, integer_format: IntegerFormat, out: &mut String) {
     match value {
         Value::Null => out.push_str("null"),
         Value::Bool(true) => out.push_str("true"),
         Value::Bool(false) => out.push_str("false"),
         // Writing into a string cannot fail.
         Value::Int(int) => {
-            let _ = match integers {
-                Integers::Exact => write!(out, "{int}"),
-                Integers::Float64 => write!(out, "{}", *int as f64),
+            let _ = match integer_format {
+                IntegerFormat::Exact => write!(out, "{int}"),
+                IntegerFormat::Float64 => write!(out, "{}", *int as f64),
             };
         }
         Value::Number(text) => out.push_str(text),
@@ -149,7 +149,7 @@ fn write_value(value: &Value, integers: Integers, out: &mut String) {
                 if index > 0 {
                     out.push(',');
                 }
-                write_value(element, integers, out);
+                write_value(element, integer_format, out);
             }
             out.push(']');
         }
@@ -161,7 +161,7 @@ fn write_value(value: &Value, integers: Integers, out: &mut String) {
                 }
                 write_string(name, out);
                 out.push(':');
-                write_value(value, integers, out);
+                write_value(value, integer_format, out);
             }
             out.push('}');
         }

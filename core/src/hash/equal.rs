@@ -21,7 +21,7 @@ impl PreparedTemplate {
             value
         };
         let (left, right) = (without_hash_label(&self.value), without_hash_label(&other.value));
-        equal(type_at(schema::ROOT), Some(&left), Some(&right), self.minor)
+        semantically_equal(type_at(schema::ROOT), Some(&left), Some(&right), self.minor)
     }
 
     /// Returns a digest of everything except the labels and finalizers. Semantically equal templates have the same
@@ -34,6 +34,7 @@ impl PreparedTemplate {
         }
         let mut text = String::new();
         write_normal_form(type_at(schema::ROOT), Some(&value), self.minor, &mut text);
+        // Compute two independent 64-bit hashes. `low` is FNV-1a.
         let (mut low, mut high) = (0xcbf2_9ce4_8422_2325_u64, 0x6c62_272e_07bb_0142_u64);
         for byte in text.bytes() {
             low = (low ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
@@ -119,8 +120,8 @@ fn write_string(text: &str, out: &mut String) {
     let _ = write!(out, "{}:{text}", text.len());
 }
 
-/// Semantic equality of two decoded values of one type.
-pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32) -> bool {
+/// Compares two decoded values of the same type.
+pub(super) fn semantically_equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32) -> bool {
     if let Some(leaf) = leaf_type(ty) {
         return match leaf {
             Leaf::Quantity => parse_quantity(a).compare(&parse_quantity(b)).is_eq(),
@@ -130,7 +131,7 @@ pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32)
     match ty.kind {
         Kind::Pointer(target) => match (a, b) {
             (None | Some(Value::Null), None | Some(Value::Null)) => true,
-            (Some(_), Some(_)) => equal(type_at(target), a, b, minor),
+            (Some(_), Some(_)) => semantically_equal(type_at(target), a, b, minor),
             _ => false,
         },
         Kind::Struct(..) => {
@@ -141,20 +142,21 @@ pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32)
                     index.map(|index| entries[index].1.clone())
                 };
                 let (a, b) = (field_value(a), field_value(b));
-                json_field_type(ty, name, minor).is_none_or(|ty| equal(ty, a.as_ref(), b.as_ref(), minor))
+                json_field_type(ty, name, minor)
+                    .is_none_or(|ty| semantically_equal(ty, a.as_ref(), b.as_ref(), minor))
             })
         }
         Kind::Slice(element) => {
             let (a, b) = (elements(a), elements(b));
-            let is_equal = |(a, b)| equal(type_at(element), Some(a), Some(b), minor);
+            let is_equal = |(a, b)| semantically_equal(type_at(element), Some(a), Some(b), minor);
             a.len() == b.len() && a.iter().zip(b).all(is_equal)
         }
         Kind::Map(_, element) => {
             let (a, b) = (entries(a), entries(b));
             a.len() == b.len()
-                && a.iter()
-                    .zip(b)
-                    .all(|(a, b)| a.0 == b.0 && equal(type_at(element), Some(&a.1), Some(&b.1), minor))
+                && a.iter().zip(b).all(|(a, b)| {
+                    a.0 == b.0 && semantically_equal(type_at(element), Some(&a.1), Some(&b.1), minor)
+                })
         }
         _ => a == b,
     }

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 pub enum HashError {
     /// The schema does not cover this minor version.
     Version(u32),
-    /// The top-level value is not a JSON object.
+    /// The top-level value is not a JSON object. Holds the value's JSON type.
     NotATemplate(Shape),
     /// The template exceeds a size limit.
     Limit(TemplateLimit),

@@ -6,11 +6,11 @@ use core::fmt::Write as _;
 
 /// The current position of a template traversal. It is formatted only on demand.
 #[derive(Default)]
-pub(super) struct FieldPath<'v>(Vec<Step<'v>>);
+pub(super) struct FieldPath<'v>(Vec<PathSegment<'v>>);
 
 /// One segment of a [`FieldPath`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Step<'v> {
+pub(super) enum PathSegment<'v> {
     /// A struct field.
     Field(&'v str),
     /// A list index.
@@ -20,8 +20,8 @@ pub(super) enum Step<'v> {
 }
 
 impl<'v> FieldPath<'v> {
-    pub(super) fn push(&mut self, step: Step<'v>) {
-        self.0.push(step);
+    pub(super) fn push(&mut self, segment: PathSegment<'v>) {
+        self.0.push(segment);
     }
 
     pub(super) fn pop(&mut self) {
@@ -30,8 +30,8 @@ impl<'v> FieldPath<'v> {
 
     pub(super) fn text(&self) -> String {
         let mut text = String::new();
-        for step in &self.0 {
-            append(&mut text, *step);
+        for segment in &self.0 {
+            append_segment(&mut text, *segment);
         }
         text
     }
@@ -39,25 +39,25 @@ impl<'v> FieldPath<'v> {
     /// Formats the path of the child field `name`.
     pub(super) fn child_path(&self, name: &str) -> String {
         let mut text = self.text();
-        append(&mut text, Step::Field(name));
+        append_segment(&mut text, PathSegment::Field(name));
         text
     }
 }
 
-/// Appends a segment to a formatted path.
-pub(super) fn append(path: &mut String, step: Step<'_>) {
-    match step {
-        Step::Field(name) => {
+/// Extends a formatted path.
+pub(super) fn append_segment(path: &mut String, segment: PathSegment<'_>) {
+    match segment {
+        PathSegment::Field(name) => {
             if !path.is_empty() {
                 path.push('.');
             }
             path.push_str(name);
         }
         // Writing into a string cannot fail.
-        Step::Index(index) => {
+        PathSegment::Index(index) => {
             let _ = write!(path, "[{index}]");
         }
-        Step::Key(key) => {
+        PathSegment::Key(key) => {
             let _ = write!(path, "[{key}]");
         }
     }

@@ -1,6 +1,6 @@
 //! Fields that the API server drops on create because their feature gate is off by default (DF-27).
 
-use super::field_path::{Step, append};
+use super::field_path::{PathSegment, append_segment};
 use super::{Value, ValueMap};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -214,7 +214,7 @@ fn walk(
     };
     for name in names {
         let parent_path_len = path.len();
-        append(path, Step::Field(name));
+        append_segment(path, PathSegment::Field(name));
         match rest {
             None => {
                 if apply(map, name) {
@@ -225,7 +225,7 @@ fn walk(
                 if let Some(Value::List(elements)) = map.get_mut(name) {
                     for (index, element) in elements.iter_mut().enumerate() {
                         let list_path_len = path.len();
-                        append(path, Step::Index(index));
+                        append_segment(path, PathSegment::Index(index));
                         walk(element, rest, path, apply, changed_paths);
                         path.truncate(list_path_len);
                     }

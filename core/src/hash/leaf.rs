@@ -55,10 +55,10 @@ pub enum LocalTimeZone {
 
 /// Dumps a time's internal state. `text` is `None` for the zero time, which has no location.
 pub(super) fn dump_time(text: Option<&str>, time_zone: LocalTimeZone, write: &mut impl FnMut(&str)) {
-    const UNIX_TO_YEAR_1_S: i64 = 62_135_596_800;
+    const SECONDS_FROM_YEAR_1_TO_UNIX_EPOCH: i64 = 62_135_596_800;
     let seconds = text
         .and_then(parse_api_time)
-        .map_or(0, |unix_s| unix_s + UNIX_TO_YEAR_1_S);
+        .map_or(0, |unix_seconds| unix_seconds + SECONDS_FROM_YEAR_1_TO_UNIX_EPOCH);
     write("{Time:(time.Time){wall:(uint64)0 ext:(int64)");
     super::quantity::write_int(seconds, write);
     write(" loc:(*time.Location)");

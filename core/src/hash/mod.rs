@@ -41,7 +41,7 @@ pub use collision::{
     DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, StatefulSetCollision, daemon_set_collision,
     deployment_collision, stateful_set_collision,
 };
-pub use encode::{Integers, go_json};
+pub use encode::{IntegerFormat, go_json};
 pub use error::{ExpectedType, HashError, TemplateLimit};
 pub use fnv32::{Fnv1, Fnv1a};
 pub use leaf::LocalTimeZone;

@@ -16,10 +16,10 @@ const LEGACY_ANNOTATIONS: [&str; 4] = [
 
 /// Rewrites quantities in canonical form. Those in resource lists are first rounded up to milli-units (QT-8, QT-11).
 pub(super) fn canonicalise_quantities(template: &mut Value, minor: u32) {
-    canonicalise_in(type_at(schema::ROOT), template, minor, false);
+    canonicalise_value(type_at(schema::ROOT), template, minor, false);
 }
 
-fn canonicalise_in(ty: &Type, value: &mut Value, minor: u32, in_resource_list: bool) {
+fn canonicalise_value(ty: &Type, value: &mut Value, minor: u32, in_resource_list: bool) {
     if leaf_type(ty) == Some(Leaf::Quantity) {
         // An unset quantity becomes 0.
         let mut quantity = Quantity::decode(value.as_text(), minor);
@@ -30,23 +30,24 @@ fn canonicalise_in(ty: &Type, value: &mut Value, minor: u32, in_resource_list: b
         return;
     }
     match (ty.kind, value) {
-        (Kind::Pointer(target), value) => canonicalise_in(type_at(target), value, minor, in_resource_list),
+        (Kind::Pointer(target), value) => canonicalise_value(type_at(target), value, minor, in_resource_list),
         (Kind::Struct(..), Value::Map(map)) => {
             for (name, value) in map.iter_mut() {
                 if let Some(ty) = json_field_type(ty, name, minor) {
-                    canonicalise_in(ty, value, minor, in_resource_list);
+                    canonicalise_value(ty, value, minor, in_resource_list);
                 }
             }
         }
         (Kind::Slice(element), Value::List(elements)) => {
             for value in elements {
-                canonicalise_in(type_at(element), value, minor, in_resource_list);
+                canonicalise_value(type_at(element), value, minor, in_resource_list);
             }
         }
         (Kind::Map(_, element), Value::Map(map)) => {
+            // `ty.printed` is the type's Go name.
             let in_resource_list = ty.printed == "v1.ResourceList";
             for (_, value) in map.iter_mut() {
-                canonicalise_in(type_at(element), value, minor, in_resource_list);
+                canonicalise_value(type_at(element), value, minor, in_resource_list);
             }
         }
         _ => {}

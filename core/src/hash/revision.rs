@@ -1,6 +1,6 @@
 //! The data and the hashes of ControllerRevisions (HS-13, HS-17 … HS-21).
 
-use super::encode::{Integers, go_json};
+use super::encode::{IntegerFormat, go_json};
 use super::fnv32::Fnv1;
 use super::prepare::PreparedTemplate;
 use super::{Value, safe_encode};
@@ -14,20 +14,20 @@ pub const REVISION_HASH_LABEL: &str = "controller.kubernetes.io/hash";
 pub const CONTROLLER_REVISION_HASH_LABEL: &str = "controller-revision-hash";
 
 /// Returns the exact bytes of a revision's `data`: a patch that replaces the template (HS-19).
-pub fn revision_data(template: &PreparedTemplate, integers: Integers) -> String {
+pub fn revision_data(template: &PreparedTemplate, integer_format: IntegerFormat) -> String {
     let mut encoded = template.to_api_value();
     encoded.as_map_mut().set("$patch", Value::text("replace"));
     let spec = Value::from(vec![("template".into(), encoded)]);
-    go_json(&Value::from(vec![("spec".into(), spec)]), integers)
+    go_json(&Value::from(vec![("spec".into(), spec)]), integer_format)
 }
 
-/// Computes FNV-1 over the data and, if `probe` is set, its decimal digits (upstream: `HashControllerRevision`).
-/// `probe` is the `collisionCount`. The StatefulSet controller always passes a count, starting at 0 (HS-17).
-pub fn revision_hash(data: &str, probe: Option<i32>) -> String {
+/// Computes FNV-1 over the data and the decimal digits of `collision_count`, if that is set (upstream:
+/// `HashControllerRevision`). The StatefulSet controller always passes a count, starting at 0 (HS-17).
+pub fn revision_hash(data: &str, collision_count: Option<i32>) -> String {
     let mut state = Fnv1::default();
     state.write(data.as_bytes());
-    if let Some(probe) = probe {
-        state.write(probe.to_string().as_bytes());
+    if let Some(collision_count) = collision_count {
+        state.write(collision_count.to_string().as_bytes());
     }
     safe_encode(&state.0.to_string())
 }

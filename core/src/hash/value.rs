@@ -109,8 +109,8 @@ impl Value {
 impl ValueMap {
     /// Creates a map from entries in any order. If a key is repeated, the last entry wins.
     pub fn new(mut entries: Vec<(Box<str>, Value)>) -> Self {
-        let sorted = entries.windows(2).all(|pair| pair[0].0 < pair[1].0);
-        if !sorted {
+        let is_sorted = entries.windows(2).all(|pair| pair[0].0 < pair[1].0);
+        if !is_sorted {
             sort_by(&mut entries, |a, b| a.0.cmp(&b.0));
             entries.reverse();
             entries.dedup_by(|a, b| a.0 == b.0);

@@ -7,7 +7,8 @@ pub(super) fn hash_of<Q: Hash + ?Sized>(key: &Q) -> u32 {
     fold_hash(FxBuildHasher.hash_one(key))
 }
 
-/// Reduces a hash to 32 bits. The multiplication spreads the last input bytes, which FNV mixes poorly.
+/// Reduces a hash to 32 bits. The multiplication is for callers that pass an FNV hash, which mixes the last input
+/// bytes poorly.
 #[inline]
 pub(crate) fn fold_hash(hash: u64) -> u32 {
     (hash.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as u32

@@ -272,7 +272,7 @@ mod tests {
     use super::Map;
     use alloc::collections::BTreeMap;
 
-    fn check(map: &Map<(u32, u8), u32>, expected: &BTreeMap<(u32, u8), u32>) {
+    fn assert_same_entries(map: &Map<(u32, u8), u32>, expected: &BTreeMap<(u32, u8), u32>) {
         assert_eq!(map.len(), expected.len());
         assert_eq!(
             map.iter()
@@ -308,12 +308,12 @@ mod tests {
                 _ => assert_eq!(map.remove(&key), expected.remove(&key)),
             }
             if round % 500 == 0 {
-                check(&map, &expected);
+                assert_same_entries(&map, &expected);
             }
         }
         map.retain(|(key, _), _| key % 3 == 0);
         expected.retain(|(key, _), _| key % 3 == 0);
-        check(&map, &expected);
+        assert_same_entries(&map, &expected);
         assert_eq!(map.drain().count(), expected.len());
         assert!(map.is_empty() && !map.contains_key(&(0, 1)));
         assert_eq!(map.insert((0, 1), 5), None);
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn string_keys() {
+    fn string_keys_with_common_prefixes_are_distinct() {
         let map: Map<&str, usize> = ["", "a", "abcdefgh", "abcdefghi", "abcdefgi"]
             .into_iter()
             .enumerate()

@@ -50,8 +50,8 @@ impl Informers {
         }
     }
 
-    /// Like [`Informers::send_listed_object`], except that the informer of `synced_watcher` adds the object to its store without
-    /// delivering an event.
+    /// Like [`Informers::send_listed_object`], except that the informer of the controller `synced_watcher` adds the
+    /// object to its store without delivering an event.
     pub(crate) fn send_listed_object_except(&mut self, synced_watcher: Watcher, event: &WatchEvent) {
         self.sequence += 1;
         for i in 0..self.by_kind.get(&event.object.kind).map_or(0, Vec::len) {
@@ -112,7 +112,7 @@ impl Informers {
         self.informers[position].mark_initial_list();
     }
 
-    /// Returns whether the watcher has at least one informer, and all of them have synced.
+    /// Returns whether the controller `watcher` has at least one informer, and all of them have synced.
     pub fn are_synced(&self, watcher: Watcher) -> bool {
         let mut informers = self
             .informers
@@ -164,8 +164,8 @@ impl Informers {
         }
         pending.due = pending.due + informer.lag;
         // A watch is an ordered stream, so an event never arrives before its predecessor.
-        if let Some(last) = informer.last_due() {
-            pending.due = pending.due.max(last);
+        if let Some(last_due) = informer.last_due() {
+            pending.due = pending.due.max(last_due);
         }
         if informer.head().is_none() && !informer.is_paused() {
             self.heads.insert((pending.due, pending.sequence, position));
@@ -288,7 +288,7 @@ impl Informers {
     }
 
     /// Returns whether an informer's next event came from a relist.
-    pub fn is_relisted(&self, id: InformerId) -> bool {
+    pub fn is_next_event_relisted(&self, id: InformerId) -> bool {
         let head = self.get(id).and_then(Informer::head);
         head.is_some_and(|pending| pending.relisted)
     }
@@ -306,7 +306,7 @@ impl Informers {
         let Some(&position) = self.index.get(&id) else {
             return;
         };
-        let head = self.informers[position]
+        let old_head = self.informers[position]
             .head()
             .map(|head| (head.due, head.sequence));
         for event in self.informers[position].relist(objects, now, deleted_first) {
@@ -318,7 +318,7 @@ impl Informers {
                 relisted: true,
             });
         }
-        self.reindex_head(position, head);
+        self.reindex_head(position, old_head);
     }
 
     /// Applies an informer's next event, or batch of events, to its store.
@@ -336,22 +336,22 @@ impl Informers {
     /// Returns the next event for the handlers. [`update_store`](Self::update_store) must have applied it first.
     pub fn deliver(&mut self, id: InformerId) -> Option<Delivery> {
         let position = *self.index.get(&id)?;
-        let head = self.informers[position]
+        let old_head = self.informers[position]
             .head()
             .map(|head| (head.due, head.sequence));
         let delivery = self.informers[position].deliver();
-        self.reindex_head(position, head);
+        self.reindex_head(position, old_head);
         delivery
     }
 
     /// Discards an informer's next event, and returns it.
     pub fn drop_next(&mut self, id: InformerId) -> Option<WatchEvent> {
         let position = *self.index.get(&id)?;
-        let head = self.informers[position]
+        let old_head = self.informers[position]
             .head()
             .map(|head| (head.due, head.sequence));
         let event = self.informers[position].drop_next();
-        self.reindex_head(position, head);
+        self.reindex_head(position, old_head);
         event
     }
 
@@ -359,11 +359,11 @@ impl Informers {
     /// informer.
     pub(crate) fn drop_matching_event(&mut self, id: InformerId, now: Time) -> Option<WatchEvent> {
         let position = *self.index.get(&id)?;
-        let head = self.informers[position]
+        let old_head = self.informers[position]
             .head()
             .map(|head| (head.due, head.sequence));
-        let event = self.informers[position].drop_filtered(now)?;
-        self.reindex_head(position, head);
+        let event = self.informers[position].drop_matching_event(now)?;
+        self.reindex_head(position, old_head);
         Some(event)
     }
 
@@ -398,7 +398,7 @@ impl Informers {
         self.informers.iter()
     }
 
-    /// Stops all informers of a watcher, and discards their pending events.
+    /// Stops all informers of the controller `watcher`, and discards their pending events.
     pub fn stop_all_of(&mut self, watcher: Watcher) {
         self.retain(|id| id.watcher != watcher);
     }
@@ -422,7 +422,7 @@ impl Informers {
         }
     }
 
-    /// Adds each informer's pending events and store size to a digest.
+    /// Adds each informer's pending events and store size to the hash of the simulation's state.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         for informer in &self.informers {
             digester.number(informer.id.watcher as u64);

@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 
 /// Selects the watch events that an informer of the workload controllers will not receive.
 ///
-/// Inject a loss with [`EventLoss::fault`]. The fault stores the discriminant in place of a number of events, so the
-/// discriminants are part of the public API.
+/// Inject a loss with [`EventLoss::fault`]. The resulting [`Fault::LoseEvents`](crate::model::Fault::LoseEvents) stores
+/// the discriminant in its `count` field, so the discriminants are part of the public API.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 #[repr(u32)]

@@ -19,7 +19,7 @@ pub struct DeliveryMode {
     /// Events are delivered in arrival order. Otherwise they are grouped by object, as in `DeltaFIFO`.
     strict_order: bool,
     /// Up to [`MAX_BATCH`] events for distinct objects are applied to the store before any handler runs.
-    batches: bool,
+    applies_batches: bool,
     /// The result of a relist is applied to the store in one step.
     atomic_relist: bool,
 }
@@ -29,7 +29,7 @@ impl DeliveryMode {
     pub fn new(switches: Switches) -> Self {
         DeliveryMode {
             strict_order: switches.has(Switch::InformerStrictOrder),
-            batches: switches.has(Switch::InformerBatches),
+            applies_batches: switches.has(Switch::InformerBatches),
             atomic_relist: switches.has(Switch::InformerAtomicRelist),
         }
     }
@@ -41,8 +41,8 @@ pub struct Informer {
     pub id: InformerId,
     pending: VecDeque<PendingEvent>,
     store: Arc<Map<ObjectKey, Arc<Object>>>,
-    /// The number of leading `pending` events that client-go's queue has already handed out as one group. They are
-    /// delivered consecutively.
+    /// The number of leading `pending` events that client-go would already have popped from its queue as one group.
+    /// They are delivered consecutively.
     popped_count: usize,
     /// The leading `pending` events that are applied to the store but not yet delivered to the handlers.
     undelivered: VecDeque<Delivery>,
@@ -50,7 +50,7 @@ pub struct Informer {
     /// The number of pending events per object. Maintained only without `strict_order`.
     pending_per_object: Map<ObjectKey, usize>,
     /// The number of pending events that belong to the initial list.
-    initial_remaining: usize,
+    initial_list_remaining: usize,
     /// Whether lists and watches fail.
     broken: bool,
     /// Whether the informer had synced when `broken` was last set.
@@ -95,7 +95,7 @@ impl Informer {
             undelivered: VecDeque::new(),
             mode,
             pending_per_object: Map::default(),
-            initial_remaining: 0,
+            initial_list_remaining: 0,
             broken,
             was_synced: false,
             lag: Duration::ZERO,
@@ -108,7 +108,7 @@ impl Informer {
 
     /// Returns whether the initial list has been delivered (upstream: `HasSynced`). Later failures do not reset this.
     pub fn is_synced(&self) -> bool {
-        self.was_synced || (self.initial_remaining == 0 && !self.broken)
+        self.was_synced || (self.initial_list_remaining == 0 && !self.broken)
     }
 
     /// Returns whether the informer's lists and watches fail.
@@ -123,7 +123,7 @@ impl Informer {
 
     /// Marks all pending events as part of the initial list.
     pub(super) fn mark_initial_list(&mut self) {
-        self.initial_remaining = self.pending.len();
+        self.initial_list_remaining = self.pending.len();
     }
 
     /// Discards the pending events, and returns events for the differences between the store and `objects`.
@@ -136,7 +136,7 @@ impl Informer {
         // Events that were already applied to the store are still delivered.
         while self.pending.len() > self.undelivered.len() {
             if let Some(lost_event) = self.pending.pop_back() {
-                self.track_pending(lost_event.event.object.key(), false);
+                self.update_pending_count(lost_event.event.object.key(), false);
             }
         }
         self.popped_count = self.undelivered.len();
@@ -181,7 +181,7 @@ impl Informer {
     }
 
     pub(super) fn push(&mut self, pending: PendingEvent) {
-        self.track_pending(pending.event.object.key(), true);
+        self.update_pending_count(pending.event.object.key(), true);
         self.pending.push_back(pending);
     }
 
@@ -202,7 +202,7 @@ impl Informer {
             return false;
         }
         let mut batch_len = 1;
-        if self.initial_remaining > 0 && !self.pending[0].relisted {
+        if self.initial_list_remaining > 0 && !self.pending[0].relisted {
             // The initial list is applied one object at a time, so that startup can be stepped through.
             self.popped_count = self.popped_count.max(1);
         } else if !mode.strict_order {
@@ -211,7 +211,7 @@ impl Informer {
             }
         } else if mode.atomic_relist && self.pending[0].relisted {
             batch_len = self.pending.iter().take_while(|pending| pending.relisted).count();
-        } else if mode.batches {
+        } else if mode.applies_batches {
             let mut seen = Set::default();
             let mut candidates = self.pending.iter().take(MAX_BATCH);
             batch_len = match candidates.clone().nth(1) {
@@ -262,7 +262,7 @@ impl Informer {
     }
 
     /// Increments or decrements an object's entry in `pending_per_object`.
-    fn track_pending(&mut self, key: ObjectKey, increment: bool) {
+    fn update_pending_count(&mut self, key: ObjectKey, increment: bool) {
         if self.mode.strict_order {
             return;
         }
@@ -305,31 +305,31 @@ impl Informer {
     pub(super) fn deliver(&mut self) -> Option<Delivery> {
         let delivery = self.undelivered.pop_front()?;
         self.popped_count = self.popped_count.saturating_sub(1);
-        self.initial_remaining = self.initial_remaining.saturating_sub(1);
+        self.initial_list_remaining = self.initial_list_remaining.saturating_sub(1);
         self.pending.pop_front();
-        self.track_pending(delivery.object.key(), false);
+        self.update_pending_count(delivery.object.key(), false);
         Some(delivery)
     }
 
-    /// Discards the first event that the queue has not handed out yet (see `popped_count`).
+    /// Discards the first event that has not been popped from the queue yet (see `popped_count`).
     pub(super) fn drop_next(&mut self) -> Option<WatchEvent> {
         let lost_event = self.pending.remove(self.popped_count)?;
-        self.track_pending(lost_event.event.object.key(), false);
-        self.initial_remaining = self.initial_remaining.saturating_sub(1);
+        self.update_pending_count(lost_event.event.object.key(), false);
+        self.initial_list_remaining = self.initial_list_remaining.saturating_sub(1);
         Some(lost_event.event)
     }
 
-    /// Drops the first arrived watch event that the filter matches. The search continues past the head of the queue,
+    /// Drops the first arrived watch event that `loss_filter` matches. The search continues past the head of the queue,
     /// because events enter the store in batches.
-    pub(super) fn drop_filtered(&mut self, now: Time) -> Option<WatchEvent> {
-        if self.loss_filter.is_empty() || self.initial_remaining > 0 || !self.is_ready_to_pop() {
+    pub(super) fn drop_matching_event(&mut self, now: Time) -> Option<WatchEvent> {
+        if self.loss_filter.is_empty() || self.initial_list_remaining > 0 || !self.is_ready_to_pop() {
             return None;
         }
         let mut arrived_events = self.pending.iter().take_while(|pending| pending.due <= now);
         let index = arrived_events
             .position(|pending| !pending.relisted && self.loss_filter.consume(&pending.event))?;
         let lost_event = self.pending.remove(index)?.event;
-        self.track_pending(lost_event.object.key(), false);
+        self.update_pending_count(lost_event.object.key(), false);
         Some(lost_event)
     }
 

@@ -15,7 +15,7 @@ pub enum Action {
     Drop(InformerId),
     /// The garbage collector's graph builder processes one change.
     Graph,
-    /// The garbage collector runs a discovery round, or its wait for unsynced monitors times out (GC-71).
+    /// The garbage collector resyncs its informers with API discovery, or its wait for them to sync times out (GC-71).
     Discover,
     /// A worker processes the head of its queue. If the client's rate limit delays a request, the worker stops there
     /// and continues with [`Action::Call`].
@@ -28,7 +28,7 @@ pub enum Action {
         /// An error to return to the worker instead of sending the request.
         answer: Option<InjectedError>,
     },
-    /// The clock advances to the next deadline, and delayed items that become due are queued.
+    /// The clock advances to the next time at which any work is due. Delayed items that become due are queued.
     Advance,
     /// A timer-driven actor runs, such as a kubelet or a finalizer's controller.
     Wake(Agent),
@@ -117,7 +117,7 @@ pub enum Agent {
 /// An injected failure or change of the environment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fault {
-    /// The controller manager restarts, and loses its caches, queues and graph.
+    /// The controller manager restarts, and loses its caches, its queues and the garbage collector's graph.
     RestartControllers,
     /// The clock advances to this time, whether or not anything is due.
     Sleep(Time),

@@ -24,7 +24,7 @@ pub struct Config {
     /// The UIDs of pods whose termination is never confirmed, even if their nodes are healthy.
     pub unconfirmed_pods: Set<Name>,
     /// Owner references that had no UID in the input, as `(dependent's UID, guessed owner UID)`. They do not affect the
-    /// simulation, but forecasts that depend on them report an assumption.
+    /// simulation, but a [deletion forecast](crate::analyse) that depends on one reports the guess as an assumption.
     pub guessed_owners: Set<(Name, Name)>,
     /// Whether the ReplicaSet controller runs.
     pub replica_set_controller: bool,
@@ -48,7 +48,8 @@ pub struct Config {
     pub pod_start: Option<Duration>,
     /// The settings of the node controllers and kubelet heartbeats.
     pub nodes: NodesConfig,
-    /// `concurrent-gc-syncs`: the number of workers for each of the garbage collector's two attempt queues (C-2).
+    /// `concurrent-gc-syncs`: the number of workers for each of the garbage collector's queues `attemptToDelete` and
+    /// `attemptToOrphan` (C-2).
     pub concurrent_gc_syncs: u32,
     /// `concurrent-namespace-syncs`.
     pub concurrent_namespace_syncs: u32,
@@ -153,10 +154,10 @@ impl Config {
         self.overrides.step_by_request = enabled;
     }
 
-    /// Decides a race in the node lifecycle controller (ND-4). The controller's periodic health check can stop the
-    /// evictions in a zone. If `true`, one node of that zone gets a new NoExecute taint anyway, because the loop that
-    /// adds taints runs before the check has finished. `None` means `false`, unless [`Config::set_random_taint_order`]
-    /// lets the seed decide.
+    /// Decides a race in the node lifecycle controller (ND-4). A *pass*, the controller's periodic health check of all
+    /// nodes, can stop the evictions in a zone. If `true`, one node of that zone still gets a new NoExecute taint,
+    /// because the loop that adds taints runs before the pass has finished. `None` means `false`, unless
+    /// [`Config::set_random_taint_order`] lets the seed decide.
     pub fn taint_during_pass(&self) -> Option<bool> {
         self.overrides.taint_during_pass
     }
@@ -166,8 +167,9 @@ impl Config {
         self.overrides.taint_during_pass = enabled;
     }
 
-    /// If `enabled`, an unset [`Config::taint_during_pass`] becomes `true` when the world's seed is even. Scenarios use
-    /// this with the random schedule, which would otherwise almost never taint a node during a health check.
+    /// If `enabled`, an unset [`Config::taint_during_pass`] becomes `true` when the simulation's seed is even. Scenario
+    /// files use this with a random [`Schedule`](crate::sim::Schedule), which would otherwise almost never taint a node
+    /// during a health check.
     pub fn set_random_taint_order(&mut self, enabled: bool) {
         self.overrides.random_taint_order = enabled;
     }

@@ -1,4 +1,5 @@
-//! The decisions of the garbage collector and the namespace controller, as effects report them.
+//! The decisions of the garbage collector and the namespace controller, which
+//! [`Effect::Decided`](super::Effect::Decided) reports.
 
 use crate::object::{Name, OwnerReference};
 use alloc::vec::Vec;

@@ -1,4 +1,5 @@
-//! Digests of the fields of Nodes, Leases and Pods.
+//! Adds the fields of Nodes, Leases and Pods to a [`Digester`], which hashes simulation state. Each method is named for
+//! the value that it adds.
 
 use super::Digester;
 use crate::object::{LeaseFacts, Names, NodeFacts, PodDetail, Time};

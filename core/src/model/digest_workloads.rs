@@ -1,4 +1,5 @@
-//! Digests of the fields of workloads.
+//! Adds the fields of workloads to a [`Digester`], which hashes simulation state. Each method is named for the value
+//! that it adds.
 
 use super::Digester;
 use crate::object::{
@@ -131,6 +132,7 @@ impl Digester {
             self.signed(time_or_min(condition.last_transition));
             match &condition.message {
                 Message::Text(text) => self.name(names, *text),
+                // These messages contain the name of a ReplicaSet.
                 Message::Found(name) | Message::Created(name) | Message::FailedToCreate(name, _) => {
                     self.name(names, *name);
                 }

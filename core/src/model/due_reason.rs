@@ -5,7 +5,7 @@ pub enum DueReason {
     WatchEvent,
     /// A delayed item of the garbage collector becomes due.
     Collector,
-    /// A delayed namespace becomes due.
+    /// A delayed item of the namespace controller becomes due.
     Namespace,
     /// A delayed ReplicaSet or Deployment becomes due.
     Workloads,
@@ -15,7 +15,7 @@ pub enum DueReason {
     Worker,
     /// The garbage collector's wait for its informers to sync times out, and its workers start (GC-73).
     StartGate,
-    /// The garbage collector runs a discovery round that can find a change (GC-71).
+    /// The garbage collector resyncs its informers with API discovery, which may have changed (GC-71).
     Discovery,
     /// The client's rate limit allows a delayed request of the garbage collector (C-15).
     Client,

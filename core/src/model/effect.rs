@@ -1,7 +1,7 @@
 use super::action::{InformerId, QueueName};
 use super::api::{Change, Request, Response};
 use super::decision::{ClassReason, Decision, ReferenceClass};
-use super::gc::{Identity, Round};
+use super::gc::{Identity, ResyncOutcome};
 use super::queue::{Item, QueueReason};
 use super::workloads::WorkloadEffect;
 use crate::object::{Duration, KindId, Object, OwnerReference, Time};
@@ -186,8 +186,8 @@ pub enum Effect {
         effect: super::nodes::NodeEffect,
         rule: Rule,
     },
-    /// The garbage collector ran a discovery round, or its wait for its informers (monitors) to sync ended.
-    DiscoveryRound { round: Round, rule: Rule },
+    /// The garbage collector resynced its informers (monitors) with API discovery, or its wait for them to sync ended.
+    DiscoveryRound { round: ResyncOutcome, rule: Rule },
     /// The REST mapper was reset and reloaded from discovery.
     MapperReset { rule: Rule },
     /// The garbage collector started with `count` monitors.

@@ -29,7 +29,7 @@ pub use digest::Digester;
 pub use due_reason::DueReason;
 pub use effect::{Actor, Call, Effect, Effects, EventReason, EventRecord, Rule};
 pub use effect_detail::EffectDetail;
-pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, Round};
+pub use gc::{GraphChange, GraphChangeKind, Identity, NodeId, RestMapper, ResyncOutcome};
 pub use nodes::{
     NodeAction, NodeChoice, NodeEffect, NodeFault, NodeFlags, NodeSwitches, NodesConfig, PodId, Rate,
     RefusedCalls, RefusedVerb, SkipReason, ZoneKey, ZoneOrder, ZoneState,

@@ -1,4 +1,4 @@
-//! Work queue items, as effects report them.
+//! The work queue items that appear in an [`Effect`](super::Effect).
 
 use super::action::QueueName;
 use super::gc::{GraphChangeKind, Identity, NodeId};
@@ -68,8 +68,8 @@ pub enum QueueReason {
     NamespaceDeleting,
     /// The controller observed an event that concerns the item.
     Observed,
-    /// A pod becomes available at the due time.
+    /// The item is delayed until a ready pod becomes available (`minReadySeconds`).
     Availability,
-    /// The rollout's progress deadline expires at the due time.
+    /// The item is delayed until the rollout's progress deadline expires.
     ProgressDeadline,
 }

@@ -28,7 +28,7 @@ pub enum Rejected {
     WorkerBusy,
     /// The worker has no pending request.
     NoCall,
-    /// There is no deadline to advance to, or no discovery round is due.
+    /// There is no future work to advance the clock to, or no resync with API discovery is due.
     NothingDue,
     /// The [`Agent`](super::Agent) has no work, or its timer has not expired.
     AgentIdle,

@@ -1,25 +1,26 @@
 //! The status conditions of a terminating namespace (NS-15).
 
-use super::content::Findings;
+use super::content::DeletionSummary;
 use crate::object::{
-    ConditionFact, ConditionMessage, ContentFailure, ContentFault, FinalizerCount, List, Name, Names,
+    ConditionMessage, ContentFailure, ContentFault, FinalizerCount, List, Name, Names, NamespaceCondition,
     ResourceCount, Time,
 };
 use crate::sorted::sort_by;
 use alloc::vec::Vec;
 
-/// Returns `current_conditions` with the five deletion conditions updated from `findings`, or `None` if no status,
+/// Returns `current_conditions` with the five deletion conditions updated from `summary`, or `None` if no status,
 /// reason or message would change. Missing conditions are appended in upstream's order.
 pub(super) fn updated_conditions(
-    current_conditions: &List<ConditionFact>,
-    findings: &Findings,
+    current_conditions: &List<NamespaceCondition>,
+    summary: &DeletionSummary,
     names: &Names,
     now: Time,
-) -> Option<List<ConditionFact>> {
-    let mut conditions: Vec<ConditionFact> = current_conditions.to_vec();
+) -> Option<List<NamespaceCondition>> {
+    let mut conditions: Vec<NamespaceCondition> = current_conditions.to_vec();
     let mut changed = false;
-    for (condition_type, ok_reason, problem) in desired_conditions(findings, names) {
+    for (condition_type, ok_reason, problem) in desired_conditions(summary, names) {
         let (status, reason, message) = match problem {
+            // `Fine` is the fixed message of a condition that reports no problem.
             None => (Name::FALSE, ok_reason, ConditionMessage::Fine),
             Some((reason, message)) => (Name::TRUE, reason, message),
         };
@@ -28,7 +29,7 @@ pub(super) fn updated_conditions(
             .find(|existing| existing.kind == condition_type)
         else {
             changed = true;
-            conditions.push(ConditionFact {
+            conditions.push(NamespaceCondition {
                 kind: condition_type,
                 status,
                 reason,
@@ -49,18 +50,15 @@ pub(super) fn updated_conditions(
 /// A condition's type, its reason when False, and its reason and message if it is True.
 type DesiredCondition = (Name, Name, Option<(Name, ConditionMessage)>);
 
-fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 5] {
-    let discovery_message = findings
-        .discovery_failure
-        .clone()
-        .map(ConditionMessage::Discovery);
-    let content_message = (!findings.failures.is_empty())
-        .then(|| ConditionMessage::Content(sorted_failures(&findings.failures, names)));
-    let has_totals = !findings.omit_totals;
-    let remaining_message = (has_totals && !findings.remaining.is_empty())
-        .then(|| ConditionMessage::Remaining(sorted_counts(&findings.remaining, names)));
-    let finalizers_message = (has_totals && !findings.finalizers.is_empty()).then(|| {
-        let counts = findings.finalizers.iter();
+fn desired_conditions(summary: &DeletionSummary, names: &Names) -> [DesiredCondition; 5] {
+    let discovery_message = summary.discovery_failure.clone().map(ConditionMessage::Discovery);
+    let content_message = (!summary.failures.is_empty())
+        .then(|| ConditionMessage::Content(sorted_failures(&summary.failures, names)));
+    let has_totals = !summary.omit_totals;
+    let remaining_message = (has_totals && !summary.remaining.is_empty())
+        .then(|| ConditionMessage::Remaining(sorted_counts(&summary.remaining, names)));
+    let finalizers_message = (has_totals && !summary.finalizers.is_empty()).then(|| {
+        let counts = summary.finalizers.iter();
         let mut counts: Vec<FinalizerCount> = counts
             .map(|(&finalizer, &count)| FinalizerCount { finalizer, count })
             .collect();
@@ -136,8 +134,11 @@ fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFa
 mod tests {
     use super::*;
 
-    fn describe_conditions(names: &Names, conditions: &List<ConditionFact>) -> Vec<alloc::string::String> {
-        let describe = |condition: &ConditionFact| {
+    fn describe_conditions(
+        names: &Names,
+        conditions: &List<NamespaceCondition>,
+    ) -> Vec<alloc::string::String> {
+        let describe = |condition: &NamespaceCondition| {
             alloc::format!(
                 "{}={} {}",
                 names.text(condition.kind),
@@ -149,10 +150,10 @@ mod tests {
     }
 
     #[test]
-    fn first_pass_writes_five_conditions_and_repeat_writes_none() {
+    fn first_sync_writes_five_conditions_and_second_writes_none() {
         let names = Names::default();
-        let findings = Findings::default();
-        let first = updated_conditions(&List::EMPTY, &findings, &names, Time(1_500_000_000)).unwrap();
+        let summary = DeletionSummary::default();
+        let first = updated_conditions(&List::EMPTY, &summary, &names, Time(1_500_000_000)).unwrap();
         assert_eq!(
             describe_conditions(&names, &first),
             [
@@ -169,7 +170,7 @@ mod tests {
                 .all(|condition| condition.last_transition == Some(Time::from_secs(1)))
         );
         assert_eq!(
-            updated_conditions(&first, &findings, &names, Time::from_secs(9)),
+            updated_conditions(&first, &summary, &names, Time::from_secs(9)),
             None
         );
     }
@@ -178,16 +179,17 @@ mod tests {
     fn changed_count_keeps_transition_time() {
         let mut names = Names::default();
         let finalizer = names.intern("example.com/x");
-        let findings_with_count = |count| Findings {
+        let summary_with_count = |count| DeletionSummary {
             finalizers: [(finalizer, count)].into(),
-            ..Findings::default()
+            ..DeletionSummary::default()
         };
-        let first = updated_conditions(&List::EMPTY, &findings_with_count(2), &names, Time::START).unwrap();
-        let second = updated_conditions(&first, &findings_with_count(1), &names, Time::from_secs(9)).unwrap();
+        let first = updated_conditions(&List::EMPTY, &summary_with_count(2), &names, Time::START).unwrap();
+        let second = updated_conditions(&first, &summary_with_count(1), &names, Time::from_secs(9)).unwrap();
         assert_eq!(second.len(), 5);
         assert_ne!(first[4].message, second[4].message);
         assert_eq!(second[4].last_transition, Some(Time::START));
-        let third = updated_conditions(&second, &Findings::default(), &names, Time::from_secs(12)).unwrap();
+        let third =
+            updated_conditions(&second, &DeletionSummary::default(), &names, Time::from_secs(12)).unwrap();
         assert_eq!(third[4].last_transition, Some(Time::from_secs(12)));
         assert_eq!(third[3].last_transition, Some(Time::START));
     }
@@ -195,36 +197,41 @@ mod tests {
     #[test]
     fn unrelated_conditions_are_preserved() {
         let mut names = Names::default();
-        let unrelated = ConditionFact {
+        let unrelated = NamespaceCondition {
             kind: names.intern("Paid"),
             status: Name::TRUE,
             reason: Name::EMPTY,
             message: ConditionMessage::Text(Name::EMPTY),
             last_transition: None,
         };
-        let current_conditions: List<ConditionFact> = [unrelated.clone()].into_iter().collect();
-        let conditions =
-            updated_conditions(&current_conditions, &Findings::default(), &names, Time::START).unwrap();
+        let current_conditions: List<NamespaceCondition> = [unrelated.clone()].into_iter().collect();
+        let conditions = updated_conditions(
+            &current_conditions,
+            &DeletionSummary::default(),
+            &names,
+            Time::START,
+        )
+        .unwrap();
         assert_eq!(conditions.len(), 6);
         assert_eq!(conditions[0], unrelated);
     }
 
     #[test]
-    fn totals_are_omitted_when_pass_stops_at_pods() {
+    fn totals_are_omitted_when_sync_stops_at_pods() {
         let mut names = Names::default();
-        let mut findings = Findings {
+        let mut summary = DeletionSummary {
             remaining: alloc::vec![ResourceCount {
                 group: Name::EMPTY,
                 resource: names.intern("pods"),
                 count: 1
             }],
             omit_totals: true,
-            ..Findings::default()
+            ..DeletionSummary::default()
         };
-        let conditions = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
+        let conditions = updated_conditions(&List::EMPTY, &summary, &names, Time::START).unwrap();
         assert_eq!(conditions[3].message, ConditionMessage::Fine);
-        findings.omit_totals = false;
-        let conditions = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
+        summary.omit_totals = false;
+        let conditions = updated_conditions(&List::EMPTY, &summary, &names, Time::START).unwrap();
         assert_eq!(conditions[3].reason, Name::SOME_RESOURCES_REMAIN);
     }
 }

@@ -1,5 +1,5 @@
 use super::controller::{NamespaceContext, Settings};
-use super::resources::{Resource, discover};
+use super::resources::{Resource, discover_resources};
 use crate::model::{Body, Cluster, DeleteOptions, Digester, Policy, Request, Response, Verb};
 use crate::object::{
     ContentFailure, ContentFault, DiscoveryFailure, Duration, Facts, Name, Object, Reason, ResourceCount,
@@ -27,12 +27,12 @@ pub(super) struct ContentDeletion {
     next_call: Call,
     /// The estimated seconds until the current resource's objects are gone, based on their grace periods.
     grace_period_s: i64,
-    findings: Findings,
+    summary: DeletionSummary,
 }
 
-/// The results of one pass (one sync of a namespace) over the namespace's content.
+/// The results of deleting a namespace's content during one sync.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Findings {
+pub(super) struct DeletionSummary {
     pub(super) discovery_failure: Option<DiscoveryFailure>,
     pub(super) failures: Vec<ContentFailure>,
     pub(super) remaining: Vec<ResourceCount>,
@@ -41,9 +41,9 @@ pub(super) struct Findings {
     /// The estimated seconds until all remaining content is gone.
     pub(super) estimate_s: i64,
     /// Whether pods remain that are still within their grace period.
-    pub(super) in_grace_period: bool,
-    /// The number of remaining pods, if the pass skipped all other resources because pods must be deleted first.
-    pub(super) stopped_at_pods: Option<u32>,
+    pub(super) has_pods_in_grace_period: bool,
+    /// The number of remaining pods, if the sync skipped all other resources because pods must be deleted first.
+    pub(super) blocking_pod_count: Option<u32>,
     /// Whether the conditions omit the counts of remaining objects and finalizers (NS-15).
     pub(super) omit_totals: bool,
 }
@@ -69,7 +69,7 @@ impl ContentDeletion {
         cx: &NamespaceContext<'_>,
         settings: &Settings,
     ) -> Self {
-        let resources = discover(cx, settings);
+        let resources = discover_resources(cx, settings);
         ContentDeletion {
             namespace,
             deleted_at,
@@ -78,9 +78,9 @@ impl ContentDeletion {
             next_call: resources.front().map_or(Call::ListRemaining, first_call),
             resources,
             grace_period_s: 0,
-            findings: Findings {
+            summary: DeletionSummary {
                 discovery_failure: cx.cluster.discovery_failure.clone(),
-                ..Findings::default()
+                ..DeletionSummary::default()
             },
         }
     }
@@ -148,7 +148,7 @@ impl ContentDeletion {
         }
         let kind = cx.cluster.kinds.get(resource.kind);
         let count = u32::try_from(objects.len()).unwrap_or(u32::MAX);
-        self.findings.remaining.push(ResourceCount {
+        self.summary.remaining.push(ResourceCount {
             group: kind.group,
             resource: kind.resource,
             count,
@@ -156,15 +156,15 @@ impl ContentDeletion {
         let mut has_finalizers = false;
         for &finalizer in objects.iter().flat_map(|object| &object.meta.finalizers) {
             has_finalizers = true;
-            let count = self.findings.finalizers.entry(finalizer).or_default();
+            let count = self.summary.finalizers.entry(finalizer).or_default();
             *count = count.saturating_add(1);
         }
         let mut estimate_s = self.grace_period_s;
-        self.findings.in_grace_period |= estimate_s > 0;
+        self.summary.has_pods_in_grace_period |= estimate_s > 0;
         if estimate_s == 0 && has_finalizers {
             estimate_s = FINALIZER_ESTIMATE_S;
         } else if estimate_s == 0 {
-            self.findings.failures.push(ContentFailure {
+            self.summary.failures.push(ContentFailure {
                 group_version: resource.api_version,
                 resource: kind.resource,
                 fault: ContentFault::ItemsRemain,
@@ -173,8 +173,8 @@ impl ContentDeletion {
         self.advance_to_next_resource(estimate_s);
         if resource.is_pods && self.pods_first {
             self.resources.clear();
-            self.findings.stopped_at_pods = Some(count);
-            self.findings.omit_totals = self.omit_totals;
+            self.summary.blocking_pod_count = Some(count);
+            self.summary.omit_totals = self.omit_totals;
         }
     }
 
@@ -184,7 +184,7 @@ impl ContentDeletion {
             Body::Status(status) => status.reason,
             Body::Object(_) | Body::List(_) => None,
         };
-        self.findings.failures.push(ContentFailure {
+        self.summary.failures.push(ContentFailure {
             group_version: resource.api_version,
             resource: cx.cluster.kinds.get(resource.kind).resource,
             fault: ContentFault::Refused(reason.unwrap_or(Reason::NotFound)),
@@ -194,14 +194,14 @@ impl ContentDeletion {
 
     /// Continues with the next resource. `estimate_s` is the time until the objects of the current one are gone.
     fn advance_to_next_resource(&mut self, estimate_s: i64) {
-        self.findings.estimate_s = self.findings.estimate_s.max(estimate_s);
+        self.summary.estimate_s = self.summary.estimate_s.max(estimate_s);
         self.grace_period_s = 0;
         self.resources.pop_front();
         self.next_call = self.resources.front().map_or(Call::ListRemaining, first_call);
     }
 
-    pub(super) fn into_findings(self) -> Findings {
-        self.findings
+    pub(super) fn into_summary(self) -> DeletionSummary {
+        self.summary
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
@@ -222,11 +222,11 @@ impl ContentDeletion {
             }
             Call::ListRemaining => digester.number(4),
         }
-        self.findings.digest(cluster, digester);
+        self.summary.digest(cluster, digester);
     }
 }
 
-impl Findings {
+impl DeletionSummary {
     /// The total number of remaining objects.
     pub(super) fn remaining_count(&self) -> u32 {
         self.remaining

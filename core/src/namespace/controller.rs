@@ -1,4 +1,4 @@
-use super::pass::{NextStep, Outcome, Pass};
+use super::sync::{NamespaceSync, NextStep, Outcome};
 use crate::model::{
     Change, Cluster, Config, Digester, Effect, Effects, Item, QueueName, QueueReason, Request, Response,
     Rule, WorkerId,
@@ -33,9 +33,9 @@ pub struct NamespaceController {
     /// The namespaces in the informer's cache.
     cached_namespaces: SortedSet<Name>,
     /// The namespaces whose last sync found pods within their grace period.
-    in_grace_period: SortedSet<Name>,
-    /// The sync of a namespace (a *pass*) that each busy worker is running.
-    passes: SortedMap<WorkerId, Pass>,
+    time_dependent_namespaces: SortedSet<Name>,
+    /// The sync that each busy worker is running.
+    active_syncs: SortedMap<WorkerId, NamespaceSync>,
 }
 
 /// Behaviour that depends on the Kubernetes version and the configuration.
@@ -43,7 +43,7 @@ pub struct NamespaceController {
 pub(super) struct Settings {
     /// Other resources are not deleted while pods remain (NS-12).
     pub(super) pods_first: bool,
-    /// The conditions omit the counts of remaining content when a pass stops at pods (NS-15).
+    /// The conditions omit the counts of remaining content when a sync stops early because pods remain (NS-15).
     pub(super) omit_totals: bool,
     /// The resources that discovery returns, or `None` for all.
     pub(super) resources: Option<Vec<KindId>>,
@@ -65,8 +65,8 @@ impl NamespaceController {
             }),
             queue: WorkQueue::new(queue_config),
             cached_namespaces: SortedSet::new(),
-            in_grace_period: SortedSet::new(),
-            passes: SortedMap::new(),
+            time_dependent_namespaces: SortedSet::new(),
+            active_syncs: SortedMap::new(),
         }
     }
 
@@ -104,7 +104,7 @@ impl NamespaceController {
             item: queue_item(name),
         });
         let next_step = if self.cached_namespaces.contains(&name) {
-            Pass::begin(name, cx.cluster)
+            NamespaceSync::begin(name, cx.cluster)
         } else {
             NextStep::End(Outcome::Done)
         };
@@ -113,21 +113,21 @@ impl NamespaceController {
 
     /// The worker's pending request, or `None` if it is idle.
     pub fn request(&self, worker: WorkerId) -> Option<&Request> {
-        self.passes.get(&worker).map(|pass| &pass.request)
+        self.active_syncs.get(&worker).map(|sync| &sync.request)
     }
 
     /// Returns whether any worker has a pending request.
     pub fn is_busy(&self) -> bool {
-        !self.passes.is_empty()
+        !self.active_syncs.is_empty()
     }
 
     /// Resumes a worker with the response to its request.
     pub fn handle_response(&mut self, worker: WorkerId, response: &Response, cx: &mut NamespaceContext<'_>) {
-        let Some(pass) = self.passes.remove(&worker) else {
+        let Some(sync) = self.active_syncs.remove(&worker) else {
             return;
         };
-        let name = pass.namespace_name();
-        let next_step = pass.handle_response(response, cx, &self.settings);
+        let name = sync.namespace_name();
+        let next_step = sync.handle_response(response, cx, &self.settings);
         self.suspend_or_finish(worker, name, next_step, cx);
     }
 
@@ -139,8 +139,8 @@ impl NamespaceController {
         cx: &mut NamespaceContext<'_>,
     ) {
         match next_step {
-            NextStep::Call(pass) => {
-                self.passes.insert(worker, pass);
+            NextStep::Call(sync) => {
+                self.active_syncs.insert(worker, sync);
             }
             NextStep::End(outcome) => {
                 self.finish(name, outcome, cx);
@@ -152,16 +152,16 @@ impl NamespaceController {
     fn finish(&mut self, name: Name, outcome: Outcome, cx: &mut NamespaceContext<'_>) {
         match outcome {
             Outcome::Remaining {
-                in_grace_period: true,
+                has_pods_in_grace_period: true,
                 ..
             }
             | Outcome::Failed {
-                in_grace_period: true,
+                has_pods_in_grace_period: true,
             } => {
-                self.in_grace_period.insert(name);
+                self.time_dependent_namespaces.insert(name);
             }
             Outcome::Done | Outcome::Remaining { .. } | Outcome::Failed { .. } => {
-                self.in_grace_period.remove(&name);
+                self.time_dependent_namespaces.remove(&name);
             }
         }
         match outcome {
@@ -212,17 +212,17 @@ impl NamespaceController {
         self.queue.delayed().map(|delayed| queue_item(delayed.item))
     }
 
-    /// Returns whether the item's last pass found pods within their grace period. A later pass can then have a
+    /// Returns whether the item's last sync found pods within their grace period. A later sync can then have a
     /// different result even if no object changes.
     pub fn depends_on_time(&self, item: &Item) -> bool {
-        matches!(item, Item::Namespace { name } if self.in_grace_period.contains(name))
+        matches!(item, Item::Namespace { name } if self.time_dependent_namespaces.contains(name))
     }
 
     pub fn queue(&self) -> &WorkQueue<Name> {
         &self.queue
     }
 
-    /// Adds the controller's state to a digest.
+    /// Adds the controller's state to the hash of the simulation's state.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         let names = &cluster.names;
         digester.number(u64::from(cluster.discovery_failure.is_some()));
@@ -233,11 +233,11 @@ impl NamespaceController {
         sort_by(&mut cached_namespaces, |&left, &right| names.compare(left, right));
         for name in cached_namespaces {
             digester.name(names, name);
-            digester.number(u64::from(self.in_grace_period.contains(&name)));
+            digester.number(u64::from(self.time_dependent_namespaces.contains(&name)));
         }
-        for (worker, pass) in &self.passes {
+        for (worker, sync) in &self.active_syncs {
             digester.number(u64::from(worker.number));
-            pass.digest(cluster, digester);
+            sync.digest(cluster, digester);
         }
     }
 }

@@ -5,7 +5,7 @@ mod conditions;
 mod content;
 mod controller;
 mod interface;
-mod pass;
 mod resources;
+mod sync;
 
 pub use controller::{NamespaceContext, NamespaceController};

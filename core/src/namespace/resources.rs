@@ -30,14 +30,14 @@ impl Resource {
 
 /// Returns every namespaced resource that supports delete (NS-12), sorted by group, version and resource. Upstream uses
 /// Go's random map order. Since 1.33, pods come first.
-pub(super) fn discover(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeque<Resource> {
+pub(super) fn discover_resources(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeque<Resource> {
     let kinds = &cx.cluster.kinds;
     let pod_kind = kinds.find_by_group(Name::EMPTY, Name::POD);
     let is_available = |version: &&ServedVersion| {
         let failure = cx.cluster.discovery_failure.as_ref();
         version.served && !failure.is_some_and(|failure| failure.affects(version.api_version))
     };
-    let mut discovered = VecDeque::new();
+    let mut discovered_resources = VecDeque::new();
     for kind in kinds.sorted(&cx.cluster.names) {
         let definition = kinds.get(kind);
         let is_listed = match &settings.resources {
@@ -56,10 +56,10 @@ pub(super) fn discover(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeq
             is_pods: pod_kind == Some(kind),
         };
         if resource.is_pods && settings.pods_first {
-            discovered.push_front(resource);
+            discovered_resources.push_front(resource);
         } else {
-            discovered.push_back(resource);
+            discovered_resources.push_back(resource);
         }
     }
-    discovered
+    discovered_resources
 }

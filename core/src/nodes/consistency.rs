@@ -37,9 +37,9 @@ impl ConsistencyStore {
                 versions: SortedMap::new(),
             };
         }
-        let stored = record.versions.get(&resource);
-        let keep_stored = stored
-            .and_then(|stored| compare_versions(stored, version))
+        let stored_version = record.versions.get(&resource);
+        let keep_stored = stored_version
+            .and_then(|stored_version| compare_versions(stored_version, version))
             .is_some_and(Ordering::is_ge);
         if !keep_stored {
             record.versions.insert(resource, String::from(version));

@@ -4,7 +4,7 @@
 //! without counted nodes is *absent*. *Master disruption* is upstream's term for no zone having a ready node.
 
 use super::lifecycle::eviction_rate_for;
-use super::monitor_pass::Pass;
+use super::monitor_pass::MonitorPass;
 use super::{Crash, NodeContext, NodeLifecycle, ZoneMetrics};
 use crate::model::{NodeEffect, Rate, ZoneKey, ZoneOrder, ZoneState};
 use crate::object::Name;
@@ -22,7 +22,12 @@ struct ZoneStatus {
 
 impl NodeLifecycle {
     /// Upstream: `handleDisruption` (ZN-6).
-    pub(super) fn handle_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass, order: ZoneOrder) {
+    pub(super) fn handle_disruption(
+        &mut self,
+        cx: &mut NodeContext<'_>,
+        pass: &MonitorPass,
+        order: ZoneOrder,
+    ) {
         let statuses = self.compute_zone_statuses(cx, pass);
         let all_disrupted = statuses
             .iter()
@@ -37,7 +42,7 @@ impl NodeLifecycle {
     }
 
     /// Updates the metrics of the zones with counted nodes, and returns their new states, sorted by key (ZN-6 step 1).
-    fn compute_zone_statuses(&mut self, cx: &NodeContext<'_>, pass: &Pass) -> Vec<ZoneStatus> {
+    fn compute_zone_statuses(&mut self, cx: &NodeContext<'_>, pass: &MonitorPass) -> Vec<ZoneStatus> {
         let names = &cx.cluster.names;
         let mut statuses: Vec<ZoneStatus> = pass
             .zone_counts
@@ -86,6 +91,7 @@ impl NodeLifecycle {
             ZoneOrder::AbsentLast => {
                 sort_by_key(&mut zone_indexes, |&index| is_absent(self.zones()[index].key))
             }
+            // The zones whose bits are set in the mask come last.
             ZoneOrder::Late(late_mask) => sort_by_key(&mut zone_indexes, |&index| {
                 let shifted_mask = u32::try_from(index)
                     .ok()
@@ -127,17 +133,17 @@ impl NodeLifecycle {
             return Vec::new();
         }
         let indexed_zones = self.zones().iter().zip(0_u32..);
-        let absent = indexed_zones
+        let absent_zones = indexed_zones
             .filter(|(zone, _)| zone.state.is_some() && !pass.zone_counts.contains_key(&zone.key));
-        absent.map(|(_, index)| index).collect()
+        absent_zones.map(|(_, index)| index).collect()
     }
 
     /// Removes the NoExecute taints from all nodes and stops evictions in all zones (ZN-8).
-    fn enter_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass) {
+    fn enter_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &MonitorPass) {
         cx.report("ZN-8", || NodeEffect::MasterDisruptionEntered);
         for node in &pass.nodes {
             self.mark_reachable(cx, node);
-            if self.has_halted() {
+            if self.has_halted_on_crash() {
                 return;
             }
         }
@@ -161,7 +167,12 @@ impl NodeLifecycle {
 
     /// Restarts every node's grace period and restores the zones' eviction rates (ZN-9). Nodes that are already
     /// `Unknown` stay so.
-    fn leave_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass, statuses: &[ZoneStatus]) {
+    fn leave_master_disruption(
+        &mut self,
+        cx: &mut NodeContext<'_>,
+        pass: &MonitorPass,
+        statuses: &[ZoneStatus],
+    ) {
         cx.report("ZN-9", || NodeEffect::MasterDisruptionLeft);
         for node in &pass.nodes {
             let name = node.meta.name;
@@ -171,8 +182,9 @@ impl NodeLifecycle {
                 health.ready_transition = cx.now;
                 continue;
             }
-            self.record_crash(cx, Crash::NoHealth(name), name);
-            if self.has_halted() {
+            // Upstream panics if the node has no health entry.
+            self.record_upstream_crash(cx, Crash::NoHealth(name), name);
+            if self.has_halted_on_crash() {
                 return;
             }
         }
@@ -204,8 +216,10 @@ impl NodeLifecycle {
     /// Stores the zone's new state, and swaps its limiter if there is a `rate` (ZN-5).
     fn change_state(&mut self, cx: &mut NodeContext<'_>, new_status: ZoneStatus, rate: Option<Rate>) {
         let now = cx.now;
-        // `zone_queue` records a crash if the zone has no queue.
-        if rate.is_some() && self.zone_queue(cx, new_status.zone, Name::EMPTY).is_none() && self.has_halted()
+        // If the zone has no queue, `zone_queue` records that upstream would panic.
+        if rate.is_some()
+            && self.zone_queue(cx, new_status.zone, Name::EMPTY).is_none()
+            && self.has_halted_on_crash()
         {
             return;
         }

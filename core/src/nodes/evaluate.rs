@@ -1,7 +1,7 @@
 //! Evaluates the health of one node during a monitor pass, the periodic health check of all nodes.
 
 use super::health::SeenLease;
-use super::monitor_pass::Pass;
+use super::monitor_pass::MonitorPass;
 use super::{Health, NodeContext, NodeLifecycle, NodeStores, Owner, pods, taints};
 use crate::model::{EventReason, NodeEffect, SkipReason, Verb, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Facts, Name, NodeCondition, NodeFacts, Object, Time};
@@ -29,14 +29,14 @@ struct ReadyTransition {
 enum HealthUpdateError {
     /// The Lease circuit breaker, which skips nodes while the Lease cache is stale, ended the evaluation of this node
     /// (CB-5, CB-6).
-    ShortCircuit(SkipReason),
+    SkippedByBreaker(SkipReason),
     /// The status update failed.
     StatusUpdate,
 }
 
 impl NodeLifecycle {
     /// The fewest attempts to update a node's health in one pass. Upstream makes six or, more often, seven (ND-5).
-    pub(super) const MIN_TRIES: u32 = 6;
+    pub(super) const MIN_UPDATE_ATTEMPTS: u32 = 6;
 
     /// Evaluates one node of a pass (NL-7). `passed_breaker_check` means that its worker has already checked that the
     /// Lease cache is not stale (CB-5).
@@ -57,7 +57,7 @@ impl NodeLifecycle {
                 if let Some(pass) = &mut self.pass {
                     // Upstream loses the node's name when the GET after a failed update fails too.
                     let name_is_lost = reason == SkipReason::Other;
-                    pass.skipped
+                    pass.skipped_nodes
                         .push((if name_is_lost { Name::EMPTY } else { name }, reason));
                 }
                 return;
@@ -101,8 +101,8 @@ impl NodeLifecycle {
         } else {
             observed
         };
-        self.process_no_execute(cx, node, status);
-        if self.has_halted() {
+        self.reconcile_no_execute_taints(cx, node, status);
+        if self.has_halted_on_crash() {
             return false;
         }
         if became_not_ready {
@@ -110,7 +110,7 @@ impl NodeLifecycle {
         }
         let is_retry = observed != ConditionStatus::True && self.nodes_to_retry.contains(&name);
         if became_not_ready || is_retry {
-            let pods = self.pods_of(name, &cx.cluster.names);
+            let pods = self.pods_on_node(name, &cx.cluster.names);
             if !pods::mark_not_ready(cx, name, &pods) {
                 self.nodes_to_retry.insert(name);
                 return false;
@@ -126,10 +126,10 @@ impl NodeLifecycle {
         node: &mut Arc<Object>,
         passed_breaker_check: bool,
     ) -> Result<ReadyTransition, SkipReason> {
-        for attempt in 0..self.max_tries {
+        for attempt in 0..self.max_update_attempts {
             match self.update_health(cx, node, passed_breaker_check && attempt == 0) {
                 Ok(transition) => return Ok(transition),
-                Err(HealthUpdateError::ShortCircuit(reason)) => return Err(reason),
+                Err(HealthUpdateError::SkippedByBreaker(reason)) => return Err(reason),
                 Err(HealthUpdateError::StatusUpdate) => {
                     let key = node.key();
                     let response = cx.request(key, Verb::Get);
@@ -151,7 +151,7 @@ impl NodeLifecycle {
         if !passed_breaker_check && !self.breaker_allows_evaluation(cx) {
             // If this is the node's first evaluation, upstream stores a nil entry (CB-11).
             self.health.entry(name).or_insert(None);
-            return Err(HealthUpdateError::ShortCircuit(SkipReason::Stale));
+            return Err(HealthUpdateError::SkippedByBreaker(SkipReason::Stale));
         }
         let posted_ready = ready_condition(node);
         let observed = posted_ready.unwrap_or_else(|| assumed_ready_condition(node));
@@ -164,6 +164,7 @@ impl NodeLifecycle {
                 current: posted_ready.map(|ready| ready.status),
             });
         }
+        // Report that the node has sent no heartbeat within its grace period.
         cx.report("NL-12", || NodeEffect::Silent {
             node: name,
             since: health.probe,
@@ -173,7 +174,7 @@ impl NodeLifecycle {
             && let Err(reason) = self.check_live_lease(cx, name, health.lease)
         {
             self.health.insert(name, Some(health));
-            return Err(HealthUpdateError::ShortCircuit(reason));
+            return Err(HealthUpdateError::SkippedByBreaker(reason));
         }
         if MONITORED_CONDITIONS.iter().all(|&kind| is_unknown(node, kind)) {
             self.health.insert(name, Some(health));
@@ -223,15 +224,15 @@ impl NodeLifecycle {
         node: &Object,
         posted_ready: Option<NodeCondition>,
     ) -> (Health, Duration) {
-        let saved = self.health.get(&node.meta.name).copied().flatten();
-        let saved_lease = saved.and_then(|health| health.lease);
+        let saved_health = self.health.get(&node.meta.name).copied().flatten();
+        let saved_lease = saved_health.and_then(|health| health.lease);
         let new_health = |probe: Time, ready_transition: Time| Health {
             probe,
             ready_transition,
             ready: posted_ready,
             lease: None,
         };
-        let (mut health, grace_period) = match (saved, posted_ready) {
+        let (mut health, grace_period) = match (saved_health, posted_ready) {
             (None, None) => {
                 let created_at = creation_time(node);
                 (
@@ -239,22 +240,35 @@ impl NodeLifecycle {
                     self.flags.startup_grace_period,
                 )
             }
-            (Some(saved), None) => (Health { ready: None, ..saved }, self.flags.startup_grace_period),
+            (Some(saved_health), None) => (
+                Health {
+                    ready: None,
+                    ..saved_health
+                },
+                self.flags.startup_grace_period,
+            ),
             (None, Some(_)) => (new_health(now, now), self.flags.monitor_grace_period),
-            (Some(saved), Some(ready)) => {
-                let health = match saved.ready {
+            (Some(saved_health), Some(ready)) => {
+                let health = match saved_health.ready {
                     None => new_health(now, now),
                     Some(old_ready) if old_ready.last_heartbeat != ready.last_heartbeat => {
                         let transitioned = old_ready.last_transition != ready.last_transition;
-                        new_health(now, if transitioned { now } else { saved.ready_transition })
+                        new_health(
+                            now,
+                            if transitioned {
+                                now
+                            } else {
+                                saved_health.ready_transition
+                            },
+                        )
                     }
-                    Some(_) => saved,
+                    Some(_) => saved_health,
                 };
                 (health, self.flags.monitor_grace_period)
             }
         };
         if let Some(lease) = cached_lease(stores, node.meta.name)
-            && saved_lease.is_none_or(|saved| is_before(saved.renew_time, lease.renew_time))
+            && saved_lease.is_none_or(|old_lease| is_before(old_lease.renew_time, lease.renew_time))
         {
             health.lease = Some(lease);
             health.probe = now;
@@ -275,12 +289,13 @@ impl NodeLifecycle {
             return true;
         }
         let stores = &*cx.stores;
+        // The circuit breaker keeps a single record, under the default key.
         self.consistency_store
             .ensure_ready(Owner::default(), |_| Some(stores.lease_last_sync()))
     }
 
     /// Whether evaluating this node now would read its Lease from the API server (CB-6).
-    pub(super) fn reads_lease(&self, stores: &dyn NodeStores, now: Time, node: &Object) -> bool {
+    pub(super) fn would_read_live_lease(&self, stores: &dyn NodeStores, now: Time, node: &Object) -> bool {
         if !self.switches.lease_circuit_breaker || !self.consistency_store.is_empty() {
             return false;
         }
@@ -288,11 +303,11 @@ impl NodeLifecycle {
         now > health.probe + grace_period
     }
 
-    /// Calls `run` with [`Self::MIN_TRIES`] attempts per node, one fewer than usual (ND-5).
-    pub(super) fn with_min_tries<T>(&mut self, run: impl FnOnce(&mut Self) -> T) -> T {
-        self.max_tries = Self::MIN_TRIES;
+    /// Calls `run` with [`Self::MIN_UPDATE_ATTEMPTS`] attempts per node, one fewer than usual (ND-5).
+    pub(super) fn with_min_update_attempts<T>(&mut self, run: impl FnOnce(&mut Self) -> T) -> T {
+        self.max_update_attempts = Self::MIN_UPDATE_ATTEMPTS;
         let result = run(self);
-        self.max_tries = Self::MIN_TRIES + 1;
+        self.max_update_attempts = Self::MIN_UPDATE_ATTEMPTS + 1;
         result
     }
 
@@ -328,7 +343,12 @@ impl NodeLifecycle {
     }
 
     /// Upstream: `processTaintBaseEviction` (NT-4 to NT-6).
-    fn process_no_execute(&mut self, cx: &mut NodeContext<'_>, node: &Object, ready: ConditionStatus) {
+    fn reconcile_no_execute_taints(
+        &mut self,
+        cx: &mut NodeContext<'_>,
+        node: &Object,
+        ready: ConditionStatus,
+    ) {
         let (taint, opposite_taint) = match ready {
             ConditionStatus::True => {
                 self.mark_reachable(cx, node);
@@ -358,7 +378,7 @@ impl NodeLifecycle {
 }
 
 /// Counts the node for its zone. A node without a Ready condition counts as not ready (NL-7.4, ZN-2).
-fn count_node_in_zone(pass: &mut Pass, node: &Object, current: Option<ConditionStatus>) {
+fn count_node_in_zone(pass: &mut MonitorPass, node: &Object, current: Option<ConditionStatus>) {
     let (ready, not_ready) = pass.zone_counts.entry(ZoneKey::of(node)).or_default();
     if current == Some(ConditionStatus::True) {
         *ready += 1;
@@ -368,11 +388,11 @@ fn count_node_in_zone(pass: &mut Pass, node: &Object, current: Option<ConditionS
 }
 
 pub(super) fn ready_condition(node: &Object) -> Option<NodeCondition> {
-    taints::facts_of(node)?.condition(Name::READY).copied()
+    taints::node_facts(node)?.condition(Name::READY).copied()
 }
 
 fn is_unknown(node: &Object, kind: Name) -> bool {
-    let condition = taints::facts_of(node).and_then(|facts| facts.condition(kind));
+    let condition = taints::node_facts(node).and_then(|facts| facts.condition(kind));
     condition.is_some_and(|condition| condition.status == ConditionStatus::Unknown)
 }
 
@@ -393,7 +413,7 @@ fn assumed_ready_condition(node: &Object) -> NodeCondition {
 
 /// Returns a copy of the node with the [`MONITORED_CONDITIONS`] set to `Unknown` (NL-13).
 fn with_unknown_conditions(node: &Object, now: Time) -> Object {
-    let facts = taints::facts_of(node).cloned().unwrap_or_default();
+    let facts = taints::node_facts(node).cloned().unwrap_or_default();
     let mut conditions: Vec<NodeCondition> = facts.conditions.to_vec();
     for kind in MONITORED_CONDITIONS {
         match conditions.iter_mut().find(|condition| condition.kind == kind) {

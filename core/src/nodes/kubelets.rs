@@ -22,10 +22,10 @@ pub struct Kubelets {
     /// since 1.34 (KL-3).
     jitters_reports: bool,
     /// The nodes that are down from the start.
-    initially_down: Set<Name>,
-    nodes: SortedMap<Name, Kubelet>,
+    initially_down_nodes: Set<Name>,
+    by_node: SortedMap<Name, Kubelet>,
     /// The nodes by the time of their next heartbeat.
-    due: SortedMap<Time, Vec<Name>>,
+    nodes_by_due_time: SortedMap<Time, Vec<Name>>,
 }
 
 /// A summary of the heartbeats of one step.
@@ -63,9 +63,9 @@ impl Kubelets {
             renew_interval: config.nodes.renew_interval,
             report_interval: config.nodes.report_interval,
             jitters_reports: config.switches().has(Switch::KubeletStatusOffset),
-            initially_down: config.silent_nodes.clone(),
-            nodes: SortedMap::new(),
-            due: SortedMap::new(),
+            initially_down_nodes: config.silent_nodes.clone(),
+            by_node: SortedMap::new(),
+            nodes_by_due_time: SortedMap::new(),
         }
     }
 
@@ -73,10 +73,10 @@ impl Kubelets {
     pub fn observe(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time) {
         let name = event.object.meta.name;
         if event.change == Change::Deleted {
-            self.nodes.remove(&name);
+            self.by_node.remove(&name);
             return;
         }
-        if event.change == Change::Modified && self.nodes.contains_key(&name) {
+        if event.change == Change::Modified && self.by_node.contains_key(&name) {
             return;
         }
         let ready = match &event.object.facts {
@@ -86,7 +86,7 @@ impl Kubelets {
         let hash = cluster.names.hash_of(name).cast_signed();
         let next_renewal = next_periodic_time(now, self.renew_interval, hash);
         let kubelet = Kubelet {
-            down: ready == Some(ConditionStatus::Unknown) || self.initially_down.contains(&name),
+            down: ready == Some(ConditionStatus::Unknown) || self.initially_down_nodes.contains(&name),
             renews: true,
             posts: true,
             ready: match ready {
@@ -97,32 +97,37 @@ impl Kubelets {
             next: next_renewal,
             next_report: next_periodic_time(now, self.report_interval, hash.wrapping_shr(7)),
         };
-        if self.nodes.insert(name, kubelet).is_none() {
-            self.due.entry(next_renewal).or_default().push(name);
+        if self.by_node.insert(name, kubelet).is_none() {
+            self.nodes_by_due_time.entry(next_renewal).or_default().push(name);
         }
     }
 
     pub fn get(&self, node: Name) -> Option<&Kubelet> {
-        self.nodes.get(&node)
+        self.by_node.get(&node)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (Name, &Kubelet)> {
-        self.nodes.iter().map(|(&name, kubelet)| (name, kubelet))
+        self.by_node.iter().map(|(&name, kubelet)| (name, kubelet))
     }
 
     pub fn is_down(&self, node: Name) -> bool {
-        self.nodes.get(&node).is_some_and(|kubelet| kubelet.down)
+        self.by_node.get(&node).is_some_and(|kubelet| kubelet.down)
     }
 
     /// The time of the earliest pending heartbeat.
     pub fn next_due(&self) -> Option<Time> {
-        self.due.first_key_value().map(|(&due_time, _)| due_time)
+        self.nodes_by_due_time
+            .first_key_value()
+            .map(|(&due_time, _)| due_time)
     }
 
     /// The time of the first heartbeat after `now`, ignoring those that are already due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = Time(now.0.saturating_add(1));
-        self.due.range_from(&from).next().map(|(&due_time, _)| due_time)
+        self.nodes_by_due_time
+            .range_from(&from)
+            .next()
+            .map(|(&due_time, _)| due_time)
     }
 
     /// Starts or ends a fault. Returns the nodes that came back up.
@@ -131,13 +136,13 @@ impl Kubelets {
         node_fault: NodeFault,
         nodes_in_zone: impl Fn(ZoneKey) -> Vec<Name>,
     ) -> Vec<Name> {
-        let mut recovered = Vec::new();
+        let mut recovered_nodes = Vec::new();
         let mut update_kubelet = |node: Name, update: &mut dyn FnMut(&mut Kubelet)| {
-            if let Some(kubelet) = self.nodes.get_mut(&node) {
+            if let Some(kubelet) = self.by_node.get_mut(&node) {
                 let was_down = kubelet.down;
                 update(kubelet);
                 if was_down && !kubelet.down {
-                    recovered.push(node);
+                    recovered_nodes.push(node);
                 }
             }
         };
@@ -157,40 +162,46 @@ impl Kubelets {
             NodeFault::Ready { node, ready } => update_kubelet(node, &mut |kubelet| kubelet.ready = ready),
             NodeFault::Cache { .. } | NodeFault::Refuse(_) => {}
         }
-        recovered
+        recovered_nodes
     }
 
     /// The nodes whose heartbeats are due, earliest first.
     pub fn due_at(&self, now: Time) -> impl Iterator<Item = Name> {
-        let due = self.due.iter().take_while(move |(due_time, _)| **due_time <= now);
-        due.flat_map(|(_, names)| names.iter().copied())
+        let due_entries = self
+            .nodes_by_due_time
+            .iter()
+            .take_while(move |(due_time, _)| **due_time <= now);
+        due_entries.flat_map(|(_, names)| names.iter().copied())
     }
 
     /// Removes and returns up to `limit` due nodes. If `only_node` is set, considers just that node.
     fn take_due(&mut self, now: Time, only_node: Option<Name>, limit: usize) -> Vec<Name> {
         let mut due_nodes = Vec::new();
         if let Some(name) = only_node {
-            let due_entries = self.due.iter().take_while(|(due_time, _)| **due_time <= now);
+            let due_entries = self
+                .nodes_by_due_time
+                .iter()
+                .take_while(|(due_time, _)| **due_time <= now);
             let mut positions = due_entries.filter_map(|(&due_time, names)| {
                 Some((due_time, names.iter().position(|&other| other == name)?))
             });
             if let Some((due_time, index)) = positions.next()
-                && let Some(names) = self.due.get_mut(&due_time)
+                && let Some(names) = self.nodes_by_due_time.get_mut(&due_time)
             {
                 due_nodes.push(names.remove(index));
                 if names.is_empty() {
-                    self.due.remove(&due_time);
+                    self.nodes_by_due_time.remove(&due_time);
                 }
             }
             return due_nodes;
         }
         while due_nodes.len() < limit
-            && let Some((due_time, mut names)) = self.due.pop_first_if(|due| *due <= now)
+            && let Some((due_time, mut names)) = self.nodes_by_due_time.pop_first_if(|due| *due <= now)
         {
             let rest = names.split_off(names.len().min(limit - due_nodes.len()));
             due_nodes.append(&mut names);
             if !rest.is_empty() {
-                self.due.insert(due_time, rest);
+                self.nodes_by_due_time.insert(due_time, rest);
             }
         }
         due_nodes
@@ -208,8 +219,8 @@ impl Kubelets {
     ) -> HeartbeatSummary {
         let mut summary = HeartbeatSummary::default();
         for name in self.take_due(now, only_node, limit) {
-            // A deleted node leaves its entry in `due`, so a node that was re-created has a second one.
-            let Some(kubelet) = self.nodes.get_mut(&name).filter(|kubelet| kubelet.next <= now) else {
+            // A deleted node leaves its entry in `nodes_by_due_time`, so a node that was re-created has a second one.
+            let Some(kubelet) = self.by_node.get_mut(&name).filter(|kubelet| kubelet.next <= now) else {
                 continue;
             };
             kubelet.next = now + self.renew_interval;
@@ -255,7 +266,7 @@ impl Kubelets {
                     }
                 }
             }
-            self.due.entry(next_renewal).or_default().push(name);
+            self.nodes_by_due_time.entry(next_renewal).or_default().push(name);
         }
         summary
     }
@@ -263,7 +274,7 @@ impl Kubelets {
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         // The map is ordered by interned id, which can differ between equal states, so use an order-independent sum.
         let mut sum: u128 = 0;
-        for (&name, kubelet) in &self.nodes {
+        for (&name, kubelet) in &self.by_node {
             let mut entry_digester = Digester::default();
             entry_digester.name(&cluster.names, name);
             entry_digester.number(

@@ -1,4 +1,4 @@
-use super::monitor_pass::Pass;
+use super::monitor_pass::MonitorPass;
 use super::pod_queue::PodQueue;
 use super::{
     ConsistencyStore, Health, Limiter, NodeContext, RateLimitedQueue, Zone, ZoneMetrics, no_schedule, taints,
@@ -30,7 +30,7 @@ pub struct NodeLifecycle {
     /// The names of the cached nodes, sorted.
     pub(super) node_names: Vec<Name>,
     /// The pods of each node, in no particular order.
-    pods: Map<Name, Vec<PodId>>,
+    pods_by_node: Map<Name, Vec<PodId>>,
     /// The UID of each registered node, by name (upstream: `knownNodeSet`, ST-2).
     pub(super) known_nodes: Map<Name, Name>,
     /// Upstream: `nodeHealthMap` (ST-1). `None` is the nil entry that upstream stores for a node that was skipped
@@ -42,10 +42,10 @@ pub struct NodeLifecycle {
     pub(super) nodes_to_retry: Set<Name>,
     /// The version that the Lease cache must reach. Until then, the circuit breaker skips every node (ST-6).
     pub(super) consistency_store: ConsistencyStore,
-    pub(super) pass: Option<Pass>,
+    pub(super) pass: Option<MonitorPass>,
     pub(super) crash: Option<Crash>,
     /// The number of attempts to update a node's health in one pass.
-    pub(super) max_tries: u32,
+    pub(super) max_update_attempts: u32,
     /// Whether the controller is assumed to have been running before the objects were loaded. The first pass then
     /// treats existing nodes as already registered. See `NodesConfig::found_running`.
     pub(super) was_already_running: bool,
@@ -78,7 +78,7 @@ impl NodeLifecycle {
             zone_order,
             halts_on_crash: false,
             node_names: Vec::new(),
-            pods: Map::default(),
+            pods_by_node: Map::default(),
             known_nodes: Map::default(),
             health: Map::default(),
             zones: Vec::new(),
@@ -86,7 +86,7 @@ impl NodeLifecycle {
             consistency_store: ConsistencyStore::default(),
             pass: None,
             crash: None,
-            max_tries: Self::MIN_TRIES + 1,
+            max_update_attempts: Self::MIN_UPDATE_ATTEMPTS + 1,
             was_already_running: false,
             skipped_nodes: Vec::new(),
             node_queue: VecDeque::new(),
@@ -128,7 +128,7 @@ impl NodeLifecycle {
         let id = PodId::of(pod);
         let (old_node, new_node) = (old.map_or(Name::EMPTY, node_of), node_of(pod));
         let has_left_node = change == Change::Deleted || old_node != new_node;
-        if let Some(pods) = self.pods.get_mut(&old_node).filter(|_| has_left_node)
+        if let Some(pods) = self.pods_by_node.get_mut(&old_node).filter(|_| has_left_node)
             && let Some(index) = pods.iter().position(|&other| other == id)
         {
             pods.swap_remove(index);
@@ -136,7 +136,7 @@ impl NodeLifecycle {
         if change == Change::Deleted || new_node == Name::EMPTY || old_node == new_node {
             return;
         }
-        self.pods.entry(new_node).or_default().push(id);
+        self.pods_by_node.entry(new_node).or_default().push(id);
         self.pod_queue.add(id);
     }
 
@@ -249,19 +249,19 @@ impl NodeLifecycle {
         node: Name,
     ) -> Option<&mut RateLimitedQueue> {
         if self.zone(zone).is_none_or(|zone| zone.queue.is_none()) {
-            self.record_crash(cx, Crash::NoQueue(node), node);
+            self.record_upstream_crash(cx, Crash::NoQueue(node), node);
             return None;
         }
         self.zone_mut(zone)?.queue.as_mut()
     }
 
-    pub(super) fn record_crash(&mut self, cx: &mut NodeContext<'_>, crash: Crash, node: Name) {
+    pub(super) fn record_upstream_crash(&mut self, cx: &mut NodeContext<'_>, crash: Crash, node: Name) {
         self.crash.get_or_insert(crash);
         cx.report("ZN-17", || NodeEffect::WouldCrash { node });
     }
 
     /// Whether the controller has stopped because upstream would have panicked and `halts_on_crash` is set.
-    pub(super) fn has_halted(&self) -> bool {
+    pub(super) fn has_halted_on_crash(&self) -> bool {
         self.halts_on_crash && self.crash.is_some()
     }
 
@@ -269,15 +269,15 @@ impl NodeLifecycle {
         taints::record_event(cx, node.key(), node.meta.uid, reason);
     }
 
-    pub(super) fn pods_of(&self, node: Name, names: &Names) -> Vec<PodId> {
-        let mut pods = self.pods.get(&node).cloned().unwrap_or_default();
+    pub(super) fn pods_on_node(&self, node: Name, names: &Names) -> Vec<PodId> {
+        let mut pods = self.pods_by_node.get(&node).cloned().unwrap_or_default();
         sort_by(&mut pods, |left, right| left.compare(*right, names));
         pods
     }
 
     /// The number of cached pods that are bound to `node`.
     pub fn pod_count(&self, node: Name) -> usize {
-        self.pods.get(&node).map_or(0, Vec::len)
+        self.pods_by_node.get(&node).map_or(0, Vec::len)
     }
 
     pub fn flags(&self) -> &NodeFlags {
@@ -356,13 +356,13 @@ impl NodeLifecycle {
         let Some(pass) = &self.pass else {
             return;
         };
-        for node in pass.claimed.iter().map(|(node, _)| node).chain(&pass.nodes) {
+        for node in pass.claimed_nodes.iter().map(|(node, _)| node).chain(&pass.nodes) {
             digester.name(names, node.meta.name);
             digester.number(node.meta.resource_version);
         }
         digester.number(pass.next_index as u64);
-        digester.number(pass.claimed.len() as u64);
-        digester.number(pass.skipped.len() as u64);
+        digester.number(pass.claimed_nodes.len() as u64);
+        digester.number(pass.skipped_nodes.len() as u64);
         for zone in &self.zones {
             let (ready, not_ready) = pass.zone_counts.get(&zone.key).copied().unwrap_or_default();
             digester.number(u64::from(ready) << 32 | u64::from(not_ready));

@@ -1,4 +1,5 @@
-//! The steps of the node lifecycle controller's monitor pass (upstream: `monitorNodeHealth`).
+//! The steps of a *monitor pass*, the node lifecycle controller's periodic health check of all nodes (upstream:
+//! `monitorNodeHealth`).
 
 use super::lifecycle::move_to_front;
 use super::{NodeContext, NodeLifecycle, QueueEntry, taints};
@@ -12,18 +13,18 @@ use alloc::vec::Vec;
 
 /// A monitor pass in progress.
 #[derive(Clone, Debug)]
-pub(super) struct Pass {
+pub(super) struct MonitorPass {
     /// The nodes as listed at the start of the pass.
     pub(super) nodes: Vec<Arc<Object>>,
     /// The index in `nodes` of the first node that no worker has claimed or evaluated.
     pub(super) next_index: usize,
     /// Nodes that workers have claimed, to be evaluated before `nodes[next_index]`. The flag is set if the worker has
     /// already passed the circuit breaker, the check that the Lease cache is not stale (ND-1, ND-8).
-    pub(super) claimed: Vec<(Arc<Object>, bool)>,
+    pub(super) claimed_nodes: Vec<(Arc<Object>, bool)>,
     /// The numbers of ready and not ready nodes, by zone. Skipped nodes and those with the `exclude-disruption` label
     /// are not counted (ZN-2).
     pub(super) zone_counts: Map<ZoneKey, (u32, u32)>,
-    pub(super) skipped: Vec<(Name, SkipReason)>,
+    pub(super) skipped_nodes: Vec<(Name, SkipReason)>,
 }
 
 impl NodeLifecycle {
@@ -63,18 +64,19 @@ impl NodeLifecycle {
         }
         for name in deleted_names {
             let uid = self.known_nodes.remove(&name).unwrap_or(Name::EMPTY);
+            // Since 1.38, the health entry of a deleted node is removed.
             if FixedSwitch::NodeHealthForgotten.is_on_in(cx.cluster.minor) {
                 self.health.remove(&name);
             }
             let key = cx.node_key(name);
             taints::record_event(cx, key, uid, EventReason::RemovingNode);
         }
-        self.pass = Some(Pass {
+        self.pass = Some(MonitorPass {
             nodes,
             next_index: 0,
-            claimed: Vec::new(),
+            claimed_nodes: Vec::new(),
             zone_counts: Map::default(),
-            skipped: Vec::new(),
+            skipped_nodes: Vec::new(),
         });
     }
 
@@ -104,13 +106,13 @@ impl NodeLifecycle {
             return Vec::new();
         }
         let listed_names: Set<Name> = nodes.iter().map(|node| node.meta.name).collect();
-        let deleted = self
+        let deleted_names = self
             .known_nodes
             .keys()
             .filter(|name| !listed_names.contains(*name));
-        let mut deleted: Vec<Name> = deleted.copied().collect();
-        sort_by(&mut deleted, |&left, &right| names.compare(left, right));
-        deleted
+        let mut deleted_names: Vec<Name> = deleted_names.copied().collect();
+        sort_by(&mut deleted_names, |&left, &right| names.compare(left, right));
+        deleted_names
     }
 
     /// Evaluates the next node of the pass, claimed nodes first. Returns `false` if none is left.
@@ -118,8 +120,8 @@ impl NodeLifecycle {
         let Some(pass) = &mut self.pass else {
             return false;
         };
-        let (node, passed_breaker_check) = if !pass.claimed.is_empty() {
-            pass.claimed.remove(0)
+        let (node, passed_breaker_check) = if !pass.claimed_nodes.is_empty() {
+            pass.claimed_nodes.remove(0)
         } else if let Some(node) = pass.nodes.get(pass.next_index).cloned() {
             pass.next_index += 1;
             (node, false)
@@ -139,8 +141,8 @@ impl NodeLifecycle {
 
     /// The nodes of the current pass that workers have claimed but not yet evaluated, in order.
     pub fn claimed_nodes(&self) -> impl ExactSizeIterator<Item = &Arc<Object>> {
-        let claimed = self.pass.as_ref().map_or(&[][..], |pass| &pass.claimed);
-        claimed.iter().map(|(node, _)| node)
+        let claimed_nodes = self.pass.as_ref().map_or(&[][..], |pass| &pass.claimed_nodes);
+        claimed_nodes.iter().map(|(node, _)| node)
     }
 
     /// Makes `node` the next one to be evaluated (ND-1). Returns `false` if the pass has no such node left.
@@ -148,28 +150,28 @@ impl NodeLifecycle {
         let Some(pass) = &mut self.pass else {
             return false;
         };
-        if move_to_front(&mut pass.claimed, |(other, _)| other.meta.name == node) {
+        if move_to_front(&mut pass.claimed_nodes, |(other, _)| other.meta.name == node) {
             return true;
         }
         let found = move_to_front(&mut pass.nodes[pass.next_index..], |other| {
             other.meta.name == node
         });
         if found {
-            pass.claimed
+            pass.claimed_nodes
                 .insert(0, (pass.nodes[pass.next_index].clone(), false));
             pass.next_index += 1;
         }
         found
     }
 
-    /// Lets a worker take `node` and check the circuit breaker now. The first attempt to evaluate the node then does
+    /// Lets a worker claim `node` and check the circuit breaker now. The first attempt to evaluate the node then does
     /// not check the breaker again (ND-8). Returns `false` if the node is not available or the breaker has tripped.
     pub(super) fn claim_node(&mut self, cx: &NodeContext<'_>, node: Name) -> bool {
         let is_available = self.unclaimed_nodes().iter().any(|other| other.meta.name == node);
         let passed_breaker_check =
             is_available && self.breaker_allows_evaluation(cx) && self.prioritize_evaluation(node);
         if let Some(pass) = self.pass.as_mut().filter(|_| passed_breaker_check) {
-            pass.claimed[0].1 = true;
+            pass.claimed_nodes[0].1 = true;
         }
         passed_breaker_check
     }
@@ -184,7 +186,7 @@ impl NodeLifecycle {
         let Some(mut pass) = self.pass.take() else {
             return;
         };
-        self.skipped_nodes = core::mem::take(&mut pass.skipped);
+        self.skipped_nodes = core::mem::take(&mut pass.skipped_nodes);
         let (node_count, skipped_count) = (pass.nodes.len(), self.skipped_nodes.len());
         // Report that the pass has ended.
         cx.report("NL-4", || NodeEffect::Passed {
@@ -200,7 +202,7 @@ impl NodeLifecycle {
     pub fn skipped(&self) -> &[(Name, SkipReason)] {
         self.pass
             .as_ref()
-            .map_or(&self.skipped_nodes, |pass| &pass.skipped)
+            .map_or(&self.skipped_nodes, |pass| &pass.skipped_nodes)
     }
 
     /// Whether a monitor pass has begun and not yet ended.

@@ -21,7 +21,7 @@ impl NodeLifecycle {
     pub fn taint_tick(&mut self, cx: &mut NodeContext<'_>) {
         for index in 0..self.zones().len() {
             self.process_zone_queue(cx, index);
-            if self.has_halted() {
+            if self.has_halted_on_crash() {
                 return;
             }
         }
@@ -44,8 +44,8 @@ impl NodeLifecycle {
             let TryOutcome::Due(entry) = queue.try_next(now) else {
                 break;
             };
-            let outcome = self.taint_no_execute(cx, entry.value);
-            if self.has_halted() {
+            let outcome = self.apply_no_execute_taint(cx, entry.value);
+            if self.has_halted_on_crash() {
                 return;
             }
             let Some(queue) = &mut self.zones_mut()[index].queue else {
@@ -66,7 +66,7 @@ impl NodeLifecycle {
     }
 
     /// Taints the node according to its cached Ready condition, which may have changed since the node was queued.
-    fn taint_no_execute(&mut self, cx: &mut NodeContext<'_>, name: Name) -> TaintOutcome {
+    fn apply_no_execute_taint(&mut self, cx: &mut NodeContext<'_>, name: Name) -> TaintOutcome {
         if cx.stores.node_read_fails(name) {
             return TaintOutcome::Failed(LOOKUP_RETRY_DELAY);
         }
@@ -75,8 +75,9 @@ impl NodeLifecycle {
         };
         let (to_add, to_remove) = match ready_condition(&node).map(|ready| ready.status) {
             None => {
+                // Up to 1.29, upstream panics on a node without a Ready condition. Later versions retry it.
                 if !self.switches.missing_ready_retries {
-                    self.record_crash(cx, Crash::NoReady(name), name);
+                    self.record_upstream_crash(cx, Crash::NoReady(name), name);
                 }
                 return TaintOutcome::Failed(LOOKUP_RETRY_DELAY);
             }

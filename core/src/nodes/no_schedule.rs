@@ -25,6 +25,7 @@ fn taint_for_condition(kind: Name, status: ConditionStatus) -> Option<Name> {
     }
 }
 
+/// Whether this is one of the NoSchedule taints that the node lifecycle controller adds and removes.
 fn is_managed(taint: &Taint) -> bool {
     taint.effect == Name::NO_SCHEDULE
         && matches!(
@@ -41,13 +42,13 @@ fn is_managed(taint: &Taint) -> bool {
 
 fn desired_taint_keys(facts: &NodeFacts) -> Vec<Name> {
     let conditions = facts.conditions.iter();
-    let mut desired: Vec<Name> = conditions
+    let mut desired_keys: Vec<Name> = conditions
         .filter_map(|condition| taint_for_condition(condition.kind, condition.status))
         .collect();
     if facts.unschedulable {
-        desired.push(Name::TAINT_UNSCHEDULABLE);
+        desired_keys.push(Name::TAINT_UNSCHEDULABLE);
     }
-    desired
+    desired_keys
 }
 
 /// Upstream: `doNoScheduleTaintingPass` (NT-1). Returns `false` on an error.
@@ -58,19 +59,19 @@ pub(super) fn reconcile_taints(cx: &mut NodeContext<'_>, name: Name) -> bool {
     let Some(node) = cx.stores.node(name).cloned() else {
         return true;
     };
-    let Some(facts) = taints::facts_of(&node) else {
+    let Some(facts) = taints::node_facts(&node) else {
         return true;
     };
-    let desired = desired_taint_keys(facts);
+    let desired_keys = desired_taint_keys(facts);
     let managed_taints = || facts.taints.iter().filter(|taint| is_managed(taint));
-    let to_add: Vec<Name> = desired
+    let to_add: Vec<Name> = desired_keys
         .iter()
         .copied()
         .filter(|&key| managed_taints().all(|taint| taint.key != key))
         .collect();
     let to_remove: Vec<Name> = managed_taints()
         .map(|taint| taint.key)
-        .filter(|key| !desired.contains(key))
+        .filter(|key| !desired_keys.contains(key))
         .collect();
     to_add.is_empty() && to_remove.is_empty()
         || taints::swap(cx, &node, &to_add, &to_remove, Name::NO_SCHEDULE)

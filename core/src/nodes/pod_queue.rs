@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 pub(super) struct PodQueue {
     /// Holds indexes into `pods`.
-    queue: WorkQueue<usize>,
+    work_queue: WorkQueue<usize>,
     pods: Vec<PodId>,
     indexes: Map<PodId, usize>,
 }
@@ -17,7 +17,7 @@ pub(super) struct PodQueue {
 impl Default for PodQueue {
     fn default() -> Self {
         PodQueue {
-            queue: WorkQueue::new(QueueConfig::CONTROLLER),
+            work_queue: WorkQueue::new(QueueConfig::CONTROLLER),
             pods: Vec::new(),
             indexes: Map::default(),
         }
@@ -27,7 +27,7 @@ impl Default for PodQueue {
 impl PodQueue {
     pub(super) fn add(&mut self, pod: PodId) {
         let index = self.get_or_insert_index(pod);
-        self.queue.add(index);
+        self.work_queue.add(index);
     }
 
     fn get_or_insert_index(&mut self, pod: PodId) -> usize {
@@ -40,7 +40,7 @@ impl PodQueue {
     }
 
     pub(super) fn digest(&self, names: &Names, digester: &mut Digester) {
-        self.queue.digest(digester, |index, digester| {
+        self.work_queue.digest(digester, |index, digester| {
             digester.name(names, self.pods[index].namespace);
             digester.name(names, self.pods[index].name);
         });
@@ -50,12 +50,12 @@ impl PodQueue {
 impl NodeLifecycle {
     /// Processes the next queued pod and returns it, or `None` if the queue is empty (NL-18).
     pub fn work_on_next_pod(&mut self, cx: &mut NodeContext<'_>) -> Option<PodId> {
-        let index = self.pod_queue.queue.take()?;
+        let index = self.pod_queue.work_queue.take()?;
         let pod = self.pod_queue.pods[index];
         if !self.process_pod(cx, pod) {
-            self.pod_queue.queue.add_rate_limited(index, cx.now);
+            self.pod_queue.work_queue.add_rate_limited(index, cx.now);
         }
-        self.pod_queue.queue.done(index);
+        self.pod_queue.work_queue.done(index);
         Some(pod)
     }
 
@@ -79,10 +79,10 @@ impl NodeLifecycle {
 
     /// Moves `pod` to the front of the pod queue. Returns `false` if it is not queued.
     pub(super) fn prioritize_pod(&mut self, pod: PodId) -> bool {
-        let queue = &mut self.pod_queue;
-        let mut order: Vec<usize> = queue.queue.queued().collect();
-        let found = lifecycle::move_to_front(&mut order, |&index| queue.pods[index] == pod);
-        found && queue.queue.reorder(&order)
+        let pod_queue = &mut self.pod_queue;
+        let mut order: Vec<usize> = pod_queue.work_queue.queued().collect();
+        let found = lifecycle::move_to_front(&mut order, |&index| pod_queue.pods[index] == pod);
+        found && pod_queue.work_queue.reorder(&order)
     }
 
     /// Adds the pod to the queue now, without waiting for its back-off.
@@ -92,23 +92,23 @@ impl NodeLifecycle {
 
     /// Queues the pods whose back-off has ended. Call it after the clock has advanced.
     pub fn add_due_pods(&mut self, now: Time) {
-        while self.pod_queue.queue.add_due(now).is_some() {}
+        while self.pod_queue.work_queue.add_due(now).is_some() {}
     }
 
     /// When the next back-off of a requeued pod ends.
     pub fn next_pod_retry_time(&self) -> Option<Time> {
-        self.pod_queue.queue.next_due()
+        self.pod_queue.work_queue.next_due()
     }
 
     /// The length of the pod queue, excluding pods in back-off.
     pub fn pod_queue_len(&self) -> usize {
-        self.pod_queue.queue.len()
+        self.pod_queue.work_queue.len()
     }
 
     /// The queued pods, in order.
     pub fn pod_queue(&self) -> impl Iterator<Item = PodId> {
         self.pod_queue
-            .queue
+            .work_queue
             .queued()
             .map(|index| self.pod_queue.pods[index])
     }
@@ -116,6 +116,6 @@ impl NodeLifecycle {
     /// How many times processing the pod has failed. A success does not reset the count.
     pub fn pod_failures(&self, pod: PodId) -> u32 {
         let index = self.pod_queue.indexes.get(&pod);
-        index.map_or(0, |&index| self.pod_queue.queue.failures(index))
+        index.map_or(0, |&index| self.pod_queue.work_queue.failures(index))
     }
 }

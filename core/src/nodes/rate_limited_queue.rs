@@ -90,8 +90,8 @@ impl UniqueQueue {
 
     /// The values that are in the set but not in the heap, in no particular order.
     pub fn processed_values(&self) -> impl Iterator<Item = Name> {
-        let processed = self.heap_indexes.iter().filter(|(_, index)| index.is_none());
-        processed.map(|(&value, _)| value)
+        let processed_entries = self.heap_indexes.iter().filter(|(_, index)| index.is_none());
+        processed_entries.map(|(&value, _)| value)
     }
 
     fn push(&mut self, entry: QueueEntry) {
@@ -170,8 +170,8 @@ impl UniqueQueue {
             digester.signed(entry.process_at.0);
         }
         // The set is unordered, so use an order-independent sum.
-        let processed = self.processed_values().map(|value| names.hash_of(value));
-        digester.number(processed.fold(0, u64::wrapping_add));
+        let processed_hashes = self.processed_values().map(|value| names.hash_of(value));
+        digester.number(processed_hashes.fold(0, u64::wrapping_add));
     }
 }
 

@@ -21,8 +21,11 @@ const RETRY_PAUSE: Duration = Duration::from_millis(10);
 /// timers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum WorkEntry {
-    /// A scheduled deletion. `timer` is its key in `TaintEviction::timers`.
-    Waiting { created_at: Time, timer: (Time, u64) },
+    /// A scheduled deletion. `timer_key` is its key in `TaintEviction::timers`.
+    Waiting {
+        created_at: Time,
+        timer_key: (Time, u64),
+    },
     /// A deletion in progress. Up to 1.32, also a completed deletion of a pod that still exists (TE-4).
     Running,
 }
@@ -43,11 +46,11 @@ pub struct TaintEviction {
     /// The NoExecute taints of each node that has any.
     tainted_nodes: Map<Name, List<Taint>>,
     /// The pods of each node, in no particular order.
-    pods: Map<Name, Vec<PodId>>,
+    pods_by_node: Map<Name, Vec<PodId>>,
     work_entries: Map<PodId, WorkEntry>,
     /// Timers by firing time and sequence number. A timer fires even if its pod's work entry was replaced (TE-8).
     timers: SortedMap<(Time, u64), PodId>,
-    sequence: u64,
+    timer_sequence: u64,
     /// The node queue. `queued_nodes` holds the same items, for deduplication.
     node_queue: VecDeque<Name>,
     queued_nodes: Set<Name>,
@@ -73,10 +76,10 @@ impl TaintEviction {
         TaintEviction {
             switches,
             tainted_nodes: Map::default(),
-            pods: Map::default(),
+            pods_by_node: Map::default(),
             work_entries: Map::default(),
             timers: SortedMap::new(),
-            sequence: 0,
+            timer_sequence: 0,
             node_queue: VecDeque::new(),
             queued_nodes: Set::default(),
             pod_queue: VecDeque::new(),
@@ -103,13 +106,13 @@ impl TaintEviction {
         let old_node = old.map_or(Name::EMPTY, node_of);
         let is_deleted = change == Change::Deleted;
         if (is_deleted || old_node != node)
-            && let Some(pods) = self.pods.get_mut(&old_node)
+            && let Some(pods) = self.pods_by_node.get_mut(&old_node)
             && let Some(index) = pods.iter().position(|&other| other == id)
         {
             pods.swap_remove(index);
         }
         if !is_deleted && node != Name::EMPTY && (old.is_none() || old_node != node) {
-            self.pods.entry(node).or_default().push(id);
+            self.pods_by_node.entry(node).or_default().push(id);
         }
         let is_unchanged = change == Change::Modified
             && old_node == node
@@ -133,11 +136,11 @@ impl TaintEviction {
         } else {
             self.tainted_nodes.insert(name, taints.iter().copied().collect());
         }
-        let mut pods = self.pods.get(&name).cloned().unwrap_or_default();
+        let mut pods = self.pods_by_node.get(&name).cloned().unwrap_or_default();
         sort_by(&mut pods, |left, right| left.compare(*right, &cx.cluster.names));
         for id in pods {
             if taints.is_empty() {
-                self.cancel(cx, id);
+                self.cancel_work(cx, id);
             } else if let Some(pod) = cx.stores.pod(id.namespace, id.name).cloned() {
                 self.process_pod_on_node(cx, &pod, &taints);
             }
@@ -151,7 +154,7 @@ impl TaintEviction {
         self.queued_pods.remove(&item);
         let (id, node) = item;
         match cx.stores.pod(id.namespace, id.name).cloned() {
-            None => self.cancel(cx, id),
+            None => self.cancel_work(cx, id),
             Some(pod) if node != Name::EMPTY && node_of(&pod) == node => {
                 if let Some(taints) = self.tainted_nodes.get(&node).cloned() {
                     self.process_pod_on_node(cx, &pod, &taints);
@@ -174,12 +177,12 @@ impl TaintEviction {
             taints,
             names_if_comparison_operators_enabled(cx.cluster),
         ) else {
-            self.cancel(cx, id);
+            self.cancel_work(cx, id);
             self.add_work(cx, id, now);
             return;
         };
         if toleration_time < Duration::ZERO {
-            self.cancel(cx, id);
+            self.cancel_work(cx, id);
             return;
         }
         if let Some(WorkEntry::Waiting { created_at, .. }) = self.work_entries.get(&id) {
@@ -187,7 +190,7 @@ impl TaintEviction {
             if *created_at < now {
                 return;
             }
-            self.cancel(cx, id);
+            self.cancel_work(cx, id);
         }
         self.add_work(cx, id, start_time + toleration_time);
     }
@@ -203,14 +206,14 @@ impl TaintEviction {
             self.started_deletions.push_back(id);
             return;
         }
-        self.sequence += 1;
-        let timer = (fire_at, self.sequence);
-        self.timers.insert(timer, id);
+        self.timer_sequence += 1;
+        let timer_key = (fire_at, self.timer_sequence);
+        self.timers.insert(timer_key, id);
         self.work_entries.insert(
             id,
             WorkEntry::Waiting {
                 created_at: now,
-                timer,
+                timer_key,
             },
         );
         cx.report("TE-4", || NodeEffect::EvictionSet {
@@ -224,11 +227,12 @@ impl TaintEviction {
     /// no cancellation is reported for it.
     ///
     /// Up to 1.34, a timer that is already due still deletes the pod, although it is reported as cancelled.
-    fn cancel(&mut self, cx: &mut NodeContext<'_>, id: PodId) {
+    fn cancel_work(&mut self, cx: &mut NodeContext<'_>, id: PodId) {
         let entry = self.work_entries.remove(&id);
-        if let Some(WorkEntry::Waiting { timer, .. }) = entry {
-            if timer.0 > cx.now || self.switches.cancel_beats_fired_timer {
-                self.timers.remove(&timer);
+        if let Some(WorkEntry::Waiting { timer_key, .. }) = entry {
+            // Since 1.35, cancelling also stops a timer that is already due.
+            if timer_key.0 > cx.now || self.switches.cancel_beats_fired_timer {
+                self.timers.remove(&timer_key);
             }
             self.record_pod_event(cx, id, Name::EMPTY, EventReason::CancellingDeletion);
             cx.report("TE-8", || NodeEffect::EvictionCancelled {
@@ -241,13 +245,13 @@ impl TaintEviction {
     /// Runs the oldest started deletion. Returns the pod and the time spent in retry pauses.
     pub fn run_started_deletion(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
         let id = self.started_deletions.pop_front()?;
-        Some((id, self.delete(cx, id)))
+        Some((id, self.delete_pod(cx, id)))
     }
 
     /// Fires the earliest due timer. Returns the pod and the time spent in retry pauses.
     pub fn fire_next(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
         let (_, id) = self.timers.pop_first_if(|(fire_at, _)| *fire_at <= cx.now)?;
-        Some((id, self.delete(cx, id)))
+        Some((id, self.delete_pod(cx, id)))
     }
 
     /// Fires this pod's due timer ahead of the others. Returns the time spent in retry pauses.
@@ -256,12 +260,12 @@ impl TaintEviction {
             .timers
             .iter()
             .take_while(|((fire_at, _), _)| *fire_at <= cx.now);
-        let timer = due_timers
+        let timer_key = due_timers
             .filter(|&(_, &pod)| pod == id)
-            .map(|(&timer, _)| timer)
+            .map(|(&timer_key, _)| timer_key)
             .next()?;
-        self.timers.remove(&timer);
-        Some(self.delete(cx, id))
+        self.timers.remove(&timer_key);
+        Some(self.delete_pod(cx, id))
     }
 
     /// Moves `node` to the front of the node queue. Returns `false` if it is not queued.
@@ -282,12 +286,12 @@ impl TaintEviction {
     /// Deletes the pod, and gives up permanently after [`DELETE_TRIES`] failures (TE-7). Afterwards it overwrites or
     /// removes the pod's work entry, even if the entry now belongs to a newer timer. Returns the time spent in retry
     /// pauses.
-    fn delete(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Duration {
+    fn delete_pod(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Duration {
         self.record_pod_event(cx, id, Name::EMPTY, EventReason::MarkingForDeletion);
         let (start, mut retry_time) = (cx.now, Duration::ZERO);
         let mut succeeded = false;
         for _ in 0..DELETE_TRIES {
-            succeeded = mark_and_delete(cx, id, self.switches.condition_observed_generation);
+            succeeded = add_condition_and_delete_pod(cx, id, self.switches.condition_observed_generation);
             if succeeded {
                 self.deletion_count += 1;
                 break;
@@ -352,7 +356,10 @@ impl TaintEviction {
         self.work_entries.iter().map(|(&pod, entry)| Timer {
             pod,
             waiting: match *entry {
-                WorkEntry::Waiting { created_at, timer } => Some((created_at, timer.0)),
+                WorkEntry::Waiting {
+                    created_at,
+                    timer_key,
+                } => Some((created_at, timer_key.0)),
                 WorkEntry::Running => None,
             },
         })
@@ -364,12 +371,12 @@ impl TaintEviction {
     }
 
     /// The NoExecute taints that the controller has recorded for each node, in no particular order.
-    pub fn tainted(&self) -> impl Iterator<Item = (Name, &[Taint])> {
+    pub fn tainted_nodes(&self) -> impl Iterator<Item = (Name, &[Taint])> {
         self.tainted_nodes.iter().map(|(&node, taints)| (node, &**taints))
     }
 
     /// The number of pods deleted (ME-7).
-    pub fn deletions(&self) -> u64 {
+    pub fn deletion_count(&self) -> u64 {
         self.deletion_count
     }
 
@@ -411,7 +418,7 @@ impl TaintEviction {
 
 /// Makes one attempt to read the pod, add its DisruptionTarget condition if needed, and delete it. Returns whether it
 /// succeeded. NotFound counts as a failure.
-fn mark_and_delete(cx: &mut NodeContext<'_>, id: PodId, tracks_generation: bool) -> bool {
+fn add_condition_and_delete_pod(cx: &mut NodeContext<'_>, id: PodId, tracks_generation: bool) -> bool {
     let key = pod_key(cx, id);
     let response = cx.request(key, Verb::Get);
     let Some(pod) = response.as_object() else {
@@ -435,7 +442,7 @@ fn mark_and_delete(cx: &mut NodeContext<'_>, id: PodId, tracks_generation: bool)
 
 /// The DisruptionTarget condition to write, or `None` if the pod already has it (TE-7).
 fn disruption_condition(now: Time, pod: &Object, tracks_generation: bool) -> Option<PodCondition> {
-    let old = detail_of(pod).and_then(|detail| detail.condition(Name::DISRUPTION_TARGET));
+    let old = pod_detail(pod).and_then(|detail| detail.condition(Name::DISRUPTION_TARGET));
     let new = PodCondition {
         kind: Name::DISRUPTION_TARGET,
         status: ConditionStatus::True,
@@ -470,7 +477,7 @@ fn disruption_condition(now: Time, pod: &Object, tracks_generation: bool) -> Opt
     }
 }
 
-fn detail_of(pod: &Object) -> Option<&crate::object::PodDetail> {
+fn pod_detail(pod: &Object) -> Option<&crate::object::PodDetail> {
     match &pod.facts {
         Facts::Pod(facts) => facts.detail.as_deref(),
         _ => None,
@@ -478,7 +485,7 @@ fn detail_of(pod: &Object) -> Option<&crate::object::PodDetail> {
 }
 
 fn tolerations(pod: &Object) -> &[Toleration] {
-    detail_of(pod).map_or(&[], |detail| &detail.tolerations)
+    pod_detail(pod).map_or(&[], |detail| &detail.tolerations)
 }
 
 fn no_execute_taints(node: &Object) -> Vec<Taint> {

@@ -63,10 +63,10 @@ fn add_or_update(cx: &mut NodeContext<'_>, node: Name, taints: &[Taint]) -> bool
 /// Removes the taints with these keys and effects (upstream: `RemoveTaintOffNode`). Returns `false` on an error. Sends
 /// no request if the caller's copy of the node has none of the taints.
 pub(super) fn remove(cx: &mut NodeContext<'_>, node: &Object, taints: &[(Name, Name)]) -> bool {
-    let current = taints_of(node);
+    let current_taints = taints_of(node);
     if !taints
         .iter()
-        .any(|&(key, effect)| current.iter().any(|taint| taint.is(key, effect)))
+        .any(|&(key, effect)| current_taints.iter().any(|taint| taint.is(key, effect)))
     {
         return true;
     }
@@ -117,7 +117,7 @@ fn patch_taints(
     false
 }
 
-pub(super) fn facts_of(node: &Object) -> Option<&NodeFacts> {
+pub(super) fn node_facts(node: &Object) -> Option<&NodeFacts> {
     match &node.facts {
         Facts::Node(facts) => Some(facts),
         _ => None,
@@ -125,7 +125,7 @@ pub(super) fn facts_of(node: &Object) -> Option<&NodeFacts> {
 }
 
 pub(super) fn taints_of(node: &Object) -> &[Taint] {
-    facts_of(node).map_or(&[], |facts| &facts.taints)
+    node_facts(node).map_or(&[], |facts| &facts.taints)
 }
 
 pub(super) fn has_taint(node: &Object, key: Name, effect: Name) -> bool {

@@ -35,7 +35,8 @@ pub fn names_if_comparison_operators_enabled(cluster: &Cluster) -> Option<&Names
         .then_some(&cluster.names)
 }
 
-/// Whether the toleration tolerates the taint (TE-10). Pass the result of [`names_if_comparison_operators_enabled`] as `names`.
+/// Whether the toleration tolerates the taint (TE-10). Pass the result of [`names_if_comparison_operators_enabled`] as
+/// `names`.
 pub fn tolerates(toleration: &Toleration, taint: &Taint, names: Option<&Names>) -> bool {
     let is_empty_or_equal = |pattern: Name, value: Name| pattern == Name::EMPTY || pattern == value;
     is_empty_or_equal(toleration.effect, taint.effect)
@@ -49,6 +50,7 @@ pub fn tolerates(toleration: &Toleration, taint: &Taint, names: Option<&Names>) 
         }
 }
 
+/// Whether both values are integers and `left` is the smaller. Always `false` if `names` is `None`.
 fn is_less(names: Option<&Names>, left: Name, right: Name) -> bool {
     let parse_number = |names: &Names, name: Name| {
         let text = names.text(name);

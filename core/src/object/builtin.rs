@@ -5,8 +5,9 @@ use crate::versions::COMPARED_MINORS;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Returns the built-in kinds of Kubernetes `1.minor`, as discovery lists them. A `minor` outside [`COMPARED_MINORS`]
-/// is clamped to that range. API versions that are disabled by default are included, but marked as not served.
+/// Returns the built-in kinds of Kubernetes `1.minor`, as discovery lists them. `minor` is clamped to
+/// [`COMPARED_MINORS`], the versions that were compared with the upstream source. API versions that are disabled by
+/// default are included, but marked as not served.
 pub fn builtin_kinds(names: &mut Names, minor: u32) -> Kinds {
     let minor = minor.clamp(*COMPARED_MINORS.start(), *COMPARED_MINORS.end());
     let mut kinds = Kinds::default();
@@ -59,7 +60,8 @@ struct KindRow {
     /// The first minor version in which new objects get `generation: 1`. For pods, the API server also checks
     /// `Switch::ApiPodGeneration` (API-14).
     generation_since: Option<u32>,
-    /// Whether objects are persisted, and so can be listed, watched and deleted. Reviews and bindings are not.
+    /// Whether objects are persisted, and so can be listed, watched and deleted. Kinds such as TokenReview and Binding
+    /// are not.
     stored: bool,
     versions: &'static [Version],
 }
@@ -600,13 +602,13 @@ mod tests {
     fn only_replication_controllers_and_jobs_orphan_by_default() {
         let names = &mut Names::default();
         let kinds = builtin_kinds(names, 37);
-        let orphaning: Vec<&str> = kinds
+        let orphaning_resources: Vec<&str> = kinds
             .ids()
             .map(|id| kinds.get(id))
             .filter(|kind| kind.default_policy == DefaultPolicy::OrphanDependents)
             .map(|kind| names.text(kind.resource))
             .collect();
-        assert_eq!(orphaning, ["replicationcontrollers", "jobs"]);
+        assert_eq!(orphaning_resources, ["replicationcontrollers", "jobs"]);
     }
 
     #[test]

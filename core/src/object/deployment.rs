@@ -67,7 +67,7 @@ pub struct DeploymentStatus {
     pub unavailable_replicas: i32,
     /// `terminatingReplicas`, from 1.35.
     pub terminating_replicas: Option<i32>,
-    /// `collisionCount`; absent and 0 give different hashes (HS-3).
+    /// `collisionCount`. An absent value and 0 give different `pod-template-hash` values (HS-3).
     pub collision_count: Option<i32>,
     pub conditions: List<WorkloadCondition>,
 }

@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn groups_are_sorted_like_the_message() {
+    fn groups_are_sorted_as_in_the_error_message() {
         let names = &mut Names::default();
         let mut failure = |text: &str| GroupFailure {
             group_version: names.intern(text),

@@ -1,5 +1,5 @@
 use super::{
-    ConditionFact, DeploymentFacts, LeaseFacts, List, Name, NodeFacts, PodDetail, ReplicaSetFacts,
+    DeploymentFacts, LeaseFacts, List, Name, NamespaceCondition, NodeFacts, PodDetail, ReplicaSetFacts,
     RevisionFacts, RevisionOwnerFacts,
 };
 use alloc::sync::Arc;
@@ -72,7 +72,7 @@ pub struct NamespaceFacts {
     /// `status.phase`.
     pub phase: NamespacePhase,
     /// `status.conditions`.
-    pub conditions: List<ConditionFact>,
+    pub conditions: List<NamespaceCondition>,
 }
 
 /// `status.phase` of a namespace.

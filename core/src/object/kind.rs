@@ -3,7 +3,7 @@ use crate::Map;
 use crate::sorted::sort_by;
 use alloc::vec::Vec;
 
-/// An index into the world's [`Kinds`].
+/// An index into [`Kinds`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct KindId(pub u32);
 
@@ -32,10 +32,10 @@ pub enum KindSource {
     BuiltIn,
     /// Defined by a CustomResourceDefinition in the input.
     Crd,
-    /// Listed by discovery, or in a scenario's `kinds`.
+    /// Listed by API discovery, or in the `kinds` field of a scenario file.
     Stated,
-    /// Inferred from objects of the kind. Its scope is a guess, and the API server is assumed to serve it. Analyses
-    /// report these assumptions.
+    /// Inferred from objects of the kind. Its scope is a guess, and the API server is assumed to serve it.
+    /// Reports about a cluster list these assumptions.
     Objects,
 }
 
@@ -73,7 +73,7 @@ pub struct Kind {
     pub monitored: bool,
 }
 
-/// The table of all kinds in a world, shared by the API server and the REST mapper.
+/// The table of all kinds in a simulated cluster, shared by the API server and the REST mapper.
 #[derive(Clone, Debug, Default)]
 pub struct Kinds {
     table: Vec<Kind>,

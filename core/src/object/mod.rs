@@ -41,7 +41,7 @@ pub use list::List;
 pub use meta::{Object, ObjectKey, ObjectMeta, OwnerReference};
 pub use name::{Name, Names};
 pub use namespace_condition::{
-    ConditionFact, ConditionMessage, ContentFailure, ContentFault, FinalizerCount, ResourceCount,
+    ConditionMessage, ContentFailure, ContentFault, FinalizerCount, NamespaceCondition, ResourceCount,
 };
 pub use node::{NodeCondition, NodeFacts, Taint};
 pub use pod_detail::{PodCondition, PodDetail, Toleration, TolerationOperator};

@@ -1,4 +1,4 @@
-//! String interning, and the names that every world has.
+//! String interning, and the well-known names, which are always interned.
 
 use crate::hashed::{Index, fold_hash};
 use alloc::string::String;
@@ -21,7 +21,7 @@ impl Name {
     }
 }
 
-/// The string interner of one world. Strings are never removed.
+/// The string interner of one simulated cluster. Strings are never removed.
 #[derive(Clone, Debug)]
 pub struct Names {
     /// All strings, concatenated.
@@ -32,7 +32,7 @@ pub struct Names {
     /// Finds a string's index by its hash.
     table: Index,
     /// Maps a UID to the interned JSON that [`Names::fields`] returns.
-    fields: crate::Map<Name, Name>,
+    fields_json_by_uid: crate::Map<Name, Name>,
 }
 
 macro_rules! well_known {
@@ -171,7 +171,7 @@ impl Default for Names {
             ends: Vec::new(),
             hashes: Vec::new(),
             table: Index::new(),
-            fields: crate::Map::new(),
+            fields_json_by_uid: crate::Map::new(),
         };
         for text in WELL_KNOWN {
             names.intern(text);
@@ -217,23 +217,24 @@ impl Names {
         span.len() == text.len() && self.text.as_bytes()[span] == *text.as_bytes()
     }
 
-    /// The manifest fields that were kept when the object with this uid was loaded, as JSON in the manifest's shape.
-    /// They are listed by [`fields_read`](crate::controllers::fields_read).
+    /// The fields outside `metadata` that controllers read, as they were when the object with this uid was loaded.
+    /// The result is JSON with the manifest's structure. [`fields_read`](crate::controllers::fields_read) lists the
+    /// fields.
     pub fn fields(&self, uid: Name) -> Option<&str> {
         self.interned_fields(uid).map(|name| self.text(name))
     }
 
     /// The interned form of [`Names::fields`]. Objects with equal fields share it.
     pub fn interned_fields(&self, uid: Name) -> Option<Name> {
-        self.fields.get(&uid).copied()
+        self.fields_json_by_uid.get(&uid).copied()
     }
 
     /// Records the interned JSON that [`Names::fields`] returns for this uid.
-    pub fn set_fields(&mut self, uid: Name, fields: Name) {
-        self.fields.insert(uid, fields);
+    pub fn set_fields(&mut self, uid: Name, fields_json: Name) {
+        self.fields_json_by_uid.insert(uid, fields_json);
     }
 
-    /// The FNV-1a hash of the name's text, which does not depend on the order of interning (used by digests).
+    /// The FNV-1a hash of the name's text. Unlike the name's index, it does not depend on the order of interning.
     pub fn hash_of(&self, name: Name) -> u64 {
         self.hashes[name.0 as usize]
     }

@@ -5,7 +5,7 @@ use super::{DiscoveryFailure, List, Name, Time};
 
 /// One entry of a namespace's `status.conditions`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ConditionFact {
+pub struct NamespaceCondition {
     /// `type`.
     pub kind: Name,
     /// `status`: True, False or Unknown.

@@ -41,7 +41,7 @@ pub enum SyncError {
     Claim(Vec<SyncError>),
     /// The cache has not yet observed this controller's last write (RS-32).
     Stale(Stale),
-    /// The key has more than one `/` (RS-11, DP-1).
+    /// The work queue key has more than one `/` (RS-11, DP-1).
     KeyFormat(Name),
     /// The selector is invalid. The expression's key, operator and number of values determine the message.
     Selector {

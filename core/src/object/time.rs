@@ -1,8 +1,8 @@
 use core::fmt;
 use core::ops::{Add, Sub};
 
-/// A point in virtual time, in nanoseconds since the start of the scenario. Loaded objects can have earlier timestamps,
-/// which are negative.
+/// A point in virtual time, in nanoseconds since the start of the simulation. Loaded objects can have earlier
+/// timestamps, which are negative.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Time(pub i64);
 
@@ -11,7 +11,7 @@ pub struct Time(pub i64);
 pub struct Duration(pub i64);
 
 impl Time {
-    /// The start of the scenario.
+    /// The start of the simulation.
     pub const START: Time = Time(0);
 
     /// Returns the time that is `seconds` after the start.

@@ -3,8 +3,8 @@ use crate::object::{Duration, Time};
 
 const NANOS_PER_SECOND: i64 = 1_000_000_000;
 
-/// A token bucket rate limiter. Work queues [`reserve`](Self::reserve) tokens in advance (WQ-3), while eviction
-/// limiters only [`try_take`](Self::try_take) available ones (RQ-5).
+/// A token bucket rate limiter. Work queues [`reserve`](Self::reserve) tokens in advance (WQ-3), while the node
+/// lifecycle controller's eviction queues only [`try_take`](Self::try_take) available ones (RQ-5).
 ///
 /// Tokens are floats and times are whole nanoseconds, to reproduce the rounding in the delays of Go's `rate.Limiter`.
 #[derive(Clone, PartialEq, Debug)]
@@ -97,6 +97,7 @@ impl TokenBucket {
         Duration(self.refill_time(missing_tokens).0.saturating_add(1))
     }
 
+    /// Adds the bucket's state to a hash of the simulation state.
     pub fn digest(&self, digester: &mut Digester) {
         digester.number(self.tokens.to_bits());
         digester.signed(self.last_taken_at.unwrap_or(Time::START).0);

@@ -50,7 +50,7 @@ pub struct WorkQueue<K> {
     retries: Map<K, RetryState>,
     /// Delayed adds, by due time and sequence number.
     delayed: SortedMap<(Time, u64), DelayedEntry<K>>,
-    sequence: u64,
+    last_sequence_number: u64,
     shut_down: bool,
     counts: QueueCounts,
 }
@@ -122,7 +122,7 @@ impl<K: QueueKey> WorkQueue<K> {
             processing: Vec::new(),
             retries: Map::default(),
             delayed: SortedMap::new(),
-            sequence: 0,
+            last_sequence_number: 0,
             shut_down: false,
             counts: QueueCounts::default(),
         }
@@ -177,8 +177,8 @@ impl<K: QueueKey> WorkQueue<K> {
                 if let Some(delayed_key) = existing_key {
                     self.delayed.remove(&delayed_key);
                 }
-                self.sequence += 1;
-                (now + delay, self.sequence)
+                self.last_sequence_number += 1;
+                (now + delay, self.last_sequence_number)
             }
         };
         retry.delayed_key = Some(delayed_key);
@@ -271,7 +271,7 @@ impl<K: QueueKey> WorkQueue<K> {
         self.dirty.contains(item.index())
     }
 
-    /// Adds the queue's state to a digest, using `digest_item` for each item.
+    /// Adds the queue's state to a hash of the simulation state, using `digest_item` for each item.
     pub fn digest(&self, digester: &mut Digester, digest_item: impl Fn(K, &mut Digester)) {
         digester.number(u64::from(self.shut_down));
         digester.number(self.queue.len() as u64);
@@ -305,8 +305,8 @@ impl<K: QueueKey> WorkQueue<K> {
         }
     }
 
-    /// Reorders the queued items, to replay a recording whose order came from iterating a Go map. Returns `false` and
-    /// changes nothing unless `order` is a permutation of the queued items.
+    /// Reorders the queued items, to replay a recording of a real controller that added them while iterating over a
+    /// Go map. Returns `false` and changes nothing unless `order` is a permutation of the queued items.
     pub fn reorder(&mut self, order: &[K]) -> bool {
         let mut unmatched: Map<K, usize> = Map::default();
         for &item in &self.queue {

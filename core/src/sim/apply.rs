@@ -11,7 +11,8 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 impl World {
-    /// Applies an action and returns the step with its effects. A rejected action leaves the world unchanged.
+    /// Applies an action as one simulation step, and returns that step with its [`Effect`]s: the records of what
+    /// happened. A rejected action leaves the world unchanged.
     pub fn apply(&mut self, action: &Action) -> Result<Step, Rejected> {
         let mut effects = self.new_effects(true);
         self.apply_with(action, &mut effects)?;
@@ -47,7 +48,7 @@ impl World {
         self.schedule_reconcilers(effects);
         self.steps += 1;
         let details = effects.details.drain(..);
-        self.last_details = details
+        self.last_effect_details = details
             .map(|(index, detail)| (index - first_effect_index, detail))
             .collect();
         Ok(())
@@ -56,7 +57,7 @@ impl World {
     /// More information about the effects of the last step, each with the index of its effect within that step.
     /// Empty if the step collected no effects.
     pub fn last_effect_details(&self) -> &[(usize, EffectDetail)] {
-        &self.last_details
+        &self.last_effect_details
     }
 
     /// Applies an action that is fully described by its [`Action`] variant.
@@ -68,7 +69,7 @@ impl World {
             Action::Deliver(informer) => self.deliver(*informer, effects)?,
             Action::Drop(informer) => self.drop_event(*informer, effects)?,
             Action::Graph => self.process_graph_change(effects)?,
-            Action::Discover => self.discover(effects)?,
+            Action::Discover => self.apply_discover(effects)?,
             Action::Attempt(worker) => self.run_attempt(*worker, effects)?,
             Action::Take(worker) => self.apply_take(*worker, effects)?,
             Action::Call {
@@ -136,7 +137,7 @@ impl World {
             effects.push(|| Effect::Dropped { informer, object });
             return Ok(());
         }
-        let is_relisted = self.informers.is_relisted(informer);
+        let is_relisted = self.informers.is_next_event_relisted(informer);
         let mut stored_count = 0;
         for delivery in self.informers.update_store(informer, self.now) {
             stored_count += 1;
@@ -187,7 +188,7 @@ impl World {
         if self.controllers.gc.graph_changes_len() == 0 {
             return Err(Rejected::NoGraphChange);
         }
-        // The garbage collector's synthetic delete event for an absent owner does not count as a change. Otherwise,
+        // Do not record a change for the garbage collector's synthetic delete event for an absent owner. Otherwise,
         // dependents that refer to one absent owner by two names would trigger alternating lookups forever, and the
         // world would never be quiescent (GC-25).
         if !matches!(
@@ -201,7 +202,8 @@ impl World {
         Ok(())
     }
 
-    /// Runs one step of an agent: a simulated kubelet, finalizer controller or CustomResourceDefinition cleanup.
+    /// Runs one step of an [`Agent`], an actor that a timer wakes: a kubelet that starts or terminates a pod, a
+    /// controller that removes a finalizer, or the cleanup of a CustomResourceDefinition.
     fn wake_agent(&mut self, agent: Agent, effects: &mut Effects) -> Result<(), Rejected> {
         if !self
             .controllers
@@ -212,7 +214,7 @@ impl World {
             return Err(Rejected::AgentIdle);
         }
         if let Agent::Kubelet(pod) = agent
-            && let Some(node) = self.down_node_of(&pod)
+            && let Some(node) = self.unresponsive_node_of(&pod)
         {
             self.controllers.agents.suspend(agent, node);
             effects.push(|| Effect::Nodes {
@@ -226,13 +228,13 @@ impl World {
             return Ok(());
         }
         let (controllers, mut cx) = self.controllers_and_context(effects);
-        let blocker = match agent {
+        let startup_blocker = match agent {
             Agent::PodStart(pod) => controllers.reconcilers.startup_blocker(pod, &mut cx),
             _ => None,
         };
-        if blocker.is_some_and(|blocker| !blocker.allows_binding()) {
-            // The pod has no node to wait for. Suspend its agent under the empty node name. Agents suspended under that
-            // name resume when a PersistentVolumeClaim is written.
+        if startup_blocker.is_some_and(|blocker| !blocker.allows_binding()) {
+            // Suspended agents are grouped by the node that they wait for. This pod has no node, so use the empty
+            // name. That group resumes when a PersistentVolumeClaim is written.
             controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
@@ -249,7 +251,9 @@ impl World {
         let mut events = Vec::new();
         let (nodes, config) = (self.controllers.nodes.as_deref(), &*self.config);
         // If the pod cannot start, treat its kubelet as unresponsive, so that the pod is bound but not marked ready.
-        let is_unresponsive = |node: Name| blocker.is_some() || super::nodes::is_silent(nodes, config, node);
+        let is_unresponsive = |node: Name| {
+            startup_blocker.is_some() || super::nodes::is_kubelet_unresponsive(nodes, config, node)
+        };
         agents.wake(&cluster, agent, self.now, &is_unresponsive, &mut |request| {
             let response = self
                 .api
@@ -271,7 +275,7 @@ impl World {
     }
 
     fn move_clock(&mut self, time: Time, effects: &mut Effects) {
-        // If the garbage collector's monitors have synced, end its wait for them before the clock moves.
+        // If the garbage collector's informers have synced, end its wait for them before the clock moves.
         self.update_discovery(effects);
         self.now = time;
         effects.push(|| Effect::ClockMoved { to: time });

@@ -6,7 +6,7 @@
 use super::discovery_state::discovery_fingerprint;
 use super::{DiscoveryState, DueReason, Effect, Effects, Rejected, Rule, Watcher, World};
 use crate::gc::{DeletableResources, Resource};
-use crate::model::{Cluster, RestMapper, Round};
+use crate::model::{Cluster, RestMapper, ResyncOutcome};
 use crate::object::{DiscoveryFailure, Time};
 
 /// The deletable resources that discovery reports now, each in its first served version whose discovery succeeds.
@@ -47,7 +47,7 @@ impl World {
     }
 
     /// Applies [`Action::Discover`](super::Action::Discover).
-    pub(super) fn discover(&mut self, effects: &mut Effects) -> Result<(), Rejected> {
+    pub(super) fn apply_discover(&mut self, effects: &mut Effects) -> Result<(), Rejected> {
         if self.discovery_state.next_round().is_none_or(|due| due > self.now) {
             return Err(Rejected::NothingDue);
         }
@@ -58,9 +58,9 @@ impl World {
             .is_some()
         {
             self.mark_synced_monitors();
-            let round = self.discovery_state.resource_sync.poll_monitors(self.now);
+            let outcome = self.discovery_state.resource_sync.poll_monitors(self.now);
             effects.push(|| Effect::DiscoveryRound {
-                round,
+                round: outcome,
                 rule: Rule("GC-71"),
             });
             self.record_change();
@@ -71,7 +71,7 @@ impl World {
     }
 
     /// Whether a discovery round is due.
-    pub(super) fn can_discover(&self) -> bool {
+    pub(super) fn is_discovery_round_due(&self) -> bool {
         self.discovery_state
             .next_round()
             .is_some_and(|due| due <= self.now)
@@ -89,7 +89,7 @@ impl World {
     }
 
     /// The first discovery deadline after now: a round, or the opening of the start gate.
-    pub(super) fn discovery_due(&self) -> Option<(Time, DueReason)> {
+    pub(super) fn next_discovery_deadline(&self) -> Option<(Time, DueReason)> {
         let is_after_now = |due: &Time| *due > self.now;
         let round_due = self.discovery_state.next_round().filter(is_after_now);
         let round_due = round_due.filter(|_| !self.is_waiting_for_synced_monitors());
@@ -103,9 +103,9 @@ impl World {
             .min()
     }
 
-    /// Runs one round. The initial lists of new monitors arrive at `lists_due`. If that is `None`, the caller sends
-    /// them.
-    fn run_discovery_round(&mut self, lists_due: Option<Time>, effects: &mut Effects) {
+    /// Runs one round. The initial lists of new monitors arrive at `initial_lists_due`. If that is `None`, the caller
+    /// sends them.
+    fn run_discovery_round(&mut self, initial_lists_due: Option<Time>, effects: &mut Effects) {
         self.mark_synced_monitors();
         let deletable = deletable_resources(&self.cluster);
         let DiscoveryState {
@@ -113,19 +113,20 @@ impl World {
             mapper,
             ..
         } = &mut self.discovery_state;
-        let round = resource_sync.start_round_if_due(&self.cluster.names, &deletable, |_| true, self.now);
+        let outcome = resource_sync.start_round_if_due(&self.cluster.names, &deletable, |_| true, self.now);
         effects.push(|| Effect::DiscoveryRound {
-            round,
+            round: outcome,
             rule: Rule("GC-71"),
         });
         if !mapper.is_current(&self.cluster) {
             *mapper = RestMapper::new(&self.cluster);
             effects.push(|| Effect::MapperReset { rule: Rule("GC-71") });
         }
-        self.discovery_state.last_discovery = discovery_fingerprint(&self.cluster);
+        self.discovery_state.last_fingerprint = discovery_fingerprint(&self.cluster);
         self.discovery_state.next_round_due = None;
-        if round != Round::NothingFound && round != Round::Unchanged {
-            self.sync_monitors(lists_due, effects);
+        // Update the monitors unless discovery returned no resources, or the same ones as before.
+        if outcome != ResyncOutcome::NothingFound && outcome != ResyncOutcome::Unchanged {
+            self.sync_monitors(initial_lists_due, effects);
         }
         self.record_change();
     }
@@ -165,11 +166,11 @@ impl World {
                 !self.discovery_state.workers_started && !self.discovery_state.workers_waited;
             if is_waiting && all_synced {
                 self.mark_synced_monitors();
-                let round = self.discovery_state.resource_sync.poll_monitors(self.now);
+                let outcome = self.discovery_state.resource_sync.poll_monitors(self.now);
                 self.record_change();
                 if !is_immediate_start {
                     effects.push(|| Effect::DiscoveryRound {
-                        round,
+                        round: outcome,
                         rule: Rule("GC-71"),
                     });
                 }
@@ -181,8 +182,8 @@ impl World {
                     Some(self.discovery_state.resource_sync.next_due().max(self.now));
             }
         }
-        let discovery_changed = self.discovery_state.last_discovery.0 != self.cluster.kinds.revision()
-            || self.discovery_state.last_discovery.1 != self.cluster.discovery_failure;
+        let discovery_changed = self.discovery_state.last_fingerprint.0 != self.cluster.kinds.revision()
+            || self.discovery_state.last_fingerprint.1 != self.cluster.discovery_failure;
         if discovery_changed
             && self.discovery_state.next_round_due.is_none()
             && self
@@ -218,7 +219,8 @@ impl World {
 
     /// Whether a discovery round or deadline is pending. If so, the world is not quiescent.
     pub(super) fn awaits_discovery(&self) -> bool {
-        self.config.garbage_collector && (self.can_discover() || self.discovery_due().is_some())
+        self.config.garbage_collector
+            && (self.is_discovery_round_due() || self.next_discovery_deadline().is_some())
     }
 }
 
@@ -226,7 +228,7 @@ impl World {
 mod tests {
     use super::*;
     use crate::object::{KindId, builtin_kinds};
-    use crate::sim::monitors::monitor_of;
+    use crate::sim::monitors::monitor_id;
     use crate::sim::{Action, Config, Fault, Schedule};
     use alloc::sync::Arc;
 
@@ -267,7 +269,7 @@ mod tests {
     }
 
     fn is_watched(world: &World, kind: KindId) -> bool {
-        world.informers().get(monitor_of(kind)).is_some()
+        world.informers().get(monitor_id(kind)).is_some()
     }
 
     #[test]

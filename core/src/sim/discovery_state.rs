@@ -7,6 +7,7 @@ use crate::versions::Switches;
 /// The garbage collector's discovery state: which kinds it monitors, and whether its workers may run (GC-71 to GC-73).
 #[derive(Clone, Debug)]
 pub struct DiscoveryState {
+    /// The periodic resync with discovery. Each run of it is called a round.
     pub(super) resource_sync: ResourceSync,
     /// Blocks the workers at startup until the monitors have synced.
     pub(super) start_gate: StartGate,
@@ -14,12 +15,12 @@ pub struct DiscoveryState {
     /// The resource that each kind's monitor (the collector's informer for it) watches.
     pub(super) monitors: SortedMap<KindId, Resource>,
     /// The [`discovery_fingerprint`] at the time of the last discovery round.
-    pub(super) last_discovery: (u64, Option<DiscoveryFailure>),
+    pub(super) last_fingerprint: (u64, Option<DiscoveryFailure>),
     /// The time of the next round that can find a change, if any. Rounds that would find no change are skipped.
     pub(super) next_round_due: Option<Time>,
     /// Whether the workers had to wait for the monitors at startup.
     pub(super) workers_waited: bool,
-    /// Whether the world has noticed that `start_gate` is open, and so has started the workers.
+    /// Whether the workers have started. This is set at the end of the first step in which `start_gate` is open.
     pub(super) workers_started: bool,
 }
 
@@ -30,7 +31,7 @@ impl DiscoveryState {
             start_gate: StartGate::new(now, switches, false),
             mapper: RestMapper::new(cluster),
             monitors: SortedMap::new(),
-            last_discovery: discovery_fingerprint(cluster),
+            last_fingerprint: discovery_fingerprint(cluster),
             next_round_due: None,
             workers_waited: false,
             workers_started: false,

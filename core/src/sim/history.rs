@@ -149,7 +149,7 @@ impl History {
         }
     }
 
-    /// The actions from the start to the current position. Permalinks identify a state by this list.
+    /// The actions from the start to the current position. A link that shares a state encodes this list.
     pub fn path(&self) -> Vec<Action> {
         (0..self.position)
             .filter_map(|number| self.action(number).cloned())
@@ -457,7 +457,7 @@ mod tests {
         let names = Arc::make_mut(&mut cluster.names);
         let group = names.intern("example.com");
         let plural = names.intern(&format!("{kind_name}s"));
-        let (kind, name) = (
+        let (kind, crd_name) = (
             names.intern(kind_name),
             names.intern(&format!("{kind_name}s.example.com")),
         );
@@ -500,9 +500,15 @@ mod tests {
                 verb: Verb::Create(Box::new(Create::new(object))),
             }))
         };
-        let defines = Some(kind_id);
+        let defined_kind = Some(kind_id);
         let actions = [
-            create(crd_kind, name, Facts::Crd(CrdFacts { defines })),
+            create(
+                crd_kind,
+                crd_name,
+                Facts::Crd(CrdFacts {
+                    defines: defined_kind,
+                }),
+            ),
             create(kind_id, kind, Facts::None),
         ];
         for action in &actions {

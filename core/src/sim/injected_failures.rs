@@ -11,15 +11,16 @@ impl World {
     /// failing once that object is deleted.
     pub fn inject_failure(&mut self, object: ObjectKey, requests: FailingRequest, source: Option<ObjectKey>) {
         let failures = Arc::make_mut(&mut self.api.injected_failures);
-        failures
-            .entry(object)
-            .or_default()
-            .push(InjectedFailure { requests, source });
+        failures.entry(object).or_default().push(InjectedFailure {
+            request_type: requests,
+            source,
+        });
         self.failure_sources.extend(source);
     }
 
     /// If `event` deletes the source of an injected failure, sends the controllers a Modified event for each object
-    /// that the failure applied to. Kubelets and reconcilers would otherwise not retry their failed requests.
+    /// that the failure applied to. Kubelets and [reconcilers](crate::controllers) would otherwise not retry their
+    /// failed requests.
     pub(super) fn retry_after_failure_ends(&mut self, event: &WatchEvent) {
         let source = event.object.key();
         if event.change != Change::Deleted || !self.failure_sources.contains(&source) {

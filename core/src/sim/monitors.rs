@@ -6,7 +6,7 @@ use crate::object::{KindId, Name, Time};
 use crate::sorted::SortedSet;
 use crate::versions::Switch;
 
-pub(super) fn monitor_of(kind: KindId) -> InformerId {
+pub(super) fn monitor_id(kind: KindId) -> InformerId {
     InformerId {
         watcher: Watcher::GarbageCollector,
         kind,
@@ -15,7 +15,7 @@ pub(super) fn monitor_of(kind: KindId) -> InformerId {
 
 impl World {
     /// Starts and stops informers to match the monitors that the last discovery round selected (GC-72).
-    pub(super) fn sync_monitors(&mut self, lists_due: Option<Time>, effects: &mut Effects) {
+    pub(super) fn sync_monitors(&mut self, initial_lists_due: Option<Time>, effects: &mut Effects) {
         let desired_resources: SortedSet<Resource> = self
             .discovery_state
             .resource_sync
@@ -39,7 +39,7 @@ impl World {
             }
             if running.is_some() {
                 self.discovery_state.monitors.remove(&id);
-                self.informers.stop(monitor_of(id));
+                self.informers.stop(monitor_id(id));
                 effects.push(|| Effect::MonitorStopped {
                     kind: id,
                     rule: Rule("GC-72"),
@@ -47,7 +47,7 @@ impl World {
             }
             if let Some(resource) = desired {
                 self.discovery_state.monitors.insert(id, resource);
-                self.start_informer(monitor_of(id), lists_due);
+                self.start_informer(monitor_id(id), initial_lists_due);
                 effects.push(|| Effect::MonitorStarted {
                     kind: id,
                     rule: Rule("GC-72"),
@@ -72,7 +72,7 @@ impl World {
         for (&kind, &resource) in &self.discovery_state.monitors {
             if self
                 .informers
-                .get(monitor_of(kind))
+                .get(monitor_id(kind))
                 .is_some_and(|monitor| monitor.is_synced())
             {
                 self.discovery_state.resource_sync.set_synced(resource);
@@ -90,14 +90,15 @@ impl World {
         if !changed {
             return;
         }
-        let id = monitor_of(kind);
+        let id = monitor_id(kind);
         if fails {
             self.informers.fail_watch(id);
         } else if self.cluster.kinds.get(kind).is_served() {
             let objects = self.api.list(&self.cluster.names, kind, Name::EMPTY);
             let due = self.now + self.config.api_latency;
-            let deleted_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
-            self.informers.recover(id, &objects, self.now, due, deleted_first);
+            let reports_deletions_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
+            self.informers
+                .recover(id, &objects, self.now, due, reports_deletions_first);
         }
         self.record_change();
         // Report that the failure began or ended.

@@ -22,6 +22,7 @@ impl World {
             .flatten()
             .ok_or(Rejected::NodesIdle)?;
         if matches!(action, NodeAction::Deliver(_)) {
+            // The delivery updated a cache, so syncs that had no effect before may have one now.
             self.futile_attempts.clear();
         }
         self.publish_node_writes(&writes);
@@ -37,11 +38,13 @@ impl World {
             .with_nodes(effects, |nodes, env| nodes.apply_fault(fault, env))
             .ok_or(Rejected::NodesIdle)?;
         for node in recovered_nodes {
+            // Resume the work on pods that was suspended while this node's kubelet was down.
             self.controllers.agents.resume(node, self.now);
         }
         Ok(())
     }
 
+    /// Calls `run` with the node controllers and kubelets. Returns `None` if no node controller is enabled.
     fn with_nodes<T>(
         &mut self,
         effects: &mut Effects,
@@ -76,18 +79,23 @@ impl World {
     /// Pauses the newly started informers that a [`NodeFault::Cache`] has stalled, so that the fault persists across a
     /// restart.
     pub(super) fn pause_stalled_informers(&mut self) {
-        for id in self.controllers.nodes.iter().flat_map(|nodes| nodes.stalled()) {
+        for id in self
+            .controllers
+            .nodes
+            .iter()
+            .flat_map(|nodes| nodes.stalled_informers())
+        {
             self.informers.set_paused(id, true);
         }
     }
 
     /// Whether the node's kubelet is unresponsive, so that it sends no heartbeats and terminates no pods.
     pub fn is_kubelet_down(&self, node: Name) -> bool {
-        is_silent(self.controllers.nodes.as_deref(), &self.config, node)
+        is_kubelet_unresponsive(self.controllers.nodes.as_deref(), &self.config, node)
     }
 
-    /// Returns the pod's node if that node is down.
-    pub(super) fn down_node_of(&self, pod: &ObjectKey) -> Option<Name> {
+    /// Returns the pod's node if that node's kubelet is unresponsive.
+    pub(super) fn unresponsive_node_of(&self, pod: &ObjectKey) -> Option<Name> {
         self.controllers.nodes.as_ref()?.node_if_down(self.api.get(pod)?)
     }
 
@@ -101,9 +109,9 @@ impl World {
         }
     }
 
-    /// The alternatives to the node controllers' default order, including the delivery of a single event when several
-    /// have arrived (ND-6).
-    pub(super) fn node_choices(&self) -> Vec<Action> {
+    /// The actions that run the node controllers in an order other than the default. They include the delivery of a
+    /// single event when several have arrived (ND-6).
+    pub(super) fn alternative_node_actions(&self) -> Vec<Action> {
         let Some(nodes) = &self.controllers.nodes else {
             return Vec::new();
         };
@@ -120,14 +128,16 @@ impl World {
             .ready(self.now)
             .filter(has_several_events)
             .map(Action::Deliver);
-        let choices = nodes.choices(&self.cluster, &self.informers, self.now);
-        deliveries.chain(choices.into_iter().map(Action::Nodes)).collect()
+        let alternatives = nodes.choices(&self.cluster, &self.informers, self.now);
+        deliveries
+            .chain(alternatives.into_iter().map(Action::Nodes))
+            .collect()
     }
 }
 
 /// Whether the node's kubelet is unresponsive. Uses the simulated kubelet if there is one, and otherwise
 /// [`Config::silent_nodes`].
-pub(super) fn is_silent(nodes: Option<&Nodes>, config: &Config, node: Name) -> bool {
+pub(super) fn is_kubelet_unresponsive(nodes: Option<&Nodes>, config: &Config, node: Name) -> bool {
     let kubelet = nodes
         .and_then(Nodes::kubelets)
         .and_then(|kubelets| kubelets.get(node));

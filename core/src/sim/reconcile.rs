@@ -28,13 +28,13 @@ impl World {
     /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
     /// `status.phase`; `null` if it has none.
     pub fn fields(&self, object: &Object) -> Value {
-        let current_fields = self.controllers.reconcilers.fields(object.key());
-        let loaded_fields = self.cluster.names.interned_fields(object.meta.uid);
-        self.parse_fields(current_fields.or(loaded_fields).unwrap_or_default())
+        let current_json = self.controllers.reconcilers.fields_json(object.key());
+        let loaded_json = self.cluster.names.interned_fields(object.meta.uid);
+        self.parse_fields(current_json.or(loaded_json).unwrap_or_default())
     }
 
-    fn parse_fields(&self, fields: Name) -> Value {
-        serde_json::from_str(self.cluster.names.text(fields)).unwrap_or_default()
+    fn parse_fields(&self, fields_json: Name) -> Value {
+        serde_json::from_str(self.cluster.names.text(fields_json)).unwrap_or_default()
     }
 
     /// The object that a reconciler was syncing when it wrote the object with this uid. For example, if the written
@@ -54,11 +54,13 @@ impl World {
     }
 
     /// Starts the simulated operators, which remove their finalizers from every terminating object except those in
-    /// `abandoned_uids`.
-    pub(crate) fn start_operators(&mut self, abandoned_uids: Set<Name>) {
+    /// `unfinalizable_uids`.
+    pub(crate) fn start_operators(&mut self, unfinalizable_uids: Set<Name>) {
         let effects = &mut Effects::off();
         let (controllers, mut cx) = self.controllers_and_context(effects);
-        controllers.reconcilers.start_operators(abandoned_uids, &mut cx);
+        controllers
+            .reconcilers
+            .start_operators(unfinalizable_uids, &mut cx);
     }
 
     pub(super) fn schedule_reconcilers(&mut self, effects: &mut Effects) {
@@ -68,13 +70,13 @@ impl World {
 
     /// Sends a client's request, and updates the [`World::fields`] of the object that it writes.
     pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
-        let mut fields = detach_fields(&self.cluster.names, &mut request);
-        if let (Verb::Patch(_) | Verb::Update(_), Some(interned_fields)) = (&request.verb, fields) {
+        let mut fields_json = detach_fields(&self.cluster.names, &mut request);
+        if let (Verb::Patch(_) | Verb::Update(_), Some(request_json)) = (&request.verb, fields_json) {
             let stored_object = self.api().get(&request.target.key());
             let stored_fields = stored_object
                 .map(|object| self.fields(object))
                 .unwrap_or_default();
-            let request_fields = self.parse_fields(interned_fields);
+            let request_fields = self.parse_fields(request_json);
             let is_patch = matches!(request.verb, Verb::Patch(_));
             let mut new_fields = if is_patch {
                 stored_fields.clone()
@@ -85,9 +87,9 @@ impl World {
                 merge_fields(&mut new_fields, &request_fields);
             }
             if stored_fields.is_null() && new_fields.as_object().is_some_and(serde_json::Map::is_empty) {
-                fields = None;
+                fields_json = None;
             } else if is_patch || new_fields != request_fields {
-                fields = Some(crate::apiserver::intern(
+                fields_json = Some(crate::apiserver::intern(
                     &mut self.cluster,
                     &new_fields.to_string(),
                 ));
@@ -100,8 +102,9 @@ impl World {
             }),
             _ => None,
         };
-        let is_recreated = created_key.is_some_and(|key| self.controllers.reconcilers.fields(key).is_some());
-        self.call_with_fields(Actor::Client, request, fields, effects);
+        let is_recreated =
+            created_key.is_some_and(|key| self.controllers.reconcilers.fields_json(key).is_some());
+        self.call_with_fields(Actor::Client, request, fields_json, effects);
         // The new object may be a missing dependency of pods that were rejected or cannot start.
         if created_key.is_some() {
             let (controllers, mut cx) = self.controllers_and_context(effects);
@@ -141,21 +144,23 @@ impl World {
         Some(response)
     }
 
-    /// Sends a request. If it returns an object, stores `fields` (interned JSON) as that object's [`World::fields`].
+    /// Sends a request. If it returns an object, stores `fields_json` as that object's [`World::fields`].
     fn call_with_fields(
         &mut self,
         actor: Actor,
         request: Request,
-        fields: Option<Name>,
+        fields_json: Option<Name>,
         effects: &mut Effects,
     ) {
         let response = self.call(actor, request, effects);
-        if let Some((object, fields)) = response.as_object().zip(fields) {
+        if let Some((object, fields_json)) = response.as_object().zip(fields_json) {
             let (controllers, mut cx) = self.controllers_and_context(effects);
-            controllers.reconcilers.set_fields(object.key(), fields, &mut cx);
+            controllers
+                .reconcilers
+                .set_fields_json(object.key(), fields_json, &mut cx);
             if cx.cluster.is_kind(object.kind, kinds::CLAIM) {
-                // A new PersistentVolumeClaim can make pending pods schedulable, so resume them. They were suspended
-                // under the empty node name.
+                // A new PersistentVolumeClaim can make pending pods schedulable, so retry starting them. They have no
+                // node, so their starts were suspended under the empty node name.
                 controllers.agents.resume(Name::EMPTY, cx.now);
             }
         }
@@ -170,12 +175,12 @@ impl World {
     ) -> Option<()> {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         let (actor, plan, synced_object) = controllers.reconcilers.take_due_sync(controller, key, &mut cx)?;
-        for (key, fields) in plan.field_updates {
-            controllers.reconcilers.set_fields(key, fields, &mut cx);
+        for (key, fields_json) in plan.field_updates {
+            controllers.reconcilers.set_fields_json(key, fields_json, &mut cx);
         }
         for write in plan.writes {
             let mut write_effects = Effects::default();
-            self.call_with_fields(actor, write.request, write.fields, &mut write_effects);
+            self.call_with_fields(actor, write.request, write.fields_json, &mut write_effects);
             for mut effect in write_effects.take() {
                 if let Effect::Written {
                     rule,
@@ -185,6 +190,7 @@ impl World {
                 } = &mut effect
                     && *writer == actor
                 {
+                    // Report the write with the rule id that the plan gives, and record which object's sync caused it.
                     *rule = write.rule;
                     if let Some(synced_object) = synced_object
                         .clone()
@@ -204,12 +210,12 @@ impl World {
             }
         }
         if let Some((group_version, fails)) = plan.discovery_change {
-            self.set_discovery_fails(group_version, fails);
+            self.set_discovery_failing(group_version, fails);
         }
         Some(())
     }
 
-    fn set_discovery_fails(&mut self, group_version: Name, fails: bool) {
+    fn set_discovery_failing(&mut self, group_version: Name, fails: bool) {
         let mut groups = match &self.cluster.discovery_failure {
             Some(DiscoveryFailure::Groups(groups)) => groups.to_vec(),
             _ => Vec::new(),
@@ -226,10 +232,11 @@ impl World {
     /// If `event` removes an APIService, ends the discovery failure of its group version. Does nothing if the
     /// `apiservice-availability` reconciler runs, because that reconciler then ends the failure.
     pub(super) fn unregister_api_service(&mut self, event: &WatchEvent) -> Option<()> {
-        let is_removed = matches!(self.cluster.discovery_failure, Some(DiscoveryFailure::Groups(_)))
-            && event.change == Change::Deleted
-            && self.cluster.is_kind(event.object.kind, kinds::API_SERVICE);
-        if is_removed
+        let is_api_service_removed =
+            matches!(self.cluster.discovery_failure, Some(DiscoveryFailure::Groups(_)))
+                && event.change == Change::Deleted
+                && self.cluster.is_kind(event.object.kind, kinds::API_SERVICE);
+        if is_api_service_removed
             && !self
                 .config
                 .selected()
@@ -238,7 +245,7 @@ impl World {
         {
             let names = &self.cluster.names;
             let (version, group) = names.text(event.object.meta.name).split_once('.')?;
-            self.set_discovery_fails(names.find(&alloc::format!("{group}/{version}"))?, false);
+            self.set_discovery_failing(names.find(&alloc::format!("{group}/{version}"))?, false);
         }
         Some(())
     }

@@ -7,7 +7,8 @@ use alloc::vec::Vec;
 /// A policy for selecting the next action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Schedule {
-    /// Delivers events, updates the graph, runs workers and agents, and only then advances the clock.
+    /// Delivers events, updates the garbage collector's graph, runs workers and then timer-driven actors such as
+    /// kubelets, and only then advances the clock.
     Fair,
     /// Selects a possible action at random, using the world's seed.
     Random,
@@ -27,7 +28,7 @@ const QUEUE_ORDER: [QueueName; 7] = [
 ];
 
 /// After this many futile retries (repeats of an attempt that had no effect), a namespace queue that has not drained
-/// is assumed never to drain. Below this limit no step is skipped, so that existing permalinks replay unchanged.
+/// is assumed never to drain. Below this limit no step is skipped, so that existing links to a run replay unchanged.
 const SATURATION_RETRIES: u64 = 256;
 
 /// After this many futile retries, an analysis (see `crate::analyse`) skips to the next timer.
@@ -48,7 +49,7 @@ impl World {
         if self.controllers.gc.graph_changes_len() > 0 {
             actions.push(Action::Graph);
         }
-        if self.can_discover() {
+        if self.is_discovery_round_due() {
             actions.push(Action::Discover);
         }
         for queue in QUEUE_ORDER {
@@ -68,7 +69,7 @@ impl World {
         if self.next_due().is_some() {
             actions.push(Action::Advance);
         }
-        actions.append(&mut self.node_choices());
+        actions.append(&mut self.alternative_node_actions());
         actions
     }
 
@@ -107,7 +108,7 @@ impl World {
         if self.controllers.gc.graph_changes_len() > 0 {
             return Some(Action::Graph);
         }
-        if self.can_discover() {
+        if self.is_discovery_round_due() {
             return Some(Action::Discover);
         }
         for queue in QUEUE_ORDER {
@@ -117,6 +118,7 @@ impl World {
                 return Some(Action::Call { worker, answer: None });
             }
             if let Some(worker) = self.idle_worker(queue) {
+                // Either make each request of the sync a separate step, or run the whole sync in one step.
                 return Some(if self.config.steps_by_request() {
                     Action::Take(worker)
                 } else {
@@ -205,7 +207,7 @@ impl World {
                 .iter()
                 .filter_map(|controller| controller.deadline(self.now)),
         )
-        .chain(self.discovery_due())
+        .chain(self.next_discovery_deadline())
         .min()
     }
 

@@ -46,8 +46,8 @@ impl World {
         Ok(attempt)
     }
 
-    /// Records the attempt as in flight if the worker has a pending request. Otherwise the attempt has ended, and is
-    /// recorded in `futile_attempts` if nothing changed since it began.
+    /// Records the attempt as in flight if the worker has a pending request. Otherwise the attempt has ended. If
+    /// nothing changed since it began, it had no effect and is added to `futile_attempts`.
     fn track_attempt(&mut self, worker: WorkerId, attempt: (Item, AttemptKey, u64)) {
         if self.pending_request(worker).is_some() {
             self.in_flight.insert(worker, attempt);

@@ -40,13 +40,13 @@ impl World {
                 let objects = self
                     .api
                     .list(&self.cluster.names, kind, crate::object::Name::EMPTY);
-                let deleted_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
+                let reports_deletions_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
                 self.informers.relist(
                     workload_informer(kind),
                     &objects,
                     self.now,
                     self.now,
-                    deleted_first,
+                    reports_deletions_first,
                 );
                 self.controllers
                     .workloads

@@ -47,14 +47,15 @@ pub struct World {
     /// The attempts with a pending request: the item, its key, and the value of `change_count` when the attempt began.
     pub(super) in_flight: SortedMap<WorkerId, (Item, AttemptKey, u64)>,
     pub(super) last_write: Time,
-    /// See [`World::last_details`].
-    pub(super) last_details: Vec<(usize, crate::model::EffectDetail)>,
+    /// See [`World::last_effect_details`].
+    pub(super) last_effect_details: Vec<(usize, crate::model::EffectDetail)>,
 }
 
 /// Identifies the subject of an attempt, to recognize a repeated one.
 ///
-/// Graph nodes are compared by identity and by whether they are virtual, not by id: a node that is requeued under
-/// alternating identities gets a new id each time (GC-25).
+/// Nodes of the garbage collector's graph are compared by the identity of their object and by whether they are
+/// virtual (not yet observed). Node ids cannot be used, because a node that is requeued under alternating identities
+/// gets a new id each time (GC-25).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum AttemptKey {
     Node {
@@ -69,6 +70,7 @@ pub(super) enum AttemptKey {
 impl World {
     /// Creates a world with the kinds of `cluster` and no objects. `seed` determines the random schedule.
     pub fn new(mut config: Config, cluster: Cluster, seed: u64) -> Self {
+        // Let the seed decide whether a node is tainted before a health check stops its zone's evictions (ND-4).
         if config.overrides.random_taint_order && seed.is_multiple_of(2) {
             config.overrides.taint_during_pass.get_or_insert(true);
         }
@@ -92,7 +94,7 @@ impl World {
             informers: Informers::new(DeliveryMode::new(switches)),
             seed,
             steps: 0,
-            last_details: Vec::new(),
+            last_effect_details: Vec::new(),
             busy_until: SortedMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,
@@ -101,6 +103,7 @@ impl World {
             in_flight: SortedMap::new(),
             last_write: Time::START,
         };
+        // Only the node controllers need the DefaultTolerationSeconds admission plugin.
         world.api.tolerations_defaulted = world.controllers.nodes.is_some();
         world.start_controllers(&mut Effects::off());
         world
@@ -127,7 +130,7 @@ impl World {
         run_to_completion(self.load_in_slices(objects, &mut WorkBudget::default()));
     }
 
-    /// Like [`World::load`], but pauses after each slice of work that `work_budget` counts, so that it can run in a
+    /// Like [`World::load`], but pauses each time `work_budget` is used up, so that it can run in a
     /// [`Job`](crate::job::Job).
     pub async fn load_in_slices(
         &mut self,
@@ -211,10 +214,10 @@ impl World {
         }
     }
 
-    /// Reports a write to storage to every controller. `loaded` means that the object is part of the initial state.
-    pub(super) fn notify_controllers(&mut self, event: &WatchEvent, loaded: bool) {
+    /// Reports a write to storage to every controller. `is_initial` means that the object is part of the initial state.
+    pub(super) fn notify_controllers(&mut self, event: &WatchEvent, is_initial: bool) {
         self.for_each_controller(&mut Effects::off(), |controller, cx| {
-            controller.on_write(event, loaded, cx)
+            controller.on_write(event, is_initial, cx)
         });
     }
 
@@ -259,7 +262,8 @@ impl World {
         &self.controllers.gc
     }
 
-    /// Mutable access to the garbage collector, for example to reorder its queues to match a recording.
+    /// Mutable access to the garbage collector, for example to reorder its queues to match a recording of a real
+    /// cluster.
     pub fn gc_mut(&mut self) -> &mut GarbageCollector {
         &mut self.controllers.gc
     }
@@ -292,7 +296,7 @@ impl World {
         run_to_completion(self.digest_in_slices(&mut WorkBudget::default()))
     }
 
-    /// Like [`World::digest`], but pauses after each slice of work that `work_budget` counts.
+    /// Like [`World::digest`], but pauses each time `work_budget` is used up.
     pub(crate) async fn digest_in_slices(&self, work_budget: &mut WorkBudget) -> u128 {
         let mut digester = Digester::default();
         digester.signed(self.now.0);
@@ -392,7 +396,7 @@ impl World {
         }
     }
 
-    /// Sends the API server's latest writes to the informers and agents.
+    /// Sends the API server's latest writes to the informers, and reports them to every controller.
     pub(super) fn publish_writes(&mut self) {
         let events = self.api.take_watch_events();
         self.publish_events(&events);

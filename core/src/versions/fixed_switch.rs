@@ -28,7 +28,7 @@ pub struct FixedSwitchRow {
     pub name: &'static str,
     /// The first minor version with the behaviour.
     pub since: u32,
-    /// How significant the switch's effect is.
+    /// Whether the switch changes outcomes, such as which objects are deleted, or only requests.
     pub priority: Priority,
     /// The component whose behaviour the switch changes.
     pub part: Part,

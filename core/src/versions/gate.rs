@@ -133,7 +133,7 @@ impl Gate {
         self.row().needs
     }
 
-    /// The switches that this gate controls.
+    /// The version-dependent behaviours that this gate controls.
     pub fn switches(self) -> impl Iterator<Item = Switch> {
         Switch::ALL
             .iter()

@@ -7,8 +7,8 @@ pub const COMPARED_MINORS: RangeInclusive<u32> = 29..=38;
 /// [`Switch`](super::Switch) marked [`Evidence::Older`].
 pub const SUPPORTED_MINORS: RangeInclusive<u32> = 16..=38;
 
-/// The version that is used if none is given or inferred. It does not change when a release is added, so that scenarios
-/// and links without a version keep their results.
+/// The version that is used if none is given or inferred. It does not change when a release is added, so that scenario
+/// files and shared links that name no version keep their results.
 pub const DEFAULT_MINOR: u32 = 37;
 
 /// A minor version that was checked only against the source of a release candidate, and that candidate's version.

@@ -16,5 +16,5 @@ pub use fixed_switch::{FIXED_SWITCHES, FixedSwitch, FixedSwitchRow};
 pub use gate::{Gate, GateState};
 pub use minor::{COMPARED_MINORS, DEFAULT_MINOR, Evidence, RELEASE_CANDIDATE, SUPPORTED_MINORS};
 pub use setting::{GateError, Overrides, SwitchSetting};
-pub use switch::{OnIn, Part, Priority, Switch};
+pub use switch::{EnabledVersions, Part, Priority, Switch};
 pub use switches::{SwitchChange, Switches, changes_between};

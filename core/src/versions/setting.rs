@@ -45,7 +45,7 @@ pub enum GateError {
 }
 
 impl Overrides {
-    /// Replaces the switches with those of `other`, and keeps the selection of controllers.
+    /// Replaces the forced switches with those of `other`, and keeps all other settings.
     pub fn replace_switches(&mut self, other: Overrides) {
         (self.on, self.off) = (other.on, other.off);
     }

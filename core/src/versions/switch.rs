@@ -4,7 +4,7 @@ use super::{Evidence, Gate};
 
 /// The minor versions in which a switch is on, with default feature gates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum OnIn {
+pub enum EnabledVersions {
     /// This minor version and later ones.
     Since(u32),
     /// This minor version and earlier ones.
@@ -51,7 +51,7 @@ pub enum Part {
 /// The definition of one switch. The accessors of [`Switch`] describe the fields.
 struct Row {
     name: &'static str,
-    on: OnIn,
+    on_in: EnabledVersions,
     gate: Option<Gate>,
     rules: &'static [&'static str],
     priority: Priority,
@@ -64,14 +64,14 @@ struct Row {
 impl Row {
     const fn new(
         name: &'static str,
-        on: OnIn,
+        on_in: EnabledVersions,
         priority: Priority,
         part: Part,
         rules: &'static [&'static str],
     ) -> Self {
         Row {
             name,
-            on,
+            on_in,
             gate: None,
             rules,
             priority,
@@ -132,7 +132,7 @@ macro_rules! switches {
     };
 }
 
-use OnIn::{Since, Until};
+use EnabledVersions::{Since, Until};
 use Part::{ApiServer, GarbageCollector, Informers, Namespaces, Nodes, TaintEviction, Workloads};
 use Priority::{Outcome, Requests};
 
@@ -226,7 +226,7 @@ switches! {
     TaintEvictionCancelBeatsFiredTimer = Row::new("taint_eviction_cancel_beats_fired_timer", Since(35), Requests, TaintEviction, &["TE-8"])
         .source_file("core/src/model/nodes/flags.rs");
     /// Tolerations can compare numbers with `Lt` and `Gt`.
-    TolerationComparisonOperators = Row::new("toleration_comparison_operators", OnIn::None, Outcome, TaintEviction, &["TE-10"])
+    TolerationComparisonOperators = Row::new("toleration_comparison_operators", EnabledVersions::None, Outcome, TaintEviction, &["TE-10"])
         .gate(Gate::TaintTolerationComparisonOperators)
         .source_file("core/src/nodes/tolerations.rs");
     /// The DisruptionTarget condition records the pod's generation.
@@ -341,16 +341,16 @@ impl Switch {
     }
 
     /// The minor versions in which the switch is on, with default feature gates.
-    pub fn on_in(self) -> OnIn {
-        self.row().on
+    pub fn enabled_versions(self) -> EnabledVersions {
+        self.row().on_in
     }
 
     /// Returns whether the switch is on in 1.`minor`, with default feature gates.
     pub fn is_on_in(self, minor: u32) -> bool {
-        match self.row().on {
+        match self.row().on_in {
             Since(first) => minor >= first,
             Until(last) => minor <= last,
-            OnIn::None => false,
+            EnabledVersions::None => false,
         }
     }
 
@@ -359,7 +359,7 @@ impl Switch {
         self.row().gate
     }
 
-    /// The IDs of the rules that the switch affects.
+    /// The IDs of the rules in `docs/rules` that the switch affects.
     pub fn rules(self) -> &'static [&'static str] {
         self.row().rules
     }

@@ -169,7 +169,7 @@ impl Collection {
         run_to_completion(self.digest_in_slices(cluster, digester, &mut WorkBudget::default()));
     }
 
-    /// Like [`Self::digest`], but pauses after each slice of work that `work_budget` counts.
+    /// Like [`Self::digest`], but pauses each time `work_budget` is used up.
     pub(crate) async fn digest_in_slices(
         &self,
         cluster: &Cluster,
@@ -177,6 +177,7 @@ impl Collection {
         work_budget: &mut WorkBudget,
     ) {
         digester.number(self.last_seen_version);
+        // The map is in interning order, which must not affect the digest, so the entries are summed.
         let mut sum: u128 = 0;
         for (_, object) in &self.objects {
             work_budget.record_work(1).await;

@@ -75,7 +75,8 @@ impl Claimer<'_> {
     }
 
     /// Claims `objects` in order. `filter` applies in addition to the selector. `on_adopted` receives each adopted
-    /// object as the API server returned it, and may return an action to emit.
+    /// object as the API server returned it, and may return an action to emit. Returns [`Pending`] while a request is
+    /// waiting for its response.
     pub fn claim<A>(
         &self,
         cx: &mut SyncContext<'_, A>,
@@ -105,7 +106,7 @@ impl Claimer<'_> {
                     let recheck_result = match &cached_recheck {
                         Some(cached) => cached.clone(),
                         None => {
-                            let result = self.recheck(cx)?;
+                            let result = self.recheck_controller(cx)?;
                             cached_recheck.insert(result).clone()
                         }
                     };
@@ -138,7 +139,7 @@ impl Claimer<'_> {
 
     /// Checks against the API server that the controller still exists and is not being deleted (upstream:
     /// `RecheckDeletionTimestamp`, CR-6).
-    fn recheck<A>(&self, cx: &mut SyncContext<'_, A>) -> Result<Result<(), CannotAdopt>, Pending> {
+    fn recheck_controller<A>(&self, cx: &mut SyncContext<'_, A>) -> Result<Result<(), CannotAdopt>, Pending> {
         if !self.rechecks {
             return Ok(Ok(()));
         }

@@ -26,8 +26,8 @@ pub struct WriteRecord {
 
 impl ConsistencyStore {
     /// Records that an object of `kind` was written at `version` on behalf of the owner (RS-31).
-    pub fn record_write(&mut self, owner: Name, uid: Name, kind: KindId, version: u64) {
-        let record = self.owners.entry(owner).or_insert_with(|| WriteRecord {
+    pub fn record_write(&mut self, owner_key: Name, uid: Name, kind: KindId, version: u64) {
+        let record = self.owners.entry(owner_key).or_insert_with(|| WriteRecord {
             uid,
             versions: SortedMap::new(),
         });
@@ -45,10 +45,10 @@ impl ConsistencyStore {
     /// `last_seen_version` returns the last resource version that the cache of a kind has seen.
     pub fn ensure_ready(
         &mut self,
-        owner: Name,
+        owner_key: Name,
         last_seen_version: impl Fn(KindId) -> Option<u64>,
     ) -> Result<(), Stale> {
-        let Some(record) = self.owners.get(&owner) else {
+        let Some(record) = self.owners.get(&owner_key) else {
             return Ok(());
         };
         for (&kind, &version) in &record.versions {
@@ -63,27 +63,28 @@ impl ConsistencyStore {
                 });
             }
         }
-        self.owners.remove(&owner);
+        self.owners.remove(&owner_key);
         Ok(())
     }
 
     /// Removes the owner's record. If `uid` is given, removes it only if it has that UID (RS-2, RS-11).
-    pub fn clear(&mut self, owner: Name, uid: Option<Name>) {
-        let existing = self.owners.get(&owner);
+    pub fn clear(&mut self, owner_key: Name, uid: Option<Name>) {
+        let existing = self.owners.get(&owner_key);
         if existing.is_some_and(|record| uid.is_none_or(|uid| uid == record.uid)) {
-            self.owners.remove(&owner);
+            self.owners.remove(&owner_key);
         }
     }
 
-    pub fn get(&self, owner: Name) -> Option<&WriteRecord> {
-        self.owners.get(&owner)
+    pub fn get(&self, owner_key: Name) -> Option<&WriteRecord> {
+        self.owners.get(&owner_key)
     }
 
     pub fn digest(&self, names: &Names, digester: &mut Digester) {
+        // The map is in interning order, which must not affect the digest, so the entries are summed.
         let mut sum: u128 = 0;
-        for (&owner, record) in &self.owners {
+        for (&owner_key, record) in &self.owners {
             let mut entry_digest = Digester::default();
-            entry_digest.name(names, owner);
+            entry_digest.name(names, owner_key);
             entry_digest.name(names, record.uid);
             for (&kind, &version) in &record.versions {
                 entry_digest.number(u64::from(kind.0));

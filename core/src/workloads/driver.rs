@@ -45,6 +45,7 @@ pub(super) struct DriverContext<'a> {
 }
 
 impl DriverContext<'_> {
+    /// Reports an effect of the controller's work on `key`. `rule` is the id of the documented rule that describes it.
     pub(super) fn report(&mut self, key: Name, kind: WorkloadEffectKind, rule: Rule) {
         let (actor, queue) = (actor_of(self.queue), self.queue);
         self.effects.push(|| {

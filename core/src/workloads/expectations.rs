@@ -13,15 +13,21 @@ pub struct Expectations {
 pub struct TrackingExpectations {
     counters: Expectations,
     /// The pods whose deletion is still expected, by controller key.
-    tracked: SortedMap<Name, SortedSet<PodKey>>,
+    tracked_pods: SortedMap<Name, SortedSet<PodKey>>,
 }
 
 impl Expectations {
     /// `SetExpectations`: replaces both counters and the timestamp (EX-2).
-    pub fn set(&mut self, key: Name, add: i64, del: i64, now: Time) {
+    pub fn set(&mut self, key: Name, creations: i64, deletions: i64, now: Time) {
         let set_at = now;
-        self.records
-            .insert(key, ControlleeExpectations { add, del, set_at });
+        self.records.insert(
+            key,
+            ControlleeExpectations {
+                add: creations,
+                del: deletions,
+                set_at,
+            },
+        );
     }
 
     /// `ExpectCreations`. Resets the deletion counter (EX-2).
@@ -35,16 +41,16 @@ impl Expectations {
     }
 
     /// Adds to the counters and returns the updated record. Does nothing if there is no record (EX-3).
-    pub fn raise(&mut self, key: Name, add: i64, del: i64) -> Option<ControlleeExpectations> {
+    pub fn raise(&mut self, key: Name, creations: i64, deletions: i64) -> Option<ControlleeExpectations> {
         let record = self.records.get_mut(&key)?;
-        record.add = record.add.saturating_add(add);
-        record.del = record.del.saturating_add(del);
+        record.add = record.add.saturating_add(creations);
+        record.del = record.del.saturating_add(deletions);
         Some(*record)
     }
 
     /// Like [`Self::raise`], but subtracts. The counters can become negative (EX-3).
-    pub fn lower(&mut self, key: Name, add: i64, del: i64) -> Option<ControlleeExpectations> {
-        self.raise(key, add.saturating_neg(), del.saturating_neg())
+    pub fn lower(&mut self, key: Name, creations: i64, deletions: i64) -> Option<ControlleeExpectations> {
+        self.raise(key, creations.saturating_neg(), deletions.saturating_neg())
     }
 
     /// `CreationObserved` (EX-4, EX-12).
@@ -96,20 +102,20 @@ impl TrackingExpectations {
     pub fn expect_deletions(
         &mut self,
         key: Name,
-        dependents: impl IntoIterator<Item = PodKey>,
+        pod_keys: impl IntoIterator<Item = PodKey>,
         now: Time,
     ) -> i64 {
-        let dependents: SortedSet<PodKey> = dependents.into_iter().collect();
-        let count = i64::try_from(dependents.len()).unwrap_or(i64::MAX);
-        self.tracked.insert(key, dependents);
+        let pod_keys: SortedSet<PodKey> = pod_keys.into_iter().collect();
+        let count = i64::try_from(pod_keys.len()).unwrap_or(i64::MAX);
+        self.tracked_pods.insert(key, pod_keys);
         self.counters.expect_deletions(key, count, now);
         count
     }
 
     /// `DeletionObserved` (EX-10): if the pod is tracked, stops tracking it, lowers the counter and returns `true`.
-    pub fn deletion_observed(&mut self, key: Name, dependent: PodKey) -> bool {
-        let tracked = self.tracked.get_mut(&key);
-        let was_tracked = tracked.is_some_and(|dependents| dependents.remove(&dependent));
+    pub fn deletion_observed(&mut self, key: Name, pod_key: PodKey) -> bool {
+        let tracked = self.tracked_pods.get_mut(&key);
+        let was_tracked = tracked.is_some_and(|pod_keys| pod_keys.remove(&pod_key));
         if was_tracked {
             self.counters.deletion_observed(key);
         }
@@ -118,13 +124,13 @@ impl TrackingExpectations {
 
     /// Removes the record and the tracked pod keys (EX-8). Returns whether there was a record.
     pub fn delete(&mut self, key: Name) -> bool {
-        self.tracked.remove(&key);
+        self.tracked_pods.remove(&key);
         self.counters.delete(key).is_some()
     }
 
     /// The pods whose deletion is still expected. Once all have been observed, this is an empty set, not `None` (EX-9).
     pub fn tracked(&self, key: Name) -> Option<&SortedSet<PodKey>> {
-        self.tracked.get(&key)
+        self.tracked_pods.get(&key)
     }
 
     pub fn digest(&self, names: &Names, digester: &mut Digester) {
@@ -138,12 +144,12 @@ impl TrackingExpectations {
             entry_digest.signed(record.set_at.0);
             sum = sum.wrapping_add(entry_digest.finish());
         }
-        for (&key, dependents) in &self.tracked {
-            for dependent in dependents {
+        for (&key, pod_keys) in &self.tracked_pods {
+            for pod_key in pod_keys {
                 let mut entry_digest = Digester::default();
                 entry_digest.name(names, key);
-                entry_digest.name(names, dependent.namespace);
-                entry_digest.name(names, dependent.name);
+                entry_digest.name(names, pod_key.namespace);
+                entry_digest.name(names, pod_key.name);
                 sum = sum.wrapping_add(entry_digest.finish());
             }
         }

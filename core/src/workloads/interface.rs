@@ -42,6 +42,7 @@ impl Controller for Workloads {
         Some((self.next_due().filter(|due| *due > now)?, DueReason::Workloads))
     }
 
+    // `is_futile` returns whether retrying a queue item cannot change the cluster.
     fn is_quiescent(&self, _: Time, is_futile: &dyn Fn(&Item) -> bool) -> bool {
         // A delayed key without failures is waiting for a deadline, so its next sync can still change the cluster.
         self.delayed().all(|(queue, delayed)| {

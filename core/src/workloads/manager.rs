@@ -17,7 +17,7 @@ use alloc::sync::Arc;
 /// The enabled workload controllers and their shared caches.
 #[derive(Clone, Debug, Default)]
 pub struct Workloads {
-    /// Shared between clones of a world, and copied on write.
+    /// Shared between clones of the simulation, and copied on write.
     pub(super) cache: Arc<WorkloadCache>,
     /// `None` if no workload controller runs.
     pub(super) kinds: Option<Kinds>,
@@ -54,7 +54,7 @@ pub(super) struct Kinds {
     pub(super) revisions: KindId,
 }
 
-/// The parts of the world that the workload controllers can access.
+/// The parts of the simulation's state that the workload controllers can access.
 pub struct WorkloadContext<'a> {
     pub cluster: &'a mut Cluster,
     pub now: Time,
@@ -79,9 +79,9 @@ impl Workloads {
     }
 
     /// Sets whether ReplicaSet syncs wait for expectations.
-    pub fn set_expectations(&mut self, wait: bool) {
+    pub fn set_expectations(&mut self, is_enabled: bool) {
         if let Some(controller) = &mut self.replica_sets {
-            controller.config.expectations = wait;
+            controller.config.expectations = is_enabled;
         }
     }
 
@@ -139,7 +139,7 @@ impl Workloads {
         let Some(collection) = self.collection_mut(object.kind) else {
             return;
         };
-        let previous = collection.last_seen_version();
+        let previous_version = collection.last_seen_version();
         if delivery.change == Change::Deleted {
             let meta = &object.meta;
             collection.remove(meta.namespace, meta.name, meta.resource_version);
@@ -147,7 +147,7 @@ impl Workloads {
             collection.insert(object.clone());
         }
         // With a real watch, the last seen version never decreases.
-        collection.set_last_seen_version(previous.max(collection.last_seen_version()));
+        collection.set_last_seen_version(previous_version.max(collection.last_seen_version()));
     }
 
     /// Records that the cache of `kind` was relisted at this resource version.
@@ -163,8 +163,8 @@ impl Workloads {
         crate::job::unshare_if_large(pod_count, &mut self.cache)
     }
 
-    /// Runs the event handlers for an event that [`Self::store`] has already applied. `relisted` means that a relist
-    /// detected the deletion, so the object is only its last known state.
+    /// Runs the event handlers for an event that [`Self::store`] has already applied. `relisted` means that the event is a
+    /// deletion that a relist detected, so the object is only its last known state.
     pub fn observe(&mut self, delivery: Delivery, relisted: bool, cx: &mut WorkloadContext<'_>) {
         let object = delivery.object.clone();
         let payload = if relisted {
@@ -233,8 +233,8 @@ impl Workloads {
             let Some((driver, cx)) = self.driver_mut(queue, cx) else {
                 continue;
             };
-            while let Some((key, added)) = driver.work_queue_mut().add_due(cx.now) {
-                if added == Added::Queued {
+            while let Some((key, add_result)) = driver.work_queue_mut().add_due(cx.now) {
+                if add_result == Added::Queued {
                     let item = Item::Key { queue, key };
                     cx.effects.push(|| Effect::Due { queue, item });
                 }
@@ -244,8 +244,8 @@ impl Workloads {
 
     /// When the next delayed key is due.
     pub fn next_due(&self) -> Option<Time> {
-        let due = |queue| self.queue(queue).and_then(WorkQueue::next_due);
-        QUEUES.into_iter().filter_map(due).min()
+        let next_due_of = |queue| self.queue(queue).and_then(WorkQueue::next_due);
+        QUEUES.into_iter().filter_map(next_due_of).min()
     }
 
     /// The delayed keys of all queues.
@@ -256,7 +256,7 @@ impl Workloads {
         })
     }
 
-    /// Adds the caches and the state of every controller to a digest.
+    /// Adds the caches and the state of every controller to a digest, which is a hash of the simulation's state.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         run_to_completion(self.digest_in_slices(cluster, digester, &mut WorkBudget::default()));
     }
@@ -285,6 +285,7 @@ impl Workloads {
             controller.expectations().digest(&cluster.names, digester);
             controller.consistency().digest(&cluster.names, digester);
             digester.number(u64::from(controller.config.expectations));
+            // The attempts are the syncs that are in flight.
             controller.digest_attempts(&cluster.names, digester);
         }
         if let Some(controller) = &self.deployments {

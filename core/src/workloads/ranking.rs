@@ -48,17 +48,17 @@ pub(super) fn pod_facts(pod: &Object) -> Option<&PodFacts> {
 }
 
 /// Returns when the pod became ready: `None` if it is not ready, and `Some(None)` if the condition has no transition
-/// time. Only the first condition of type `ready` counts.
-pub fn ready_since(pod: &Object, ready: Name) -> Option<Option<Time>> {
-    let condition = pod_facts(pod)?.detail.as_ref()?.condition(ready)?;
+/// time. Only the first condition of type `ready_condition_type` counts.
+pub fn ready_since(pod: &Object, ready_condition_type: Name) -> Option<Option<Time>> {
+    let condition = pod_facts(pod)?.detail.as_ref()?.condition(ready_condition_type)?;
     (condition.status == crate::object::ConditionStatus::True).then_some(condition.last_transition)
 }
 
-/// For each of `pods`, counts the active pods in `related` that are on the same node (RS-22).
-pub fn ranks<'r>(pods: &[Arc<Object>], related: impl IntoIterator<Item = &'r Arc<Object>>) -> Vec<u32> {
+/// For each of `pods`, counts the active pods in `related_pods` that are on the same node (RS-22).
+pub fn ranks<'r>(pods: &[Arc<Object>], related_pods: impl IntoIterator<Item = &'r Arc<Object>>) -> Vec<u32> {
     let node_of = |pod: &Object| pod_facts(pod).map_or(Name::EMPTY, |facts| facts.node);
     let mut pods_per_node: Map<Name, u32> = Map::default();
-    for pod in related {
+    for pod in related_pods {
         if is_active(pod) {
             *pods_per_node.entry(node_of(pod)).or_default() += 1;
         }
@@ -69,11 +69,11 @@ pub fn ranks<'r>(pods: &[Arc<Object>], related: impl IntoIterator<Item = &'r Arc
 
 /// Lists up to this length use insertion sort, as in Go. This reproduces upstream's order even where the comparison is
 /// not transitive.
-const INSERTION_LIMIT: usize = 12;
+const INSERTION_SORT_MAX_LEN: usize = 12;
 
 /// Sorts pods into deletion order. The comparison is not transitive, so the standard library's sorts could panic.
 pub fn sort(ranking: &Ranking<'_>, pods: &mut Vec<RankedPod>) {
-    if pods.len() <= INSERTION_LIMIT {
+    if pods.len() <= INSERTION_SORT_MAX_LEN {
         for end in 1..pods.len() {
             let mut index = end;
             while index > 0 && ranking.compare(&pods[index], &pods[index - 1]) == Ordering::Less {
@@ -125,7 +125,7 @@ impl Ranking<'_> {
                 }
                 _ => Ordering::Equal,
             })
-            .then_with(|| self.restarts(right).cmp(&self.restarts(left)))
+            .then_with(|| self.restart_counts(right).cmp(&self.restart_counts(left)))
             .then_with(|| {
                 let creation_time = |pod: &RankedPod| pod.pod.meta.creation_timestamp;
                 self.compare_age(creation_time(left), creation_time(right), &left.pod, &right.pod)
@@ -138,15 +138,15 @@ impl Ranking<'_> {
     }
 
     /// The restart counts of regular containers and of sidecars.
-    fn restarts(&self, pod: &RankedPod) -> (i32, i32) {
+    fn restart_counts(&self, pod: &RankedPod) -> (i32, i32) {
         let detail = pod_facts(&pod.pod).and_then(|facts| facts.detail.as_ref());
         detail.map_or((0, 0), |detail| {
-            let sidecars = if self.sidecar_restarts {
+            let sidecar_restart_count = if self.sidecar_restarts {
                 detail.sidecar_restarts
             } else {
                 0
             };
-            (detail.restarts, sidecars)
+            (detail.restarts, sidecar_restart_count)
         })
     }
 
@@ -198,7 +198,8 @@ pub fn age_bucket(now: Time, timestamp: Time) -> i32 {
     let exponent = i32::try_from(bits >> 52).unwrap_or(0) - 1023;
     // Just below a power of two, the logarithm is about `exponent + 1 - gap / ln 2`, where `gap` is the relative
     // distance to that power. Between 32 and 64, `f64` values are 2^-47 apart, so a small enough gap makes the
-    // logarithm round up to `exponent + 1`.
+    // logarithm round up to `exponent + 1`. `gap_ulps` is that distance in units in the last place, and 693 / 1000
+    // approximates ln 2.
     let gap_ulps = (1_u64 << 52) - (bits & ((1 << 52) - 1));
     let rounds_up = (32..63).contains(&exponent) && gap_ulps * 1000 <= 32 * 693;
     exponent + i32::from(rounds_up)

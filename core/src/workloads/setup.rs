@@ -24,12 +24,12 @@ impl Workloads {
             let names = &cluster.names;
             cluster.kinds.find_by_group(names.find(group)?, names.find(kind)?)
         };
-        let found = find_kind("", "Pod")
+        let kind_ids = find_kind("", "Pod")
             .zip(find_kind("apps", "ReplicaSet"))
             .zip(find_kind("apps", "Deployment"))
             .zip(find_kind("apps", "StatefulSet").zip(find_kind("apps", "DaemonSet")))
             .zip(find_kind("apps", "ControllerRevision"));
-        let Some(((((pods, replica_sets), deployments), (stateful_sets, daemon_sets)), revisions)) = found
+        let Some(((((pods, replica_sets), deployments), (stateful_sets, daemon_sets)), revisions)) = kind_ids
         else {
             return Workloads::default();
         };
@@ -55,17 +55,18 @@ impl Workloads {
             deployments,
             replica_sets,
             pods,
+            // Whether long ReplicaSet names are truncated.
             cut_names: is_on(Switch::DeploymentNameCut),
             terminating_replicas,
             pod_deletion_enqueues: is_on(Switch::DeploymentRecreateAlwaysEnqueues),
         };
         let semantic_comparison = is_on(Switch::StatefulsetSemanticRevisionComparison);
-        let history_controller = |is_enabled: bool, sets: KindId, is_daemon: bool| {
+        let history_controller = |is_enabled: bool, parent_kind: KindId, is_daemon_set: bool| {
             let config = HistoryConfig {
-                sets,
+                sets: parent_kind,
                 revisions,
                 pods,
-                is_daemon,
+                is_daemon: is_daemon_set,
                 by_meaning: semantic_comparison,
             };
             is_enabled.then(|| HistoryController::new(config, queue_config))
@@ -91,6 +92,7 @@ impl Workloads {
             history_controllers,
             replica_sets: config.replica_set_controller.then(|| {
                 let mut controller = ReplicaSetController::new(replica_set_config, queue_config);
+                // A snapshot is a dump of a running cluster.
                 controller.lists_pods_while_terminating = !config.is_snapshot();
                 controller
             }),
@@ -102,16 +104,20 @@ impl Workloads {
 
     /// The kinds that the enabled controllers watch.
     pub fn watched(&self) -> impl Iterator<Item = KindId> + use<> {
-        let manages_pods = self.replica_sets.is_some() || self.deployments.is_some();
-        let history_enabled = [0, 1].map(|index: usize| self.history_controllers[index].is_some());
+        let runs_replica_sets_or_deployments = self.replica_sets.is_some() || self.deployments.is_some();
+        let is_history_controller_enabled =
+            [0, 1].map(|index: usize| self.history_controllers[index].is_some());
         let kinds = self.kinds.map(|kinds| {
             [
                 (true, kinds.pods),
-                (manages_pods, kinds.replica_sets),
-                (manages_pods, kinds.deployments),
-                (history_enabled[0], kinds.stateful_sets),
-                (history_enabled[1], kinds.daemon_sets),
-                (history_enabled[0] || history_enabled[1], kinds.revisions),
+                (runs_replica_sets_or_deployments, kinds.replica_sets),
+                (runs_replica_sets_or_deployments, kinds.deployments),
+                (is_history_controller_enabled[0], kinds.stateful_sets),
+                (is_history_controller_enabled[1], kinds.daemon_sets),
+                (
+                    is_history_controller_enabled[0] || is_history_controller_enabled[1],
+                    kinds.revisions,
+                ),
             ]
         });
         let watched = kinds.into_iter().flatten();

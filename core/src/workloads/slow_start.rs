@@ -11,11 +11,11 @@ pub struct SlowStart {
 }
 
 impl SlowStart {
-    /// Plans `count` calls, with at most `initial` in the first batch.
-    pub fn new(count: u32, initial: u32) -> Self {
+    /// Plans `count` calls, with at most `initial_batch_size` in the first batch.
+    pub fn new(count: u32, initial_batch_size: u32) -> Self {
         SlowStart {
             remaining: count,
-            batch_size: count.min(initial),
+            batch_size: count.min(initial_batch_size),
             successes: 0,
         }
     }

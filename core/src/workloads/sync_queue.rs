@@ -56,9 +56,9 @@ impl<S> SyncQueue<S> {
     /// Ends the worker's sync and requeues its key with rate limiting.
     pub(super) fn retry(&mut self, worker: u32, key: Name, now: Time) -> RateLimited {
         self.in_flight.remove(&worker);
-        let retry = self.queue.add_rate_limited(key, now);
+        let rate_limited = self.queue.add_rate_limited(key, now);
         self.queue.done(key);
-        retry
+        rate_limited
     }
 
     /// Ends the worker's sync and resets the failure count of its key.
@@ -68,7 +68,8 @@ impl<S> SyncQueue<S> {
         self.queue.done(key);
     }
 
-    /// Adds the worker and key of each in-flight sync to a digest, followed by whatever `digest_sync` adds.
+    /// Adds the worker and key of each in-flight sync to a digest (a hash of the simulation's state), followed by whatever
+    /// `digest_sync` adds.
     pub(super) fn digest_in_flight(
         &self,
         names: &Names,
@@ -138,6 +139,7 @@ impl<I> SyncQueue<Replay<I>> {
         sync_fn(&mut cx, &replay.input);
         let now = cx.now();
         let output = cx.finish();
+        // `wanted` holds the requests to send next, and `deeds` all actions since the start of the sync.
         sync.requests = output.wanted;
         let actions: Vec<A> = output.deeds.into_iter().skip(replay.emitted_count).collect();
         replay.emitted_count += actions.len();

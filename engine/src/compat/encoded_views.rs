@@ -1,6 +1,6 @@
-//! Adds a plain JSON key beside a value that encodes something else, such as `controller: "pvc-protection"` beside
-//! `finalizer: "controller:pvc-protection"`. The core uses such encodings because its released enums cannot gain
-//! variants.
+//! Serializers for fields whose value encodes a second value. They add the decoded value under its own JSON key, such
+//! as `controller: "pvc-protection"` beside `finalizer: "controller:pvc-protection"`. `kubeloupe_core` uses such
+//! encodings because its released enums cannot gain variants.
 //!
 //! The serialized enums in `crate::view` are released and their variants cannot gain fields, so the decoded keys exist
 //! only in the JSON.
@@ -8,6 +8,8 @@
 use kubeloupe_core::informer::EventLoss;
 use serde::{Serialize, Serializer};
 
+/// Serializes the actor that removes `finalizer` from the object `ref`. If the finalizer encodes the name of a
+/// built-in controller, adds that name as `controller`.
 pub(crate) fn serialize_finalizer_agent<S: Serializer>(
     r#ref: &str,
     finalizer: &str,
@@ -29,6 +31,8 @@ pub(crate) fn serialize_finalizer_agent<S: Serializer>(
     .serialize(serializer)
 }
 
+/// Serializes the fault that drops watch events. If `count` encodes the loss of the next add or deletion event, adds
+/// that event type as `next`.
 pub(crate) fn serialize_lose_events<S: Serializer>(
     kind: &str,
     count: &u32,

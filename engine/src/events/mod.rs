@@ -1,4 +1,4 @@
-//! Key events: the steps of a run that matter to a reader. Playback stops at them, and lesson captions attach to them.
+//! Key events: the steps of a run that matter to the user. Playback stops at them, and lesson captions attach to them.
 
 mod deletion;
 mod edges;
@@ -8,7 +8,7 @@ mod view_event_names;
 
 pub use deletion::KeySteps;
 pub(crate) use deletion::{
-    ObjectRecord, Operation, awaited_disabled_controller, finalizers, is_visible_write, verb_name,
+    ObjectRecord, Operation, awaited_disabled_controller, finalizers, http_method, is_visible_write,
 };
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
@@ -28,8 +28,8 @@ pub fn names() -> impl Iterator<Item = &'static str> {
         .copied()
 }
 
-/// Whether a subject or detail matches a pattern, in which `*` stands for any characters. An empty pattern matches any
-/// text.
+/// Whether an event's subject or detail matches a pattern, in which `*` stands for any characters. An empty pattern
+/// matches any text.
 pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('*');
     let (Some(first), Some(last)) = (parts.next(), parts.next_back()) else {
@@ -62,9 +62,9 @@ pub struct KeyEvent {
     pub detail: String,
     /// The subject's UID, if it is an object.
     pub uid: Option<Name>,
-    /// Whether stepping stops here by default.
+    /// Whether playback stops here by default.
     pub important: bool,
-    /// In the order of [`Lang::ALL`].
+    /// The caption in each language, in the order of [`Lang::ALL`].
     captions: [String; 2],
 }
 

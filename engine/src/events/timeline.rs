@@ -1,4 +1,4 @@
-//! The events of the views of nodes and of ReplicaSet expectations, where hundreds of objects can undergo the same
+//! The events of the nodes view and the ReplicaSet expectations view, where hundreds of objects can undergo the same
 //! change.
 //!
 //! Every occurrence is an event, so that lessons can count them. Only a few are important: within a *phase*, such as
@@ -88,7 +88,7 @@ impl Timeline {
     }
 
     /// Whether the last event has this name and position.
-    pub(crate) fn ends_with(&self, name: &str, position: usize) -> bool {
+    pub(crate) fn last_event_is(&self, name: &str, position: usize) -> bool {
         self.0
             .last()
             .is_some_and(|entry| (entry.name, entry.position) == (name, position))
@@ -102,7 +102,7 @@ impl Timeline {
     /// All events.
     pub(crate) fn events(&self) -> impl Iterator<Item = KeyEvent> {
         self.with_importance()
-            .map(|(entry, (subject_count, important))| entry.event(subject_count, important))
+            .map(|(entry, (subject_count, important))| entry.to_key_event(subject_count, important))
     }
 
     /// The events without repeats: of simultaneous events with the same name and detail, only the important ones and
@@ -119,7 +119,7 @@ impl Timeline {
             }
             if important || !seen.contains(&(entry.name, &entry.detail)) {
                 seen.push((entry.name, &entry.detail));
-                events.push(entry.event(subject_count, important));
+                events.push(entry.to_key_event(subject_count, important));
             }
         }
         events.reverse();
@@ -150,23 +150,25 @@ impl Timeline {
 
     /// Each entry with the number of subjects in its series so far, and whether it is important.
     fn with_importance(&self) -> impl Iterator<Item = (&Entry, (usize, bool))> {
-        let (mut series, mut phase) = (BTreeMap::new(), None);
+        let (mut series, mut phase_start_time) = (BTreeMap::new(), None);
         let mut results: Vec<(usize, bool)> = Vec::new();
         for (index, entry) in self.0.iter().enumerate() {
-            if entry.importance == Importance::StartsPhase && phase.replace(entry.time) != Some(entry.time) {
+            if entry.importance == Importance::StartsPhase
+                && phase_start_time.replace(entry.time) != Some(entry.time)
+            {
                 series.clear();
             }
-            let (start_time, subjects, last_important) = series
+            let (start_time, subjects, last_important_index) = series
                 .entry((entry.name, &entry.detail))
                 .or_insert((entry.time, BTreeSet::new(), None::<usize>));
             subjects.insert(&entry.subject);
             let is_first = entry.time == *start_time;
             let important = entry.importance != Importance::Never
                 && (is_first || entry.importance != Importance::FirstInSeries);
-            if important && let Some(previous) = last_important.replace(index) {
-                results[previous].1 = entry.importance == Importance::FirstAndLastInSeries
+            if important && let Some(previous_index) = last_important_index.replace(index) {
+                results[previous_index].1 = entry.importance == Importance::FirstAndLastInSeries
                     && !is_first
-                    && self.0[previous].time == *start_time;
+                    && self.0[previous_index].time == *start_time;
             }
             results.push((subjects.len(), important));
         }
@@ -175,7 +177,7 @@ impl Timeline {
 }
 
 impl Entry {
-    fn event(&self, subject_count: usize, important: bool) -> KeyEvent {
+    fn to_key_event(&self, subject_count: usize, important: bool) -> KeyEvent {
         let (subject, detail) = (self.subject.clone(), self.detail.clone());
         let caption = |lang| self.caption(lang, subject_count);
         let mut event = KeyEvent::new(self.position, self.time, self.name, subject, detail, caption);

@@ -9,7 +9,7 @@ use kubeloupe_formats::text::{Lang, describe_error};
 pub enum FigureError {
     /// The file is invalid.
     Load(LoadError),
-    /// The scenario has no objects that this view can draw.
+    /// The scenario has no objects that this view (deletion, nodes, expectations or hash) can draw.
     NothingToShow(Lens),
     /// There are more objects than this limit.
     TooManyObjects(usize),
@@ -38,7 +38,7 @@ impl FigureError {
             Self::TooManySteps(limit) => tr!(lang, figure_too_many_steps, limit = *limit),
             Self::TooManyFrames(limit) => tr!(lang, figure_too_many_frames, limit = *limit),
             Self::SharedUid(first, second) => tr!(lang, figure_shared_uid, first = first, second = second),
-            Self::Run(error) => tr!(lang, figure_rejected, cause = format!("{error:?}")),
+            Self::Run(error) => tr!(lang, figure_action_rejected, cause = format!("{error:?}")),
             Self::Expectations(failures) => {
                 let lines = failures.iter().map(|(index, result)| {
                     tr!(

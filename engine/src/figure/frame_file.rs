@@ -28,7 +28,7 @@ pub struct FrameFile {
     /// The view that the figure shows.
     #[cfg_attr(test, ts(type = "'deletion' | 'nodes' | 'expectations' | 'hash'"))]
     pub lens: &'static str,
-    /// The scenario, for the full player.
+    /// The scenario file, so that the page can open it in the full player, which runs the simulator.
     pub source: ScenarioFile,
     /// The frames, in order.
     pub frames: Vec<Frame>,
@@ -60,7 +60,7 @@ pub struct Sheet {
     pub width: f64,
     /// The height of every drawing.
     pub height: f64,
-    /// Each distinct group, once.
+    /// Each distinct group of shapes, once.
     pub groups: Vec<Group>,
     /// For each frame, indexes into `groups`, from back to front.
     pub frames: Vec<Vec<usize>>,

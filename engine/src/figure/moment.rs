@@ -75,7 +75,7 @@ impl Story {
         let is_forward = from != to
             && endpoints[0].position <= endpoints[1].position
             && endpoints[0].time <= endpoints[1].time;
-        // The hash view draws events by their indexes, and the other views by their positions and times.
+        // The hash view draws events by their indexes, and the other views by their simulation steps and times.
         let draws_by_index = self.lens() == Lens::Hash;
         if is_forward && !draws_by_index {
             self.painter.animate(clip, &endpoints, (0, 1), viewport, lang);

@@ -80,17 +80,19 @@ impl Default for StoryOptions {
 #[derive(Clone, Default)]
 pub(crate) struct Appearance {
     /// The kinds and objects (`Kind namespace/name`) that the deletion view omits.
-    pub hide: Vec<String>,
+    pub hidden_patterns: Vec<String>,
     /// The optional details that the deletion view adds.
-    pub show: Vec<Detail>,
+    pub extra_details: Vec<Detail>,
 }
 
 impl Appearance {
     pub(crate) fn hides(&self, subject: &str) -> bool {
-        self.hide.iter().any(|entry| Self::matches(entry, subject))
+        self.hidden_patterns
+            .iter()
+            .any(|entry| Self::matches(entry, subject))
     }
 
-    /// Whether an entry of `hide` matches the object `subject` or its kind.
+    /// Whether an entry of `hidden_patterns` matches the object `subject` or its kind.
     pub(crate) fn matches(entry: &str, subject: &str) -> bool {
         subject
             .split_once(' ')

@@ -27,7 +27,7 @@ pub(super) trait Painter {
         let event = &events[to];
         clip.push(
             self.draw(to, event, viewport, lang),
-            Transition::TRAVEL,
+            Transition::MOVE,
             event.position,
             event.time,
         );

@@ -21,7 +21,7 @@ const MAX_STEPS: u32 = 100_000;
 const STEPS_PER_LIMIT_CHECK: u32 = 50;
 
 /// A scenario that was simulated to its end, with its key events: the steps that get a caption. It draws them in one
-/// of the four views.
+/// of the four views ([`Lens`]).
 #[derive(Clone)]
 pub struct Story {
     file: Rc<ScenarioFile>,
@@ -78,7 +78,7 @@ impl Story {
             events: &mut events,
         };
         let painter: Rc<dyn Painter> = match options.lens {
-            Lens::Deletion => Rc::new(deletion::painter(finished_run, &appearance.show)?),
+            Lens::Deletion => Rc::new(deletion::new_painter(finished_run, &appearance.extra_details)?),
             Lens::Nodes => Rc::new(nodes::painter(finished_run)?),
             Lens::Expectations => Rc::new(workloads::painter(finished_run)?),
             Lens::Hash => Rc::new(hash::painter(finished_run)?),
@@ -124,7 +124,7 @@ impl Story {
             .animate(clip, &self.events, (from.min(to), to), viewport, lang);
     }
 
-    /// The world at the end.
+    /// The simulated cluster at the end of the run.
     pub fn world(&self) -> &World {
         &self.final_world
     }

@@ -115,21 +115,24 @@ impl Args {
                         positionals.push(word);
                     } else if word != "kubectl" && word != "k" {
                         let matching_verb = Verb::ALL.into_iter().find(|verb| verb.name() == word);
-                        verb = Some(matching_verb.ok_or_else(|| unsupported(&word, lang))?);
+                        verb = Some(matching_verb.ok_or_else(|| unsupported_error(&word, lang))?);
                     }
                     continue;
                 }
             };
-            let flag = flag.ok_or_else(|| unsupported(&flag_text, lang))?;
+            let flag = flag.ok_or_else(|| unsupported_error(&flag_text, lang))?;
             let value = flag.read_value(&mut parser, &flag_text).or_else(|message| {
                 let verb = verb.map(|verb| format!(" {}", verb.name())).unwrap_or_default();
                 usage_error(&format!("{message}\nSee 'kubectl{verb} --help' for usage."))
             })?;
             flags.push((flag, value));
         }
-        let verb = verb.ok_or_else(|| unsupported("help", lang))?;
+        let verb = verb.ok_or_else(|| unsupported_error("help", lang))?;
         match flags.iter().find(|(flag, _)| !flag.verbs.contains(&verb)) {
-            Some((flag, _)) => Err(unsupported(&format!("{} --{}", verb.name(), flag.long), lang)),
+            Some((flag, _)) => Err(unsupported_error(
+                &format!("{} --{}", verb.name(), flag.long),
+                lang,
+            )),
             None => Ok(Args {
                 verb,
                 positionals,
@@ -138,17 +141,17 @@ impl Args {
         }
     }
 
-    pub(super) fn text(&self, long: &str) -> Option<&str> {
+    pub(super) fn string_flag(&self, long: &str) -> Option<&str> {
         let (_, value) = self.flags.iter().rfind(|(flag, _)| flag.long == long)?;
         Some(value.as_str()).filter(|value| !value.is_empty())
     }
 
-    pub(super) fn integer(&self, long: &str) -> Option<i64> {
-        self.text(long)?.parse().ok()
+    pub(super) fn integer_flag(&self, long: &str) -> Option<i64> {
+        self.string_flag(long)?.parse().ok()
     }
 
     pub(super) fn is_enabled(&self, long: &str) -> bool {
-        self.text(long).and_then(parse_bool) == Some(true)
+        self.string_flag(long).and_then(parse_bool) == Some(true)
     }
 }
 
@@ -181,8 +184,8 @@ fn split_words(line: &str, lang: Lang) -> Result<Vec<String>> {
     if line.len() > MAX_LINE_BYTES {
         return Err(Error::Simulator(tr!(
             lang,
-            kubectl_too_long,
-            count = MAX_LINE_BYTES
+            kubectl_command_too_long,
+            limit = MAX_LINE_BYTES
         )));
     }
     // Phone keyboards insert typographic quotes and dashes.
@@ -190,12 +193,15 @@ fn split_words(line: &str, lang: Lang) -> Result<Vec<String>> {
         .replace(['‘', '’'], "'")
         .replace(['“', '”'], "\"")
         .replace('—', "--");
-    let words = shlex::split(&line).ok_or_else(|| Error::Simulator(tr!(lang, kubectl_open_quote).into()))?;
+    let words =
+        shlex::split(&line).ok_or_else(|| Error::Simulator(tr!(lang, kubectl_unclosed_quote).into()))?;
     if words
         .iter()
         .any(|word| word.starts_with(['|', '&', '>', '<', ';']) || word.ends_with(['|', ';']))
     {
-        return Err(Error::Simulator(tr!(lang, kubectl_shell).into()));
+        return Err(Error::Simulator(
+            tr!(lang, kubectl_unsupported_shell_syntax).into(),
+        ));
     }
     Ok(words)
 }
@@ -210,10 +216,10 @@ pub(super) fn parse_bool(text: &str) -> Option<bool> {
 }
 
 /// Builds the error for an unsupported command or flag, which lists the supported commands.
-pub(super) fn unsupported(feature: &str, lang: Lang) -> Error {
+pub(super) fn unsupported_error(feature: &str, lang: Lang) -> Error {
     let is_help = matches!(feature, "help" | "--help" | "-h");
     let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, feature = feature)));
-    lines.push(tr!(lang, kubectl_supported).into());
+    lines.push(tr!(lang, kubectl_supported_commands).into());
     lines.extend(Verb::ALL.map(|verb| format!("kubectl {}", verb.synopsis())));
     Error::Simulator(lines.join("\n"))
 }

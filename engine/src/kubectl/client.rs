@@ -1,4 +1,4 @@
-//! Sends a command's requests to a copy of the world, and collects its output.
+//! Sends a command's requests to a copy of the world (the simulated cluster), and collects the command's output.
 
 use super::{Context, Error, Outcome, Result};
 use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status, Verb};
@@ -63,8 +63,8 @@ impl<'a> Client<'a> {
         }
     }
 
-    /// Records an error, after which the command continues with its next object.
-    pub(super) fn report(&mut self, result: Result) {
+    /// Records the error in `result`, if there is one. The command then continues with its next object.
+    pub(super) fn record_result(&mut self, result: Result) {
         self.outcome.failed |= result.is_err();
         match result {
             Ok(()) => {}
@@ -101,7 +101,7 @@ impl<'a> Client<'a> {
             .map_err(|error| Error::Simulator(describe_error(&error, lang)))?;
         let step = world
             .apply(&action)
-            .map_err(|_| Error::Simulator(tr!(lang, kubectl_stopped).into()))?;
+            .map_err(|_| Error::Simulator(tr!(lang, kubectl_simulation_stopped).into()))?;
         for effect in step.effects {
             if let Effect::Call(call) = effect
                 && let Some(status) = call.response.as_status().filter(|_| !call.response.is_success())
@@ -119,7 +119,7 @@ impl<'a> Client<'a> {
     }
 
     pub(super) fn finish(mut self, result: Result) -> Outcome {
-        self.report(result);
+        self.record_result(result);
         Outcome {
             output: sanitize_lines(&[self.output, self.errors].concat().join("\n")),
             ..self.outcome

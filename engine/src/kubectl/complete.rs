@@ -24,9 +24,11 @@ pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
     if line.len() > MAX_LINE_BYTES {
         return Vec::new();
     }
-    let (head, partial) = line.split_at(line.rfind(' ').map_or(0, |space| space + 1));
+    let (head, partial_word) = line.split_at(line.rfind(' ').map_or(0, |space| space + 1));
     let line_prefix = if line.is_empty() { "kubectl " } else { head };
-    let words = candidates(context, head, partial).unwrap_or_default().into_iter();
+    let words = candidates(context, head, partial_word)
+        .unwrap_or_default()
+        .into_iter();
     let completion = |word: String| {
         let space = if word.ends_with('=') { "" } else { " " };
         Completion {
@@ -35,14 +37,14 @@ pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
         }
     };
     words
-        .filter(|word| word.starts_with(partial))
+        .filter(|word| word.starts_with(partial_word))
         .map(completion)
         .collect()
 }
 
-/// The words that can follow `head`, the line up to its last word. `partial` is that word, which selects the kind of
-/// candidate. The caller filters the candidates by it.
-fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<String>> {
+/// The words that can follow `head`, the line up to its last word. `partial_word` is that last word, which selects
+/// the kind of candidate. The caller filters the candidates by it.
+fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Vec<String>> {
     let parse = |suffix: &str| Args::parse(&format!("{head}{suffix}"), context.lang).ok();
     let Some(args) = parse("") else {
         // Either the last flag lacks its value, or the line lacks a verb. Append placeholders to find out which.
@@ -51,7 +53,7 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
             return Some(flag_values(context, &args, find_flag(&args, flag_text)?));
         }
         parse("get")?;
-        let program = (head.is_empty() && !partial.is_empty()).then_some("kubectl");
+        let program = (head.is_empty() && !partial_word.is_empty()).then_some("kubectl");
         return Some(
             Verb::ALL
                 .map(Verb::name)
@@ -65,13 +67,16 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
         |prefix: String, words: Vec<String>| words.iter().map(|word| format!("{prefix}{word}")).collect();
     let has_object_name =
         args.positionals.len() > 1 || args.positionals.iter().any(|word| word.contains('/'));
-    Some(if let Some((flag_text, _)) = partial.split_once('=') {
+    Some(if let Some((flag_text, _)) = partial_word.split_once('=') {
         with_prefix(
             format!("{flag_text}="),
             flag_values(context, &args, find_flag(&args, flag_text)?),
         )
-    } else if partial.starts_with('-') || has_object_name && partial.is_empty() {
-        let unused_flags = args.verb.flags().filter(|flag| args.text(flag.long).is_none());
+    } else if partial_word.starts_with('-') || has_object_name && partial_word.is_empty() {
+        let unused_flags = args
+            .verb
+            .flags()
+            .filter(|flag| args.string_flag(flag.long).is_none());
         unused_flags
             .map(|flag| {
                 format!(
@@ -85,7 +90,7 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
                 )
             })
             .collect()
-    } else if let Some((kind, _)) = partial.split_once('/') {
+    } else if let Some((kind, _)) = partial_word.split_once('/') {
         with_prefix(format!("{kind}/"), object_names(context, &args, kind))
     } else if let Some(kind) = args.positionals.first() {
         object_names(context, &args, kind)
@@ -139,7 +144,7 @@ fn flag_values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
             sorted_shell_words(
                 object
                     .into_iter()
-                    .flat_map(|object| patch::examples(context.world, object)),
+                    .flat_map(|object| patch::example_patches(context.world, object)),
             )
         }
         "namespace" => {

@@ -11,7 +11,7 @@ const FORCE_WARNING: &str = "Warning: Immediate deletion does not wait for confi
     been terminated. The resource may continue to run on the cluster indefinitely.";
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
-    let mut options = json!({ "propagationPolicy": policy(client, args)? });
+    let mut options = json!({ "propagationPolicy": propagation_policy(client, args)? });
     let grace_seconds = grace_period(args)?;
     if let Some(seconds) = grace_seconds {
         options["gracePeriodSeconds"] = seconds.into();
@@ -26,7 +26,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     if selection.objects.is_empty() && selection.named_count == 0 {
         client.print("No resources found");
     }
-    if args.text("namespace").is_some()
+    if args.string_flag("namespace").is_some()
         && selection
             .objects
             .iter()
@@ -34,10 +34,10 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     {
         client.print("Warning: deleting cluster-scoped resources, not scoped to the provided namespace");
     }
-    let should_wait = args.text("wait").is_none() || args.is_enabled("wait");
+    let should_wait = args.string_flag("wait").is_none() || args.is_enabled("wait");
     for object in selection.objects {
         if let Err(error) = client.send("delete", object, options.clone()) {
-            client.report(Err(error));
+            client.record_result(Err(error));
             continue;
         }
         let (kind, name) = (
@@ -49,14 +49,14 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             namespace => format!("{kind} {name:?} {operation} from {namespace} namespace"),
         });
         if should_wait && client.updated_world.api().get(&object.key()).is_some() {
-            client.add_note(tr!(client.context.lang, kubectl_would_wait));
+            client.add_note(tr!(client.context.lang, kubectl_delete_does_not_wait));
         }
     }
     Ok(())
 }
 
-fn policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {
-    let cascade = args.text("cascade").unwrap_or("background");
+fn propagation_policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {
+    let cascade = args.string_flag("cascade").unwrap_or("background");
     let policy = match (cascade, parse_bool(cascade)) {
         ("background", _) | (_, Some(true)) => "Background",
         ("orphan", _) | (_, Some(false)) => "Orphan",
@@ -76,7 +76,7 @@ fn policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {
 
 /// kubectl sends a grace period of 0 only with `--force`.
 fn grace_period(args: &Args) -> Result<Option<i64>> {
-    let mut seconds = args.integer("grace-period").filter(|seconds| *seconds >= 0);
+    let mut seconds = args.integer_flag("grace-period").filter(|seconds| *seconds >= 0);
     if args.is_enabled("now") && seconds.replace(1).is_some() {
         return usage_error("--now and --grace-period cannot be specified together");
     }

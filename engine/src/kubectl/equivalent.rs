@@ -66,7 +66,8 @@ pub fn equivalent_command(world: &World, action: &Action) -> Option<String> {
             } else {
                 "strategic"
             };
-            // `touches` means that the patch also changes other fields. Of those, only `spec` can be reconstructed.
+            // `touches` is set if the patch also changes fields that `Patch` cannot represent. Of those fields, only `spec` can
+            // be reconstructed.
             let body = patch_body(&cluster.names, request)
                 .filter(|body| !patch.touches || body["spec"].is_object())?;
             Some(patch_command(cluster, key, patch_type, &body))
@@ -79,13 +80,16 @@ pub fn equivalent_command(world: &World, action: &Action) -> Option<String> {
 pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
     let mut request = request.clone();
     // The JSON of the patched fields that `Patch` cannot represent, such as those of `spec`.
-    let fields = detach_fields(names, &mut request);
+    let extra_fields_json = detach_fields(names, &mut request);
     let Verb::Patch(patch) = &request.verb else {
         return None;
     };
     let mut body = wire::body(names, &request.verb)?;
-    if let Some(fields) = fields {
-        json_patch::merge(&mut body, &serde_json::from_str(names.text(fields)).ok()?);
+    if let Some(extra_fields_json) = extra_fields_json {
+        json_patch::merge(
+            &mut body,
+            &serde_json::from_str(names.text(extra_fields_json)).ok()?,
+        );
     }
     if let Some(taints) = &patch.taints {
         body["spec"]["taints"] = taints_json(names, taints);

@@ -1,6 +1,6 @@
 //! `kubectl get`.
 
-use super::args::{Args, unsupported};
+use super::args::{Args, unsupported_error};
 use super::client::Client;
 use super::columns::{Cell, cells, comma_list};
 use super::manifest::manifest;
@@ -14,9 +14,11 @@ const MAX_LISTED_OBJECTS: usize = 500;
 pub(super) const FORMATS: [&str; 4] = ["wide", "name", "yaml", "json"];
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
-    let (lang, format) = (client.context.lang, args.text("output"));
+    let (lang, format) = (client.context.lang, args.string_flag("output"));
     match format {
-        Some(format) if !FORMATS.contains(&format) => return Err(unsupported(&format!("-o {format}"), lang)),
+        Some(format) if !FORMATS.contains(&format) => {
+            return Err(unsupported_error(&format!("-o {format}"), lang));
+        }
         Some(format) if format != "wide" && args.is_enabled("show-labels") => {
             return usage_error(&format!(
                 "--show-labels option cannot be used with {format} printer"
@@ -65,7 +67,7 @@ See 'kubectl get -h' for help and examples";
 
 /// The document that `-o json` and `-o yaml` print: the object if exactly one was named, and otherwise a `List`.
 fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value {
-    client.add_note(tr!(client.context.lang, kubectl_partial));
+    client.add_note(tr!(client.context.lang, kubectl_only_simulated_fields));
     let mut items: Vec<Value> = selection
         .objects
         .iter()
@@ -107,7 +109,11 @@ fn format_tables(
             client.text(object.meta.name).into()
         };
         row.push(("NAME", Some(name)));
-        row.extend(cells(client.context, object, args.text("output").is_some()));
+        row.extend(cells(
+            client.context,
+            object,
+            args.string_flag("output").is_some(),
+        ));
         if args.is_enabled("show-labels") {
             let labels = object.meta.labels.iter();
             row.push((

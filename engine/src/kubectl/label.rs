@@ -39,7 +39,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     }
     for object in select(client, args, resources)?.objects {
         let result = apply(client, object, &changes, args.is_enabled("overwrite"));
-        client.report(result);
+        client.record_result(result);
     }
     Ok(())
 }
@@ -53,7 +53,7 @@ fn parse_change(word: &str) -> Option<Change<'_>> {
 }
 
 fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overwrite: bool) -> Result {
-    let (mut labels, mut size_delta) = (Map::new(), 0);
+    let (mut labels, mut json_size_delta) = (Map::new(), 0);
     for &(key, new) in changes {
         match (label_value(client.cluster(), object, key), new) {
             (None, None) => client.print(format!("label {key:?} not found.")),
@@ -64,9 +64,9 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
                 ));
             }
             (old, _) => {
-                let size =
+                let json_size =
                     |value: Option<&str>| value.map_or(0, |value| format!("{key:?}:{value:?},").len() as i64);
-                size_delta += size(new) - size(old);
+                json_size_delta += json_size(new) - json_size(old);
                 labels.insert(key.to_owned(), new.into());
             }
         }
@@ -78,7 +78,7 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
             .send("patch", object, json!({ "metadata": { "labels": labels } }))
             .map_err(|error| as_client_error(error, changes))?;
         // Without `--overwrite`, kubectl prints "unlabeled" if the patch makes the object's JSON shorter.
-        if size_delta < 0 && !overwrite {
+        if json_size_delta < 0 && !overwrite {
             "unlabeled"
         } else {
             "labeled"

@@ -14,17 +14,17 @@ use serde_json::{Value, json};
 pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Object) -> Value {
     let names = &world.cluster().names;
     let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
-    let condition_json =
-        |kind, status: ConditionStatus| json!({ "type": text(kind), "status": status.text() });
+    let condition_json = |condition_type, status: ConditionStatus| json!({ "type": text(condition_type), "status": status.text() });
     let mut manifest = object_json(world.cluster(), epoch, &[], object);
-    let fields = world.fields(object);
-    // Skip the stored fields of a ReplicaSet: if a Deployment created it, they are the Deployment's.
+    let stored_fields = world.fields(object);
+    // `stored_fields` are the manifest fields that the simulation keeps as JSON. Skip those of a ReplicaSet: if a
+    // Deployment created it, they are the Deployment's.
     if !matches!(object.facts, Facts::ReplicaSet(_)) {
         for section in ["spec", "status"]
             .into_iter()
-            .filter(|section| fields[section].is_object())
+            .filter(|section| stored_fields[section].is_object())
         {
-            merge_fields(&mut manifest[section], &fields[section]);
+            merge_fields(&mut manifest[section], &stored_fields[section]);
         }
     }
     // `facts` holds the parsed fields that the simulated controllers read and update.
@@ -52,15 +52,15 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
         Facts::Lease(lease) => {
             json!({ "spec": { "renewTime": lease.renew_time.map(|time| epoch.timestamp(time)) } })
         }
-        Facts::ReplicaSet(set) => json!({
+        Facts::ReplicaSet(replica_set) => json!({
             "spec": {
-                "replicas": set.spec.replicas,
-                "selector": set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
+                "replicas": replica_set.spec.replicas,
+                "selector": replica_set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
             },
             "status": {
-                "replicas": set.status.replicas,
-                "readyReplicas": set.status.ready_replicas,
-                "availableReplicas": set.status.available_replicas,
+                "replicas": replica_set.status.replicas,
+                "readyReplicas": replica_set.status.ready_replicas,
+                "availableReplicas": replica_set.status.available_replicas,
             },
         }),
         Facts::Deployment(deployment) => json!({
@@ -74,8 +74,8 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
     manifest
 }
 
-/// A Deployment that was read from a dump has no replica counts in its status. Until its first sync, the counts are
-/// summed from its ReplicaSets.
+/// A Deployment that was read from a snapshot of a real cluster has no replica counts in its status. Until its first
+/// sync, the counts are summed from its ReplicaSets.
 fn deployment_status(
     world: &World,
     object: &Object,
@@ -88,18 +88,18 @@ fn deployment_status(
     ];
     let needs_summing = world.config().is_snapshot() && counts == [0; 3];
     let kind = world.cluster().kind_named(REPLICA_SET).filter(|_| needs_summing);
-    for set in kind.into_iter().flat_map(|kind| world.api().of_kind(kind)) {
-        if controller_of(set).is_some_and(|owner| owner.uid == object.meta.uid)
-            && let Facts::ReplicaSet(set) = &set.facts
+    for replica_set in kind.into_iter().flat_map(|kind| world.api().of_kind(kind)) {
+        if controller_of(replica_set).is_some_and(|owner| owner.uid == object.meta.uid)
+            && let Facts::ReplicaSet(replica_set) = &replica_set.facts
         {
-            let updated_count =
-                set.status.replicas * i32::from(set.spec.template.content == spec.template.content);
-            let set_counts = [
-                set.status.ready_replicas,
-                set.status.available_replicas,
+            let updated_count = replica_set.status.replicas
+                * i32::from(replica_set.spec.template.content == spec.template.content);
+            let replica_set_counts = [
+                replica_set.status.ready_replicas,
+                replica_set.status.available_replicas,
                 updated_count,
             ];
-            counts = std::array::from_fn(|index| counts[index].saturating_add(set_counts[index]));
+            counts = std::array::from_fn(|index| counts[index].saturating_add(replica_set_counts[index]));
         }
     }
     json!({

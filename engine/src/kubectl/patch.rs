@@ -31,20 +31,21 @@ const MAX_COPIES: usize = 8;
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let lang = client.context.lang;
-    let Some(patch) = args.text("patch") else {
+    let Some(patch) = args.string_flag("patch") else {
         return usage_error("must specify --patch or --patch-file containing the contents of the patch");
     };
-    let patch_type = args.text("type").unwrap_or("strategic").to_lowercase();
+    let patch_type = args.string_flag("type").unwrap_or("strategic").to_lowercase();
     if !TYPES.contains(&patch_type.as_str()) {
         return usage_error(&format!(
             "--type must be one of [json merge strategic], not {patch_type:?}"
         ));
     }
-    let patch: Value = serde_json::from_str(patch)
-        .map_err(|error| Error::Simulator(tr!(lang, kubectl_patch_json, detail = error.to_string())))?;
+    let patch: Value = serde_json::from_str(patch).map_err(|error| {
+        Error::Simulator(tr!(lang, kubectl_patch_invalid_json, detail = error.to_string()))
+    })?;
     for object in select(client, args, &args.positionals)?.objects {
         let result = apply(client, object, &patch_type, patch.clone());
-        client.report(result);
+        client.record_result(result);
     }
     Ok(())
 }
@@ -61,7 +62,7 @@ fn apply(client: &mut Client<'_>, object: &Object, patch_type: &str, mut patch: 
     {
         strategic::resolve_lists(metadata, &before["metadata"]);
     }
-    check_fields(client, object, touched_fields(&patch, &before))?;
+    check_fields(client, object, accessed_fields(&patch, &before))?;
     let mut after = before.clone();
     if patch_type == "json" {
         let operations =
@@ -98,8 +99,8 @@ fn check_body_type(client: &Client<'_>, patch_type: &str, patch: &Value) -> Resu
     {
         return Err(Error::Simulator(tr!(
             client.context.lang,
-            kubectl_patch_copies,
-            count = MAX_COPIES
+            kubectl_patch_too_many_copies,
+            limit = MAX_COPIES
         )));
     }
     let message = match patch {
@@ -118,7 +119,7 @@ fn check_body_type(client: &Client<'_>, patch_type: &str, patch: &Value) -> Resu
 
 /// The fields that a patch writes, and those that its `test` and `copy` operations read but `stored` lacks. Paths are
 /// cut to two levels, such as `spec.replicas`.
-fn touched_fields(patch: &Value, stored: &Value) -> Vec<String> {
+fn accessed_fields(patch: &Value, stored: &Value) -> Vec<String> {
     let mut fields = Vec::new();
     for (key, value) in patch.as_object().into_iter().flatten() {
         match value {
@@ -141,7 +142,7 @@ fn touched_fields(patch: &Value, stored: &Value) -> Vec<String> {
 }
 
 /// The fields of `spec` that the simulation can change.
-fn spec_fields(world: &World, object: &Object) -> &'static [&'static str] {
+fn patchable_spec_fields(world: &World, object: &Object) -> &'static [&'static str] {
     match object.facts {
         _ if scale::is_scalable(world, object) => &["spec.replicas"],
         Facts::Node(_) => &["spec.taints", "spec.unschedulable"],
@@ -153,10 +154,10 @@ fn spec_fields(world: &World, object: &Object) -> &'static [&'static str] {
 }
 
 /// Common patches for this object, for completion.
-pub(super) fn examples(world: &World, object: &Object) -> impl Iterator<Item = &'static str> {
+pub(super) fn example_patches(world: &World, object: &Object) -> impl Iterator<Item = &'static str> {
     METADATA_FIELDS
         .iter()
-        .chain(spec_fields(world, object))
+        .chain(patchable_spec_fields(world, object))
         .filter_map(|field| match *field {
             "metadata.finalizers" => Some(r#"{"metadata":{"finalizers":null}}"#),
             "metadata.ownerReferences" => Some(r#"{"metadata":{"ownerReferences":null}}"#),
@@ -169,10 +170,14 @@ pub(super) fn examples(world: &World, object: &Object) -> impl Iterator<Item = &
 
 fn check_fields(client: &mut Client<'_>, object: &Object, patched_fields: Vec<String>) -> Result {
     let lang = client.context.lang;
-    let supported_fields = [&METADATA_FIELDS, spec_fields(client.context.world, object)].concat();
+    let supported_fields = [
+        &METADATA_FIELDS,
+        patchable_spec_fields(client.context.world, object),
+    ]
+    .concat();
     for field in patched_fields {
         if field == "spec.finalizers" && matches!(object.facts, Facts::Namespace(_)) {
-            client.add_note(tr!(lang, kubectl_namespace_finalizers));
+            client.add_note(tr!(lang, kubectl_namespace_finalizers_ignored));
         } else if !supported_fields
             .iter()
             .chain(&PRECONDITION_FIELDS)
@@ -181,9 +186,9 @@ fn check_fields(client: &mut Client<'_>, object: &Object, patched_fields: Vec<St
             let fields = supported_fields.join(lang.comma());
             return Err(Error::Simulator(tr!(
                 lang,
-                kubectl_patch_field,
+                kubectl_patch_unsupported_field,
                 field = field,
-                fields = fields
+                supported_fields = fields
             )));
         }
     }
@@ -196,7 +201,7 @@ fn send_diff(client: &mut Client<'_>, object: &Object, before: &Value, after: &V
     for field in METADATA_FIELDS
         .iter()
         .chain(&PRECONDITION_FIELDS)
-        .chain(spec_fields(client.context.world, object))
+        .chain(patchable_spec_fields(client.context.world, object))
     {
         let (section, key) = field.split_once('.').unwrap_or_default();
         let (old, new) = (&before[section][key], &after[section][key]);
@@ -267,5 +272,9 @@ fn changed_labels(old: &Value, new: &Value) -> Map<String, Value> {
 }
 
 fn wrong_type_error(client: &Client<'_>, field: &str) -> Error {
-    Error::Simulator(tr!(client.context.lang, kubectl_patch_type, field = field))
+    Error::Simulator(tr!(
+        client.context.lang,
+        kubectl_patch_wrong_value_type,
+        field = field
+    ))
 }

@@ -12,7 +12,7 @@ use serde_json::json;
 const MAX_REPLICAS: i64 = 1_000;
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
-    let replicas = match args.integer("replicas") {
+    let replicas = match args.integer_flag("replicas") {
         None => return usage_error(r#"required flag(s) "replicas" not set"#),
         Some(..0) => {
             return usage_error(
@@ -76,7 +76,7 @@ pub(super) fn check_replicas(client: &Client<'_>, object: &Object, replicas: i64
         return Err(Error::Simulator(tr!(
             lang,
             kubectl_max_replicas,
-            count = MAX_REPLICAS
+            limit = MAX_REPLICAS
         )));
     }
     Ok(())

@@ -11,7 +11,8 @@ use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::forecast::{Selector, kinds_named};
 use kubeloupe_formats::reference::qualified_name;
 
-/// The most objects that one command changes. Each change becomes a scenario action, which a shared link must include.
+/// The most objects that one command changes. Each change becomes a scenario action, which must fit in the URL that
+/// shares the scenario.
 const MAX_CHANGED_OBJECTS: usize = 200;
 /// The resources of `kubectl get all`, in the order in which API discovery lists them.
 const ALL_CATEGORY: [&str; 10] = [
@@ -27,17 +28,17 @@ pub(super) struct Selection<'a> {
 
 /// The namespace of a command; `None` for all namespaces.
 pub(super) fn namespace<'a>(context: Context<'a>, args: &'a Args) -> Option<&'a str> {
-    (!args.is_enabled("all-namespaces")).then(|| args.text("namespace").unwrap_or(context.namespace))
+    (!args.is_enabled("all-namespaces")).then(|| args.string_flag("namespace").unwrap_or(context.namespace))
 }
 
 /// Finds the objects that `words` and the flags select. Names that are not found are reported to `client`.
 pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String]) -> Result<Selection<'a>> {
     let Context { world, lang, .. } = client.context;
     let namespace = namespace(client.context, args);
-    let selector = args.text("selector").map(Selector::parse).transpose();
+    let selector = args.string_flag("selector").map(Selector::parse).transpose();
     let selector =
-        selector.map_err(|column| Error::Simulator(tr!(lang, kubectl_selector, column = column)))?;
-    let is_list = selector.is_some() || args.is_enabled("all");
+        selector.map_err(|column| Error::Simulator(tr!(lang, kubectl_invalid_selector, column = column)))?;
+    let has_selector_or_all = selector.is_some() || args.is_enabled("all");
     if selector.is_some() && args.is_enabled("all") {
         return usage_error("setting 'all' parameter but found a non empty selector. ");
     }
@@ -51,7 +52,7 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
             selection.kinds.push(kind);
         }
         let Some(name) = name else {
-            if !is_list && args.verb != Verb::Get {
+            if !has_selector_or_all && args.verb != Verb::Get {
                 return usage_error("resource(s) were provided, but no name was specified");
             }
             let matches = |object: &&Object| {
@@ -64,7 +65,7 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
                 .extend(list(world, kind, namespace).into_iter().filter(matches));
             continue;
         };
-        if is_list {
+        if has_selector_or_all {
             return usage_error("name cannot be provided when a selector is specified");
         }
         let namespace = match namespace {
@@ -76,14 +77,14 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
         match find(world, kind, namespace, name) {
             Some(object) => selection.objects.push(object),
             None if args.is_enabled("ignore-not-found") => {}
-            None => client.report(Err(not_found(world, args.verb, kind, namespace, name))),
+            None => client.record_result(Err(not_found_error(world, args.verb, kind, namespace, name))),
         }
     }
     let count = selection.objects.len();
     if args.verb != Verb::Get && count > MAX_CHANGED_OBJECTS {
         return Err(Error::Simulator(tr!(
             lang,
-            kubectl_too_many,
+            kubectl_too_many_objects,
             limit = MAX_CHANGED_OBJECTS,
             count = count
         )));
@@ -201,7 +202,7 @@ fn find<'a>(world: &'a World, kind: KindId, namespace: &str, name: &str) -> Opti
 
 /// The NotFound error for an object. If its namespace is missing, every command except `delete` reports the namespace
 /// as not found instead. In a world without Namespace objects, all namespaces count as existing.
-fn not_found(world: &World, verb: Verb, kind: KindId, namespace: &str, name: &str) -> Error {
+fn not_found_error(world: &World, verb: Verb, kind: KindId, namespace: &str, name: &str) -> Error {
     let cluster = world.cluster();
     let missing_namespace_kind = cluster.kind_named(NAMESPACE).filter(|&kind| {
         verb != Verb::Delete

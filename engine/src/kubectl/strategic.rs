@@ -11,10 +11,10 @@ pub(super) fn resolve_lists(patch: &mut Value, stored: &Value) {
     let Some(patch) = patch.as_object_mut() else {
         return;
     };
-    let deleted = patch.remove(DELETE_FINALIZERS).unwrap_or_default();
+    let deleted_finalizers = patch.remove(DELETE_FINALIZERS).unwrap_or_default();
     if let Value::Array(list) = patch.entry("finalizers").or_insert(Value::Array(Vec::new())) {
         merge(list, array_items(&stored["finalizers"]), |finalizer| finalizer);
-        list.retain(|finalizer| !array_items(&deleted).contains(finalizer));
+        list.retain(|finalizer| !array_items(&deleted_finalizers).contains(finalizer));
     }
     if let Some(Value::Array(list)) = patch.get_mut("ownerReferences") {
         if list.extract_if(.., |entry| entry["$patch"] == "replace").count() == 0 {

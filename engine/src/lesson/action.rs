@@ -34,12 +34,12 @@ impl UserAction {
         check_length(&format!("{field}.kubectl"), spec.kubectl.len(), 0..=MAX_ENTRIES)?;
         check_length(&format!("{field}.actions"), spec.actions.len(), 0..=MAX_ENTRIES)?;
         let delay = spec
-            .after
+            .delay
             .as_ref()
             .map(|text| parse_duration_field(format!("{field}.after"), text));
         Ok(UserAction {
             field,
-            overrides: spec.set.clone(),
+            overrides: spec.overrides.clone(),
             kubectl: spec.kubectl.clone(),
             actions: spec.actions.iter().cloned().map(Value::Object).collect(),
             command: spec.command.clone(),

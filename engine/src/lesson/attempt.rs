@@ -4,7 +4,7 @@ use super::action::{ACTION_DELAY, parse_duration_field, world_at};
 use super::compiled::GoalState;
 use super::cursor::Cursor;
 use super::scenario_draft::ScenarioDraft;
-use super::text::Language;
+use super::text::ReaderLanguage;
 use super::{Challenge, GoalStatus, LessonError};
 use crate::figure::{Moment, Story};
 use crate::kubectl::{self, Completion, Context, Outcome};
@@ -15,7 +15,8 @@ use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
-/// The virtual time that a move takes in a challenge with `wait`, whose clock is otherwise stopped.
+/// The virtual time that a move takes in a challenge that sets `wait`. The clock of such a challenge is stopped
+/// between the reader's inputs.
 pub(super) const MOVE_TIME: Duration = Duration::from_secs(1);
 
 /// The challenge's scenario with the reader's commands and settings.
@@ -47,25 +48,25 @@ impl Attempt {
             .actions
             .last()
             .map_or(Time::START, |last_action| last_action.at + MOVE_TIME);
-        let clock = challenge
+        let displayed_time = challenge
             .wait
             .map(|_| challenge.start_at.unwrap_or(default_start_time));
-        Self::evaluate(challenge, chosen_options, cursor, clock)
+        Self::evaluate(challenge, chosen_options, cursor, displayed_time)
     }
 
-    /// Moves the picture to `clock`, or to the end of the run, and evaluates the goals there.
+    /// Moves the picture to `displayed_time`, or to the end of the run, and evaluates the goals there.
     fn evaluate(
         challenge: Rc<Challenge>,
         chosen_options: Vec<usize>,
         mut cursor: Cursor,
-        clock: Option<Time>,
+        displayed_time: Option<Time>,
     ) -> Result<Self, LessonError> {
-        match clock {
+        match displayed_time {
             Some(time) => cursor.wait_until(time)?,
             None => cursor.moment = cursor.story.last_moment(),
         }
         let (story, scenario) = (&cursor.story, cursor.story.scenario());
-        let world = match clock.or(challenge.commands_at) {
+        let world = match displayed_time.or(challenge.commands_at) {
             Some(time) => world_at(scenario, time.min(story.world().now())),
             None => story.world().clone(),
         };
@@ -81,7 +82,8 @@ impl Attempt {
                 .all(|goal| goal.is_met(story, story.last_moment()))
         };
         Ok(Attempt {
-            meets_goals_at_end: goals.iter().all(|goal| goal.met) && (clock.is_none() || all_met_at_end()),
+            meets_goals_at_end: goals.iter().all(|goal| goal.met)
+                && (displayed_time.is_none() || all_met_at_end()),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             world: world.into(),
             time_waited: Duration(0),
@@ -95,17 +97,17 @@ impl Attempt {
     /// Runs a kubectl command, and then advances the simulation: by a second if the challenge has `wait`, and otherwise
     /// until nothing changes.
     ///
-    /// If the result exceeds a figure's limits, the command fails and the attempt is unchanged.
+    /// If the run then has too many objects or steps to draw, the command fails and the attempt is unchanged.
     pub fn run(&mut self, line: &str, lang: Lang) -> Outcome {
         let outcome = kubectl::run(self.context(lang), line);
         if outcome.actions.is_empty() {
             return outcome;
         }
-        let (mut draft, at) = self.next_change();
+        let (mut draft, at) = self.prepare_change();
         for action in &outcome.actions {
             draft.add_user_action(String::new(), action.clone(), at);
         }
-        self.continue_with(draft, false)
+        self.resimulate(draft, false)
             .map_or_else(|error| failed_outcome(error, lang), |()| outcome)
     }
 
@@ -126,13 +128,13 @@ impl Attempt {
         let result = if let Some((setting, option)) = named_option {
             self.choose(setting, option).map(|()| None)
         } else if let Some(authored_move) = challenge.find_move(input) {
-            let (mut draft, at) = self.next_change();
+            let (mut draft, at) = self.prepare_change();
             authored_move
                 .action
                 .apply(&mut draft, at, lang)
                 .and_then(|outcome| {
                     if !outcome.failed {
-                        self.continue_with(draft, !authored_move.action.overrides.is_empty())?;
+                        self.resimulate(draft, !authored_move.action.overrides.is_empty())?;
                     }
                     Ok(authored_move.action.command().map(|command| (command, outcome)))
                 })
@@ -158,19 +160,19 @@ impl Attempt {
     fn wait(&mut self, duration: Duration) -> Result<(), LessonError> {
         let (mut cursor, time_waited) = (self.cursor.clone(), Duration(self.time_waited.0 + duration.0));
         cursor.reset_animation();
-        let clock = self.now() + duration;
+        let displayed_time = self.now() + duration;
         *self = Self::evaluate(
             self.challenge.clone(),
             self.chosen_options.clone(),
             cursor,
-            Some(clock),
+            Some(displayed_time),
         )?;
         self.time_waited = time_waited;
         Ok(())
     }
 
     /// The scenario to add the reader's next change to, and the time of that change.
-    fn next_change(&self) -> (ScenarioDraft, Time) {
+    fn prepare_change(&self) -> (ScenarioDraft, Time) {
         let mut draft = ScenarioDraft::clone(&self.cursor.draft);
         if self.challenge.wait.is_some() {
             return (draft, self.now() + ACTION_DELAY);
@@ -186,14 +188,19 @@ impl Attempt {
 
     /// Simulates a changed scenario. The animation starts at the displayed moment, unless the change affects
     /// earlier events (`changes_past`).
-    fn continue_with(&mut self, draft: ScenarioDraft, changes_past: bool) -> Result<(), LessonError> {
+    fn resimulate(&mut self, draft: ScenarioDraft, changes_past: bool) -> Result<(), LessonError> {
         let (mut cursor, now) = (Cursor::start(draft)?, self.now());
         cursor.starts_with_jump = changes_past || self.challenge.commands_at.is_some();
         if !cursor.starts_with_jump {
-            cursor.from = cursor.story.moment_at(now);
+            cursor.animation_start = cursor.story.moment_at(now);
         }
-        let clock = self.challenge.wait.map(|_| now + MOVE_TIME);
-        *self = Self::evaluate(self.challenge.clone(), self.chosen_options.clone(), cursor, clock)?;
+        let displayed_time = self.challenge.wait.map(|_| now + MOVE_TIME);
+        *self = Self::evaluate(
+            self.challenge.clone(),
+            self.chosen_options.clone(),
+            cursor,
+            displayed_time,
+        )?;
         Ok(())
     }
 
@@ -271,9 +278,9 @@ impl Attempt {
 
     /// The goal states that the page displays. With `from`, a state that has changed since that moment includes the
     /// simulation step at which it changed.
-    pub(super) fn goal_states(&self, from: Option<Moment>, language: &Language) -> Vec<GoalState> {
+    pub(super) fn goal_states(&self, from: Option<Moment>, language: &ReaderLanguage) -> Vec<GoalState> {
         let cursor = Cursor {
-            from: from.unwrap_or(self.cursor.moment),
+            animation_start: from.unwrap_or(self.cursor.moment),
             ..self.cursor.clone()
         };
         let states = self
@@ -322,7 +329,11 @@ fn failed_outcome(mut error: LessonError, lang: Lang) -> Outcome {
     error.field.clear();
     Outcome {
         failed: true,
-        notes: vec![tr!(lang, lesson_command_undone, cause = error.describe(lang))],
+        notes: vec![tr!(
+            lang,
+            lesson_command_not_applied,
+            cause = error.describe(lang)
+        )],
         ..Outcome::default()
     }
 }

@@ -72,7 +72,7 @@ impl From<SettingSpec> for Setting {
                 .label
                 .unwrap_or_else(|| Text::literal(|_| option.name.clone())),
             name: option.name,
-            overrides: option.set,
+            overrides: option.overrides,
         });
         Setting {
             label: spec.label,
@@ -85,7 +85,7 @@ impl Challenge {
     pub(super) fn new(spec: ChallengeSpec, mut base: ScenarioDraft) -> Result<Self, LessonError> {
         base.remove("actions");
         base.remove("expect");
-        base.apply_overrides(format!("{CHALLENGE_FIELD}.set"), &spec.set)?;
+        base.apply_overrides(format!("{CHALLENGE_FIELD}.set"), &spec.overrides)?;
         let read_time = |key, text: &Option<String>| {
             text.as_ref()
                 .map(|text| parse_duration_field(format!("{CHALLENGE_FIELD}.{key}"), text))
@@ -115,9 +115,9 @@ impl Challenge {
         let mut challenge = Challenge {
             task: spec.task,
             hint: spec.hint,
-            why: spec.why,
+            why: spec.explanation,
             settings: spec.settings.into_iter().map(Setting::from).collect(),
-            right: spec.right,
+            right: spec.correct_solutions,
             wrong: Vec::new(),
             goals: Vec::new(),
             commands_at: commands_at.map(|time| Time::START + time),
@@ -128,12 +128,15 @@ impl Challenge {
             failure_reasons: Vec::new(),
             base,
         };
-        for (index, value) in spec.wrong.iter().enumerate() {
+        for (index, value) in spec.wrong_solutions.iter().enumerate() {
             let field = format!("{CHALLENGE_FIELD}.wrong[{index}]");
             let (inputs, reason) = match value.is_object() {
-                true => {
-                    parse_at(&field, value).map(|MistakeSpec { inputs, why: reason }| (inputs, reason))?
-                }
+                true => parse_at(&field, value).map(
+                    |MistakeSpec {
+                         inputs,
+                         explanation: reason,
+                     }| (inputs, reason),
+                )?,
                 false => (parse_at(&field, value)?, None),
             };
             challenge.wrong.push(inputs);
@@ -159,7 +162,7 @@ impl Challenge {
         Attempt::new(self.clone().into(), self.default_options())
     }
 
-    /// The first entry of `right`: commands, or lines of the form `setting: option`.
+    /// The first correct solution: commands, or lines of the form `setting: option`.
     pub fn solution(&self, lang: Lang) -> Vec<String> {
         if self.settings.is_empty() {
             return self.right[0].clone();
@@ -172,9 +175,9 @@ impl Challenge {
                 let option = setting.options[option].label.plain(lang);
                 tr!(
                     lang,
-                    lesson_setting_value,
-                    setting = setting.label.plain(lang),
-                    option = option
+                    lesson_labelled_value,
+                    label = setting.label.plain(lang),
+                    value = option
                 )
             });
         lines.collect()

@@ -7,7 +7,7 @@ use super::goal::check_expectations;
 use super::pattern::Pattern;
 use super::run_warnings::run_warnings;
 use super::script::{simulate_variants, split_lesson_section};
-use super::text::Language;
+use super::text::ReaderLanguage;
 use super::warnings::KnownNames;
 use super::{Attempt, LessonError, Script, Warning};
 use crate::figure::Story;
@@ -118,9 +118,9 @@ impl Script {
                 true,
                 tr!(
                     lang,
-                    lesson_setting_value,
-                    setting = label,
-                    option = last_event.caption(lang)
+                    lesson_labelled_value,
+                    label = label,
+                    value = last_event.caption(lang)
                 ),
             );
             runs.push((field.clone(), branch.cursor.clone()));
@@ -169,7 +169,7 @@ impl Script {
         warnings.extend(super::strings::warnings(&self.strings));
         let runs = runs.into_iter().map(|(field, cursor)| CheckedRun {
             field,
-            set: cursor.draft.changes_from(&self.base),
+            set: cursor.draft.changes_from(&self.base_scenario),
         });
         Ok(Review {
             title: self.plain_title(&language),
@@ -182,7 +182,7 @@ impl Script {
     /// The entries of `expect` that do not hold, in the scenario and in its options.
     pub fn failed_expectations(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
         let scenario = self
-            .base
+            .base_scenario
             .to_scenario()
             .map_err(|error| error.locate(self.source()))?;
         let mut failures = expectation_failures("expect.objects", &scenario, &scenario.expectations);
@@ -219,14 +219,14 @@ fn expectation_failures(field: &str, scenario: &Scenario, expectations: &[Expect
     failures.collect()
 }
 
-fn describe_goals(attempt: &Attempt, language: &Language) -> String {
+fn describe_goals(attempt: &Attempt, language: &ReaderLanguage) -> String {
     let (lang, unmet_goals) = (
         language.generated_text_lang,
         attempt.goals().iter().filter(|goal| !goal.met),
     );
     let unmet_goals: Vec<_> = unmet_goals.map(|goal| language.plain_text(&goal.text)).collect();
     if unmet_goals.is_empty() && !attempt.is_solved() {
-        return tr!(lang, lesson_turn_unsettled).to_owned();
+        return tr!(lang, lesson_feedback_goals_met_for_now).to_owned();
     }
     tr!(
         lang,

@@ -4,7 +4,7 @@ use super::compiled::{
     self, Answer, ChallengeIntro, Layout, Layouts, LessonFile, Question, SceneOption, SceneSheet,
 };
 use super::steps::Scene;
-use super::text::Language;
+use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Prediction, Script};
 use crate::figure::{Frame, FrameFile, Sheet, Viewport, Width, to_json};
 use crate::picture::Clip;
@@ -58,8 +58,8 @@ impl Default for Layouts {
 
 impl Script {
     /// The frame file for a language tag, as JSON in which `<` is escaped.
-    pub fn compile(&self, tag: &str, layouts: Layouts) -> Result<String, LessonError> {
-        let language = self.language(tag);
+    pub fn compile(&self, language_tag: &str, layouts: Layouts) -> Result<String, LessonError> {
+        let language = self.language(language_tag);
         let attempt = self
             .challenge
             .as_ref()
@@ -90,8 +90,8 @@ impl Script {
     }
 
     /// The lesson's top-level steps as a figure without options or questions, for static images.
-    pub fn frame_file(&self, tag: &str) -> FrameFile {
-        let language = self.language(tag);
+    pub fn frame_file(&self, language_tag: &str) -> FrameFile {
+        let language = self.language(language_tag);
         let draw_sheet = |width: Width| {
             let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
             for cursor in self.top_level_scenes().map(Scene::cursor) {
@@ -115,18 +115,18 @@ impl Script {
         }
     }
 
-    pub(super) fn language(&self, tag: &str) -> Language {
-        Language::new(tag, &self.lang)
+    pub(super) fn language(&self, language_tag: &str) -> ReaderLanguage {
+        ReaderLanguage::new(language_tag, &self.lang)
     }
 
-    pub(super) fn plain_title(&self, language: &Language) -> String {
+    pub(super) fn plain_title(&self, language: &ReaderLanguage) -> String {
         match &self.title {
             Some(title) => language.plain_text(title),
             None => self.scenes[0].cursor().story.scenario().title.clone(),
         }
     }
 
-    fn frames(&self, language: &Language) -> Vec<Frame> {
+    fn frames(&self, language: &ReaderLanguage) -> Vec<Frame> {
         let frames = self.top_level_scenes().map(|scene| {
             let (cursor, event) = (scene.cursor(), scene.cursor().event());
             Frame {
@@ -151,8 +151,8 @@ impl Script {
             goals: Rc::default(),
             prediction: None,
             options: Vec::new(),
-            next: None,
-            back: None,
+            next_scene: None,
+            return_scene: None,
             field: String::new(),
         }
     }
@@ -196,7 +196,7 @@ impl Script {
         &self,
         scenes: &[&Scene],
         attempt: Option<&Attempt>,
-        language: &Language,
+        language: &ReaderLanguage,
     ) -> compiled::Script {
         let mut compiled_scenes: Vec<_> = scenes
             .iter()
@@ -229,7 +229,7 @@ impl Script {
             question: self.question.as_ref().map(|text| language.rich_text(text)),
             strings,
             variants: self
-                .variants
+                .variant_labels
                 .iter()
                 .map(|text| language.rich_text(text))
                 .collect(),
@@ -240,7 +240,7 @@ impl Script {
         script
     }
 
-    fn compile_scene(&self, scene: &Scene, language: &Language) -> compiled::Scene {
+    fn compile_scene(&self, scene: &Scene, language: &ReaderLanguage) -> compiled::Scene {
         let (cursor, event) = (scene.cursor(), scene.cursor().event());
         let options = scene
             .options
@@ -248,10 +248,10 @@ impl Script {
             .map(|&index| &self.branches[index])
             .map(|branch| SceneOption {
                 label: language.rich_text(&branch.label),
-                on: branch.subject.clone(),
+                subject: branch.subject.clone(),
                 command: branch.action.command(),
                 scene: branch.scene,
-                main: branch.is_main,
+                is_main: branch.is_main,
             });
         compiled::Scene {
             text: language.rich_text(&scene.text),
@@ -269,22 +269,22 @@ impl Script {
                 .as_ref()
                 .map(|prediction| compile_question(prediction, language)),
             options: options.collect(),
-            next: scene.next,
-            back: scene.back,
+            next: scene.next_scene,
+            back: scene.return_scene,
         }
     }
 }
 
-fn compile_question(prediction: &Prediction, language: &Language) -> Question {
+fn compile_question(prediction: &Prediction, language: &ReaderLanguage) -> Question {
     let answers = prediction.choices.iter().map(|choice| {
-        // Omit a reason that is not in the language of the explanation. Generated reasons exist only in English and
-        // Chinese.
+        // Omit a choice's reason if it is not in the language of the prediction's explanation (`why`). Generated reasons
+        // exist only in English and Chinese.
         let explanation = choice
             .reason
             .as_ref()
             .filter(|reason| language.is_same_language(reason, &prediction.why));
         // In a question about time, `Some(None)` is the answer "never".
-        let label = match choice.time {
+        let label = match choice.label_time {
             Some(time) => {
                 let key = time.is_none().then_some("never");
                 language.replaceable_text(&choice.label.plain(language.generated_text_lang), key, time)
@@ -294,13 +294,13 @@ fn compile_question(prediction: &Prediction, language: &Language) -> Question {
         Answer {
             label,
             correct: choice.correct,
-            on: choice.subject.clone(),
-            why: explanation.map(|explanation| language.rich_text(explanation)),
+            subject: choice.subject.clone(),
+            explanation: explanation.map(|explanation| language.rich_text(explanation)),
         }
     });
     Question {
         multiple: prediction.multiple,
         answers: answers.collect(),
-        why: language.rich_text(&prediction.why),
+        explanation: language.rich_text(&prediction.why),
     }
 }

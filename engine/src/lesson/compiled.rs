@@ -188,7 +188,8 @@ pub(super) struct Question {
     pub multiple: bool,
     pub answers: Vec<Answer>,
     /// The explanation of the correct answer.
-    pub why: RichText,
+    #[serde(rename = "why")]
+    pub explanation: RichText,
 }
 
 #[derive(Serialize)]
@@ -197,11 +198,11 @@ pub(super) struct Answer {
     pub label: RichText,
     pub correct: bool,
     /// The object in the picture, such as `Pod shop/web-1`, that the reader can click to select this answer.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub on: Option<String>,
+    #[serde(rename = "on", default, skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
     /// The explanation that is shown if the answer is selected but wrong, or correct but not selected.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub why: Option<RichText>,
+    #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
+    pub explanation: Option<RichText>,
 }
 
 #[derive(Serialize)]
@@ -209,16 +210,16 @@ pub(super) struct Answer {
 pub(super) struct SceneOption {
     pub label: RichText,
     /// What the reader clicks in the picture to see this option, such as `Pod shop/web-1`. It might not be drawn.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub on: Option<String>,
+    #[serde(rename = "on", default, skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
     /// The commands that the option stands for, one on each line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
     /// The index of the scene that the option leads to.
     pub scene: usize,
     /// Whether the option continues with the next step, instead of starting a side branch.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub main: bool,
+    #[serde(rename = "main", default, skip_serializing_if = "is_default")]
+    pub is_main: bool,
 }
 
 /// What can be shown of a challenge without the engine.
@@ -265,8 +266,8 @@ pub(super) struct Move {
     pub id: String,
     pub label: RichText,
     /// What the reader clicks in the picture to see this move, such as `Pod shop/web-1`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub on: Option<String>,
+    #[serde(rename = "on", default, skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
     /// The heading under which this move is listed, together with similar moves.

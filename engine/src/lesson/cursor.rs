@@ -18,17 +18,16 @@ pub(super) struct Cursor {
     pub draft: Rc<ScenarioDraft>,
     /// The finished run of `draft`.
     pub story: Rc<Story>,
-    /// The moment at which the animation starts.
-    pub from: Moment,
+    pub animation_start: Moment,
     /// The displayed moment, at which the animation ends.
     pub moment: Moment,
-    /// Whether the animation first jumps to `from`, because the screen shows something else.
+    /// Whether the animation first jumps to `animation_start`, because the screen shows something else.
     pub starts_with_jump: bool,
     /// The run of a later lesson step, which has the same events up to `moment`. It is drawn instead of `story`, so that
     /// the layout does not change when the user picks an option.
     pub layout_story: Option<Rc<Story>>,
     /// How many options have restarted the run by overriding scenario fields.
-    pub restarts: usize,
+    pub restart_count: usize,
 }
 
 impl Cursor {
@@ -36,11 +35,11 @@ impl Cursor {
         Ok(Cursor {
             story: draft.simulate()?.into(),
             draft: draft.into(),
-            from: Moment::default(),
+            animation_start: Moment::default(),
             moment: Moment::default(),
             starts_with_jump: false,
             layout_story: None,
-            restarts: 0,
+            restart_count: 0,
         })
     }
 
@@ -91,15 +90,15 @@ impl Cursor {
 
     /// Makes the next animation start at the displayed moment.
     pub(super) fn reset_animation(&mut self) {
-        (self.from, self.starts_with_jump) = (self.moment, false);
+        (self.animation_start, self.starts_with_jump) = (self.moment, false);
     }
 
     /// Moves the picture to a time, and extends the run if the run ends before that time.
     pub(super) fn wait_until(&mut self, time: Time) -> Result<(), LessonError> {
         if self.story.world().now() < time {
             let mut draft = ScenarioDraft::clone(&self.draft);
-            draft.run_until(time);
-            self.from = self.stable_moment(self.from);
+            draft.set_until(time);
+            self.animation_start = self.stable_moment(self.animation_start);
             self.story = draft.simulate()?.into();
         }
         self.moment = self.story.moment_at(time);
@@ -127,7 +126,7 @@ impl Cursor {
             }));
         }
         let mut cursor = Cursor::start(draft).map_err(|error| error.with_default_field(&action.field))?;
-        cursor.restarts = self.restarts + usize::from(!action.overrides.is_empty());
+        cursor.restart_count = self.restart_count + usize::from(!action.overrides.is_empty());
         if action.overrides.is_empty() {
             let moment = self.stable_moment(self.moment);
             cursor.moment = match moment.time {
@@ -152,7 +151,7 @@ impl Cursor {
                 .get(index)
                 .map(|event| (event.position, event.name))
         };
-        let is_same_event = self.restarts == later_cursor.restarts
+        let is_same_event = self.restart_count == later_cursor.restart_count
             && event_key(&self.story) == event_key(&later_cursor.story);
         if is_same_event && !Rc::ptr_eq(&self.story, &later_cursor.story) {
             self.layout_story = Some(later_cursor.story.clone());
@@ -165,9 +164,9 @@ impl Cursor {
         match &self.layout_story {
             Some(story) => (
                 story,
-                [self.from, self.moment].map(|moment| self.stable_moment(moment)),
+                [self.animation_start, self.moment].map(|moment| self.stable_moment(moment)),
             ),
-            None => (&self.story, [self.from, self.moment]),
+            None => (&self.story, [self.animation_start, self.moment]),
         }
     }
 
@@ -177,7 +176,7 @@ impl Cursor {
         story.append_drawing(clip, to, viewport, lang);
     }
 
-    /// Appends the animation from `from` to `moment` to `clip`.
+    /// Appends the animation from `animation_start` to `moment` to `clip`.
     pub(super) fn animate(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [from, to]) = self.story_and_moments();
         if self.starts_with_jump && from != to {

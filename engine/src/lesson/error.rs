@@ -138,19 +138,21 @@ pub(super) fn one_of_error(field: &str, fields: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_one_of, fields = fields))
 }
 
-/// The error for a `field` that is set but has no meaning without `other`.
-pub(super) fn requires_error(field: String, other: &str) -> LessonError {
-    LessonError::new(field, |lang| tr!(lang, lesson_requires, other = other))
+/// The error for a `field` that is set but has no meaning without `required_field`.
+pub(super) fn requires_error(field: String, required_field: &str) -> LessonError {
+    LessonError::new(field, |lang| {
+        tr!(lang, lesson_requires, required_field = required_field)
+    })
 }
 
 pub(super) fn unknown_name_error<'n>(
     field: &str,
     name: &str,
-    known: impl Iterator<Item = &'n str>,
+    known_names: impl Iterator<Item = &'n str>,
 ) -> LessonError {
-    let known = Vec::from_iter(BTreeSet::from_iter(known)).join(", ");
+    let known_names = Vec::from_iter(BTreeSet::from_iter(known_names)).join(", ");
     LessonError::new(field, |lang| {
-        tr!(lang, lesson_unknown_name, name = name, known = &known)
+        tr!(lang, lesson_unknown_name, name = name, known_names = &known_names)
     })
 }
 
@@ -161,17 +163,17 @@ pub(super) fn invalid_value_error(field: String, value: &str, examples: &str) ->
 }
 
 pub(super) fn not_allowed_error(field: String) -> LessonError {
-    LessonError::new(field, |lang| tr!(lang, lesson_not_allowed).to_owned())
+    LessonError::new(field, |lang| tr!(lang, lesson_field_not_allowed).to_owned())
 }
 
 /// The known name that `name` could be a misspelling of. For `Kind namespace/name`, a name with the same kind is
 /// preferred.
-pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k str> {
+pub(super) fn nearest_name<'k>(name: &str, known_names: &'k [String]) -> Option<&'k str> {
     let nearest_with_prefix = |prefix: &str| {
-        let names = known
+        let names = known_names
             .iter()
             .map(String::as_str)
-            .filter(|known| known.starts_with(prefix));
+            .filter(|known_name| known_name.starts_with(prefix));
         closest_match(name, &Vec::from_iter(names))
     };
     (name
@@ -179,10 +181,10 @@ pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k st
         .and_then(|space| nearest_with_prefix(&name[..=space])))
     .or_else(|| nearest_with_prefix(""))
     .or_else(|| {
-        known
+        known_names
             .iter()
             .map(String::as_str)
-            .find(|known| is_transposed(name, known))
+            .find(|known_name| is_transposed(name, known_name))
     })
 }
 
@@ -204,8 +206,8 @@ fn is_transposed(first: &str, second: &str) -> bool {
 }
 
 /// A "did you mean" sentence to append to a message, or an empty string if no known name is similar.
-pub(super) fn suggestion(name: &str, known: &[String], lang: Lang) -> String {
-    nearest_name(name, known).map_or_else(String::new, |name| {
+pub(super) fn suggestion(name: &str, known_names: &[String], lang: Lang) -> String {
+    nearest_name(name, known_names).map_or_else(String::new, |name| {
         sentence_separator(lang).to_owned() + &tr!(lang, lesson_did_you_mean, name = name)
     })
 }

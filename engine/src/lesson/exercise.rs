@@ -1,7 +1,7 @@
 //! Runs a challenge for the npm package's lesson player. Each input returns the new state, a `Turn`, as JSON.
 
 use super::compiled::{Layout, Message, Output, RichText, Turn};
-use super::text::Language;
+use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Script, Text};
 use crate::picture::Clip;
 use serde_json::{Value, json};
@@ -17,17 +17,17 @@ pub struct Exercise {
     history: Vec<Attempt>,
     /// The wrong solutions that the author explained, each simulated to its end, with that explanation.
     wrong_solutions: Vec<(Attempt, Text)>,
-    language: Language,
+    language: ReaderLanguage,
     layout: Layout,
 }
 
 impl Script {
     /// Starts the challenge, if there is one.
-    pub fn exercise(&self, tag: &str, layout: Layout) -> Result<Option<Exercise>, LessonError> {
+    pub fn exercise(&self, language_tag: &str, layout: Layout) -> Result<Option<Exercise>, LessonError> {
         let Some(challenge) = &self.challenge else {
             return Ok(None);
         };
-        let language = self.language(tag);
+        let language = self.language(language_tag);
         let wrong_solutions =
             challenge
                 .wrong
@@ -122,9 +122,10 @@ impl Exercise {
         self.attempt.scenario()
     }
 
+    /// The current state as a [`Turn`] in JSON.
     fn turn_json(&self, clip: Clip, has_changed: bool, output: Option<Output>) -> String {
         let (attempt, language) = (&self.attempt, &self.language);
-        let goals = attempt.goal_states(has_changed.then_some(attempt.cursor.from), language);
+        let goals = attempt.goal_states(has_changed.then_some(attempt.cursor.animation_start), language);
         let failed_goal = goals.iter().position(|goal| goal.failed);
         let feedback = self.feedback(failed_goal).filter(|_| !self.history.is_empty());
         let turn = Turn {
@@ -158,7 +159,7 @@ impl Exercise {
                 authored_or_default(
                     challenge.why.as_ref(),
                     "allGoalsMet",
-                    tr!(lang, lesson_turn_solved),
+                    tr!(lang, lesson_feedback_solved),
                 ),
             ));
         }
@@ -175,14 +176,18 @@ impl Exercise {
                 authored_or_default(
                     goal.explanation.as_ref(),
                     "goalLost",
-                    tr!(lang, lesson_turn_failed),
+                    tr!(lang, lesson_feedback_goal_failed),
                 ),
             ));
         }
         if attempt.goals().iter().all(|goal| goal.met) {
             return Some((
                 "neutral",
-                authored_or_default(None, "goalsMetForNow", tr!(lang, lesson_turn_unsettled)),
+                authored_or_default(
+                    None,
+                    "goalsMetForNow",
+                    tr!(lang, lesson_feedback_goals_met_for_now),
+                ),
             ));
         }
         let (cursor, story) = (&attempt.cursor, attempt.story());
@@ -190,12 +195,16 @@ impl Exercise {
             .key_frames()
             .into_iter()
             .filter(|&index| story.events()[index].name != "end");
-        let latest_index =
-            event_indexes.rfind(|index| (cursor.from.event + 1..=cursor.moment.event).contains(index));
+        let latest_index = event_indexes
+            .rfind(|index| (cursor.animation_start.event + 1..=cursor.moment.event).contains(index));
         let caption = latest_index.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
         Some((
             "neutral",
-            authored_or_default(caption.as_ref(), "unchanged", tr!(lang, lesson_turn_unchanged)),
+            authored_or_default(
+                caption.as_ref(),
+                "unchanged",
+                tr!(lang, lesson_feedback_unchanged),
+            ),
         ))
     }
 

@@ -33,11 +33,11 @@ pub(super) struct LessonSpec {
     #[cfg_attr(test, schemars(with = "std::collections::BTreeMap<String, Text>"))]
     pub(super) strings: Map<String, Value>,
     /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard.
-    #[serde(default)]
-    pub(super) hide: Vec<String>,
+    #[serde(rename = "hide", default)]
+    pub(super) hidden_patterns: Vec<String>,
     /// Further fields for the deletion view to draw.
-    #[serde(default)]
-    pub(super) show: Vec<Detail>,
+    #[serde(rename = "show", default)]
+    pub(super) extra_details: Vec<Detail>,
     /// The view that draws the scenario. The default is `deletion`.
     #[serde(default, deserialize_with = "View::deserialize")]
     #[cfg_attr(test, schemars(with = "View"))]
@@ -83,8 +83,8 @@ pub(super) struct VariantSpec {
     /// What the reader sees. The default is the name.
     pub(super) label: Option<Text>,
     /// Scenario fields to override, such as `actions`, `flags` or `switches`.
-    #[serde(default)]
-    pub(super) set: Overrides,
+    #[serde(rename = "set", default)]
+    pub(super) overrides: Overrides,
 }
 
 /// A caption (`say`) or a prediction (`ask`).
@@ -107,9 +107,11 @@ pub(super) struct StepSpec {
     #[serde(rename = "in")]
     pub(super) variant: Option<String>,
     /// A caption.
-    pub(super) say: Option<Text>,
+    #[serde(rename = "say")]
+    pub(super) caption: Option<Text>,
     /// A question about later events.
-    pub(super) ask: Option<Text>,
+    #[serde(rename = "ask")]
+    pub(super) question: Option<Text>,
     /// The reader selects the subjects of all later matches.
     pub(super) all: Option<Pattern>,
     /// The reader selects the subject of the next match.
@@ -127,7 +129,8 @@ pub(super) struct StepSpec {
     #[cfg_attr(test, schemars(with = "Option<Vec<Either<Scalar, AnswerSpec>>>"))]
     pub(super) choices: Option<Vec<AnswerSpec>>,
     /// The explanation that follows the answer.
-    pub(super) why: Option<Text>,
+    #[serde(rename = "why")]
+    pub(super) explanation: Option<Text>,
     /// What the reader can do at this step.
     pub(super) options: Option<Vec<OptionSpec>>,
     /// Goals that are shown from this step until another step has `goals`.
@@ -143,7 +146,8 @@ pub(super) struct AnswerSpec {
     /// What the reader sees. The default is the value.
     pub(super) label: Option<Text>,
     /// Shown to a reader who gets this choice wrong.
-    pub(super) why: Option<Text>,
+    #[serde(rename = "why")]
+    pub(super) explanation: Option<Text>,
 }
 
 /// An option of a step, or a move of a challenge.
@@ -156,8 +160,8 @@ pub(super) struct OptionSpec {
     pub(super) label: Text,
     /// What the reader clicks to see this option. In a move, `*` is a wildcard, and `$name` is the clicked name.
     // YAML 1.1 reads the key `on` as `true`.
-    #[serde(alias = "true")]
-    pub(super) on: Option<String>,
+    #[serde(rename = "on", alias = "true")]
+    pub(super) subject_pattern: Option<String>,
     /// The kubectl commands that the option or move runs.
     #[serde(default, deserialize_with = "deserialize_lines")]
     #[cfg_attr(test, schemars(with = "Either<String, Vec<String>>"))]
@@ -166,10 +170,11 @@ pub(super) struct OptionSpec {
     #[serde(default)]
     pub(super) actions: Vec<Map<String, Value>>,
     /// Scenario fields to override. The run is played again from the start.
-    #[serde(default)]
-    pub(super) set: Overrides,
+    #[serde(rename = "set", default)]
+    pub(super) overrides: Overrides,
     /// Delays the commands and actions, such as by `1s`.
-    pub(super) after: Option<String>,
+    #[serde(rename = "after")]
+    pub(super) delay: Option<String>,
     /// The command that the reader sees. By default, the commands in the `kubectl` field are shown.
     pub(super) command: Option<String>,
     /// For an option, entries as in the scenario's `expect.objects`, which must hold at the end of its run.
@@ -190,8 +195,8 @@ pub(super) struct ChallengeSpec {
     /// What the reader has to do.
     pub(super) task: Text,
     /// Scenario fields to override. The file's `actions` and `expect` are not inherited.
-    #[serde(default)]
-    pub(super) set: Overrides,
+    #[serde(rename = "set", default)]
+    pub(super) overrides: Overrides,
     /// Runs all commands at this time, such as `1s`, instead of after the scenario's actions.
     pub(super) commands_at: Option<String>,
     /// Stops the clock between inputs. A move then advances it by a second, and Wait by this duration, such as `10s`.
@@ -211,13 +216,16 @@ pub(super) struct ChallengeSpec {
     /// A hint, which is shown when the reader asks for it.
     pub(super) hint: Text,
     /// Shown when the challenge is solved.
-    pub(super) why: Option<Text>,
+    #[serde(rename = "why")]
+    pub(super) explanation: Option<Text>,
     /// Solutions that must meet every goal. Each is a list of commands, names of moves or options, and `wait`.
-    pub(super) right: Vec<Vec<String>>,
+    #[serde(rename = "right")]
+    pub(super) correct_solutions: Vec<Vec<String>>,
     /// Solutions that must miss a goal.
     #[serde(default)]
     #[cfg_attr(test, schemars(with = "Vec<Either<Vec<String>, MistakeSpec>>"))]
-    pub(super) wrong: Vec<Value>,
+    #[serde(rename = "wrong")]
+    pub(super) wrong_solutions: Vec<Value>,
 }
 
 #[derive(Deserialize)]
@@ -228,7 +236,8 @@ pub(super) struct MistakeSpec {
     #[serde(rename = "do")]
     pub(super) inputs: Vec<String>,
     /// The explanation that is shown to a reader who tries this wrong solution.
-    pub(super) why: Option<Text>,
+    #[serde(rename = "why")]
+    pub(super) explanation: Option<Text>,
 }
 
 #[derive(Deserialize)]
@@ -237,23 +246,29 @@ pub(super) struct MistakeSpec {
 #[serde(deny_unknown_fields, rename = "Goal", expecting = "a mapping with `say`")]
 pub(super) struct GoalSpec {
     /// The goal as the reader sees it.
-    pub(super) say: Text,
+    #[serde(rename = "say")]
+    pub(super) text: Text,
     /// Entries as in the scenario's `expect.objects`.
     pub(super) expect: Option<Vec<Map<String, Value>>>,
     /// Objects, as `Kind namespace/name`, that must not be deleted or replaced.
-    pub(super) keeps: Option<Vec<String>>,
+    #[serde(rename = "keeps")]
+    pub(super) kept_objects: Option<Vec<String>>,
     /// An event that must happen.
-    pub(super) happens: Option<Pattern>,
+    #[serde(rename = "happens")]
+    pub(super) required_event: Option<Pattern>,
     /// An event that must not happen.
-    pub(super) never: Option<Pattern>,
+    #[serde(rename = "never")]
+    pub(super) forbidden_event: Option<Pattern>,
     /// How often the event in `happens` must happen: `3`, `"<= 3"` or `">= 3"`. The default is at least once.
-    pub(super) times: Option<Scalar>,
+    #[serde(rename = "times")]
+    pub(super) allowed_counts: Option<Scalar>,
     /// Counts only events at these times, such as `"< 2m"`.
     pub(super) at: Option<String>,
     /// Counts only events before the first match of this pattern.
     pub(super) before: Option<Pattern>,
     /// In a challenge, shown once the goal can no longer be met.
-    pub(super) why: Option<Text>,
+    #[serde(rename = "why")]
+    pub(super) explanation: Option<Text>,
 }
 
 #[derive(Deserialize)]
@@ -339,7 +354,7 @@ pub fn parse_at<T: DeserializeOwned>(field: &str, value: &Value) -> Result<T, Le
                     .collect();
                 tr!(lang, lesson_invalid_field, detail = &detail) + &suggestion(name, &known_fields, lang)
             } else if detail.contains("expected a string") {
-                tr!(lang, lesson_unquoted, detail = &detail)
+                tr!(lang, lesson_unquoted_value, detail = &detail)
             } else {
                 tr!(lang, lesson_invalid_field, detail = &detail)
             }

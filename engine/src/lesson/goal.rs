@@ -6,7 +6,7 @@ use super::error::{check_length, invalid_value_error, one_of_error, requires_err
 use super::format::GoalSpec;
 use super::pattern::Pattern;
 use super::scenario_draft::ScenarioDraft;
-use super::text::Language;
+use super::text::ReaderLanguage;
 use super::{LessonError, Text};
 use crate::events::subject_of;
 use crate::figure::{Moment, Story};
@@ -43,7 +43,7 @@ enum Condition {
     /// Entries like those of the scenario's `expect.objects` must hold.
     Expect(Vec<Expectation>),
     /// These objects must not be deleted or replaced.
-    Keeps(Vec<ObjectRef>),
+    ObjectsKept(Vec<ObjectRef>),
     /// The number of matching events must be in `allowed_counts`. `time_filter` and `before` limit which events count.
     Events {
         pattern: Pattern,
@@ -78,14 +78,14 @@ impl Goal {
 
     fn new(field: String, spec: &GoalSpec, scenario: &Scenario) -> Result<Self, LessonError> {
         let path = |key: &str| format!("{field}.{key}");
-        let allowed_counts = match spec.times.as_ref().map(ToString::to_string) {
+        let allowed_counts = match spec.allowed_counts.as_ref().map(ToString::to_string) {
             None => 1..=usize::MAX,
-            Some(_) if spec.happens.is_none() => return Err(requires_error(path("times"), "happens")),
+            Some(_) if spec.required_event.is_none() => return Err(requires_error(path("times"), "happens")),
             Some(text) => parse_count_range(&text)
                 .ok_or_else(|| invalid_value_error(path("times"), &text, r#"3, "<= 3", ">= 3""#))?,
         };
         for (key, is_set) in [("at", spec.at.is_some()), ("before", spec.before.is_some())] {
-            if is_set && spec.happens.is_none() && spec.never.is_none() {
+            if is_set && spec.required_event.is_none() && spec.forbidden_event.is_none() {
                 return Err(requires_error(path(key), "happens"));
             }
         }
@@ -100,7 +100,12 @@ impl Goal {
             time_filter,
             before: spec.before.clone(),
         };
-        let condition = match (&spec.expect, &spec.keeps, &spec.happens, &spec.never) {
+        let condition = match (
+            &spec.expect,
+            &spec.kept_objects,
+            &spec.required_event,
+            &spec.forbidden_event,
+        ) {
             (Some(objects), None, None, None) => {
                 Condition::Expect(read_expectations(path("expect"), objects)?)
             }
@@ -109,21 +114,21 @@ impl Goal {
                 let references = objects
                     .iter()
                     .map(|name| find_object(path("keeps"), name, scenario));
-                Condition::Keeps(references.collect::<Result<_, _>>()?)
+                Condition::ObjectsKept(references.collect::<Result<_, _>>()?)
             }
             (None, None, Some(pattern), None) => event_condition(pattern, allowed_counts),
             (None, None, None, Some(pattern)) => event_condition(pattern, 0..=0),
             _ => return Err(one_of_error(&field, "expect, keeps, happens, never")),
         };
         Ok(Goal {
-            text: spec.say.clone(),
-            explanation: spec.why.clone(),
+            text: spec.text.clone(),
+            explanation: spec.explanation.clone(),
             field,
             condition,
         })
     }
 
-    /// The events that the goal names, each with its key in the file.
+    /// The goal's event patterns, each with its key in the file.
     pub(super) fn patterns(&self) -> Vec<(&str, &Pattern)> {
         let Condition::Events {
             pattern,
@@ -150,10 +155,10 @@ impl Goal {
         self.verdict(story, moment) == Verdict::Met
     }
 
-    /// The goal's state at `cursor.to`, and, if the state has changed since `cursor.from`, the simulation step at which
-    /// it changed.
-    pub(super) fn state(&self, cursor: &Cursor, language: &Language) -> GoalState {
-        let (story, from, to) = (&*cursor.story, cursor.from, cursor.moment);
+    /// The goal's state at the cursor's displayed moment. If the state changes during the cursor's animation, the result
+    /// includes the simulation step at which it does.
+    pub(super) fn state(&self, cursor: &Cursor, language: &ReaderLanguage) -> GoalState {
+        let (story, from, to) = (&*cursor.story, cursor.animation_start, cursor.moment);
         let verdict = self.verdict(story, to);
         let position = (from != to && self.verdict(story, from) != verdict).then(|| {
             let moments = Vec::from_iter((from.event + 1..=to.event).map(Moment::at_event));
@@ -185,7 +190,7 @@ impl Goal {
                     .all(|result| result.ok),
                 false,
             ),
-            Condition::Keeps(objects) => {
+            Condition::ObjectsKept(objects) => {
                 let mut run = ScenarioRun::new(scenario, RunOptions::default());
                 run.advance(max_steps);
                 let is_kept = |reference: &ObjectRef| {

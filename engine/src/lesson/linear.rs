@@ -52,7 +52,7 @@ impl Lesson {
             .last()
             .map_or(&[][..], |scene| &scene.cursors);
         let variants = last_cursors.iter().enumerate().map(|(index, cursor)| Variant {
-            label: script.variants.get(index).cloned(),
+            label: script.variant_labels.get(index).cloned(),
             story: Story::clone(&cursor.story),
             scenario: cursor.story.file().text.clone(),
         });

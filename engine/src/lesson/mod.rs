@@ -49,5 +49,5 @@ pub use linear::{Lesson, Step, Variant};
 pub use player::{Feedback, Player};
 pub use prediction::{Choice, Prediction};
 pub use script::{Script, is_lesson};
-pub use text::{Language, Span, Text};
+pub use text::{ReaderLanguage, Span, Text};
 pub use warnings::{Warning, scenario_warnings};

@@ -5,7 +5,7 @@ use super::attempt::wait_argument;
 use super::compiled::{Move, RichText};
 use super::error::{not_allowed_error, requires_error};
 use super::format::OptionSpec;
-use super::text::Language;
+use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Text};
 use crate::Lens;
 use crate::events::matches_wildcard;
@@ -40,7 +40,7 @@ impl AuthoredMove {
                 .clone()
                 .ok_or_else(|| requires_error(field.clone(), "name"))?,
             label: spec.label.clone(),
-            subject_pattern: spec.on.clone(),
+            subject_pattern: spec.subject_pattern.clone(),
             action: UserAction::new(field, spec)?,
         })
     }
@@ -65,9 +65,9 @@ impl AuthoredMove {
 }
 
 impl Attempt {
-    /// The challenge's first right solution, as the reader would play it. `self` must be the initial state. Consecutive
-    /// waits are merged into one.
-    pub(super) fn solution(&self, language: &Language) -> Vec<RichText> {
+    /// The challenge's first correct solution, as the reader would play it. `self` must be the initial state.
+    /// Consecutive waits are merged into one.
+    pub(super) fn solution(&self, language: &ReaderLanguage) -> Vec<RichText> {
         let (challenge, lang, mut attempt) = (&self.challenge, language.generated_text_lang, self.clone());
         let generated_text = |text: &str| language.rich_text(&Text::generated(lang, text));
         if !challenge.settings.is_empty() {
@@ -93,7 +93,7 @@ impl Attempt {
                 offered_move.group.is_some() || offered_move.command.as_ref() != Some(&offered_move.id)
             }) {
                 Some(Move {
-                    on: subject,
+                    subject,
                     group,
                     mut label,
                     ..
@@ -118,13 +118,13 @@ impl Attempt {
         lines.collect()
     }
 
-    pub(super) fn moves(&self, language: &Language) -> Vec<Move> {
+    pub(super) fn moves(&self, language: &ReaderLanguage) -> Vec<Move> {
         let (challenge, subjects, mut moves) = (&self.challenge, self.cursor.subjects(), Vec::new());
         for (setting, &chosen_option) in challenge.settings.iter().zip(self.chosen_options()) {
             moves.extend(setting.options.iter().enumerate().map(|(index, option)| Move {
                 id: option.name.clone(),
                 label: language.rich_text(&option.label),
-                on: None,
+                subject: None,
                 command: None,
                 group: Some(language.rich_text(&setting.label)),
                 selected: Some(index == chosen_option),
@@ -141,7 +141,7 @@ impl Attempt {
                 label: language.rich_text(&offered_move.label),
                 command: offered_move.action.command(),
                 id: offered_move.name,
-                on: offered_move.subject_pattern,
+                subject: offered_move.subject_pattern,
                 group: None,
                 selected: None,
             }));
@@ -165,7 +165,7 @@ fn add_built_in_moves(
     cluster: &Cluster,
     object: &Object,
     drawn_objects: &[&Object],
-    language: &Language,
+    language: &ReaderLanguage,
 ) {
     let (lang, name_text) = (language.generated_text_lang, |name| cluster.names.text(name));
     let generated_text = |text: &str| language.rich_text(&Text::generated(lang, text));
@@ -175,7 +175,7 @@ fn add_built_in_moves(
         moves.push(Move {
             id: command.clone(),
             label,
-            on: Some(subject.clone()),
+            subject: Some(subject.clone()),
             command: Some(command),
             group,
             selected: None,
@@ -190,18 +190,18 @@ fn add_built_in_moves(
     );
     add_move(
         None,
-        replaceable_text("deleteForeground", tr!(lang, lesson_move_foreground)),
+        replaceable_text("deleteForeground", tr!(lang, lesson_move_delete_foreground)),
         delete_with_policy(Policy::Foreground),
     );
     add_move(
         None,
-        replaceable_text("deleteOrphan", tr!(lang, lesson_move_orphan)),
+        replaceable_text("deleteOrphan", tr!(lang, lesson_move_delete_orphan)),
         delete_with_policy(Policy::Orphan),
     );
     if matches!(object.facts, Facts::Pod(_)) {
         add_move(
             None,
-            replaceable_text("deleteForce", tr!(lang, lesson_move_force)),
+            replaceable_text("deleteForce", tr!(lang, lesson_move_force_delete)),
             delete_with_policy(Policy::Background) + " --force --grace-period=0",
         );
     }

@@ -52,16 +52,19 @@ impl TryFrom<String> for Pattern {
             .and_then(|text| text.split_once('('))
             .unwrap_or((text, ""));
         let (name, subject) = head.split_once(' ').unwrap_or((head, ""));
-        if !events::names().any(|known| known == name) {
-            let known = Vec::from_iter(BTreeSet::from_iter(events::names()));
+        if !events::names().any(|known_name| known_name == name) {
+            let known_names = Vec::from_iter(BTreeSet::from_iter(events::names()));
             let suggestion = ["deleted", "delete", "gone"].contains(&name).then_some("removed");
-            return Err(match suggestion.or_else(|| closest_match(name, &known)) {
+            return Err(match suggestion.or_else(|| closest_match(name, &known_names)) {
                 Some(suggestion) => {
                     format!(
                         "unknown event `{name}`, expected `{suggestion}` or another that `--events` lists"
                     )
                 }
-                None => format!("unknown event `{name}`, expected one of {}", known.join(", ")),
+                None => format!(
+                    "unknown event `{name}`, expected one of {}",
+                    known_names.join(", ")
+                ),
             });
         }
         let [name, subject, detail] = [name, subject, detail].map(|part| part.trim().to_owned());
@@ -129,7 +132,7 @@ impl Pattern {
         let stuck_end_event = later_events
             .last()
             .filter(|end| end.name == "end" && end.detail == "stuck");
-        // Suggest no similar events if the run is stuck on this subject: the cause is not a misspelling.
+        // Suggest no similar events if the run ends with this subject's deletion stuck: the cause is not a misspelling.
         let similar_patterns: Vec<_> = similar_patterns
             .filter(|_| stuck_end_event.is_none_or(|end| end.subject != self.subject))
             .collect();
@@ -137,9 +140,14 @@ impl Pattern {
             |lang| stuck_end_event.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
         LessonError::new(field, |lang| {
             let cause = if count > 0 {
-                tr!(lang, lesson_event_too_rare, event = pattern_text, count = count)
+                tr!(
+                    lang,
+                    lesson_event_too_few_matches,
+                    event = pattern_text,
+                    count = count
+                )
             } else if earlier_events.iter().any(|event| self.matches(event)) {
-                tr!(lang, lesson_event_passed, event = pattern_text)
+                tr!(lang, lesson_event_already_happened, event = pattern_text)
             } else {
                 tr!(lang, lesson_event_missing, event = pattern_text)
                     + &suggestion(pattern_text, &similar_patterns, lang)

@@ -20,7 +20,7 @@ struct Answer {
     checked: bool,
 }
 
-/// The result of a prediction.
+/// The result of the reader's answer to a [`Prediction`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Feedback {
     /// Whether the selection agrees with the run.
@@ -60,6 +60,7 @@ impl Player {
         self.page
     }
 
+    /// The number of pages.
     pub fn pages(&self) -> usize {
         self.answers.len()
     }
@@ -95,10 +96,10 @@ impl Player {
     /// Toggles a choice of an unchecked prediction. If the prediction has a single answer, the choice replaces the
     /// current selection instead.
     pub fn toggle(&mut self, choice: usize) {
-        let open_prediction = self
+        let unchecked_prediction = self
             .prediction()
             .filter(|prediction| self.is_asking() && choice < prediction.choices.len());
-        let Some(&Prediction { multiple, .. }) = open_prediction else {
+        let Some(&Prediction { multiple, .. }) = unchecked_prediction else {
             return;
         };
         let selected = &mut self.answers[self.page].selected;

@@ -39,8 +39,8 @@ pub struct Choice {
     pub correct: bool,
     /// An explanation for a reader who gets this choice wrong.
     pub(super) reason: Option<Text>,
-    /// The time that a generated label states. `Some(None)` is "never".
-    pub(super) time: Option<Option<Duration>>,
+    /// The time that the label states, if the label is a generated one. `Some(None)` is "never".
+    pub(super) label_time: Option<Option<Duration>>,
 }
 
 /// What a question asks for. Each variant corresponds to the [`StepSpec`] field of the same name.
@@ -61,12 +61,13 @@ struct Question<'a> {
     cursor: &'a Cursor,
     earlier_events: &'a [KeyEvent],
     later_events: &'a [KeyEvent],
-    /// The subjects in the picture.
+    /// What the reader can select in the picture, such as `Pod shop/web-1`.
     drawn_subjects: Vec<String>,
 }
 
 impl Prediction {
-    /// Builds a step's prediction from the events after `cursor`. Returns `None` if the step has no `ask`.
+    /// Builds a step's prediction from the events after `cursor`. `field` is the step's path in the lesson file.
+    /// Returns `None` if the step has no `ask` field.
     pub(super) fn from_step(
         field: &str,
         spec: &StepSpec,
@@ -83,11 +84,11 @@ impl Prediction {
         let mut specified_kinds = kinds
             .iter()
             .filter_map(|&(key, kind, pattern)| Some((key, kind, pattern.as_ref()?)));
-        if spec.ask.is_none() {
+        if spec.question.is_none() {
             let unexpected_key = (specified_kinds.next().map(|(key, ..)| key))
                 .or(spec.before.as_ref().map(|_| "before"))
                 .or(spec.choices.as_ref().map(|_| "choices"))
-                .or(spec.why.as_ref().map(|_| "why"));
+                .or(spec.explanation.as_ref().map(|_| "why"));
             return unexpected_key.map_or(Ok(None), |key| {
                 Err(requires_error(format!("{field}.{key}"), "ask"))
             });
@@ -96,14 +97,19 @@ impl Prediction {
             return Err(one_of_error(field, &kinds.map(|(key, ..)| key).join(", ")));
         };
         let explanation = spec
-            .why
+            .explanation
             .clone()
             .ok_or_else(|| requires_error(format!("{field}.ask"), "why"))?;
         let (earlier_events, mut later_events) = cursor.split_events();
-        if let Some(before) = &spec.before {
-            let end = later_events.iter().position(|event| before.matches(event));
+        if let Some(end_pattern) = &spec.before {
+            let end = later_events.iter().position(|event| end_pattern.matches(event));
             later_events = &later_events[..end.ok_or_else(|| {
-                cursor.not_found_error(before, format!("{field}.before"), earlier_events, later_events)
+                cursor.not_found_error(
+                    end_pattern,
+                    format!("{field}.before"),
+                    earlier_events,
+                    later_events,
+                )
             })?];
         }
         let question = Question {
@@ -162,14 +168,14 @@ impl Prediction {
 /// Applies the author's labels and reasons. If the question has a single correct answer and the author wrote a reason
 /// for any choice, all reasons that were generated from the run are dropped.
 fn apply_authored_texts(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
-    let keeps_generated_reasons = multiple || specs.iter().all(|spec| spec.why.is_none());
+    let keeps_generated_reasons = multiple || specs.iter().all(|spec| spec.explanation.is_none());
     for (choice, spec) in choices.iter_mut().zip(specs) {
         choice.reason = spec
-            .why
+            .explanation
             .clone()
             .or(choice.reason.take().filter(|_| keeps_generated_reasons));
         if let Some(label) = &spec.label {
-            (choice.label, choice.time) = (label.clone(), None);
+            (choice.label, choice.label_time) = (label.clone(), None);
         }
     }
 }
@@ -198,7 +204,7 @@ impl Question<'_> {
             .chain(self.later_events)
             .map(|event| &event.subject);
         let known_subjects = event_subjects.chain(&self.drawn_subjects).map(String::as_str);
-        let reject_name = |field, name| {
+        let reject_unknown_name = |field, name| {
             Err(unknown_name_error(
                 field,
                 name,
@@ -209,13 +215,13 @@ impl Question<'_> {
             .clone()
             .any(|subject| self.pattern.matches_subject(subject))
         {
-            return reject_name(&self.field, &self.pattern.subject);
+            return reject_unknown_name(&self.field, &self.pattern.subject);
         }
         match choices
             .iter()
             .find(|&choice| !known_subjects.clone().any(|subject| subject == choice))
         {
-            Some(choice) => reject_name(&self.choices_field, choice),
+            Some(choice) => reject_unknown_name(&self.choices_field, choice),
             None => Ok(()),
         }
     }
@@ -261,7 +267,7 @@ impl Question<'_> {
             subject: Some(subject.to_owned()),
             correct: event.is_some(),
             reason: Some(reason),
-            time: None,
+            label_time: None,
         }
     }
 
@@ -295,24 +301,24 @@ impl Question<'_> {
         };
         let times = values.iter().map(parse).collect::<Result<Vec<_>, _>>()?;
         let event = self.matching_events().next();
-        let nearest = event.and_then(|event| {
+        let nearest_time = event.and_then(|event| {
             times
                 .iter()
                 .flatten()
                 .copied()
                 .min_by_key(|time| time.0.abs_diff((event.time - Time::START).0))
         });
-        if !times.contains(&nearest) {
+        if !times.contains(&nearest_time) {
             return Err(self.not_found_error());
         }
-        if let Some((event, nearest)) = event.zip(nearest) {
+        if let Some((event, nearest_time)) = event.zip(nearest_time) {
             let actual = event.time - Time::START;
-            if nearest.0.abs_diff(actual.0) as i64 > (actual.0 / 4).max(MIN_TIME_TOLERANCE.0) {
+            if nearest_time.0.abs_diff(actual.0) as i64 > (actual.0 / 4).max(MIN_TIME_TOLERANCE.0) {
                 warnings.push(LessonError::new(&self.choices_field, |lang| {
-                    let [actual, nearest] = [actual, nearest].map(|time| format_duration(lang, time));
+                    let [actual, nearest] = [actual, nearest_time].map(|time| format_duration(lang, time));
                     tr!(
                         lang,
-                        lesson_warning_far_answer,
+                        lesson_warning_no_close_choice,
                         actual = actual,
                         nearest = nearest
                     )
@@ -325,8 +331,8 @@ impl Question<'_> {
                 None => tr!(lang, lesson_choice_never).to_owned(),
             });
             Choice {
-                time: Some(time),
-                ..single_answer_choice(label, time == nearest, event)
+                label_time: Some(time),
+                ..single_answer_choice(label, time == nearest_time, event)
             }
         });
         Ok(choices.collect())
@@ -340,12 +346,12 @@ impl Question<'_> {
     ) -> Result<Vec<Choice>, LessonError> {
         if !values.iter().any(|value| value == answer) {
             return Err(LessonError::new(&self.choices_field, |lang| {
-                tr!(lang, lesson_answer_missing, answer = answer)
+                tr!(lang, lesson_answer_not_in_choices, answer = answer)
             }));
         }
-        let choice =
+        let to_choice =
             |value: &String| single_answer_choice(Text::literal(|_| value.clone()), value == answer, event);
-        Ok(values.iter().map(choice).collect())
+        Ok(values.iter().map(to_choice).collect())
     }
 }
 
@@ -360,7 +366,7 @@ fn single_answer_choice(label: Text, correct: bool, event: Option<&KeyEvent>) ->
         subject: None,
         correct,
         reason,
-        time: None,
+        label_time: None,
     }
 }
 

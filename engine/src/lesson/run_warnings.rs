@@ -39,7 +39,8 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
             .filter(|_| !known_subjects.contains(name))
         {
             warnings.push(LessonError::new(field, |lang| {
-                tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known_subjects, lang)
+                tr!(lang, lesson_warning_missing_target, name = name)
+                    + &suggestion(name, &known_subjects, lang)
             }));
         }
     }
@@ -98,7 +99,8 @@ fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
             if !known_fields.contains(name) && nearest_name(name, &known_fields).is_some() {
                 let field = draft.path_in_file(&format!("objects[{index}].metadata.{name}"));
                 warnings.push(LessonError::new(field, |lang| {
-                    tr!(lang, lesson_warning_metadata, name = name) + &suggestion(name, &known_fields, lang)
+                    tr!(lang, lesson_warning_unknown_metadata_field, name = name)
+                        + &suggestion(name, &known_fields, lang)
                 }));
             }
         }
@@ -109,14 +111,14 @@ fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
 /// Warns if the scenario's `finalizers` names a finalizer that no object has, while a finalizer with a similar name
 /// blocks a deletion.
 fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonError> {
-    let (names, scripted_finalizers) = (&world.cluster().names, &scenario.config.finalizer_controllers);
+    let (names, finalizer_controllers) = (&world.cluster().names, &scenario.config.finalizer_controllers);
     let terminating_objects = world.api().objects().filter(|object| object.meta.is_deleting());
     let blocking_finalizers: Vec<_> = terminating_objects
         .flat_map(|object| object.meta.finalizers.iter())
-        .filter(|&&finalizer| scripted_finalizers.iter().all(|entry| entry.0 != finalizer))
+        .filter(|&&finalizer| finalizer_controllers.iter().all(|entry| entry.0 != finalizer))
         .map(|&finalizer| names.text(finalizer).to_owned())
         .collect();
-    scripted_finalizers.iter().find_map(|&(finalizer, _)| {
+    finalizer_controllers.iter().find_map(|&(finalizer, _)| {
         let name = names.text(finalizer);
         let is_used = scenario
             .objects
@@ -124,7 +126,8 @@ fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonErro
             .any(|object| object.meta.finalizers.contains(&finalizer));
         nearest_name(name, &blocking_finalizers).filter(|_| !is_used)?;
         Some(LessonError::new("finalizers", |lang| {
-            tr!(lang, lesson_warning_finalizer, name = name) + &suggestion(name, &blocking_finalizers, lang)
+            tr!(lang, lesson_warning_unused_finalizer, name = name)
+                + &suggestion(name, &blocking_finalizers, lang)
         }))
     })
 }
@@ -140,7 +143,7 @@ fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Ob
             .any(|taint| world.cluster().names.text(taint.effect) == "NoExecute")
     {
         return Some(LessonError::new(field, |lang| {
-            tr!(lang, node_event_end_eviction_off).to_owned()
+            tr!(lang, node_event_end_eviction_disabled).to_owned()
         }));
     }
     let controller = awaited_disabled_controller(world, object)?;
@@ -148,7 +151,7 @@ fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Ob
     Some(LessonError::new(field, |lang| {
         tr!(
             lang,
-            event_end_switched_off,
+            event_end_controller_disabled,
             blocker = &blocker,
             controller = controller
         )

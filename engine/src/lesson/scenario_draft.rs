@@ -1,4 +1,4 @@
-//! Builds the scenario of a variant or a challenge from the file and its `set` fields.
+//! Builds the scenario of a variant or a challenge: the file's scenario with the overrides from `set` fields applied.
 
 use super::LessonError;
 use super::action::short_name;
@@ -45,12 +45,12 @@ impl ScenarioDraft {
         self.tree["objects"].as_array().map_or(&[], Vec::as_slice)
     }
 
-    pub(super) fn run_until(&mut self, time: Time) {
+    pub(super) fn set_until(&mut self, time: Time) {
         self.tree["until"] = time.to_string().into();
     }
 
-    /// Adds an action of the reader. If the scenario's `until` is earlier than `at`, the run is extended to
-    /// `at + until`.
+    /// Adds an action that the lesson's reader takes. `origin` is its path in the lesson file. If the scenario's `until`
+    /// is earlier than `at`, the run is extended to `at + until`.
     pub(super) fn add_user_action(&mut self, origin: String, mut action: Value, at: Time) {
         action["at"] = at.to_string().into();
         self.add_action(origin, action);
@@ -59,11 +59,12 @@ impl ScenarioDraft {
             seconds => parse_duration(&format!("{seconds}s")),
         };
         if let Some(until) = until.filter(|&until| Time::START + until < at) {
-            self.run_until(at + until);
+            self.set_until(at + until);
         }
     }
 
-    /// The scenario without the times of its actions, to compare what two readers did.
+    /// The scenario without `until` and the times of its actions, for comparing the actions of two attempts at a
+    /// challenge.
     pub(super) fn without_times(&self) -> Value {
         let mut tree = self.tree.clone();
         tree["until"] = Value::Null;
@@ -187,5 +188,5 @@ impl ScenarioDraft {
 }
 
 pub(super) fn files_not_allowed_error(field: &str) -> LessonError {
-    LessonError::new(field, |lang| tr!(lang, lesson_no_files).to_owned())
+    LessonError::new(field, |lang| tr!(lang, lesson_files_not_allowed).to_owned())
 }

@@ -10,6 +10,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
 use std::borrow::Cow;
 
+/// The alternatives of a `oneOf` schema that requires exactly one of `fields`.
 pub(super) fn one_of(fields: &[&str]) -> Value {
     fields
         .iter()

@@ -24,20 +24,23 @@ const MAX_STRINGS: usize = 100;
 pub struct Script {
     pub(super) source: ScenarioFile,
     pub(super) title: Option<Text>,
+    /// The question that the lesson answers.
     pub(super) question: Option<Text>,
     /// The language tag of plain strings. It can be empty.
     pub(super) lang: String,
+    /// Replacements for the player's interface texts, such as "Next", by key.
     pub(super) strings: Vec<(String, Text)>,
+    /// The app view that draws the lesson's pictures.
     pub(super) view: Lens,
     /// The labels of the variants, the runs that are shown side by side. Empty if the lesson declares none.
-    pub(super) variants: Vec<Text>,
+    pub(super) variant_labels: Vec<Text>,
     /// The pages of all branches. There is at least one.
     pub(super) scenes: Vec<Scene>,
-    /// One for each option of a step.
+    /// One for each entry in the `options` of any step.
     pub(super) branches: Vec<Branch>,
     pub(super) challenge: Option<Challenge>,
-    /// The file's scenario.
-    pub(super) base: ScenarioDraft,
+    /// The file's scenario, without overrides.
+    pub(super) base_scenario: ScenarioDraft,
     /// Warnings about fields. They do not stop the lesson from playing.
     pub(super) warnings: Vec<LessonError>,
 }
@@ -102,23 +105,24 @@ impl Script {
         draft.options = StoryOptions {
             lens: view,
             queues: spec.queues,
+            // The lesson's `queues` field also shows the garbage collector's absent-owner cache.
             cache: spec.queues,
         };
         draft.appearance = Appearance {
-            hide: spec.hide,
-            show: spec.show,
+            hidden_patterns: spec.hidden_patterns,
+            extra_details: spec.extra_details,
         };
         if let Some(title) = &spec.title {
             draft.set_default("title", title.plain(Default::default()).into());
         }
-        let label = |spec: &VariantSpec| {
+        let variant_label = |spec: &VariantSpec| {
             spec.label
                 .clone()
                 .unwrap_or_else(|| Text::literal(|_| spec.name.clone()))
         };
         let cursors = simulate_variants(&draft, &spec.variants)?;
         let challenge = spec.challenge.map(|spec| Challenge::new(spec, draft.clone()));
-        let resolved = steps::resolve(
+        let resolved_steps = steps::resolve(
             spec.steps.as_deref(),
             &spec.variants,
             cursors,
@@ -131,12 +135,12 @@ impl Script {
             lang: spec.lang,
             strings,
             view,
-            variants: spec.variants.iter().map(label).collect(),
-            scenes: resolved.scenes,
-            branches: resolved.branches,
-            warnings: resolved.warnings,
+            variant_labels: spec.variants.iter().map(variant_label).collect(),
+            scenes: resolved_steps.scenes,
+            branches: resolved_steps.branches,
+            warnings: resolved_steps.warnings,
             challenge: challenge.transpose()?,
-            base: draft,
+            base_scenario: draft,
         })
     }
 }
@@ -173,13 +177,14 @@ pub(super) fn simulate_variants(
     }
     let variants = specs.iter().enumerate().map(|(index, spec)| {
         let mut draft = base.clone();
-        if !spec.set.is_empty() {
+        // A variant's overrides invalidate the scenario's `expect`, and its actions replace the scenario's.
+        if !spec.overrides.is_empty() {
             draft.remove("expect");
         }
-        if spec.set.contains_key("actions") {
+        if spec.overrides.contains_key("actions") {
             draft.remove("actions");
         }
-        draft.apply_overrides(format!("lesson.variants[{index}].set"), &spec.set)?;
+        draft.apply_overrides(format!("lesson.variants[{index}].set"), &spec.overrides)?;
         Cursor::start(draft)
     });
     variants.collect()

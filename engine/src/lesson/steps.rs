@@ -21,7 +21,7 @@ const MAX_STEPS: usize = 100;
 const MAX_OPTIONS: usize = 6;
 const MAX_DEPTH: usize = 3;
 
-/// One page of a lesson. `next` and `back` are indexes into [`ResolvedSteps::scenes`].
+/// One page of a lesson. `next_scene` and `return_scene` are indexes into [`ResolvedSteps::scenes`].
 pub(super) struct Scene {
     /// The caption or the question.
     pub text: Text,
@@ -33,11 +33,11 @@ pub(super) struct Scene {
     pub variant: Option<usize>,
     pub goals: Rc<Vec<Goal>>,
     pub prediction: Option<Prediction>,
-    /// Indexes into [`ResolvedSteps::branches`].
+    /// The options of a choice, as indexes into [`ResolvedSteps::branches`].
     pub options: Vec<usize>,
-    pub next: Option<usize>,
+    pub next_scene: Option<usize>,
     /// The choice to which a side branch returns.
-    pub back: Option<usize>,
+    pub return_scene: Option<usize>,
     /// The step's path in the file.
     pub field: String,
 }
@@ -125,9 +125,9 @@ impl Resolver<'_> {
         let (mut exits, mut scenes) = (Vec::new(), Vec::new());
         for (index, spec) in specs.iter().enumerate() {
             let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
-            let text =
-                (spec.say.clone().xor(spec.ask.clone())).ok_or_else(|| one_of_error(&field, "say, ask"))?;
-            let mut variant = self.advance(&field, spec, &mut state.cursors)?;
+            let text = (spec.caption.clone().xor(spec.question.clone()))
+                .ok_or_else(|| one_of_error(&field, "say, ask"))?;
+            let mut variant = self.advance_cursors(&field, spec, &mut state.cursors)?;
             let question_variant = variant.unwrap_or(0);
             if let Some(goals) = &spec.goals {
                 state.goals =
@@ -135,7 +135,7 @@ impl Resolver<'_> {
                         .into();
             }
             let mut question_cursor = state.cursors[question_variant].clone();
-            if let Some(next_step) = specs.get(index + 1).filter(|_| spec.ask.is_some()) {
+            if let Some(next_step) = specs.get(index + 1).filter(|_| spec.question.is_some()) {
                 question_cursor =
                     self.prediction_cursor(&next_field, next_step, &state.cursors, question_variant)?;
             }
@@ -152,7 +152,7 @@ impl Resolver<'_> {
             ) = (variant, prediction);
             scenes.push(scene);
             exits = match &spec.options {
-                Some(_) if spec.ask.is_some() => {
+                Some(_) if spec.question.is_some() => {
                     return Err(requires_error(
                         format!("{}.options", self.result.scenes[scene].field),
                         "say",
@@ -222,18 +222,18 @@ impl Resolver<'_> {
             goals: state.goals.clone(),
             prediction: None,
             options: Vec::new(),
-            next: None,
-            back: None,
+            next_scene: None,
+            return_scene: None,
             field,
         });
         state.cursors.iter_mut().for_each(Cursor::reset_animation);
         Ok(self.result.scenes.len() - 1)
     }
 
-    /// Sets `next` of each scene in `exits` to the scene that is added next.
+    /// Sets `next_scene` of each scene in `exits` to the scene that is added next.
     fn link_exits(&mut self, exits: &[usize]) {
         for &exit in exits {
-            self.result.scenes[exit].next = Some(self.result.scenes.len());
+            self.result.scenes[exit].next_scene = Some(self.result.scenes.len());
         }
     }
 
@@ -265,7 +265,7 @@ impl Resolver<'_> {
                 .map(|list| read_expectations(format!("{field}.expect"), list));
             self.result.branches.push(Branch {
                 label: option.label.clone(),
-                subject: option.on.clone(),
+                subject: option.subject_pattern.clone(),
                 action,
                 scene: self.result.scenes.len(),
                 is_main: option.steps.is_none(),
@@ -282,7 +282,7 @@ impl Resolver<'_> {
             };
             if state.depth == MAX_DEPTH {
                 return Err(LessonError::new(field, |lang| {
-                    tr!(lang, lesson_too_deep, max = MAX_DEPTH)
+                    tr!(lang, lesson_choices_nested_too_deep, max = MAX_DEPTH)
                 }));
             }
             let side_state = StepState {
@@ -291,7 +291,7 @@ impl Resolver<'_> {
                 depth: state.depth + 1,
             };
             for exit in self.add_steps(&format!("{field}.steps"), steps, side_state)? {
-                self.result.scenes[exit].back = Some(choice_scene);
+                self.result.scenes[exit].return_scene = Some(choice_scene);
                 exits.push(exit);
             }
         }
@@ -321,7 +321,7 @@ impl Resolver<'_> {
             return Ok(cursors[question_variant].clone());
         };
         let mut next_cursors = cursors.to_vec();
-        self.advance(field, next_step, &mut next_cursors)?;
+        self.advance_cursors(field, next_step, &mut next_cursors)?;
         let action = UserAction::new(format!("{field}.options[{main_index}]"), &options[main_index])?;
         let mut cursor = next_cursors[question_variant].branch(&action)?;
         if cursors[question_variant].moment.event < cursor.moment.event {
@@ -331,7 +331,7 @@ impl Resolver<'_> {
     }
 
     /// Moves the cursors to a step's `at`. Returns the variant that the step names.
-    fn advance(
+    fn advance_cursors(
         &self,
         field: &str,
         spec: &StepSpec,
@@ -344,7 +344,7 @@ impl Resolver<'_> {
         let variant = lookup.transpose()?;
         match (&spec.at, spec.nth) {
             (Some(EventOrTime::Event(pattern)), nth) => {
-                seek(field, pattern, nth.map_or(1, usize::from), variant, cursors)?;
+                seek_to_event(field, pattern, nth.map_or(1, usize::from), variant, cursors)?;
             }
             (_, Some(_)) => return Err(requires_error(format!("{field}.nth"), "at: EVENT")),
             (Some(EventOrTime::Time(text)), None) => {
@@ -354,7 +354,7 @@ impl Resolver<'_> {
                     let now = cursor.event().time;
                     if now > time {
                         return Err(LessonError::new(field, |lang| {
-                            tr!(lang, lesson_time_passed, now = now.to_string())
+                            tr!(lang, lesson_time_already_passed, now = now.to_string())
                         }));
                     }
                     cursor
@@ -378,7 +378,7 @@ impl Resolver<'_> {
 
 /// Moves each variant, or just `only_variant`, to its `nth` next matching event. Variants that are excluded or have
 /// no such event advance to just before the latest of those events.
-fn seek(
+fn seek_to_event(
     field: &str,
     pattern: &Pattern,
     nth: usize,

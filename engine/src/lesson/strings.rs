@@ -21,25 +21,29 @@ pub(super) fn warnings(strings: &[(String, Text)]) -> Vec<LessonError> {
     let mut warnings = Vec::new();
     for (key, text) in strings {
         let field = format!("lesson.strings.{key}");
-        let Some(parts) = keys
+        let Some(entry_parts) = keys
             .iter()
-            .position(|known| known == key)
+            .position(|known_key| known_key == key)
             .and_then(|index| entries().nth(index))
         else {
             warnings.push(LessonError::new(field, |lang| {
-                tr!(lang, lesson_warning_string, name = key) + &suggestion(key, &keys, lang)
+                tr!(lang, lesson_warning_unknown_string, name = key) + &suggestion(key, &keys, lang)
             }));
             continue;
         };
-        let placeholders: Vec<_> = parts.skip(1).collect();
-        let parts = text.all_spans().flat_map(|span| span.text.split('{').skip(1));
-        for name in parts.filter_map(|part| Some(part.split_once('}')?.0.trim())) {
+        let placeholders: Vec<_> = entry_parts.skip(1).collect();
+        let texts_after_braces = text.all_spans().flat_map(|span| span.text.split('{').skip(1));
+        for name in texts_after_braces.filter_map(|part| Some(part.split_once('}')?.0.trim())) {
             if !placeholders.iter().any(|placeholder| placeholder == name) {
                 warnings.push(LessonError::new(&field, |lang| {
-                    let mut message = tr!(lang, lesson_warning_placeholder, name = name);
+                    let mut message = tr!(lang, lesson_warning_unknown_placeholder, name = name);
                     if !placeholders.is_empty() {
                         message += sentence_separator(lang);
-                        message += &tr!(lang, lesson_known_placeholders, known = placeholders.join(", "));
+                        message += &tr!(
+                            lang,
+                            lesson_known_placeholders,
+                            placeholders = placeholders.join(", ")
+                        );
                     }
                     message
                 }));

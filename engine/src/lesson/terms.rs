@@ -1,4 +1,4 @@
-//! Links the words of a compiled lesson to the glossary.
+//! Links the technical terms in a compiled lesson to the glossary.
 
 use super::compiled::{RichText, Script, Span, Term};
 use crate::glossary;
@@ -9,7 +9,7 @@ pub(super) fn link_glossary_terms(script: &mut Script) {
     for scene in &mut script.scenes {
         link_terms(&mut scene.text, &mut script.terms);
         if let Some(question) = &mut scene.question {
-            link_terms(&mut question.why, &mut script.terms);
+            link_terms(&mut question.explanation, &mut script.terms);
         }
     }
     if let Some(challenge) = &mut script.challenge {
@@ -23,7 +23,7 @@ fn link_terms(text: &mut RichText, terms: &mut Vec<Term>) {
     if text.lang.split('-').next() != lang.tag().split('-').next() {
         return;
     }
-    let mut seen = Vec::new();
+    let mut linked_indexes = Vec::new();
     for span in std::mem::take(&mut text.spans) {
         for (part, glossary_term) in glossary::annotate(&span.text, lang) {
             let index = glossary_term.map(|glossary::Term { name, definition, .. }| {
@@ -33,11 +33,11 @@ fn link_terms(text: &mut RichText, terms: &mut Vec<Term>) {
                     terms.len() - 1
                 })
             });
-            let term = index.filter(|index| !seen.contains(index));
-            seen.extend(term);
+            let new_term_index = index.filter(|index| !linked_indexes.contains(index));
+            linked_indexes.extend(new_term_index);
             text.spans.push(Span {
                 text: part.to_owned(),
-                term,
+                term: new_term_index,
                 ..span
             });
         }

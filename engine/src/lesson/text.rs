@@ -17,7 +17,7 @@ pub struct Text(
 );
 
 /// Chooses among the translations of a text for one reader.
-pub struct Language {
+pub struct ReaderLanguage {
     /// The language tag that the reader requested.
     requested_tag: String,
     /// The tag of the lesson's plain strings.
@@ -80,7 +80,7 @@ impl Text {
 
     /// The text without styles.
     pub fn plain(&self, lang: Lang) -> String {
-        Language::new(lang.tag(), "").plain_text(self)
+        ReaderLanguage::new(lang.tag(), "").plain_text(self)
     }
 
     /// The translation that best matches the requested language, or else the lesson's own language, or else English.
@@ -100,14 +100,14 @@ impl Text {
     }
 }
 
-impl Language {
+impl ReaderLanguage {
     pub fn new(requested_tag: &str, default_tag: &str) -> Self {
         let requested_tag = if is_language_tag(requested_tag) {
             requested_tag
         } else {
             "en"
         };
-        Language {
+        ReaderLanguage {
             requested_tag: requested_tag.to_owned(),
             default_tag: if default_tag.is_empty() {
                 requested_tag
@@ -146,9 +146,9 @@ impl Language {
         key: Option<&'static str>,
         time: Option<Duration>,
     ) -> RichText {
-        let mut rich = self.rich_text(&Text::generated(self.generated_text_lang, text));
-        (rich.spans[0].key, rich.spans[0].seconds) = (key, time.map(|time| time.0 as f64 / 1e9));
-        rich
+        let mut rich_text = self.rich_text(&Text::generated(self.generated_text_lang, text));
+        (rich_text.spans[0].key, rich_text.spans[0].seconds) = (key, time.map(|time| time.0 as f64 / 1e9));
+        rich_text
     }
 
     /// The reader's translation of `text`, without styles.
@@ -191,10 +191,10 @@ fn single_span_translation(tag: &str, text: String, code: bool) -> (String, Vec<
 
 impl<'de> Deserialize<'de> for Text {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
-        let read = |tag: &str, text: &Value| {
+        let read_translation = |tag: &str, text: &Value| {
             let text = <&str>::deserialize(text).map_err(D::Error::custom)?;
             match text.trim().chars().count() {
-                1..=MAX_CHARACTERS => Ok((tag.to_owned(), parse(text))),
+                1..=MAX_CHARACTERS => Ok((tag.to_owned(), parse_markdown(text))),
                 count => Err(D::Error::invalid_length(
                     count,
                     &format!("1 to {MAX_CHARACTERS} characters").as_str(),
@@ -203,12 +203,12 @@ impl<'de> Deserialize<'de> for Text {
         };
         let value = Value::deserialize(input)?;
         let Some(map) = value.as_object().filter(|map| !map.is_empty()) else {
-            return Ok(Text(vec![read("", &value)?]));
+            return Ok(Text(vec![read_translation("", &value)?]));
         };
         let translations = map.iter().map(|(tag, text)| match is_language_tag(tag) {
-            true => read(tag, text),
+            true => read_translation(tag, text),
             // YAML 1.1 reads `no`, the language tag of Norwegian, as `false`.
-            false if tag == "false" => read("no", text),
+            false if tag == "false" => read_translation("no", text),
             false => Err(D::Error::custom(format!(
                 "`{tag}` is not a language tag such as `de`. If it is part of the text, put the text in quotes"
             ))),
@@ -218,16 +218,17 @@ impl<'de> Deserialize<'de> for Text {
 }
 
 /// Parses code and emphasis. Any other Markdown or HTML stays as it was written.
-fn parse(markdown: &str) -> Vec<Span> {
+fn parse_markdown(markdown: &str) -> Vec<Span> {
     // One line that starts with a word is always a paragraph, so `# a` or `1. a` cannot start a block.
     const PREFIX: &str = "x ";
     let line = PREFIX.to_owned() + &markdown.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
     let mut spans: Vec<Span> = Vec::new();
-    let (mut emphasis_depth, mut strong_depth, mut copied_end) = (0, 0, 0);
+    // Unsupported Markdown is copied verbatim. `verbatim_end` is the offset at which the last such range ends.
+    let (mut emphasis_depth, mut strong_depth, mut verbatim_end) = (0, 0, 0);
     for (event, range) in Parser::new(&line).into_offset_iter() {
         let mut text = "";
         match &event {
-            _ if range.end <= copied_end => {}
+            _ if range.end <= verbatim_end => {}
             Event::Start(Tag::Emphasis) => emphasis_depth += 1,
             Event::End(TagEnd::Emphasis) => emphasis_depth -= 1,
             Event::Start(Tag::Strong) => strong_depth += 1,
@@ -236,7 +237,7 @@ fn parse(markdown: &str) -> Vec<Span> {
             // An entity such as `&amp;` stays as it was written.
             Event::Text(_) if line[range.clone()].starts_with('&') => text = &line[range],
             Event::Text(content) | Event::Code(content) => text = content,
-            _ => (copied_end, text) = (range.end, &line[range]),
+            _ => (verbatim_end, text) = (range.end, &line[range]),
         }
         let (code, emphasis, strong) = (
             matches!(event, Event::Code(_)),

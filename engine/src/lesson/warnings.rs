@@ -33,14 +33,16 @@ pub struct Warning {
 
 impl Warning {
     pub(super) fn from_errors(warnings: Vec<LessonError>, source: Source<'_>, lang: Lang) -> Vec<Self> {
-        let mut distinct = Vec::new();
+        let mut distinct_warnings = Vec::new();
         for warning in warnings {
-            if distinct.len() < MAX_WARNINGS && !distinct.contains(&warning) {
-                distinct.push(warning);
+            if distinct_warnings.len() < MAX_WARNINGS && !distinct_warnings.contains(&warning) {
+                distinct_warnings.push(warning);
             }
         }
-        let located = distinct.into_iter().map(|warning| warning.locate(source));
-        let warnings = located.map(|warning| Warning {
+        let located_warnings = distinct_warnings
+            .into_iter()
+            .map(|warning| warning.locate(source));
+        let warnings = located_warnings.map(|warning| Warning {
             message: warning.message(lang).to_owned(),
             field: warning.field,
             line: warning.line,
@@ -111,6 +113,7 @@ impl KnownNames {
             .branches
             .iter()
             .map(|branch| (&branch.action, &branch.subject));
+        // A challenge's *moves* are the actions that the reader can take.
         let move_targets = challenge
             .flat_map(|challenge| &challenge.moves)
             .map(|authored_move| (&authored_move.action, &authored_move.subject_pattern));
@@ -121,7 +124,7 @@ impl KnownNames {
                     .and_then(|subject| self.check_subject(format!("{}.on", action.field), subject)),
             );
         }
-        for (index, entry) in script.base.appearance.hide.iter().enumerate() {
+        for (index, entry) in script.base_scenario.appearance.hidden_patterns.iter().enumerate() {
             if !self
                 .subjects
                 .iter()
@@ -147,8 +150,8 @@ impl KnownNames {
         let is_unseen = !self.details.iter().any(|known| matches_wildcard(detail, known));
         // A detail that never occurs can be intended, as in a `never` goal, so warn only if it looks like a
         // misspelling.
-        let is_suspect = pattern.name == "request" || nearest_name(detail, &self.details).is_some();
-        if is_unseen && is_suspect && detail.parse::<u32>().is_err() {
+        let is_likely_mistake = pattern.name == "request" || nearest_name(detail, &self.details).is_some();
+        if is_unseen && is_likely_mistake && detail.parse::<u32>().is_err() {
             return Some(unknown_name_warning(field, detail, &self.details));
         }
         self.check_subject(field, &pattern.subject)
@@ -161,9 +164,9 @@ impl KnownNames {
     }
 }
 
-fn unknown_name_warning(field: String, name: &str, known: &[String]) -> LessonError {
+fn unknown_name_warning(field: String, name: &str, known_names: &[String]) -> LessonError {
     LessonError::new(field, |lang| {
-        tr!(lang, lesson_warning_unknown, name = name) + &suggestion(name, known, lang)
+        tr!(lang, lesson_warning_unknown_name, name = name) + &suggestion(name, known_names, lang)
     })
 }
 

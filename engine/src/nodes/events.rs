@@ -1,4 +1,4 @@
-//! The key events of the nodes view.
+//! Records the [`KeyEvent`](crate::events::KeyEvent)s of the app's nodes view.
 
 use super::faults::FaultEvents;
 use super::{Mark, NodeStateFlags, describe_rate, evicted_pod_node, taint_rate};
@@ -21,7 +21,7 @@ pub(crate) struct NodeEvents {
     pub(crate) timeline: Timeline,
     faults: FaultEvents,
     /// Whether the Lease circuit breaker is open, which pauses health checks.
-    breaker_open: bool,
+    is_breaker_open: bool,
     /// Whether to omit the events for heartbeats and for Pods that become not ready.
     is_condensed: bool,
     /// If `Some`, the Pod events with the same name in one step are merged into one event.
@@ -41,12 +41,12 @@ pub(super) fn node_subject(step: &RecordedStep<'_>, node: Name) -> String {
 }
 
 impl NodeEvents {
-    /// Records only the events that the interactive app shows. `batches_pods` merges the Pod events of each step, which
-    /// keeps the number of events small in a large cluster.
-    pub(super) fn condensed(batches_pods: bool) -> Self {
+    /// Records only the events that the interactive app shows. `merge_pod_events` merges the Pod events of each step,
+    /// which keeps the number of events small in a large cluster.
+    pub(super) fn condensed(merge_pod_events: bool) -> Self {
         NodeEvents {
             is_condensed: true,
-            batches: batches_pods.then(Vec::new),
+            batches: merge_pod_events.then(Vec::new),
             ..NodeEvents::default()
         }
     }
@@ -73,11 +73,11 @@ impl NodeEvents {
             _ => self.faults.observe(timeline, step),
         }
         // `NodeAction::One` is a single unit of work, which can be one kubelet's heartbeat.
-        let has_heartbeats = matches!(
+        let may_send_heartbeats = matches!(
             step.action,
             Action::Nodes(NodeAction::Heartbeats | NodeAction::One(_))
         );
-        if !self.is_condensed && (has_heartbeats || step.position == 1) {
+        if !self.is_condensed && (may_send_heartbeats || step.position == 1) {
             self.faults.record_heartbeats(timeline, step);
         }
         for effect in step.effects {
@@ -139,40 +139,40 @@ impl NodeEvents {
             } => {}
             NodeEffect::ZoneChanged {
                 zone,
-                to,
+                to: new_state,
                 size,
                 not_ready,
                 ..
             } => {
                 let queue = lifecycle.and_then(|lifecycle| lifecycle.zone(zone)?.queue.as_ref());
                 let rate = queue.map_or(0.0, |queue| taint_rate(queue.limiter()));
-                let all_down = lifecycle.is_some_and(|lifecycle| lifecycle.is_in_master_disruption());
-                let importance = if all_down {
+                let all_zones_down = lifecycle.is_some_and(|lifecycle| lifecycle.is_in_master_disruption());
+                let importance = if all_zones_down {
                     Importance::Never
                 } else {
                     Importance::FirstInSeries
                 };
                 let large_zone_threshold = step.world.config().nodes.flags.large_cluster_size_threshold;
                 let event = timeline.add(step, "zoneState", &zone_name(zone, names), importance);
-                event.detail(to.text()).caption(move |lang, name, _| {
+                event.detail(new_state.text()).caption(move |lang, name, _| {
                     let is_large = i64::from(size) > i64::from(large_zone_threshold);
-                    let cause = match to {
-                        _ if all_down => "all",
+                    let cause = match new_state {
+                        _ if all_zones_down => "all",
                         ZoneState::PartialDisruption if !is_large => "small",
                         _ if rate <= 0.0 => "stopped",
                         ZoneState::PartialDisruption => "large",
                         ZoneState::FullDisruption => "full",
                         _ => "normal",
                     };
-                    let rate = describe_rate(lang, rate);
-                    let rate = tr!(
+                    let rate_text = describe_rate(lang, rate);
+                    let rate_explanation = tr!(
                         lang,
                         node_event_rate,
                         cause = cause,
-                        limit = large_zone_threshold,
-                        rate = rate
+                        threshold = large_zone_threshold,
+                        rate = rate_text
                     );
-                    let state = to.text();
+                    let state = new_state.text();
                     tr!(
                         lang,
                         node_event_zone,
@@ -180,7 +180,7 @@ impl NodeEvents {
                         name = name,
                         count = not_ready,
                         size = size,
-                        rate = rate
+                        rate_explanation = rate_explanation
                     )
                 });
             }
@@ -189,11 +189,11 @@ impl NodeEvents {
                 .caption(|lang, name, count| tr!(lang, node_event_queued, name = name, count = count)),
             NodeEffect::MasterDisruptionEntered => {
                 let event = timeline.add(step, "allZonesDown", "", Importance::FirstInSeries);
-                event.caption(|lang, _, _| tr!(lang, node_event_all_down).into());
+                event.caption(|lang, _, _| tr!(lang, node_event_all_zones_down).into());
             }
             // The controller found a Lease in the API server that is newer than the cached one.
-            NodeEffect::LeaseRecorded { node, .. } if !self.breaker_open => {
-                self.breaker_open = true;
+            NodeEffect::LeaseRecorded { node, .. } if !self.is_breaker_open => {
+                self.is_breaker_open = true;
                 let event = timeline.add(
                     step,
                     "breakerOpened",
@@ -204,15 +204,15 @@ impl NodeEvents {
             }
             // A health check of all nodes ended, and the cache has reached every Lease version that it waited for.
             NodeEffect::Passed { .. }
-                if self.breaker_open
+                if self.is_breaker_open
                     && lifecycle.is_some_and(|lifecycle| lifecycle.consistency().is_empty()) =>
             {
-                self.breaker_open = false;
+                self.is_breaker_open = false;
                 let event = timeline.add(step, "breakerClosed", "", Importance::LastInSeries);
                 event.caption(|lang, _, _| tr!(lang, node_event_breaker_closed).into());
             }
             NodeEffect::EvictionSet { namespace, name, at } => {
-                if self.batches.is_some() && timeline.ends_with("evictionScheduled", step.position) {
+                if self.batches.is_some() && timeline.last_event_is("evictionScheduled", step.position) {
                     return;
                 }
                 let delay = at - step.world.now();
@@ -220,7 +220,7 @@ impl NodeEvents {
                 let event = timeline.add(step, "evictionScheduled", &subject, Importance::FirstInSeries);
                 event.caption(move |lang, name, _| {
                     let time = format_duration(lang, delay);
-                    tr!(lang, node_event_scheduled, name = name, time = time)
+                    tr!(lang, node_event_eviction_scheduled, name = name, time = time)
                 });
             }
             NodeEffect::EvictionCancelled { namespace, name } => {
@@ -238,7 +238,9 @@ impl NodeEvents {
                         step,
                         ("evictionCancelled", Importance::Never),
                         pod,
-                        |lang, name, count| tr!(lang, node_event_cancelled, name = name, count = count),
+                        |lang, name, count| {
+                            tr!(lang, node_event_eviction_cancelled, name = name, count = count)
+                        },
                     );
                 }
             }
@@ -252,8 +254,8 @@ impl NodeEvents {
             NodeStateFlags::from_node(before),
             NodeStateFlags::from_node(after),
         );
-        if new.status() != old.status() {
-            match new.status() {
+        if new.status_mark() != old.status_mark() {
+            match new.status_mark() {
                 Mark::Ready => timeline
                     .add(step, "nodeReady", &subject, Importance::LastInSeries)
                     .caption(|lang, name, count| tr!(lang, node_event_ready, name = name, count = count)),
@@ -264,7 +266,9 @@ impl NodeEvents {
                 _ => timeline
                     .add(step, "nodeNotReady", &subject, Importance::FirstAndLastInSeries)
                     .detail("Unknown")
-                    .caption(|lang, name, count| tr!(lang, node_event_unknown, name = name, count = count)),
+                    .caption(|lang, name, count| {
+                        tr!(lang, node_event_ready_unknown, name = name, count = count)
+                    }),
             }
         }
         match (
@@ -301,7 +305,7 @@ impl NodeEvents {
                 step,
                 ("evicted", Importance::FirstAndLastInSeries),
                 after,
-                |lang, name, count| tr!(lang, node_event_evicted, name = name, count = count),
+                |lang, name, count| tr!(lang, node_event_pod_evicted, name = name, count = count),
             );
         }
         let was_ready = || {
@@ -314,13 +318,13 @@ impl NodeEvents {
                 step,
                 ("removed", Importance::LastInSeries),
                 after,
-                |lang, name, count| tr!(lang, node_event_removed, name = name, count = count),
+                |lang, name, count| tr!(lang, node_event_pod_removed, name = name, count = count),
             ),
             (Change::Added, _) => self.add_pod_event(
                 step,
                 ("created", Importance::LastInSeries),
                 after,
-                |lang, name, count| tr!(lang, node_event_created, name = name, count = count),
+                |lang, name, count| tr!(lang, node_event_pod_created, name = name, count = count),
             ),
             (_, Actor::NodeLifecycle) if !self.is_condensed && was_ready() => {
                 self.add_pod_event(

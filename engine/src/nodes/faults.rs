@@ -1,4 +1,4 @@
-//! The key events of faults and heartbeats.
+//! Records the [`KeyEvent`](crate::events::KeyEvent)s of faults and heartbeats.
 
 use super::events::node_subject;
 use crate::events::{Importance, Timeline};
@@ -9,9 +9,9 @@ use kubeloupe_core::nodes::{Kubelet, NodeFault, Nodes, ZoneKey};
 use kubeloupe_core::object::{Duration, Name, Time};
 
 /// In a cluster with more nodes than this, playback does not stop at the first heartbeat.
-const MAX_NODES_FOR_HEARTBEAT: usize = 4;
+const MAX_NODES_FOR_HEARTBEAT_STOP: usize = 4;
 /// After this many renewal intervals, every Lease in a stalled cache is visibly out of date.
-const INTERVALS_UNTIL_BEHIND: i64 = 3;
+const INTERVALS_UNTIL_CACHE_BEHIND: i64 = 3;
 
 #[derive(Default)]
 pub(super) struct FaultEvents {
@@ -37,16 +37,25 @@ impl FaultEvents {
             self.kubelets = kubelets(step).map(|(node, kubelet)| (node, *kubelet)).collect();
         }
         let config = &step.world.config().nodes;
-        let delay = Duration(config.renew_interval.0.saturating_mul(INTERVALS_UNTIL_BEHIND));
+        let delay = Duration(
+            config
+                .renew_interval
+                .0
+                .saturating_mul(INTERVALS_UNTIL_CACHE_BEHIND),
+        );
         if self
             .stalled_at
-            .take_if(|at| step.world.now() - *at >= delay)
+            .take_if(|stalled_at| step.world.now() - *stalled_at >= delay)
             .is_some()
         {
-            let grace = config.flags.monitor_grace_period;
+            let grace_period = config.flags.monitor_grace_period;
             let event = timeline.add(step, "cacheBehind", "", Importance::FirstInSeries);
             event.caption(move |lang, _, _| {
-                tr!(lang, node_event_cache_behind, time = format_duration(lang, grace))
+                tr!(
+                    lang,
+                    node_event_cache_behind,
+                    time = format_duration(lang, grace_period)
+                )
             });
         }
     }
@@ -79,8 +88,9 @@ impl FaultEvents {
                 let event = timeline
                     .add(step, name, "", Importance::StartsPhase)
                     .detail(&kind);
-                return event
-                    .caption(move |lang, _, _| tr!(lang, node_event_cache, stalls = stalls, kind = kind));
+                return event.caption(move |lang, _, _| {
+                    tr!(lang, node_event_cache_fault, stalls = stalls, kind = kind)
+                });
             }
             NodeFault::Lease { node, stops: true } => (Some(node), "leaseStops"),
             NodeFault::Lease { node, .. } => (Some(node), "leaseResumes"),
@@ -98,7 +108,7 @@ impl FaultEvents {
             .add(step, "fault", &subject, Importance::StartsPhase)
             .detail(fault_id);
         event.caption(move |lang, name, count| {
-            let nodes = tr!(lang, node_event_nodes, name = name, count = count);
+            let nodes = tr!(lang, node_name_or_count, name = name, count = count);
             tr!(lang, node_event_fault, fault = fault_id, nodes = nodes)
         });
     }
@@ -106,7 +116,7 @@ impl FaultEvents {
     /// Reports each node's first heartbeat, and the first one that it misses after a fault.
     pub(super) fn record_heartbeats(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>) {
         let config = &step.world.config().nodes;
-        let (interval, grace) = (config.renew_interval, config.flags.monitor_grace_period);
+        let (interval, grace_period) = (config.renew_interval, config.flags.monitor_grace_period);
         for (node, kubelet) in kubelets(step) {
             let (next_heartbeat, previously_renewed) =
                 // `kubelet.next` is the time of the next heartbeat, so it changes whenever a heartbeat was due.
@@ -118,7 +128,7 @@ impl FaultEvents {
             match (previously_renewed.replace(renews), renews) {
                 (None, true) => {
                     let is_first = !std::mem::replace(&mut self.has_reported_heartbeat, true);
-                    let importance = if is_first && self.heartbeats.len() <= MAX_NODES_FOR_HEARTBEAT {
+                    let importance = if is_first && self.heartbeats.len() <= MAX_NODES_FOR_HEARTBEAT_STOP {
                         Importance::FirstInSeries
                     } else {
                         Importance::Never
@@ -133,8 +143,8 @@ impl FaultEvents {
                     let subject = node_subject(step, node);
                     let event = timeline.add(step, "heartbeatMissed", &subject, Importance::FirstInSeries);
                     event.caption(move |lang, name, _| {
-                        let time = format_duration(lang, grace);
-                        tr!(lang, node_event_missed, name = name, time = time)
+                        let time = format_duration(lang, grace_period);
+                        tr!(lang, node_event_heartbeat_missed, name = name, time = time)
                     });
                 }
                 _ => {}
@@ -146,7 +156,7 @@ impl FaultEvents {
         if !self.update_kubelet(step, node) {
             return;
         }
-        let grace = step.world.config().nodes.flags.monitor_grace_period;
+        let grace_period = step.world.config().nodes.flags.monitor_grace_period;
         let name = if down { "nodeDown" } else { "nodeUp" };
         let event = timeline.add(step, name, &node_subject(step, node), Importance::StartsPhase);
         event.caption(move |lang, name, count| match down {
@@ -155,7 +165,7 @@ impl FaultEvents {
                 node_event_down,
                 name = name,
                 count = count,
-                time = format_duration(lang, grace)
+                time = format_duration(lang, grace_period)
             ),
             false => tr!(lang, node_event_up, name = name, count = count),
         });
@@ -163,6 +173,8 @@ impl FaultEvents {
 
     /// Stores a kubelet's state after a fault. Returns `false` only if that state is known to be unchanged.
     fn update_kubelet(&mut self, step: &RecordedStep<'_>, node: Name) -> bool {
+        // Faults affect whether the node is down, whether the kubelet renews its Lease and posts its status, the Ready
+        // status that it reports, and how far its clock is behind.
         let fault_state = |kubelet: Kubelet| {
             (
                 kubelet.down,

@@ -8,27 +8,28 @@ use std::rc::Rc;
 /// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
 #[derive(Clone, Debug)]
 pub struct NodeHistory {
-    /// The zones and nodes. The other fields use its indexes.
+    /// The list of zones and nodes. The other fields use its indexes.
     pub roster: Rc<Roster>,
     /// The largest number of nodes that were not ready at one time.
     pub peak_not_ready: usize,
-    pub(crate) flags: NodeFlags,
+    /// The node lifecycle controller's command-line flags.
+    pub(crate) controller_flags: NodeFlags,
     /// Whether the Lease circuit breaker is enabled.
-    pub(crate) has_breaker: bool,
+    pub(crate) has_circuit_breaker: bool,
     /// Whether the taint eviction controller runs.
-    pub(crate) has_eviction: bool,
-    pub(crate) zones: Vec<Track<ZoneSample>>,
-    pub(crate) nodes: Vec<Track<NodeStateFlags>>,
-    /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty in a
-    /// large cluster.
-    pub(crate) lease_renewals: Vec<[Track<Time>; 2]>,
+    pub(crate) has_taint_eviction: bool,
+    pub(crate) zones: Vec<TimeSeries<ZoneSample>>,
+    pub(crate) nodes: Vec<TimeSeries<NodeStateFlags>>,
+    /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty if the
+    /// cluster has too many nodes to sample their Leases.
+    pub(crate) lease_renewals: Vec<[TimeSeries<Time>; 2]>,
     /// Once a run is idle, its clock jumps to the end without simulating heartbeats. For each node that still renews
     /// its Lease, this is the first skipped renewal.
     pub(super) skipped_renewals: Vec<Option<Time>>,
     pub(super) renew_interval: Duration,
-    /// Empty in a large cluster.
+    /// Empty if the cluster is too large to sample its Pods individually.
     pub(crate) pods: Vec<PodHistory>,
-    pub(crate) cache: Track<CacheSample>,
+    pub(crate) cache: TimeSeries<CacheSample>,
     /// A bit set of the [`Mark`](super::Mark)s that occur in the run.
     pub(crate) mark_bits: u16,
     /// The moment of every sample.
@@ -56,7 +57,7 @@ pub(crate) mod layer {
 
 /// The successive values of a property, each with the position from which it applies.
 #[derive(Clone, Debug)]
-pub(crate) struct Track<T>(Vec<(usize, T)>);
+pub(crate) struct TimeSeries<T>(Vec<(usize, T)>);
 
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
@@ -93,7 +94,7 @@ pub struct NodeCounts {
 pub(crate) struct CacheSample {
     pub is_stalled: bool,
     /// Whether the circuit breaker has paused health checks.
-    pub is_paused: bool,
+    pub is_breaker_open: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -109,7 +110,7 @@ pub(crate) struct PodHistory {
     /// The index of the Pod that it replaces.
     pub replaces: Option<usize>,
     pub is_replaced: bool,
-    pub samples: Track<PodSample>,
+    pub samples: TimeSeries<PodSample>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -136,7 +137,7 @@ impl NodeHistory {
 
     /// The last sample of each zone.
     pub fn last_zone_samples(&self) -> impl Iterator<Item = &ZoneSample> {
-        self.zones.iter().filter_map(Track::last)
+        self.zones.iter().filter_map(TimeSeries::last)
     }
 
     /// The samples of a zone, each with the time from which it applies.
@@ -157,10 +158,15 @@ impl NodeHistory {
         self.last_renewal(node, &self.lease_renewals.get(node)?[0], self.moment_at(time))
     }
 
-    /// The last renewal of a node's Lease, in the API server or in the cache. If `track` was up to date when the clock
-    /// jumped to the end of the run, the skipped renewals are extrapolated.
-    pub(crate) fn last_renewal(&self, node: usize, track: &Track<Time>, moment: Moment) -> Option<Time> {
-        let (sampled_time, interval) = (*track.at(moment.position)?, self.renew_interval);
+    /// The last renewal of a node's Lease, in the API server or in the cache. If `renewals` was up to date when the
+    /// clock jumped to the end of the run, the skipped renewals are extrapolated.
+    pub(crate) fn last_renewal(
+        &self,
+        node: usize,
+        renewals: &TimeSeries<Time>,
+        moment: Moment,
+    ) -> Option<Time> {
+        let (sampled_time, interval) = (*renewals.at(moment.position)?, self.renew_interval);
         Some(match self.skipped_renewals[node] {
             Some(first_skipped)
                 if first_skipped <= moment.time && first_skipped - sampled_time <= interval =>
@@ -200,19 +206,19 @@ impl NodeHistory {
     pub(crate) fn has_stale_cache(&self) -> bool {
         self.cache
             .iter()
-            .any(|(_, cache)| cache.is_stalled || cache.is_paused)
+            .any(|(_, cache)| cache.is_stalled || cache.is_breaker_open)
     }
 }
 
-impl<T> Default for Track<T> {
+impl<T> Default for TimeSeries<T> {
     fn default() -> Self {
-        Track(Vec::new())
+        TimeSeries(Vec::new())
     }
 }
 
-impl<T: PartialEq> Track<T> {
+impl<T: PartialEq> TimeSeries<T> {
     /// Records `value` at `position`, unless it equals the last value. Returns whether it was recorded.
-    pub(super) fn set(&mut self, position: usize, value: T) -> bool {
+    pub(super) fn record(&mut self, position: usize, value: T) -> bool {
         let is_changed = self.last() != Some(&value);
         if is_changed {
             self.0.push((position, value));

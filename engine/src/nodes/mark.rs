@@ -49,9 +49,9 @@ impl NodeStateFlags {
     /// The Node does not exist.
     pub const ABSENT: u16 = 1 << 8;
 
-    /// The state of a node and its kubelet. `draining` is whether pods were evicted from it, and `skipped` whether the
-    /// last health check skipped it.
-    pub fn from_world(world: &World, name: Name, draining: bool, skipped: bool) -> Option<Self> {
+    /// The state of a node and its kubelet. `has_evicted_pods` is whether Pods were evicted from it, and `is_skipped`
+    /// whether the last health check skipped it.
+    pub fn from_world(world: &World, name: Name, has_evicted_pods: bool, is_skipped: bool) -> Option<Self> {
         let (kind, namespace) = (world.nodes()?.kinds().node, Name::EMPTY);
         let stored_flags = NodeStateFlags::from_node(world.api().get(&ObjectKey {
             kind,
@@ -69,9 +69,9 @@ impl NodeStateFlags {
             .with(NodeStateFlags::DEGRADED, is_degraded)
             .with(
                 NodeStateFlags::DRAINING,
-                draining && stored_flags.has(NodeStateFlags::TAINTED),
+                has_evicted_pods && stored_flags.has(NodeStateFlags::TAINTED),
             )
-            .with(NodeStateFlags::SKIPPED, skipped);
+            .with(NodeStateFlags::SKIPPED, is_skipped);
         Some(flags)
     }
 
@@ -94,7 +94,7 @@ impl NodeStateFlags {
     }
 
     /// The mark that the node would have if only its Ready condition were considered.
-    pub(crate) fn status(self) -> Mark {
+    pub(crate) fn status_mark(self) -> Mark {
         NodeStateFlags(self.0 & STATUS_MASK).mark()
     }
 
@@ -114,7 +114,12 @@ impl NodeStateFlags {
             (self.has(NodeStateFlags::DEGRADED) && !self.has(NodeStateFlags::SILENT))
                 .then(|| tr!(lang, nodes_mark_degraded)),
         );
-        tr!(lang, nodes_described, name = name, detail = labels.join(", "))
+        tr!(
+            lang,
+            nodes_name_with_detail,
+            name = name,
+            detail = labels.join(", ")
+        )
     }
 
     /// Returns flags that hold only this Ready status.
@@ -145,7 +150,7 @@ impl NodeStateFlags {
 
     /// Whether the node has a fault that it can recover from.
     pub fn is_faulty(self) -> bool {
-        self.has(Self::SILENT | Self::DEGRADED) || self.status() == Mark::NotReady
+        self.has(Self::SILENT | Self::DEGRADED) || self.status_mark() == Mark::NotReady
     }
 
     /// Returns the mark with the highest precedence that applies.

@@ -1,7 +1,7 @@
 //! The state of nodes and zones over time, as the app's nodes view and figures show it.
 //!
 //! A [`NodeRecorder`] samples a run into a [`NodeHistory`], which `figure::ZonePicture` draws. A [`NodeReport`] adds
-//! the key steps, at which playback stops, and their captions.
+//! the *key steps* (the steps at which playback stops) and their captions.
 
 mod events;
 mod faults;
@@ -70,15 +70,15 @@ pub(crate) fn taint_rate(limiter: &Limiter) -> f32 {
 /// Formats a positive rate, such as "1 node every 10 s".
 pub(crate) fn describe_rate(lang: Lang, rate: f32) -> String {
     if rate > 1.0 {
-        tr!(lang, node_rate_fast, rate = rate.to_string())
+        tr!(lang, node_rate_per_second, rate = rate.to_string())
     } else {
         let seconds = (10.0 / f64::from(rate)).round() / 10.0;
-        tr!(lang, node_rate_slow, seconds = seconds.to_string())
+        tr!(lang, node_rate_as_interval, seconds = seconds.to_string())
     }
 }
 
 /// Rounds to the nearest second.
-pub(crate) fn whole_seconds(duration: Duration) -> i64 {
+pub(crate) fn round_to_seconds(duration: Duration) -> i64 {
     const SECOND: i64 = Duration::from_secs(1).0;
     duration.0.max(0).saturating_add(SECOND / 2) / SECOND
 }

@@ -1,7 +1,7 @@
 //! Records the state of each Pod over time, in clusters that are small enough to draw their Pods.
 
 use super::NodeHistory;
-use super::history::{PodHistory, PodSample, Track};
+use super::history::{PodHistory, PodSample, TimeSeries};
 use kubeloupe_core::Map;
 use kubeloupe_core::nodes::PodId;
 use kubeloupe_core::object::{Facts, Name, Object, PodPhase, Time};
@@ -32,7 +32,7 @@ impl PodTracker {
         history: &mut NodeHistory,
         position: usize,
     ) -> Option<bool> {
-        let (controllers, is_first) = (world.nodes()?, history.moments.is_empty());
+        let (controllers, is_first_sample) = (world.nodes()?, history.moments.is_empty());
         let timers = controllers
             .eviction()
             .into_iter()
@@ -49,7 +49,7 @@ impl PodTracker {
             if index == self.max_pods {
                 return None;
             } else if index == pods.len() {
-                pods.push(new_pod(world, pod, !is_first));
+                pods.push(new_pod_history(world, pod, !is_first_sample));
                 samples.push(PodSample::Removed);
             }
             samples[index] = match timers.get(&PodId::of(pod)) {
@@ -79,7 +79,7 @@ impl PodTracker {
                 });
                 pod.replaces.inspect(|&old| earlier_pods[old].is_replaced = true);
             }
-            is_changed |= pod.samples.set(position, sample);
+            is_changed |= pod.samples.record(position, sample);
         }
         Some(is_changed)
     }
@@ -95,7 +95,7 @@ impl PodTracker {
     }
 }
 
-fn new_pod(world: &World, pod: &Object, is_new: bool) -> PodHistory {
+fn new_pod_history(world: &World, pod: &Object, is_new: bool) -> PodHistory {
     let (names, mut owners) = (&world.cluster().names, pod.meta.owner_references.iter());
     PodHistory {
         namespace: names.text(pod.meta.namespace).to_owned(),
@@ -107,6 +107,6 @@ fn new_pod(world: &World, pod: &Object, is_new: bool) -> PodHistory {
         is_new,
         replaces: None,
         is_replaced: false,
-        samples: Track::default(),
+        samples: TimeSeries::default(),
     }
 }

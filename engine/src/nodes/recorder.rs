@@ -1,6 +1,6 @@
 //! Samples a run into a [`NodeHistory`].
 
-use super::history::{CacheSample, Moment, NodeCounts, Track, layer};
+use super::history::{CacheSample, Moment, NodeCounts, TimeSeries, layer};
 use super::pods::PodTracker;
 use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_pod_node};
 use crate::recorder::{RecordedStep, Recorder};
@@ -31,9 +31,9 @@ pub struct NodeRecorder {
     /// The latest `renewTime` of each Lease in the API server and in the cache.
     renew_times: Vec<[Option<Time>; 2]>,
     /// Whether Pods were evicted from each node since it was tainted.
-    draining: Vec<bool>,
+    has_evicted_pods: Vec<bool>,
     /// The nodes that the last health check skipped.
-    skipped: Set<Name>,
+    skipped_nodes: Set<Name>,
     dirty: DirtyState,
 }
 
@@ -48,7 +48,7 @@ struct DirtyState {
 }
 
 impl Recorder for NodeRecorder {
-    /// Returns whether the step's effects are needed. Those of a watch event's delivery are not.
+    /// Returns whether the step's effects are needed. They are not needed if the step only delivers a watch event.
     fn before(&mut self, _: &World, action: &Action) -> bool {
         !matches!(action, Action::Nodes(NodeAction::Deliver(_)) | Action::Deliver(_))
     }
@@ -65,6 +65,7 @@ impl Recorder for NodeRecorder {
             time,
         };
         self.events.record(step);
+        // `Sleep` moves the clock forward without simulating the heartbeats in between.
         if matches!(step.action, Action::Fault(Fault::Sleep(_))) {
             self.record_skipped_renewals(step.world);
         }
@@ -101,22 +102,22 @@ impl NodeRecorder {
             pods: tracks_pods.then(|| PodTracker::new(node_count, 2 * MAX_PODS)),
             zones: vec![ZoneSample::default(); zone_count],
             renew_times: vec![[None; 2]; lease_count],
-            draining: vec![false; node_count],
-            skipped: Set::default(),
+            has_evicted_pods: vec![false; node_count],
+            skipped_nodes: Set::default(),
             dirty: DirtyState::all(),
             history: NodeHistory {
                 roster,
                 peak_not_ready: 0,
-                flags: config.nodes.flags,
-                has_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
-                has_eviction: config.nodes.taint_eviction,
-                zones: vec![Track::default(); zone_count],
-                nodes: vec![Track::default(); node_count],
+                controller_flags: config.nodes.flags,
+                has_circuit_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
+                has_taint_eviction: config.nodes.taint_eviction,
+                zones: vec![TimeSeries::default(); zone_count],
+                nodes: vec![TimeSeries::default(); node_count],
                 lease_renewals: vec![Default::default(); lease_count],
                 skipped_renewals: vec![None; lease_count],
                 renew_interval: config.nodes.renew_interval,
                 pods: Vec::new(),
-                cache: Track::default(),
+                cache: TimeSeries::default(),
                 mark_bits: 0,
                 moments: Vec::new(),
                 changes: Vec::new(),
@@ -129,7 +130,7 @@ impl NodeRecorder {
         let Some(controllers) = world.nodes() else {
             return;
         };
-        let (mut dirty, mut layers) = (std::mem::take(&mut self.dirty), 0);
+        let (mut dirty, mut changed_layers) = (std::mem::take(&mut self.dirty), 0);
         let lease_informer = InformerId {
             watcher: Watcher::NodeLifecycle,
             kind: controllers.kinds().lease,
@@ -138,32 +139,34 @@ impl NodeRecorder {
             self.sample_leases(world, lease_informer);
         }
         if let Some(lifecycle) = controllers.lifecycle().filter(|_| dirty.zones) {
-            dirty.all_nodes |= self.update_skipped(lifecycle);
+            dirty.all_nodes |= self.update_skipped_nodes(lifecycle);
             let cache = CacheSample {
-                is_stalled: controllers.stalled().any(|informer| informer == lease_informer),
+                is_stalled: controllers
+                    .stalled_informers()
+                    .any(|informer| informer == lease_informer),
                 // The circuit breaker waits for the cache to reach these Lease versions.
-                is_paused: !lifecycle.consistency().is_empty(),
+                is_breaker_open: !lifecycle.consistency().is_empty(),
             };
-            layers |= layer::ZONES * u8::from(self.history.cache.set(self.moment.position, cache));
+            changed_layers |= layer::ZONES * u8::from(self.history.cache.record(self.moment.position, cache));
         }
         if dirty.all_nodes {
-            dirty.nodes = (0..self.draining.len()).collect();
+            dirty.nodes = (0..self.has_evicted_pods.len()).collect();
         }
         for &node in &dirty.nodes {
-            layers |= layer::NODES * u8::from(self.sample_node(world, node));
+            changed_layers |= layer::NODES * u8::from(self.sample_node(world, node));
         }
-        if dirty.zones || layers != 0 {
-            layers |= self.sample_zones(controllers);
+        if dirty.zones || changed_layers != 0 {
+            changed_layers |= self.sample_zones(controllers);
         }
         if let Some(pods) = self.pods.as_mut().filter(|_| dirty.pods) {
             match pods.sample(world, &mut self.history, self.moment.position) {
-                Some(is_changed) => layers |= layer::PODS * u8::from(is_changed),
+                Some(is_changed) => changed_layers |= layer::PODS * u8::from(is_changed),
                 None => (self.pods, self.history.pods) = (None, Vec::new()),
             }
         }
         self.history.moments.push(self.moment);
-        if layers != 0 {
-            self.history.changes.push((self.moment, layers));
+        if changed_layers != 0 {
+            self.history.changes.push((self.moment, changed_layers));
         }
     }
 
@@ -177,7 +180,7 @@ impl NodeRecorder {
                     dirty.nodes.extend(roster.node_index(after.meta.name));
                 }
                 if let Some(node) = evicted_pod_node(effect).and_then(|node| roster.node_index(node)) {
-                    self.draining[node] = true;
+                    self.has_evicted_pods[node] = true;
                     self.zones[roster.nodes[node].zone].evicted_count += 1;
                     dirty.nodes.push(node);
                     dirty.zones = true;
@@ -199,13 +202,15 @@ impl NodeRecorder {
         }
     }
 
-    /// Updates `skipped` from the controller. Returns whether it has changed.
-    fn update_skipped(&mut self, lifecycle: &NodeLifecycle) -> bool {
-        let skipped = lifecycle.skipped();
-        let is_same =
-            skipped.len() == self.skipped.len() && skipped.iter().all(|node| self.skipped.contains(&node.0));
+    /// Updates `skipped_nodes` from the controller. Returns whether the set has changed.
+    fn update_skipped_nodes(&mut self, lifecycle: &NodeLifecycle) -> bool {
+        let skipped_nodes = lifecycle.skipped();
+        let is_same = skipped_nodes.len() == self.skipped_nodes.len()
+            && skipped_nodes
+                .iter()
+                .all(|node| self.skipped_nodes.contains(&node.0));
         if !is_same {
-            self.skipped = skipped.iter().map(|node| node.0).collect();
+            self.skipped_nodes = skipped_nodes.iter().map(|node| node.0).collect();
         }
         !is_same
     }
@@ -225,24 +230,24 @@ impl NodeRecorder {
         let flags = NodeStateFlags::from_world(
             world,
             node.id,
-            self.draining[index],
-            self.skipped.contains(&node.id),
+            self.has_evicted_pods[index],
+            self.skipped_nodes.contains(&node.id),
         )
         .or_else(stored_flags)
         .unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT));
-        self.draining[index] = flags.has(NodeStateFlags::DRAINING);
+        self.has_evicted_pods[index] = flags.has(NodeStateFlags::DRAINING);
         let counts = &mut self.zones[node.zone].counts;
         if let Some(&old) = history.nodes[index].last() {
             counts.adjust(old, -1);
         }
         counts.adjust(flags, 1);
         history.mark_bits |= 1 << flags.mark() as u16;
-        history.nodes[index].set(self.moment.position, flags)
+        history.nodes[index].record(self.moment.position, flags)
     }
 
     /// Returns the layers that have changed.
     fn sample_zones(&mut self, controllers: &Nodes) -> u8 {
-        let (history, mut layers) = (&mut self.history, 0);
+        let (history, mut changed_layers) = (&mut self.history, 0);
         let not_ready_counts = self
             .zones
             .iter()
@@ -271,15 +276,15 @@ impl NodeRecorder {
             if let Some(old) = history.zones[index].last() {
                 let has_new_taint = zone.tainted_count > old.tainted_count;
                 let is_limiter_replaced = !has_new_taint && zone.limiter != old.limiter;
-                layers |= (layer::ZONES * u8::from(zone.state != old.state || is_limiter_replaced))
+                changed_layers |= (layer::ZONES * u8::from(zone.state != old.state || is_limiter_replaced))
                     | (layer::QUEUES
                         * u8::from((zone.queue_length, &zone.queue) != (old.queue_length, &old.queue)))
                     | (layer::RATE_LIMITER * u8::from(has_new_taint))
                     | (layer::PODS * u8::from(zone.evicted_count != old.evicted_count));
             }
-            history.zones[index].set(self.moment.position, zone.clone());
+            history.zones[index].record(self.moment.position, zone.clone());
         }
-        layers
+        changed_layers
     }
 
     fn record_skipped_renewals(&mut self, world: &World) {
@@ -303,7 +308,7 @@ impl NodeRecorder {
                 name: self.history.roster.nodes[index].id,
             };
             let leases = [world.api().get(&key), cache.and_then(|cache| cache.get(&key))];
-            for ((lease, latest), track) in leases
+            for ((lease, latest_time), renewals) in leases
                 .into_iter()
                 .zip(latest_times)
                 .zip(&mut self.history.lease_renewals[index])
@@ -312,11 +317,11 @@ impl NodeRecorder {
                     Some(Facts::Lease(lease)) => lease.renew_time,
                     _ => None,
                 };
-                if renew_time > *latest || track.last().is_none() {
-                    *latest = renew_time;
+                if renew_time > *latest_time || renewals.last().is_none() {
+                    *latest_time = renew_time;
                     // For a Lease of the initial state, use its own `renewTime`.
                     let initial_time = renew_time.filter(|_| self.moment.time == Time::START);
-                    track.set(self.moment.position, initial_time.unwrap_or(self.moment.time));
+                    renewals.record(self.moment.position, initial_time.unwrap_or(self.moment.time));
                 }
             }
         }
@@ -325,17 +330,17 @@ impl NodeRecorder {
 
 impl NodeCounts {
     /// Adds a node to the counts if `change` is 1, or removes it if `change` is -1.
-    fn adjust(&mut self, node: NodeStateFlags, change: isize) {
-        let is_counted = !node.has(NodeStateFlags::EXCLUDED);
+    fn adjust(&mut self, flags: NodeStateFlags, change: isize) {
+        let is_counted = !flags.has(NodeStateFlags::EXCLUDED);
         let counters = [
             (&mut self.total, true),
-            (&mut self.ready, node.is_ready()),
+            (&mut self.ready, flags.is_ready()),
             (&mut self.counted_for_health, is_counted),
-            (&mut self.unhealthy, is_counted && !node.is_ready()),
-            (&mut self.faulty, node.is_faulty()),
+            (&mut self.unhealthy, is_counted && !flags.is_ready()),
+            (&mut self.faulty, flags.is_faulty()),
         ];
         for (counter, applies) in counters {
-            if applies && node.mark() != Mark::Absent {
+            if applies && flags.mark() != Mark::Absent {
                 *counter = counter.saturating_add_signed(change);
             }
         }

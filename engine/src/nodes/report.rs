@@ -30,10 +30,10 @@ const CAPTION_ORDER: [&str; 14] = [
 pub struct NodeReport {
     pub history: NodeHistory,
     /// The key events. Of simultaneous events with the same name and detail, only the last is kept.
-    pub log: Vec<KeyEvent>,
+    pub key_events: Vec<KeyEvent>,
     /// Whether the run has ended.
     pub is_complete: bool,
-    /// The key steps, as ranges of `log`.
+    /// The key steps, as ranges of `key_events`.
     key_steps: Vec<Range<usize>>,
     /// The times at which evictions stopped just before a node would have been tainted.
     avoided_taints: Vec<Time>,
@@ -42,9 +42,14 @@ pub struct NodeReport {
 impl NodeHistory {
     /// Summarizes a run with these numbers of tainted nodes and evicted Pods.
     pub(crate) fn end_caption(&self, tainted_count: usize, evicted_count: usize, lang: Lang) -> String {
-        match tainted_count > 0 && !self.has_eviction {
-            true => tr!(lang, node_event_end_eviction_off).to_owned(),
-            false => tr!(lang, node_event_end, taints = tainted_count, pods = evicted_count),
+        match tainted_count > 0 && !self.has_taint_eviction {
+            true => tr!(lang, node_event_end_eviction_disabled).to_owned(),
+            false => tr!(
+                lang,
+                node_event_end,
+                tainted_count = tainted_count,
+                evicted_count = evicted_count
+            ),
         }
     }
 }
@@ -64,32 +69,32 @@ impl NodeReport {
 
     fn new(recorder: &NodeRecorder, world: &World, is_complete: bool) -> Option<Self> {
         recorder.history.moments.last()?;
-        let (history, mut log) = (
+        let (history, mut key_events) = (
             recorder.history.clone(),
             recorder.events.timeline.deduplicated_events(),
         );
         // Drop the events of the current time, which has no sample yet.
-        log.retain(|event| event.time <= history.end());
-        let (mut taint_count, mut zone_states) = (0, BTreeSet::new());
-        for event in &mut log {
+        key_events.retain(|event| event.time <= history.end());
+        let (mut taint_count, mut seen_zone_states) = (0, BTreeSet::new());
+        for event in &mut key_events {
             match event.name {
                 "nodeDown" | "nodeUp" | "fault" | "cacheStalled" | "cacheResumed" => {
-                    (taint_count, zone_states) = (0, BTreeSet::new());
+                    (taint_count, seen_zone_states) = (0, BTreeSet::new());
                 }
                 "tainted" => {
                     taint_count += 1;
                     event.important |= taint_count <= MAX_TAINT_STEPS;
                 }
                 "zoneState" => {
-                    event.important |= zone_states.insert(format!("{} {}", event.subject, event.detail))
+                    event.important |= seen_zone_states.insert(format!("{} {}", event.subject, event.detail))
                 }
                 _ => {}
             }
         }
-        let (mut steps, mut start) = (Vec::new(), 0);
-        for events in log.chunk_by(|earlier, later| later.time - earlier.time <= KEY_STEP_WINDOW) {
+        let (mut key_steps, mut start) = (Vec::new(), 0);
+        for events in key_events.chunk_by(|earlier, later| later.time - earlier.time <= KEY_STEP_WINDOW) {
             if events.iter().any(|event| event.important) {
-                steps.push(start..start + events.len());
+                key_steps.push(start..start + events.len());
             }
             start += events.len();
         }
@@ -97,30 +102,32 @@ impl NodeReport {
         Some(NodeReport {
             avoided_taints: avoided_taints.iter().map(|&(time, _)| time).collect(),
             history,
-            log,
+            key_events,
             is_complete,
-            key_steps: steps,
+            key_steps,
         })
     }
 
     /// The times at which stepping stops, in order.
     pub fn key_times(&self) -> impl DoubleEndedIterator<Item = Time> {
-        self.key_steps.iter().map(|step| self.log[step.end - 1].time)
+        self.key_steps
+            .iter()
+            .map(|step| self.key_events[step.end - 1].time)
     }
 
     /// Describes the key step at `time`. Between key steps, the caption names the next node to be tainted, or else
     /// repeats the last event.
     pub fn caption(&self, time: Time, lang: Lang) -> String {
-        let past_count = self.log.partition_point(|event| event.time <= time);
-        let Some(last) = self.log[..past_count].last() else {
+        let past_count = self.key_events.partition_point(|event| event.time <= time);
+        let Some(last_event) = self.key_events[..past_count].last() else {
             return tr!(lang, node_event_start).to_owned();
         };
         let step = self
             .key_steps
             .iter()
             .find(|step| step.contains(&(past_count - 1)));
-        match step.filter(|_| time - last.time <= KEY_STEP_WINDOW) {
-            Some(step) => self.step_caption(&self.log[step.start..past_count], time, lang),
+        match step.filter(|_| time - last_event.time <= KEY_STEP_WINDOW) {
+            Some(step) => self.step_caption(&self.key_events[step.start..past_count], time, lang),
             None if self.is_complete && time >= self.history.end() => {
                 let last_samples = || self.history.last_zone_samples();
                 let tainted_count: usize = last_samples().map(|zone| zone.tainted_count).sum();
@@ -128,8 +135,8 @@ impl NodeReport {
                 self.history.end_caption(tainted_count, evicted_count, lang)
             }
             None => self.next_taint_caption(time, lang).unwrap_or_else(|| {
-                let (time, event) = (format_time(lang, last.time), last.caption(lang));
-                tr!(lang, node_caption_earlier, time = time, event = event)
+                let (time, event) = (format_time(lang, last_event.time), last_event.caption(lang));
+                tr!(lang, node_caption_earlier_event, time = time, event = event)
             }),
         }
     }
@@ -138,40 +145,41 @@ impl NodeReport {
         let rank = |event: &KeyEvent| CAPTION_ORDER.iter().position(|name| *name == event.name);
         let highest_priority = |excluded: Option<&KeyEvent>| {
             let is_other = |event: &&KeyEvent| {
-                excluded.is_none_or(|first| (first.name, &first.detail) != (event.name, &event.detail))
+                excluded
+                    .is_none_or(|excluded| (excluded.name, &excluded.detail) != (event.name, &event.detail))
             };
             let candidates = events.iter().rev().filter(is_other);
             candidates.min_by_key(|event| (!event.important, rank(event)))
         };
-        let Some(first) = highest_priority(None) else {
+        let Some(main_event) = highest_priority(None) else {
             return String::new();
         };
-        if self.avoided_taints.contains(&first.time) {
+        if self.avoided_taints.contains(&main_event.time) {
             let second = tr!(lang, node_caption_avoided_taint);
             return tr!(
                 lang,
                 node_caption_pair,
-                first = first.caption(lang),
+                first = main_event.caption(lang),
                 second = second
             );
         }
-        let second = match highest_priority(Some(first)) {
+        let second = match highest_priority(Some(main_event)) {
             // Two events of the same name, such as state changes of two zones, are described in chronological order.
-            Some(second) if second.name == first.name => {
+            Some(other_event) if other_event.name == main_event.name => {
                 return tr!(
                     lang,
                     node_caption_pair,
-                    first = second.caption(lang),
-                    second = first.caption(lang)
+                    first = other_event.caption(lang),
+                    second = main_event.caption(lang)
                 );
             }
-            Some(second) if second.important || first.name != "tainted" => {
-                Some(second.caption(lang).to_owned())
+            Some(other_event) if other_event.important || main_event.name != "tainted" => {
+                Some(other_event.caption(lang).to_owned())
             }
-            _ if first.name == "tainted" => self.next_taint_caption(time, lang),
+            _ if main_event.name == "tainted" => self.next_taint_caption(time, lang),
             _ => None,
         };
-        let first = first.caption(lang);
+        let first = main_event.caption(lang);
         match second.filter(|second| first.len() + second.len() <= MAX_CAPTION_BYTES) {
             Some(second) => tr!(lang, node_caption_pair, first = first, second = second),
             None => first.to_owned(),
@@ -186,7 +194,7 @@ impl NodeReport {
         let next_taints =
             zones.filter_map(|zone| Some((zone.limiter.as_ref()?.next_token(time)?, *zone.queue.first()?)));
         let (delay, node) = next_taints.min()?;
-        let delay = format_duration(lang, Duration::from_secs(super::whole_seconds(delay)));
+        let delay = format_duration(lang, Duration::from_secs(super::round_to_seconds(delay)));
         let name = history.roster.nodes[node].name.as_str();
         Some(tr!(lang, node_caption_next_taint, name = name, time = delay))
     }

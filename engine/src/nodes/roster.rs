@@ -10,13 +10,13 @@ use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use std::ops::Range;
 
-/// Every node that exists at the start or that an action creates, ordered by zone and name. Shared links refer to
-/// zones and nodes by these indexes. A node that is relabelled stays in its first zone.
+/// The list of all nodes that exist at the start or that an action creates, ordered by zone and name. The app's
+/// shareable URLs refer to zones and nodes by their indexes here. A node that is relabelled stays in its first zone.
 #[derive(Debug, Default)]
 pub struct Roster {
     pub zones: Vec<RosterZone>,
     pub nodes: Vec<RosterNode>,
-    /// The number of Pods at the start.
+    /// The number of Pods that exist at the start or that an action creates.
     pub pod_count: usize,
     indexes: Map<Name, usize>,
 }

@@ -47,7 +47,7 @@ pub struct Group {
     /// Makes the group a button in the app, and identifies it.
     #[serde(default, skip_serializing_if = "is_default")]
     control: Option<String>,
-    /// Whether the user can drag a line between this control and another that has a handle.
+    /// Whether the group has a drag handle, from which the user can drag a line to another group that has one.
     #[serde(default, skip_serializing_if = "is_default")]
     handle: bool,
     /// The opacity of the shapes that are added next. `None` is opaque.
@@ -55,7 +55,7 @@ pub struct Group {
     opacity: Option<f64>,
 }
 
-/// An arc that starts at the top of a circle and runs clockwise.
+/// A circular gauge: an arc that starts at the top of a circle and runs clockwise.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Dial {
@@ -120,7 +120,7 @@ pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// Rounds to half pixels, which keeps frame files small.
+/// Rounds to half pixels, which keeps serialized drawings small.
 fn round_to_half_pixel(value: f64) -> f64 {
     (value * 2.0).round() / 2.0
 }
@@ -155,8 +155,8 @@ impl Group {
         self
     }
 
-    /// Adds a gauge in front of the shapes.
-    pub fn gauge(&mut self, centre: Point, radius: f64, fraction: f64, stroke: Stroke) -> &mut Self {
+    /// Adds a circular gauge in front of the shapes.
+    pub fn add_dial(&mut self, centre: Point, radius: f64, fraction: f64, stroke: Stroke) -> &mut Self {
         self.dials.push(Dial {
             x: round_to_half_pixel(centre.x),
             y: round_to_half_pixel(centre.y),
@@ -167,6 +167,7 @@ impl Group {
         self
     }
 
+    /// The circular gauges.
     pub fn dials(&self) -> &[Dial] {
         &self.dials
     }
@@ -196,11 +197,12 @@ impl Group {
         self
     }
 
+    /// The id that was passed to [`make_button`](Self::make_button), if any.
     pub fn control_id(&self) -> Option<&str> {
         self.control.as_deref()
     }
 
-    /// Lets the user drag a line between this control and another that has a handle.
+    /// Lets the user drag a line between this button and another that has a drag handle.
     pub fn add_drag_handle(&mut self) -> &mut Self {
         self.handle = true;
         self

@@ -1,4 +1,4 @@
-//! Draws an owner reference. A *line* is the list of points from the owner to the dependent.
+//! Draws an owner reference as an edge, whose polyline runs from the owner to the dependent.
 
 use super::{Ink, Line, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, PathSegment, Pen, Point, Rect, Stroke, text_width};
 
@@ -17,8 +17,8 @@ pub struct EdgeStyle {
 
 impl EdgeStyle {
     /// Draws the edge without its label. `scale` is the zoom factor.
-    pub fn draw(&self, line: &[Point], is_loop: bool, scale: f64, pen: &mut dyn Pen) {
-        let (Some(&first), Some(&last)) = (line.first(), line.last()) else {
+    pub fn draw(&self, polyline: &[Point], is_loop: bool, scale: f64, pen: &mut dyn Pen) {
+        let (Some(&first), Some(&last)) = (polyline.first(), polyline.last()) else {
             return;
         };
         let (width, dash, arrowhead_size) = match self {
@@ -31,9 +31,9 @@ impl EdgeStyle {
         let mut segments = if scale < MIN_DETAIL_SCALE {
             vec![PathSegment::Move(last), PathSegment::Line(first)]
         } else if is_loop {
-            loop_segments(line)
+            loop_segments(polyline)
         } else {
-            edge_segments(line)
+            edge_segments(polyline)
         };
         if arrowhead_size > 0.0 && scale >= MIN_TEXT_SCALE / 2.0 {
             pen.path(&arrowhead(&segments, arrowhead_size), Some(ink), None);
@@ -69,8 +69,8 @@ impl EdgeStyle {
 }
 
 /// Returns a position for a label: at the fraction `t` of the curve that starts at the dependent, or beside a loop.
-pub fn label_point(line: &[Point], is_loop: bool, t: f64) -> Point {
-    let &[.., to, from] = line else {
+pub fn label_point(polyline: &[Point], is_loop: bool, t: f64) -> Point {
+    let &[.., to, from] = polyline else {
         return Point::default();
     };
     if is_loop {
@@ -84,8 +84,8 @@ pub fn label_point(line: &[Point], is_loop: bool, t: f64) -> Point {
 }
 
 /// Builds the path of a reference. It runs from the dependent to its owner, the direction in which the arrow points.
-pub(super) fn edge_segments(line: &[Point]) -> Vec<PathSegment> {
-    let mut points = line.iter().rev();
+pub(super) fn edge_segments(polyline: &[Point]) -> Vec<PathSegment> {
+    let mut points = polyline.iter().rev();
     let Some(&first) = points.next() else {
         return Vec::new();
     };
@@ -108,10 +108,11 @@ pub(super) fn edge_segments(line: &[Point]) -> Vec<PathSegment> {
     segments
 }
 
-/// Builds the path of a self-reference: one curve, whose endpoints and control points come from `route`.
-fn loop_segments(line: &[Point]) -> Vec<PathSegment> {
-    let &[start, first_control, second_control, end] = line else {
-        return edge_segments(line);
+/// Builds the path of a self-reference: one curve, whose endpoints and control points come from
+/// [`route`](super::route()).
+fn loop_segments(polyline: &[Point]) -> Vec<PathSegment> {
+    let &[start, first_control, second_control, end] = polyline else {
+        return edge_segments(polyline);
     };
     vec![
         PathSegment::Move(end),

@@ -22,6 +22,7 @@ const CLEARANCE: f64 = 12.0;
 
 impl Layout for Fitted {
     fn place(&self, sizes: &[Size], edges: &[(usize, usize)]) -> Placement {
+        // Find the connected components with a union-find forest.
         let mut parents: Vec<usize> = (0..sizes.len()).collect();
         for &(owner, dependent) in edges {
             let (a, b) = (find_root(&mut parents, owner), find_root(&mut parents, dependent));
@@ -38,7 +39,7 @@ impl Layout for Fitted {
             nodes: vec![Rect::default(); sizes.len()],
             edges: vec![Vec::new(); edges.len()],
         };
-        let mut occupied = Vec::new();
+        let mut occupied_rects = Vec::new();
         for nodes in components {
             let local_index = |node| nodes.binary_search(node).ok();
             let (edge_indexes, edges): (Vec<_>, Vec<_>) = (edges.iter().enumerate())
@@ -46,24 +47,24 @@ impl Layout for Fitted {
                 .unzip();
             let (mut component, bounds) =
                 self.place_component(nodes.iter().map(|&node| sizes[node]).collect(), &edges);
-            let position = self.free_position(bounds, &occupied);
+            let position = self.free_position(bounds, &occupied_rects);
             component.shift(Point::new(position.x - bounds.x, position.y - bounds.y));
             if edges.iter().any(|(owner, dependent)| owner == dependent) {
-                occupied.push(position);
+                occupied_rects.push(position);
             }
             // Later components can use the space beside the boxes and edges.
-            occupied.extend(&component.nodes);
+            occupied_rects.extend(&component.nodes);
             let point_rect = |point: Point| Rect::new(point.x, point.y, 0.0, 0.0);
-            let segments = component.edges.iter().flat_map(|line| line.windows(2));
-            occupied.extend(segments.map(|ends| point_rect(ends[0]).union(&point_rect(ends[1]))));
+            let segments = component.edges.iter().flat_map(|polyline| polyline.windows(2));
+            occupied_rects.extend(segments.map(|ends| point_rect(ends[0]).union(&point_rect(ends[1]))));
             for (&node, rect) in nodes.iter().zip(component.nodes) {
                 placement.nodes[node] = rect;
             }
-            for (index, line) in edge_indexes.into_iter().zip(component.edges) {
-                placement.edges[index] = line;
+            for (index, polyline) in edge_indexes.into_iter().zip(component.edges) {
+                placement.edges[index] = polyline;
             }
         }
-        let used_width = occupied
+        let used_width = occupied_rects
             .iter()
             .map(|rect| rect.x + rect.width)
             .fold(0.0, f64::max);
@@ -74,16 +75,19 @@ impl Layout for Fitted {
 
 impl Fitted {
     /// Finds the topmost, then leftmost, free position for a rectangle of this size.
-    fn free_position(&self, rect: Rect, occupied: &[Rect]) -> Rect {
-        let xs = occupied.iter().map(|other| other.x + other.width + COLUMN_GAP);
-        let xs = xs.filter(|x| x + rect.width <= self.width).chain([0.0]);
-        let ys = occupied
+    fn free_position(&self, rect: Rect, occupied_rects: &[Rect]) -> Rect {
+        let candidate_xs = occupied_rects
+            .iter()
+            .map(|other| other.x + other.width + COLUMN_GAP);
+        let candidate_xs = candidate_xs.filter(|x| x + rect.width <= self.width).chain([0.0]);
+        let candidate_ys = occupied_rects
             .iter()
             .map(|other| other.y + other.height + COMPONENT_GAP);
-        ys.chain([0.0])
-            .flat_map(|y| xs.clone().map(move |x| Rect { x, y, ..rect }))
+        candidate_ys
+            .chain([0.0])
+            .flat_map(|y| candidate_xs.clone().map(move |x| Rect { x, y, ..rect }))
             .filter(|position| {
-                !occupied
+                !occupied_rects
                     .iter()
                     .any(|other| other.expanded(COLUMN_GAP - 1.0).intersects(position))
             })
@@ -133,7 +137,7 @@ impl Fitted {
             |row: &[&mut Rect]| row.iter().map(|rect| rect.width + COLUMN_GAP).sum::<f64>() - COLUMN_GAP;
         let mut y = 0.0;
         for mut rest in nodes.chunk_by_mut(|a, b| layer_of(a) == layer_of(b)) {
-            let wraps = row_width(rest) > self.width;
+            let needs_wrapping = row_width(rest) > self.width;
             while !rest.is_empty() {
                 let count = (1..=rest.len()).rfind(|&count| row_width(&rest[..count]) <= self.width);
                 let row;
@@ -141,17 +145,17 @@ impl Fitted {
                 let height = row.iter().map(|rect| rect.height).fold(0.0, f64::max);
                 let mut remaining_width = row_width(row);
                 let even_gap = (self.width - remaining_width) / (row.len() + 1) as f64;
-                let mut left = 0.0;
+                let mut min_x = 0.0;
                 for rect in row {
                     let offset = rect.x + rect.width / 2.0 - bounds.x - bounds.width / 2.0;
-                    let preferred_x = if wraps {
-                        left + even_gap
+                    let preferred_x = if needs_wrapping {
+                        min_x + even_gap
                     } else {
                         (self.width - rect.width) / 2.0 + offset * x_scale
                     };
-                    let x = preferred_x.min(self.width - remaining_width).max(left).floor();
+                    let x = preferred_x.min(self.width - remaining_width).max(min_x).floor();
                     **rect = Rect::new(x, y, rect.width, height);
-                    left = x + rect.width + COLUMN_GAP;
+                    min_x = x + rect.width + COLUMN_GAP;
                     remaining_width -= rect.width + COLUMN_GAP;
                 }
                 y += height + ROW_GAP;
@@ -169,14 +173,14 @@ impl Fitted {
         let preferred_x = f64::midpoint(from.x, to.x);
         let mut bends = Vec::new();
         for row in nodes_between.chunk_by(|a, b| a.y == b.y) {
-            let starts = [-COLUMN_GAP / 2.0]
+            let gap_starts = [-COLUMN_GAP / 2.0]
                 .into_iter()
                 .chain(row.iter().map(|rect| rect.x + rect.width));
-            let ends = row
+            let gap_ends = row
                 .iter()
                 .map(|rect| rect.x)
                 .chain([self.width + COLUMN_GAP / 2.0]);
-            let candidate_xs = starts.zip(ends).map(|(start, end)| {
+            let candidate_xs = gap_starts.zip(gap_ends).map(|(start, end)| {
                 let margin = CLEARANCE.min((end - start) / 2.0);
                 preferred_x.max(start + margin).min(end - margin)
             });
@@ -217,7 +221,10 @@ mod tests {
                     .iter()
                     .any(|other| other.intersects(node))
             );
-            for pair in placement.edges[..10].iter().flat_map(|line| line.windows(2)) {
+            for pair in placement.edges[..10]
+                .iter()
+                .flat_map(|polyline| polyline.windows(2))
+            {
                 let middle = Point::new(pair[0].x.midpoint(pair[1].x), pair[0].y.midpoint(pair[1].y));
                 assert!(!node.contains(middle), "an edge crosses box {index}");
             }

@@ -37,7 +37,7 @@ impl Layout for Layered {
             };
             graph.set_edge_with_label(owner.to_string(), dependent.to_string(), label);
         }
-        // A graph that cannot be layered falls back to a grid.
+        // `dugong` is a port of the dagre layout library. If it cannot layer the graph, fall back to a grid.
         if dugong::layout(&mut graph).is_err() {
             return grid_layout(sizes, edges);
         }

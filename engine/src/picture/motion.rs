@@ -6,7 +6,7 @@ use kubeloupe_core::object::{Duration, Time};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The motion of one step. Its last drawing is the state after the step.
+/// The animation of one simulation step. Its last drawing is the state after the step.
 ///
 /// From one drawing to the next, a group that keeps its key moves to its new place, and its rectangles, paths and dials
 /// change size smoothly. Other groups fade in or out, or move as set by [`Group::enter_from`] and [`Group::exit_to`].
@@ -51,13 +51,13 @@ pub enum Transition {
 
 impl Transition {
     /// A change that moves an item across the picture, slowly enough for the eye to follow.
-    pub const TRAVEL: Self = Self::Change(650);
+    pub const MOVE: Self = Self::Change(650);
     /// A change in place.
     pub const CHANGE: Self = Self::Change(350);
 
     /// The transition for an idle period of virtual time. It plays 1 s of virtual time in 0.7 s of real time, 30 s in
     /// 2.1 s, and 5 minutes in 3.3 s.
-    pub fn elapse(duration: Duration) -> Self {
+    pub fn for_idle_period(duration: Duration) -> Self {
         let seconds = duration.0.max(0) as f64 / 1e9;
         Self::Elapse((300.0 + 520.0 * seconds.ln_1p()).min(4000.0) as u32)
     }
@@ -65,7 +65,7 @@ impl Transition {
 
 impl Clip {
     /// A clip of one drawing, without animation.
-    pub fn still(drawing: Drawing) -> Self {
+    pub fn from_drawing(drawing: Drawing) -> Self {
         let mut clip = Clip::default();
         clip.push(drawing, Transition::Change(0), 0, Time::START);
         clip
@@ -124,14 +124,17 @@ impl Clip {
 
     /// Stores each of `groups` that the clip does not have yet, and returns the index of every one of `groups`.
     pub(crate) fn intern(&mut self, groups: Vec<Group>) -> Vec<usize> {
-        groups.into_iter().map(|group| self.index_of(group)).collect()
+        groups.into_iter().map(|group| self.intern_group(group)).collect()
     }
 
-    fn index_of(&mut self, group: Group) -> usize {
-        let versions = self.by_key.entry(group.key.clone()).or_default();
-        let existing = versions.iter().rev().find(|&&index| self.groups[index] == group);
+    fn intern_group(&mut self, group: Group) -> usize {
+        let same_key_indexes = self.by_key.entry(group.key.clone()).or_default();
+        let existing = same_key_indexes
+            .iter()
+            .rev()
+            .find(|&&index| self.groups[index] == group);
         existing.copied().unwrap_or_else(|| {
-            versions.push(self.groups.len());
+            same_key_indexes.push(self.groups.len());
             self.groups.push(group);
             self.groups.len() - 1
         })
@@ -152,7 +155,7 @@ mod tests {
         });
         let mut clip = Clip::default();
         for drawing in &drawings {
-            clip.push(drawing.clone(), Transition::TRAVEL, 0, Time::START);
+            clip.push(drawing.clone(), Transition::MOVE, 0, Time::START);
         }
         assert_eq!(clip.groups.len(), 3);
         assert_eq!(clip.drawings().collect::<Vec<_>>(), drawings);
@@ -161,7 +164,7 @@ mod tests {
     #[test]
     fn idle_time_is_compressed() {
         let transitions =
-            [1, 30, 300, 86_400].map(|seconds| Transition::elapse(Duration::from_secs(seconds)));
+            [1, 30, 300, 86_400].map(|seconds| Transition::for_idle_period(Duration::from_secs(seconds)));
         assert_eq!(transitions, [660, 2085, 3267, 4000].map(Transition::Elapse));
     }
 }

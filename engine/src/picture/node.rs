@@ -8,7 +8,7 @@ const COMPACT_HEIGHT: f64 = 28.0;
 const ROW_HEIGHT: f64 = 19.0;
 const PADDING: f64 = 8.0;
 /// The font size for measuring a name, which is bold and therefore 14% wider than regular 13 px text.
-const NAME_SIZE: f64 = 13.0 * 1.14;
+const NAME_MEASURING_SIZE: f64 = 13.0 * 1.14;
 
 /// The text in an object's box.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -36,7 +36,7 @@ impl Label {
             (text_width(&self.name, 12.0), COMPACT_HEIGHT)
         } else {
             (
-                text_width(&self.kind, 12.0).max(text_width(&self.name, NAME_SIZE)),
+                text_width(&self.kind, 12.0).max(text_width(&self.name, NAME_MEASURING_SIZE)),
                 HEIGHT,
             )
         };
@@ -183,7 +183,7 @@ impl NodeStyle {
             &fit(&short_kind(&label.kind), 12.0, max_width)
         };
         pen.text(Line::new(kind, x, rect.y + 18.0, Ink::Kind));
-        let name = fit(&label.name, NAME_SIZE, max_width);
+        let name = fit(&label.name, NAME_MEASURING_SIZE, max_width);
         pen.text(Line {
             struck: is_struck_through,
             bold: !is_struck_through,

@@ -20,15 +20,20 @@ pub fn preferred_row_width(sizes: impl Iterator<Item = Size>, gap: f64) -> f64 {
 /// Packs boxes into rows of about `width`, keeping their order. Returns each box's position and row, and the total
 /// size.
 ///
-/// `rows` has the row of each box in the previous layout. If any entry is `Some`, each box that had a row keeps it and
-/// a new box joins the row of its predecessor, so that no box changes rows when another grows.
-pub fn pack_rows(sizes: &[Size], rows: &[Option<u32>], width: f64, gap: f64) -> (Vec<Point>, Vec<u32>, Size) {
-    let keeps_rows = rows.iter().any(Option::is_some);
+/// `previous_rows` has the row of each box in the previous layout. If any entry is `Some`, each box that had a row
+/// keeps it and a new box joins the row of its predecessor, so that no box changes rows when another grows.
+pub fn pack_rows(
+    sizes: &[Size],
+    previous_rows: &[Option<u32>],
+    width: f64,
+    gap: f64,
+) -> (Vec<Point>, Vec<u32>, Size) {
+    let keeps_rows = previous_rows.iter().any(Option::is_some);
     let mut assigned_rows: Vec<u32> = Vec::with_capacity(sizes.len());
     let (mut row, mut row_width) = (0_u32, 0.0_f64);
-    for (size, previous) in sizes.iter().zip(rows) {
+    for (size, previous_row) in sizes.iter().zip(previous_rows) {
         if keeps_rows {
-            row = previous.unwrap_or(row);
+            row = previous_row.unwrap_or(row);
         } else if row_width > 0.0 && row_width + size.width / 2.0 > width {
             (row, row_width) = (row + 1, 0.0);
         }
@@ -38,7 +43,7 @@ pub fn pack_rows(sizes: &[Size], rows: &[Option<u32>], width: f64, gap: f64) -> 
     let mut order: Vec<usize> = (0..sizes.len()).collect();
     order.sort_by_key(|&index| assigned_rows[index]);
     let mut points = vec![Point::default(); sizes.len()];
-    let mut total = Size {
+    let mut total_size = Size {
         width: 0.0,
         height: 0.0,
     };
@@ -52,10 +57,10 @@ pub fn pack_rows(sizes: &[Size], rows: &[Option<u32>], width: f64, gap: f64) -> 
         points[index] = Point { x, y };
         x += sizes[index].width + gap;
         row_height = row_height.max(sizes[index].height);
-        total.width = total.width.max(x - gap);
-        total.height = total.height.max(y + row_height);
+        total_size.width = total_size.width.max(x - gap);
+        total_size.height = total_size.height.max(y + row_height);
     }
-    (points, assigned_rows, total)
+    (points, assigned_rows, total_size)
 }
 
 /// Packs boxes of similar size into a grid, row by row. Returns each box's position and the total size.

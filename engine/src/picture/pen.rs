@@ -117,6 +117,7 @@ impl<'a> Line<'a> {
         }
     }
 
+    /// Aligns the text to the right.
     pub fn right(self) -> Self {
         Line {
             anchor: Some(Anchor::End),

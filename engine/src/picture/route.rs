@@ -14,17 +14,17 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
     // An edge that closes a cycle runs upwards. It is routed like the others, and then reversed.
     let is_upward =
         |&(owner, dependent): &(usize, usize)| nodes[dependent].y + nodes[dependent].height < nodes[owner].y;
-    let reverse_upward = |lines: &mut [Vec<Point>]| {
-        for (line, _) in lines.iter_mut().zip(edges).filter(|(_, edge)| is_upward(edge)) {
-            line.reverse();
+    let reverse_upward = |routes: &mut [Vec<Point>]| {
+        for (points, _) in routes.iter_mut().zip(edges).filter(|(_, edge)| is_upward(edge)) {
+            points.reverse();
         }
     };
     let orient_downward = |edge: &(usize, usize)| if is_upward(edge) { (edge.1, edge.0) } else { *edge };
     let edges: Vec<_> = edges.iter().map(orient_downward).collect();
     let mut routes = bends;
     reverse_upward(&mut routes);
-    let bottom_ports = ports(nodes, &edges, &routes, |&(owner, dependent)| (owner, dependent));
-    let top_ports = ports(nodes, &edges, &routes, |&(owner, dependent)| (dependent, owner));
+    let bottom_ports = port_offsets(nodes, &edges, &routes, |&(owner, dependent)| (owner, dependent));
+    let top_ports = port_offsets(nodes, &edges, &routes, |&(owner, dependent)| (dependent, owner));
     for (index, &(owner, dependent)) in edges.iter().enumerate() {
         let (upper, lower) = (&nodes[owner], &nodes[dependent]);
         if owner == dependent {
@@ -87,23 +87,23 @@ const MAX_PORT_GAP: f64 = 60.0;
 const CORNER_MARGIN: f64 = 16.0;
 
 /// Returns, for each edge, its port's offset from the left side of the node that `endpoints` returns first.
-fn ports(
+fn port_offsets(
     nodes: &[Rect],
     edges: &[(usize, usize)],
     bends: &[Vec<Point>],
     endpoints: impl Fn(&(usize, usize)) -> (usize, usize),
 ) -> Vec<f64> {
-    let mut by_node: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+    let mut edges_by_node: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     let is_not_loop = |(_, edge): &(usize, &(usize, usize))| edge.0 != edge.1;
     for (index, edge) in edges.iter().enumerate().filter(is_not_loop) {
-        by_node.entry(endpoints(edge).0).or_default().push(index);
+        edges_by_node.entry(endpoints(edge).0).or_default().push(index);
     }
     let mut ports = vec![0.0; edges.len()];
-    for (node, mut indexes) in by_node {
+    for (node, mut indexes) in edges_by_node {
         let middle_x = |index: &usize| {
             let other = &nodes[endpoints(&edges[*index]).1];
             match &bends[*index] {
-                line if line.len() > 3 => line[line.len() / 2].x,
+                points if points.len() > 3 => points[points.len() / 2].x,
                 _ => other.x + other.width / 2.0,
             }
         };

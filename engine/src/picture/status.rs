@@ -9,11 +9,11 @@ use kubeloupe_formats::text::Lang;
 /// Returns the elapsed percentage of a terminating Pod's grace period, or `None` outside a grace period.
 pub fn grace_percent(meta: &ObjectMeta, now: Time) -> Option<u8> {
     let end = meta.deletion_timestamp.filter(|_| !meta.grace_period_is_zero())?;
-    let grace = Duration::from_secs(meta.deletion_grace_period_s.unwrap_or(0))
+    let grace_nanos = Duration::from_secs(meta.deletion_grace_period_s.unwrap_or(0))
         .0
         .max(1);
-    let remaining = (end - now).0.clamp(0, grace);
-    Some(u8::try_from(100 - remaining.saturating_mul(100) / grace).unwrap_or(100))
+    let remaining = (end - now).0.clamp(0, grace_nanos);
+    Some(u8::try_from(100 - remaining.saturating_mul(100) / grace_nanos).unwrap_or(100))
 }
 
 impl NodeStyle {
@@ -34,11 +34,11 @@ impl NodeStyle {
         } else {
             Tone::Stuck
         };
-        let row = |name| Row::Finalizer(world.cluster().names.text(name).to_owned());
+        let finalizer_row = |name| Row::Finalizer(world.cluster().names.text(name).to_owned());
         NodeStyle {
             tone,
             tag: meta.is_deleting().then_some("Terminating"),
-            rows: finalizers.into_iter().map(row).collect(),
+            rows: finalizers.into_iter().map(finalizer_row).collect(),
             percent,
             ..NodeStyle::default()
         }
@@ -73,10 +73,12 @@ impl ReferenceStatus<'_> {
             // classification instead of "removed".
             _ if reference.is_none() && !self.just_classified => self
                 .dependent
-                .map(|_| (tr!(lang, picture_removed), Ink::Orphaned)),
-            EdgeState::Solid if self.owner_exists => Some((tr!(lang, picture_solid), Ink::Kept)),
-            EdgeState::Waiting if self.owner_exists => Some((tr!(lang, picture_waiting), Ink::Waiting)),
-            EdgeState::Dangling => Some((tr!(lang, picture_dangling), Ink::Deleted)),
+                .map(|_| (tr!(lang, picture_reference_removed), Ink::Orphaned)),
+            EdgeState::Solid if self.owner_exists => Some((tr!(lang, picture_reference_solid), Ink::Kept)),
+            EdgeState::Waiting if self.owner_exists => {
+                Some((tr!(lang, picture_reference_waiting), Ink::Waiting))
+            }
+            EdgeState::Dangling => Some((tr!(lang, picture_reference_dangling), Ink::Deleted)),
             _ => None,
         };
         EdgeStyle {

@@ -1,7 +1,7 @@
 use super::pack::pack_rows;
 use super::{Layout, Placement, Point, Rect, Size, route};
 
-/// A linear-time tree layout that places each dependent below its first owner.
+/// A linear-time "tidy tree" layout that places each dependent below its first owner.
 ///
 /// Additional owners get edges, but do not affect the positions of their dependents.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,7 +27,7 @@ impl Layout for Tidy {
 fn place_nodes(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
     let parents = first_owners(sizes.len(), edges);
     let (starts, children) = child_lists(&parents);
-    let order = breadth_first(&parents, &starts, &children);
+    let order = breadth_first_order(&parents, &starts, &children);
     // Bottom-up: compute the size of each subtree, and its offset within its parent's subtree.
     let mut subtree_sizes = sizes.to_vec();
     let mut offsets = vec![Point::default(); sizes.len()];
@@ -129,26 +129,26 @@ fn child_lists(parents: &[usize]) -> (Vec<usize>, Vec<usize>) {
     for node in 0..parents.len() {
         starts[node + 1] += starts[node];
     }
-    let mut next = starts.clone();
+    let mut next_slots = starts.clone();
     let mut children = vec![0; starts[parents.len()]];
     for (node, &parent) in parents.iter().enumerate() {
         if parent != NO_PARENT {
-            children[next[parent]] = node;
-            next[parent] += 1;
+            children[next_slots[parent]] = node;
+            next_slots[parent] += 1;
         }
     }
     (starts, children)
 }
 
 /// Returns the nodes in breadth-first order, so that each parent precedes its children.
-fn breadth_first(parents: &[usize], starts: &[usize], children: &[usize]) -> Vec<usize> {
+fn breadth_first_order(parents: &[usize], starts: &[usize], children: &[usize]) -> Vec<usize> {
     let mut order: Vec<usize> = (0..parents.len())
         .filter(|&node| parents[node] == NO_PARENT)
         .collect();
-    let mut next = 0;
-    while let Some(&node) = order.get(next) {
+    let mut index = 0;
+    while let Some(&node) = order.get(index) {
         order.extend_from_slice(&children[starts[node]..starts[node + 1]]);
-        next += 1;
+        index += 1;
     }
     order
 }

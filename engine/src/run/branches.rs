@@ -43,7 +43,7 @@ impl<R: Recorder> Run<R> {
     /// Moves to the same position on another branch, or to that branch's end if it is shorter.
     pub fn switch(&mut self, branch: BranchId) -> Result<(), HistoryError> {
         self.history.switch(branch, self.position)?;
-        self.frontier = self.length();
+        self.resume_position = self.length();
         self.seek(self.position)
     }
 
@@ -53,7 +53,7 @@ impl<R: Recorder> Run<R> {
         for removed_branch in self.history.remove(branch)?.into_iter().rev() {
             self.remove_branch_data(removed_branch);
         }
-        self.frontier = self.length();
+        self.resume_position = self.length();
         self.seek(self.history.position())
     }
 
@@ -76,8 +76,10 @@ impl<R: Recorder> Run<R> {
     /// The later steps are kept if they belong to the first branch or the user has seen them. In that case, a new
     /// branch starts at the first new step that differs from them. Otherwise, they are discarded.
     pub fn reschedule(&mut self) -> Result<(), HistoryError> {
-        self.frontier = self.position.max(self.initial_request_count);
-        if self.branch() == BranchId::default() || self.current_data().furthest_visited > self.frontier {
+        self.resume_position = self.position.max(self.initial_action_count);
+        if self.branch() == BranchId::default()
+            || self.current_branch_data().furthest_visited > self.resume_position
+        {
             return Ok(());
         }
         self.truncate()
@@ -85,13 +87,13 @@ impl<R: Recorder> Run<R> {
 
     /// Discards the steps after the current position, except those that lead to another branch.
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
-        self.frontier = self.position.max(self.initial_request_count);
-        self.history.seek(self.frontier)?;
+        self.resume_position = self.position.max(self.initial_action_count);
+        self.history.seek(self.resume_position)?;
         if let Some(removed_branch) = self.history.discard_later_steps() {
             self.remove_branch_data(removed_branch);
         }
         let length = self.length();
-        let data = self.current_data_mut();
+        let data = self.current_branch_data_mut();
         if data.times.len() > length + 1 {
             data.times.truncate(length + 1);
             data.progress_at.truncate(length + 1);

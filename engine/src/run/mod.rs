@@ -11,7 +11,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{
     Action, Config, Effect, Fault, History, HistoryError, HistoryLimits, Schedule, World,
 };
-use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, bind_action, next_step};
+use kubeloupe_formats::scenario::{NextStep, Scenario, ScenarioProgress, Until, next_step, resolve_action};
 use std::sync::Arc;
 
 /// One simulated cluster and its steps.
@@ -32,9 +32,9 @@ pub struct Run<R> {
     branch_data: Vec<BranchData>,
     position: usize,
     /// The number of steps after which [`advance`](Run::advance) continues. It can be ahead of `position`.
-    frontier: usize,
+    resume_position: usize,
     /// The number of actions that were passed to [`starting_with`](Run::starting_with).
-    initial_request_count: usize,
+    initial_action_count: usize,
     effects: Vec<Effect>,
 }
 
@@ -76,8 +76,8 @@ impl<R: Recorder> Run<R> {
             keeps_history: true,
             scenario: None,
             position: 0,
-            frontier: 0,
-            initial_request_count: 0,
+            resume_position: 0,
+            initial_action_count: 0,
             effects: Vec::new(),
         }
     }
@@ -104,6 +104,7 @@ impl<R: Recorder> Run<R> {
     pub fn with_scenario(mut self, scenario: Arc<Scenario>) -> Self {
         self.schedule = scenario.schedule;
         self.max_steps = scenario.max_steps;
+        // `started` is whether the controllers have finished their initial sync.
         self.branch_data[0].progress_at[0].started =
             self.keeps_history && self.world().next_startup_action().is_none();
         self.scenario = Some(scenario);
@@ -115,7 +116,7 @@ impl<R: Recorder> Run<R> {
         for action in actions {
             self.apply(action, self.progress(), None)?;
         }
-        (self.initial_request_count, self.frontier) = (actions.len(), actions.len());
+        (self.initial_action_count, self.resume_position) = (actions.len(), actions.len());
         Ok(self)
     }
 
@@ -123,19 +124,19 @@ impl<R: Recorder> Run<R> {
     /// step to take.
     pub fn advance(&mut self, steps: u32) -> Result<bool, HistoryError> {
         if self.keeps_history {
-            self.history.seek(self.frontier)?;
+            self.history.seek(self.resume_position)?;
         }
         for _ in 0..steps {
             let (action, progress) = self.next_scheduled_step();
             if let Some(action) = &action {
                 self.apply(action, progress, Some(self.schedule))?;
-                self.frontier += 1;
+                self.resume_position += 1;
             }
             let position = self.history.position();
-            self.current_data_mut().progress_at[position] = progress;
+            self.current_branch_data_mut().progress_at[position] = progress;
             if action.is_none() {
                 // With a manual schedule, the user can always choose another step.
-                self.current_data_mut().complete = self.schedule != Schedule::Manual;
+                self.current_branch_data_mut().complete = self.schedule != Schedule::Manual;
                 return Ok(true);
             }
         }
@@ -148,6 +149,7 @@ impl<R: Recorder> Run<R> {
         self.history.seek(self.position)?;
         let mut progress = self.progress();
         let is_past_limit = |time: Time| matches!(until, Until::Time(end) if time > end);
+        // `Advance` moves the clock to the next timer, and `Sleep` moves it to a given time.
         let action = match self.history.action(self.position) {
             Some(Action::Advance) if self.world().next_due().is_some_and(is_past_limit) => None,
             Some(Action::Fault(Fault::Sleep(time))) if is_past_limit(*time) => None,
@@ -176,8 +178,8 @@ impl<R: Recorder> Run<R> {
             .and_then(|scenario| scenario.actions.get(progress.acted));
         let is_due = next_action.is_some_and(|timed_action| {
             timed_action.at <= self.world().now()
-                // `bind_action` resolves `scale` and references to Pods against the current world.
-                && bind_action(self.world(), &timed_action.action) == *action
+                // Resolve `scale` and references to Pods against the current world before comparing.
+                && resolve_action(self.world(), &timed_action.action) == *action
         });
         let position = self.position;
         self.apply_and_move(
@@ -189,7 +191,7 @@ impl<R: Recorder> Run<R> {
             },
         )?;
         if progress.ended {
-            self.current_data_mut().extended_at.get_or_insert(position);
+            self.current_branch_data_mut().extended_at.get_or_insert(position);
         }
         Ok(())
     }
@@ -220,8 +222,8 @@ impl<R: Recorder> Run<R> {
         self.truncate()?;
         self.scenario = Some(scenario);
         let position = self.position;
-        self.current_data_mut().progress_at[position].ended = false;
-        self.current_data_mut().complete = false;
+        self.current_branch_data_mut().progress_at[position].ended = false;
+        self.current_branch_data_mut().complete = false;
         Ok(())
     }
 
@@ -272,12 +274,12 @@ impl<R: Recorder> Run<R> {
 
     /// Whether the current branch has been simulated to its end.
     pub fn is_complete(&self) -> bool {
-        self.current_data().complete
+        self.current_branch_data().complete
     }
 
     /// The time at each position.
     pub fn times(&self) -> &[Time] {
-        &self.current_data().times
+        &self.current_branch_data().times
     }
 
     /// The time up to which the run has been simulated.
@@ -292,23 +294,23 @@ impl<R: Recorder> Run<R> {
 
     /// How many of the scenario's actions were performed up to `position`.
     pub fn actions_done(&self, position: usize) -> usize {
-        self.current_data().progress_at[position.min(self.length())].acted
+        self.current_branch_data().progress_at[position.min(self.length())].acted
     }
 
     pub(crate) fn recorder_and_world(&mut self) -> (&mut R, &World) {
         (&mut self.recorder, self.history.world())
     }
 
-    fn current_data(&self) -> &BranchData {
+    fn current_branch_data(&self) -> &BranchData {
         &self.branch_data[self.history.branch().0]
     }
 
-    fn current_data_mut(&mut self) -> &mut BranchData {
+    fn current_branch_data_mut(&mut self) -> &mut BranchData {
         &mut self.branch_data[self.history.branch().0]
     }
 
     fn progress(&self) -> ScenarioProgress {
-        self.current_data().progress_at[self.history.position()]
+        self.current_branch_data().progress_at[self.history.position()]
     }
 
     /// The step that `advance` takes from the current world, and the scenario's progress after it.
@@ -317,13 +319,13 @@ impl<R: Recorder> Run<R> {
         let position = if self.keeps_history {
             self.history.position()
         } else {
-            self.frontier
+            self.resume_position
         };
         if progress.ended || position as u64 >= self.max_steps || self.schedule == Schedule::Manual {
             return (None, progress);
         }
         let is_extended = self
-            .current_data()
+            .current_branch_data()
             .extended_at
             .is_some_and(|extended_at| position > extended_at);
         let scenario = self.scenario.as_ref().filter(|_| !is_extended);
@@ -340,6 +342,7 @@ impl<R: Recorder> Run<R> {
             Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, progress) {
                 // A step that the simulation takes by itself, or the scenario's next action.
                 NextStep::Own(action) | NextStep::Asked(action) => action,
+                // `sleep` moves the clock to the scenario's end time, unless it is already there.
                 NextStep::End { sleep, .. } => sleep?,
             },
         })
@@ -348,14 +351,15 @@ impl<R: Recorder> Run<R> {
     fn apply_and_move(&mut self, action: &Action, progress: ScenarioProgress) -> Result<(), HistoryError> {
         self.apply(action, progress, None)?;
         self.update_position();
-        self.frontier = self.position.max(self.initial_request_count);
+        self.resume_position = self.position.max(self.initial_action_count);
         Ok(())
     }
 
     /// Moves the position to the history's current step.
     fn update_position(&mut self) {
         self.position = self.history.position();
-        self.current_data_mut().furthest_visited = self.current_data().furthest_visited.max(self.position);
+        self.current_branch_data_mut().furthest_visited =
+            self.current_branch_data().furthest_visited.max(self.position);
     }
 
     /// Applies an action to the current world, and records the step if it is new. `schedule` is the schedule that
@@ -382,8 +386,8 @@ impl<R: Recorder> Run<R> {
                 return Ok(());
             }
             let now = self.world().now();
-            self.current_data_mut().times.push(now);
-            self.current_data_mut().progress_at.push(progress);
+            self.current_branch_data_mut().times.push(now);
+            self.current_branch_data_mut().progress_at.push(progress);
         } else if needs_effects {
             self.effects = self
                 .history
@@ -398,13 +402,13 @@ impl<R: Recorder> Run<R> {
                 .apply_silently(action)
                 .map_err(HistoryError::Rejected)?;
         }
-        self.current_data_mut().complete = false;
+        self.current_branch_data_mut().complete = false;
         self.recorder.record(&RecordedStep {
             branch: self.history.branch(),
             position: if self.keeps_history {
                 start_position
             } else {
-                self.frontier
+                self.resume_position
             } + 1,
             world: self.history.world(),
             action,

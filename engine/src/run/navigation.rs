@@ -4,7 +4,7 @@ use super::Run;
 use crate::recorder::Recorder;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Fault, HistoryError, Schedule};
-use kubeloupe_formats::scenario::bind_action;
+use kubeloupe_formats::scenario::resolve_action;
 
 impl<R: Recorder> Run<R> {
     /// The action that follows `position`.
@@ -19,11 +19,11 @@ impl<R: Recorder> Run<R> {
 
     /// Whether [`starting_with`](Run::starting_with) set any actions.
     pub fn starts_with_requests(&self) -> bool {
-        self.initial_request_count > 0
+        self.initial_action_count > 0
     }
 
     /// The next position at which the virtual time is later than now, or the end.
-    pub fn next_due(&self) -> usize {
+    pub fn position_after_clock_advance(&self) -> usize {
         let now = self.times()[self.position.min(self.length())];
         self.times()
             .partition_point(|&time| time <= now)
@@ -34,7 +34,7 @@ impl<R: Recorder> Run<R> {
     pub fn action_positions(&self) -> Vec<usize> {
         // `progress.acted` is the number of the scenario's actions that have run.
         let position_after = |action_index| {
-            self.current_data()
+            self.current_branch_data()
                 .progress_at
                 .partition_point(|progress| progress.acted <= action_index)
         };
@@ -57,11 +57,12 @@ impl<R: Recorder> Run<R> {
         // Other steps can come between the requests of one sync.
         let mut worker_steps =
             (self.position..self.length()).filter_map(|position| match self.action(position)? {
+                // `Attempt` runs a whole sync, `Take` only starts one, and `Call` sends one of its requests.
                 Action::Attempt(worker) | Action::Take(worker) => Some((position, worker, true)),
                 Action::Call { worker, .. } => Some((position, worker, false)),
                 _ => None,
             });
-        let Some((first, worker, _)) = worker_steps
+        let Some((first_position, worker, _)) = worker_steps
             .next()
             .filter(|&(position, _, starts_sync)| position == self.position || !starts_sync)
         else {
@@ -70,19 +71,20 @@ impl<R: Recorder> Run<R> {
         let calls = worker_steps
             .filter(|step| step.1 == worker)
             .take_while(|&(_, _, starts_sync)| !starts_sync);
-        calls.last().map_or(first, |(position, ..)| position) + 1
+        calls.last().map_or(first_position, |(position, ..)| position) + 1
     }
 
-    /// The steps that the user can choose at the current position. Shared links (`#v1/`) depend on their order.
+    /// The steps that the user can choose at the current position. The app's shareable URLs (`#v1/…`) depend on their
+    /// order.
     pub fn choices(&self) -> Vec<Action> {
-        if let Some(request) = self
+        if let Some(initial_action) = self
             .action(self.position)
-            .filter(|_| self.position < self.initial_request_count)
+            .filter(|_| self.position < self.initial_action_count)
         {
-            return vec![request.clone()];
+            return vec![initial_action.clone()];
         }
         let progress = self
-            .current_data()
+            .current_branch_data()
             .progress_at
             .get(self.position)
             .filter(|progress| !progress.ended);
@@ -90,7 +92,7 @@ impl<R: Recorder> Run<R> {
             .and_then(|progress| self.scenario.as_ref()?.actions.get(progress.acted))
             .map(|timed_action| {
                 if timed_action.at <= self.world().now() {
-                    bind_action(self.world(), &timed_action.action)
+                    resolve_action(self.world(), &timed_action.action)
                 } else {
                     Action::Fault(Fault::Sleep(timed_action.at))
                 }
@@ -115,7 +117,7 @@ impl<R: Recorder> Run<R> {
         (if include_initial {
             0
         } else {
-            self.shared_initial_requests()
+            self.shared_initial_action_count()
         }..self.length())
             .filter(|&position| self.actions_done(position) == self.actions_done(position + 1))
             .filter_map(|position| Some((self.times()[position], self.action(position)?)))
@@ -134,12 +136,11 @@ impl<R: Recorder> Run<R> {
         let mut replay = self.rewound().ok()?;
         replay.schedule = schedule;
         let mut deviations = Vec::new();
-        for position in self.shared_initial_requests()..self.position {
+        for position in self.shared_initial_action_count()..self.position {
             replay.history.seek(position).ok()?;
             replay.position = position;
             let action = self.action(position)?;
-            if position < self.initial_request_count
-                || replay.next_scheduled_step().0.as_ref() != Some(action)
+            if position < self.initial_action_count || replay.next_scheduled_step().0.as_ref() != Some(action)
             {
                 deviations.push((position, describe(&replay, action)?));
             }
@@ -160,18 +161,19 @@ impl<R: Recorder> Run<R> {
             scenario: self.scenario.clone(),
             branch_data: self.branch_data.clone(),
             position: 0,
-            frontier: self.frontier,
-            initial_request_count: self.initial_request_count,
+            resume_position: self.resume_position,
+            initial_action_count: self.initial_action_count,
             effects: Vec::new(),
         })
     }
 
-    /// How many of the initial requests the current branch shares with the first branch.
-    fn shared_initial_requests(&self) -> usize {
+    /// How many of the actions from [`starting_with`](Run::starting_with) the current branch shares with the first
+    /// branch.
+    fn shared_initial_action_count(&self) -> usize {
         let parent = |branch: BranchId| self.history.branches().nth(branch.0)?.1;
         let ancestors = std::iter::successors(parent(self.branch()), |&(branch, _)| parent(branch));
         ancestors
             .map(|(_, shared_count)| shared_count)
-            .fold(self.initial_request_count, usize::min)
+            .fold(self.initial_action_count, usize::min)
     }
 }

@@ -38,10 +38,10 @@ const SHORT_NAMES: &[(&str, &str)] = &[
 
 /// Returns the abbreviation of a kind, such as `deploy`, or the kind in lowercase if it has none.
 pub fn short_kind(kind: &str) -> String {
-    let lower = kind.to_lowercase();
-    match SHORT_NAMES.binary_search_by_key(&lower.as_str(), |(full_name, _)| full_name) {
+    let lowercase_kind = kind.to_lowercase();
+    match SHORT_NAMES.binary_search_by_key(&lowercase_kind.as_str(), |(full_name, _)| full_name) {
         Ok(index) => SHORT_NAMES[index].1.to_owned(),
-        Err(_) => lower,
+        Err(_) => lowercase_kind,
     }
 }
 

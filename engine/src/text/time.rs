@@ -67,7 +67,7 @@ fn format_in_unit(nanoseconds: i64, unit: i64, digits: usize) -> String {
     #[expect(clippy::cast_precision_loss, reason = "only a few digits are shown")]
     let text = format!("{:.digits$}", nanoseconds as f64 / unit as f64);
     match text.strip_suffix(".0") {
-        Some(whole) => whole.to_owned(),
+        Some(integer_part) => integer_part.to_owned(),
         None => text,
     }
 }

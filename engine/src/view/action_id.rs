@@ -56,10 +56,10 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
             let step: NodeStep = action.to_view(cx);
             let mut id = format!("nodes {}", std::fmt::from_fn(|output| step.serialize(output)));
             // The action processes a single node, Pod or zone, so the id names it.
-            if let NodeAction::One(choice) = action {
-                id.extend([" ", &choice_subject(cx.cluster, *choice)]);
+            if let NodeAction::One(work_item) = action {
+                id.extend([" ", &choice_subject(cx.cluster, *work_item)]);
                 // Include the node, because Pods with the same name may have run on several nodes.
-                if let NodeChoice::EvictionPod(_, node) = choice {
+                if let NodeChoice::EvictionPod(_, node) = work_item {
                     id.extend([" ", cx.text(*node)]);
                 }
             }
@@ -76,11 +76,11 @@ pub fn find_action(cx: &Context<'_>, requested_id: &str) -> Option<Action> {
         match action {
             _ if id == requested_id => Some(action),
             Action::Deliver(informer) => {
-                Some(Action::Drop(informer)).filter(|drop| action_id(cx, drop) == requested_id)
+                Some(Action::Drop(informer)).filter(|drop_action| action_id(cx, drop_action) == requested_id)
             }
             Action::Call { worker, .. } => {
                 let reason = requested_id.strip_prefix(&id)?.strip_prefix(' ')?;
-                let reason = REASONS
+                let reason = INJECTABLE_REASONS
                     .into_iter()
                     .find(|candidate| wire::reason(*candidate) == reason)?;
                 let injected_error = Some(InjectedError { reason });
@@ -94,7 +94,7 @@ pub fn find_action(cx: &Context<'_>, requested_id: &str) -> Option<Action> {
     })
 }
 
-const REASONS: [Reason; 11] = [
+const INJECTABLE_REASONS: [Reason; 11] = [
     Reason::NotFound,
     Reason::AlreadyExists,
     Reason::Conflict,

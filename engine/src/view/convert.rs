@@ -35,7 +35,7 @@ impl<'w> Context<'w> {
     }
 
     /// Converts each item to its view.
-    pub(super) fn list<T: ToView<V>, V>(&self, items: impl IntoIterator<Item = T>) -> Vec<V> {
+    pub(super) fn convert_all<T: ToView<V>, V>(&self, items: impl IntoIterator<Item = T>) -> Vec<V> {
         items.into_iter().map(|item| item.to_view(self)).collect()
     }
 
@@ -81,13 +81,13 @@ impl<T: ToView<V>, V> ToView<Option<V>> for Option<T> {
 
 impl<T: ToView<V>, V> ToView<Vec<V>> for [T] {
     fn to_view(&self, context: &Context<'_>) -> Vec<V> {
-        context.list(self)
+        context.convert_all(self)
     }
 }
 
 impl<T: ToView<V>, V> ToView<Vec<V>> for Vec<T> {
     fn to_view(&self, context: &Context<'_>) -> Vec<V> {
-        context.list(self)
+        context.convert_all(self)
     }
 }
 
@@ -137,7 +137,7 @@ impl ToView<KubernetesObject> for Object {
     }
 }
 
-/// Wraps values from `formats`, whose TypeScript types are declared elsewhere under the same names.
+/// Wraps values from `kubeloupe_formats`, whose TypeScript types are declared elsewhere under the same names.
 macro_rules! wrappers {
     ($($(#[$meta:meta])* $name:ident($type:ty);)+) => {$(
         derive_view! { $(#[$meta])* pub struct $name(#[cfg_attr(test, ts(type = "unknown"))] pub $type); }

@@ -24,8 +24,9 @@ string_views! {
     /// The type of an event in the graph builder's queue.
     GraphChangeKind(gc::GraphChangeKind, "camelCase") { Add, Update, Delete, VirtualDelete }
     /// The reason why an item was added to a queue or dropped from it. `badCoordinates` means that an owner reference
-    /// does not match the object with its UID, `remaining` that a namespace still has content or finalizers, and
-    /// `availability` that a Pod becomes available when the item's delay ends.
+    /// does not match the object with its UID. `ownerWaits` and `startsWaiting` mean that the item's owner, or the item
+    /// itself, is waiting for its dependents to be deleted. `remaining` means that a namespace still has content or
+    /// finalizers, and `availability` that a Pod becomes available when the item's delay ends.
     Why(sim::QueueReason, "camelCase") {
         VirtualOwner, BadCoordinates, OwnerRemoved, OwnerWaits, StartsWaiting, StartsOrphaning, Unblocked,
         DependentRemoved, Reidentified, StillVirtual, Failed, UnmappedKind, Done, StaleVirtual, AlreadyDeleting, Gone,
@@ -37,8 +38,9 @@ string_views! {
     ClassReason(sim::ClassReason, "camelCase") {
         CachedAbsent, NotFound, OtherUid, Lives, DeletingWithoutForeground, DeletingInForeground,
     }
-    /// The result of the garbage collector's discovery sync (GC-71). `resting` means that no sync was due.
-    DiscoveryRound(gc::Round, "camelCase") {
+    /// The result of the garbage collector's discovery sync (GC-71). `waiting` means that some monitors have not synced,
+    /// `accepted` that the new set of resources is in use, and `resting` that no sync was due.
+    DiscoveryRound(gc::ResyncOutcome, "camelCase") {
         NothingFound, Unchanged, MonitorsFailed, Waiting, TimedOut, Accepted, Resting,
     }
     /// The source of a timer. `agent` is a timer-driven actor such as a kubelet, `client` is the garbage collector's
@@ -46,7 +48,8 @@ string_views! {
     DueReason(sim::DueReason, "camelCase") {
         WatchEvent, Collector, Namespace, Workloads, Agent, Worker, StartGate, Discovery, Client, Nodes,
     }
-    /// Why an action is not possible in the current state.
+    /// Why an action is not possible in the current state. `agentIdle` means that a timer-driven actor such as a kubelet
+    /// has no work, and `nodesIdle` that the node controllers have none.
     Rejection(sim::Rejected, "camelCase") {
         NothingToDeliver, NoGraphChange, QueueEmpty, NoSuchWorker, WorkerBusy, NoCall, NothingDue, AgentIdle,
         NodesIdle, TimePassed,

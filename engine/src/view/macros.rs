@@ -1,4 +1,4 @@
-//! Macros that declare a view together with its conversion from the core's type.
+//! Macros that declare a serializable view together with its conversion from a `kubeloupe_core` type.
 //!
 //! A field is written `name: Type = source`, and the source is converted with `ToView`. In an enum, the source defaults
 //! to the variable `name`.
@@ -34,6 +34,9 @@ macro_rules! struct_view {
 }
 
 /// Declares an enum that is serialized as objects with a `type` field.
+///
+/// `View(Source, cx) { … }` converts the enum `Source`. `View[source: Source => expression, Enum, cx] { … }` converts
+/// any type `Source` by matching on an expression of the type `Enum`.
 macro_rules! enum_view {
     ($(#[$meta:meta])* $name:ident($type:ty, $context:ident) $variants:tt) => {
         enum_view! { $(#[$meta])* $name[source: $type => source, $type, $context] $variants }

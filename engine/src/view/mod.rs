@@ -1,7 +1,7 @@
 //! Serializable views of a simulation's actions, effects and state.
 //!
-//! The core's types hold interned names. [`ToView`] resolves them into plain data. The names of the views, and of their
-//! fields and variants, are the npm package's API; a test generates its TypeScript types from them.
+//! The types of `kubeloupe_core` hold interned names. [`ToView`] resolves them into plain data. The names of the views,
+//! and of their fields and variants, are the npm package's API; a test generates its TypeScript types from them.
 
 #[macro_use]
 mod macros;

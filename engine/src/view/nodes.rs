@@ -8,22 +8,24 @@ impl Context<'_> {
     /// The zones, if the node lifecycle controller runs.
     pub fn zones(&self) -> Vec<ZoneView> {
         let lifecycle = self.world.nodes().and_then(Nodes::lifecycle);
-        lifecycle.map_or_else(Vec::new, |lifecycle| self.list(lifecycle.zones()))
+        lifecycle.map_or_else(Vec::new, |lifecycle| self.convert_all(lifecycle.zones()))
     }
 
     /// The nodes, if a node controller runs.
     pub fn nodes(&self) -> Vec<NodeView> {
         let kind = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NODE);
-        let (Some(kind), Some(nodes)) = (kind, self.world.nodes()) else {
+        let (Some(kind), Some(controllers)) = (kind, self.world.nodes()) else {
             return Vec::new();
         };
-        self.list(self.world.api().of_kind(kind).map(|node| (&**node, nodes)))
+        self.convert_all(self.world.api().of_kind(kind).map(|node| (&**node, controllers)))
     }
 
     /// The scheduled evictions, earliest first.
     pub fn evictions(&self) -> Vec<Eviction> {
-        let eviction = self.world.nodes().and_then(Nodes::eviction);
-        eviction.map_or_else(Vec::new, |eviction| self.list(eviction.scheduled_deletions()))
+        let controller = self.world.nodes().and_then(Nodes::eviction);
+        controller.map_or_else(Vec::new, |controller| {
+            self.convert_all(controller.scheduled_deletions())
+        })
     }
 }
 

@@ -18,7 +18,7 @@ use serde_json::Value;
 impl Context<'_> {
     /// The actions that are possible now.
     pub fn enabled(&self) -> Vec<Action> {
-        self.list(self.world.enabled())
+        self.convert_all(self.world.enabled())
     }
 
     /// The stored objects. They are converted one at a time, because there can be very many.
@@ -26,19 +26,19 @@ impl Context<'_> {
         self.world.api().objects().map(|object| object.to_view(self))
     }
 
-    /// The stored object named `Kind namespace/name`. A pod, claim or volume also has the simulated part of its `spec`
-    /// and `status`.
+    /// The stored object named `Kind namespace/name`. A Pod, PersistentVolumeClaim or PersistentVolume also has the
+    /// simulated part of its `spec` and `status`.
     pub fn object(&self, reference: &str) -> Option<KubernetesObject> {
         let reference = ObjectRef::parse(reference)?;
         let mut objects = self.world.api().objects();
         let object = objects.find(|object| reference.matches(self.cluster, object))?;
         let mut view: KubernetesObject = object.to_view(self);
-        let mut fields = self.world.fields(object);
+        let mut simulated_fields = self.world.fields(object);
         if let Facts::Pod(pod) = &object.facts {
             let node = self.cluster.names.text(pod.node);
             let spec = [
                 ("nodeName", node.into()),
-                ("volumes", fields["spec"]["volumes"].take()),
+                ("volumes", simulated_fields["spec"]["volumes"].take()),
             ];
             for (key, value) in spec
                 .into_iter()
@@ -52,7 +52,7 @@ impl Context<'_> {
             .any(|kind| self.cluster.is_kind(object.kind, *kind))
         {
             for key in ["spec", "status"] {
-                if let Some(value) = fields.get_mut(key) {
+                if let Some(value) = simulated_fields.get_mut(key) {
                     view.0[key] = value.take();
                 }
             }
@@ -67,12 +67,12 @@ impl Context<'_> {
 
     /// The absent-owner cache, most recent first.
     pub fn absent_owners(&self) -> Vec<ObjectIdentity> {
-        self.list(self.world.gc().absent_owners().owners())
+        self.convert_all(self.world.gc().absent_owners().owners())
     }
 
     /// The informers of the running controllers.
     pub fn informers(&self) -> Vec<InformerState> {
-        self.list(self.world.informers().iter())
+        self.convert_all(self.world.informers().iter())
     }
 
     /// The next timer.
@@ -86,7 +86,7 @@ impl Context<'_> {
         let gc = self.world.gc();
         let mut queues = vec![Queue {
             queue: QueueName::GraphChanges,
-            waiting: self.list(gc.graph_changes().map(|change| Item::GraphChange {
+            waiting: self.convert_all(gc.graph_changes().map(|change| Item::GraphChange {
                 change: change.kind(),
                 identity: change.identity(self.cluster),
             })),
@@ -119,9 +119,9 @@ impl Context<'_> {
         let delayed = queue.delayed();
         Queue {
             queue: name.into(),
-            waiting: self.list(queue.queued().map(to_item)),
-            processing: self.list(queue.processing().iter().copied().map(to_item)),
-            delayed: self.list(delayed.map(|entry| (to_item(entry.item), entry.due, entry.failures))),
+            waiting: self.convert_all(queue.queued().map(to_item)),
+            processing: self.convert_all(queue.processing().iter().copied().map(to_item)),
+            delayed: self.convert_all(delayed.map(|entry| (to_item(entry.item), entry.due, entry.failures))),
         }
     }
 }

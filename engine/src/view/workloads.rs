@@ -43,7 +43,7 @@ impl Context<'_> {
                 r#ref: workload_key(&self.cluster.names, QueueName::ReplicaSet, key),
                 expected: expected.to_view(self),
                 verdict: expectations.counters().verdict(key, self.world.now()).into(),
-                deletions: self.list(expectations.tracked(key).into_iter().flatten()),
+                deletions: self.convert_all(expectations.tracked(key).into_iter().flatten()),
             })
             .collect()
     }

@@ -1,4 +1,4 @@
-//! The key events of the expectations view.
+//! Records the [`KeyEvent`](crate::events::KeyEvent)s of the app's view of ReplicaSet expectations.
 
 use super::recording::{Recording, RequestKind, SyncRecord, replicas};
 use crate::events::{Importance, Timeline, subject_of};
@@ -72,6 +72,7 @@ fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fau
     });
 }
 
+/// Adds a timeline event which reports that a watch event for `object` was lost.
 fn add_lost_event(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Object) {
     // An informer reports any event for an uncached object as an add.
     let mut cached_pods = step.world.workloads().cache().pods.iter();
@@ -84,9 +85,9 @@ fn add_lost_event(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Obj
     let event = timeline.add(step, "eventLost", &subject, Importance::FirstInSeries);
     event.caption(move |lang, name, _| {
         if is_creation {
-            tr!(lang, expectations_event_lost_add, name = name)
+            tr!(lang, expectations_event_add_event_lost, name = name)
         } else {
-            tr!(lang, expectations_event_lost, name = name)
+            tr!(lang, expectations_event_watch_event_lost, name = name)
         }
     });
 }
@@ -109,9 +110,9 @@ fn add_sync_events(
     // A retry after a rejected request does not start a new phase (see `Timeline`), so that playback does not stop at
     // each retry. Repeated deletions by a controller without expectations do not start a phase either.
     let is_repeated = replica_set_syncs
-        .find(|earlier| earlier.changes_pod_count())
-        .is_some_and(|earlier| {
-            earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
+        .find(|earlier_sync| earlier_sync.changes_pod_count())
+        .is_some_and(|earlier_sync| {
+            earlier_sync.failed || !uses_expectations && earlier_sync.deletions > 0 && sync.deletions > 0
         });
     let importance = if is_repeated {
         Importance::FirstInSeries
@@ -126,7 +127,7 @@ fn add_sync_events(
                 if !uses_expectations {
                     return tr!(
                         lang,
-                        expectations_event_creates_unchecked,
+                        expectations_event_creates_without_expectations,
                         name = name,
                         cached = cached_count,
                         desired = desired_count,
@@ -135,7 +136,7 @@ fn add_sync_events(
                 }
                 tr!(
                     lang,
-                    expectations_event_creates,
+                    expectations_event_expects_creations,
                     name = name,
                     cached = cached_count,
                     desired = desired_count,
@@ -151,7 +152,7 @@ fn add_sync_events(
                     if !uses_expectations {
                         return tr!(
                             lang,
-                            expectations_event_deletes_unchecked,
+                            expectations_event_deletes_without_expectations,
                             name = name,
                             cached = cached_count,
                             desired = desired_count,
@@ -160,7 +161,7 @@ fn add_sync_events(
                     }
                     tr!(
                         lang,
-                        expectations_event_deletes,
+                        expectations_event_expects_deletions,
                         name = name,
                         cached = cached_count,
                         desired = desired_count,
@@ -175,7 +176,7 @@ fn add_sync_events(
                 .caption(move |lang, _, _| {
                     tr!(
                         lang,
-                        expectations_event_waits,
+                        expectations_event_sync_waits,
                         cached = cached_count,
                         desired = desired_count
                     )
@@ -191,12 +192,13 @@ fn add_sync_events(
         WorkloadEffectKind::Failed(error) if matches!(**error, SyncError::Stale(_)) => timeline
             .add(step, "syncWaits", &subject, Importance::FirstInSeries)
             .detail("staleCache")
-            .caption(|lang, _, _| tr!(lang, expectations_event_stale).into()),
+            .caption(|lang, _, _| tr!(lang, expectations_event_stale_cache).into()),
         _ => {}
     }
 }
 
 fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect) {
+    // `left` holds the expectations that remain, and `tracked` is whether the deletion was expected.
     let (change, remaining_count) = match effect.what {
         WorkloadEffectKind::CreationObserved { left: Some(expected) } => ("creation", expected.add),
         WorkloadEffectKind::DeletionObserved {
@@ -301,8 +303,13 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
         },
     );
     event.caption(move |lang, name, count| {
-        let pods = tr!(lang, expectations_event_pods, name = name, count = count);
-        tr!(lang, expectations_event_pod, change = event_name, pods = pods)
+        let pods = tr!(lang, expectations_pod_name_or_count, name = name, count = count);
+        tr!(
+            lang,
+            expectations_event_pod_change,
+            change = event_name,
+            pods = pods
+        )
     });
 }
 

@@ -19,9 +19,9 @@ use kubeloupe_formats::text::Lang;
 /// The titles of the picture's three lanes ([`PodView::lanes`]): the API server, the watch and the cache.
 pub fn lane_titles(lang: Lang) -> [&'static str; 3] {
     [
-        tr!(lang, expectations_lane_api),
-        tr!(lang, expectations_lane_watch),
-        tr!(lang, expectations_lane_cache),
+        tr!(lang, expectations_label_api_server),
+        tr!(lang, expectations_label_watch_events),
+        tr!(lang, expectations_label_informer_cache),
     ]
 }
 

@@ -41,24 +41,27 @@ pub fn timeline_position(session: &Session<Recording>, index: usize, run_positio
 /// Describes the step that led to `position`, at which the first run shows `scene`. Also returns the index of the run
 /// that the text is about.
 pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lang: Lang) -> (usize, String) {
-    let event_caption = |index: usize, key_events_only: bool| {
+    let event_caption = |index: usize, important_only: bool| {
         let run_position = session.run_position(index, position);
         let timeline = &session.runs().get(index)?.recorder.timeline;
         if run_position == session.run_position(index, position.checked_sub(1)?) {
             return None;
         }
-        let text = if key_events_only {
+        let text = if important_only {
             timeline.caption(run_position, lang)
         } else {
             timeline.last_event_caption(run_position, lang)
         }?;
         Some(match index {
             0 => (0, text),
-            _ => (index, tr!(lang, expectations_event_without, event = text)),
+            _ => (
+                index,
+                tr!(lang, expectations_event_in_comparison_run, event = text),
+            ),
         })
     };
     let mut candidates = [(0, true), (1, true), (0, false), (1, false)].into_iter();
-    match candidates.find_map(|(index, key_events_only)| event_caption(index, key_events_only)) {
+    match candidates.find_map(|(index, important_only)| event_caption(index, important_only)) {
         Some(found) => found,
         None if position == 0 => (0, tr!(lang, expectations_event_start).into()),
         None => (0, status_text(scene, lang)),
@@ -74,7 +77,7 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
             lang,
             expectations_outcome_compared,
             count = created_count(recording),
-            other = created_count(&other_run.recorder)
+            count_without_expectations = created_count(&other_run.recorder)
         );
     }
     let request_count = |kind, succeeded: bool| {
@@ -100,11 +103,15 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
 /// A few evenly spread positions between `from` and `to`, followed by `to`.
 pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usize, to: usize) -> Vec<usize> {
     const MAX_WAYPOINTS: usize = 6;
-    let intermediate: Vec<_> = positions
+    let intermediate_positions: Vec<_> = positions
         .filter(|&position| from < position && position < to)
         .collect();
-    let stride = intermediate.len().div_ceil(MAX_WAYPOINTS).max(1);
-    intermediate.into_iter().step_by(stride).chain([to]).collect()
+    let stride = intermediate_positions.len().div_ceil(MAX_WAYPOINTS).max(1);
+    intermediate_positions
+        .into_iter()
+        .step_by(stride)
+        .chain([to])
+        .collect()
 }
 
 /// A sentence that says what the first ReplicaSet in `scene` is waiting for.
@@ -130,7 +137,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
             None if scene.requests.latest_group.is_none() && expected.set_at < scene.time => {
                 tr!(
                     lang,
-                    expectations_status_stalled,
+                    expectations_status_no_pending_event,
                     count = unobserved_count,
                     delay = format_time_until(expected.holds_until())
                 )
@@ -157,7 +164,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
         _ if counts.stored != counts.cached => {
             tr!(
                 lang,
-                expectations_status_stale,
+                expectations_status_stale_cache,
                 count = counts.stored,
                 cached = counts.cached
             )

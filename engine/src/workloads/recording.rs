@@ -14,12 +14,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// A pause of at least this much virtual time between two steps counts as idle time.
-const MIN_IDLE: Duration = Duration::from_millis(200);
+const MIN_IDLE_TIME: Duration = Duration::from_millis(200);
 
 /// The ReplicaSet controller's work in one run.
 #[derive(Default)]
 pub struct Recording {
-    /// The key events.
+    /// The key events: the steps that get a caption.
     pub timeline: Timeline,
     /// The `namespace/name` of the *focused* ReplicaSet, whose counts are sampled. If this is empty, the first
     /// ReplicaSet to have replicas becomes the focus.
@@ -212,7 +212,7 @@ impl Recording {
 
     fn add_waypoints(&mut self, position: usize, time: Time) {
         let sync = self.syncs.last().filter(|sync| sync.changes_pod_count());
-        let was_idle = time - std::mem::replace(&mut self.time, time) >= MIN_IDLE;
+        let was_idle = time - std::mem::replace(&mut self.time, time) >= MIN_IDLE_TIME;
         if (was_idle || sync.is_some_and(|sync| sync.start == position))
             && self.waypoints.last() != Some(&(position - 1))
         {
@@ -224,15 +224,15 @@ impl Recording {
     }
 
     fn record_sample(&mut self, world: &World) {
-        let key = |replica_set: &Arc<Object>| queue_key(&world.cluster().names, replica_set);
+        let key_of = |replica_set: &Arc<Object>| queue_key(&world.cluster().names, replica_set);
         if self.samples.is_empty() {
-            self.replica_sets.extend(stored_replica_sets(world).map(key));
+            self.replica_sets.extend(stored_replica_sets(world).map(key_of));
         }
         if self.focus.is_empty() {
             self.focus.extend(
                 stored_replica_sets(world)
                     .find(|replica_set| replicas(replica_set) > Some(0))
-                    .map(key),
+                    .map(key_of),
             );
         }
         let sample = self

@@ -106,7 +106,7 @@ impl PodState {
         Self::Absent,
     ];
 
-    /// The CSS class and message selector of each variant.
+    /// The id of each variant. It is used as a CSS class, and selects the text of [`Self::label`].
     pub const IDS: [&str; 8] = [
         "pending",
         "ready",
@@ -169,12 +169,12 @@ impl RunView {
             ..RunView::default()
         };
         if let Some(focus) = recording.focused(world) {
-            let related_set = stored_replica_sets(world)
+            let related_replica_set = stored_replica_sets(world)
                 .filter(|replica_set| is_related(focus, replica_set))
                 .max_by_key(|replica_set| replicas(replica_set));
             let replica_sets: Vec<&Object> = [focus]
                 .into_iter()
-                .chain(related_set)
+                .chain(related_replica_set)
                 .map(AsRef::as_ref)
                 .collect();
             view.sets = replica_sets
@@ -263,14 +263,15 @@ fn is_related(focus: &Object, other: &Object) -> bool {
     else {
         return false;
     };
-    let overlaps = other_facts
+    let selects_focused_pods = other_facts
         .spec
         .selector
         .as_ref()
         .is_some_and(|selector| selector.matches(&focus_facts.spec.template.labels));
     focus.meta.uid != other.meta.uid
         && focus.meta.namespace == other.meta.namespace
-        && (overlaps || controller_uid(focus).is_some() && controller_uid(focus) == controller_uid(other))
+        && (selects_focused_pods
+            || controller_uid(focus).is_some() && controller_uid(focus) == controller_uid(other))
 }
 
 fn pod_views(
@@ -280,6 +281,7 @@ fn pod_views(
     informer: Option<&Informer>,
 ) -> Vec<PodView> {
     let names = &world.cluster().names;
+    // Each entry has a Pod, an index into `PodView::lanes`, the Pod's state there, and a watch event's delivery time.
     let api_entries = stored_pods(world).map(|pod| (pod, 0, PodState::from_pod(pod), None));
     let watch_entries = informer
         .into_iter()
@@ -291,7 +293,7 @@ fn pod_views(
         .pods
         .iter()
         .map(|pod| (pod, 2, PodState::from_pod(pod), None));
-    let indexes: Map<Name, usize> = active_pods(world, replica_sets[0])
+    let active_pod_indexes: Map<Name, usize> = active_pods(world, replica_sets[0])
         .iter()
         .map(|pod| pod.meta.uid)
         .zip(0..)
@@ -319,7 +321,7 @@ fn pod_views(
                     uid,
                     name: name.to_owned(),
                     set: owner_index,
-                    index: indexes.get(&uid).copied(),
+                    index: active_pod_indexes.get(&uid).copied(),
                     ..PodView::default()
                 },
             )

@@ -36,10 +36,11 @@ pub struct Scene {
     pub(crate) events_to_drop: u32,
     /// The namespace of the ReplicaSets and Pods.
     pub(crate) namespace: String,
-    pub(crate) counters: Counters,
+    pub(crate) expectations: ExpectationsSummary,
     pub(crate) sync: Option<SyncSummary>,
     pub(crate) requests: Requests,
-    /// The observed creations and deletions that are drawn moving to their counters. Only animations set this.
+    /// The numbers of observed creations and deletions that are drawn moving towards the expectation counters. Only
+    /// animations set this.
     pub(crate) observed_counts: [i64; 2],
 }
 
@@ -58,13 +59,13 @@ pub struct ScenePod {
 pub(crate) struct PodCopy {
     pub state: PodState,
     /// The index of the owner in [`Scene::replica_sets`].
-    pub replica_set: Option<usize>,
+    pub owner_index: Option<usize>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct PodEvent {
     pub uid: String,
-    pub version: u64,
+    pub resource_version: u64,
     /// The type of the event, or `Absent` if it was lost.
     pub event_type: PodState,
     pub sent_at: Time,
@@ -74,7 +75,7 @@ pub(crate) struct PodEvent {
 
 /// The expectations of the ReplicaSet that the controller handled last.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub(crate) struct Counters {
+pub(crate) struct ExpectationsSummary {
     pub replica_set_name: String,
     pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
@@ -82,10 +83,10 @@ pub(crate) struct Counters {
     pub retry_at: Option<Time>,
 }
 
-/// The last sync of the ReplicaSet that [`Counters`] describes.
+/// The last sync of the ReplicaSet that [`ExpectationsSummary`] describes.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct SyncSummary {
-    pub start: usize,
+    pub start_position: usize,
     pub time: Time,
     /// `None` if the sync did not check its expectations.
     pub verdict: Option<Verdict>,
@@ -148,15 +149,9 @@ impl Scene {
             .chain(&view.sets)
             .next();
         if let Some(replica_set) = current_replica_set {
-            let is_past_sync_of_set =
-                |sync: &&SyncRecord| sync.key == replica_set.key && sync.start <= position;
-            let mut syncs = recording
-                .syncs
-                .iter()
-                .rev()
-                .filter(is_past_sync_of_set)
-                .peekable();
-            scene.counters = Counters {
+            let is_past_sync = |sync: &&SyncRecord| sync.key == replica_set.key && sync.start <= position;
+            let mut syncs = recording.syncs.iter().rev().filter(is_past_sync).peekable();
+            scene.expectations = ExpectationsSummary {
                 replica_set_name: replica_set.name.clone(),
                 expected: replica_set.verdict.and(replica_set.expected),
                 verdict: replica_set.verdict,
@@ -164,12 +159,12 @@ impl Scene {
             };
             scene.sync = syncs.peek().map(|sync| SyncSummary::new(sync, replica_set));
             if let Some(sync) = syncs.find(|sync| sync.changes_pod_count()) {
-                let is_last = scene.sync.is_some_and(|last| last.start == sync.start);
+                let is_last = scene.sync.is_some_and(|last| last.start_position == sync.start);
                 let is_recent = time - sync.time < SYNC_HIGHLIGHT_TIME || !sync.has_ended(position);
                 scene.requests = Requests::new(sync, position, is_last && is_recent);
             }
         } else {
-            scene.counters.verdict = world.config().expectations.then_some(Verdict::NothingExpected);
+            scene.expectations.verdict = world.config().expectations.then_some(Verdict::NothingExpected);
         }
         (scene.replica_sets, scene.pending_losses) = (view.sets, view.losses);
         scene
@@ -203,7 +198,7 @@ impl PodEvent {
 impl PodCopy {
     /// Whether a ReplicaSet counts the Pod.
     pub(crate) fn is_active(self) -> bool {
-        self.replica_set.is_some() && matches!(self.state, PodState::Pending | PodState::Ready)
+        self.owner_index.is_some() && matches!(self.state, PodState::Pending | PodState::Ready)
     }
 }
 
@@ -218,7 +213,7 @@ impl SyncSummary {
             _ => Decision::Nothing,
         };
         SyncSummary {
-            start: sync.start,
+            start_position: sync.start,
             time: sync.time,
             verdict,
             pod_counts: sync.counted,
@@ -236,8 +231,8 @@ impl Requests {
             deletion_count: sync.results(RequestKind::Delete, position).count(),
             latest_group: None,
         };
-        let mut sizes = requests.batches.iter().map(|batch| batch.sent_count());
-        let group_size = sizes
+        let mut sent_counts = requests.batches.iter().map(|batch| batch.sent_count());
+        let group_size = sent_counts
             .rfind(|&sent_count| sent_count > 0)
             .unwrap_or(requests.deletion_count);
         if group_size > 0 && is_current {
@@ -265,12 +260,7 @@ fn scene_pods(world: &World, view: &RunView) -> Vec<ScenePod> {
     let cached_owner_indexes: Map<Name, usize> = cache
         .filter_map(|pod| Some((pod.meta.uid, owner_index(pod)?)))
         .collect();
-    let pod_copy = |state, replica_set_index| {
-        (state != PodState::Absent).then_some(PodCopy {
-            state,
-            replica_set: replica_set_index,
-        })
-    };
+    let pod_copy = |state, owner_index| (state != PodState::Absent).then_some(PodCopy { state, owner_index });
     let pods = view.pods.iter().map(|pod| ScenePod {
         name: pod.name.clone(),
         index: pod.index,
@@ -307,7 +297,7 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
             });
         is_cache_stale.then(|| PodEvent {
             uid: names.text(pod.uid).to_owned(),
-            version,
+            resource_version: version,
             event_type: PodState::Absent,
             sent_at: Time::START,
             arrives_at: None,
@@ -318,7 +308,7 @@ fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEv
         .filter(|(_, event)| visible_uids.contains(&event.object.meta.uid))
         .map(|(due, event)| PodEvent {
             uid: names.text(event.object.meta.uid).to_owned(),
-            version: event.object.meta.resource_version,
+            resource_version: event.object.meta.resource_version,
             event_type: event_type(event),
             sent_at: event.at,
             arrives_at: Some(due),

@@ -119,7 +119,7 @@ pub struct Catalogue {
     sources: [&'static str; 2],
     /// `Some` if the Chinese text can be supplied later. In that case, the Chinese entry of `sources` is not used.
     /// Holds the file's path in `locales/zh-Hans`, and the function that returns the compiled-in text.
-    chinese: Option<(&'static str, LinkedSource)>,
+    on_demand_chinese: Option<(&'static str, LinkedSource)>,
     bundles: [OnceLock<FluentBundle<FluentResource>>; 2],
     /// Some messages without variables, such as those that span several lines, cannot be borrowed from the file's text.
     /// They are kept here, so that each is allocated only once.
@@ -134,14 +134,17 @@ impl Catalogue {
 
     /// A file whose Chinese text can be [supplied later](chinese).
     #[doc(hidden)]
-    pub const fn on_demand(english: &'static str, path: &'static str, chinese: LinkedSource) -> Self {
-        Catalogue::with_chinese([english, ""], Some((path, chinese)))
+    pub const fn on_demand(english: &'static str, path: &'static str, linked_chinese: LinkedSource) -> Self {
+        Catalogue::with_chinese([english, ""], Some((path, linked_chinese)))
     }
 
-    const fn with_chinese(sources: [&'static str; 2], chinese: Option<(&'static str, LinkedSource)>) -> Self {
+    const fn with_chinese(
+        sources: [&'static str; 2],
+        on_demand_chinese: Option<(&'static str, LinkedSource)>,
+    ) -> Self {
         Catalogue {
             sources,
-            chinese,
+            on_demand_chinese,
             bundles: [OnceLock::new(), OnceLock::new()],
             owned_messages: Mutex::new(Vec::new()),
         }
@@ -212,7 +215,7 @@ impl Catalogue {
     }
 
     fn source(&self, lang: Lang) -> &'static str {
-        match (lang, self.chinese) {
+        match (lang, self.on_demand_chinese) {
             (Lang::Zh, Some((path, linked_source))) => linked_source()
                 .or_else(|| chinese::supplied_file(path))
                 .unwrap_or(self.sources[0]),

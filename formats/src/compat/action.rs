@@ -1,4 +1,4 @@
-//! Helpers for the scenario actions that the core encodes in existing variants of [`Action`] and [`Fault`].
+//! Helpers for the scenario actions that `kubeloupe_core` encodes in existing variants of [`Action`] and [`Fault`].
 
 use kubeloupe_core::apiserver::Request;
 use kubeloupe_core::informer::EventLoss;
@@ -19,7 +19,7 @@ pub fn as_scale<'n>(names: &'n Names, request: &Request) -> Option<(&'n str, i32
 
 /// Builds the fault that loses `count` events. A few very large counts are reserved to encode an [`EventLoss`], so
 /// those become `u32::MAX`.
-pub(crate) fn lose_events(kind: KindId, count: u32) -> Fault {
+pub(crate) fn lose_events_fault(kind: KindId, count: u32) -> Fault {
     let count = EventLoss::from_count(count).map_or(count, |_| u32::MAX);
     Fault::LoseEvents { kind, count }
 }

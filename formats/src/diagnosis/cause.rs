@@ -55,7 +55,8 @@ pub(super) struct RootCause {
 }
 
 impl RootCause {
-    /// Creates a cause whose outcome is [`Outcome::Stuck`], without evidence or remedies.
+    /// Creates a cause whose outcome is [`Outcome::Stuck`], without evidence or remedies. `checks` are the read-only
+    /// commands that confirm it.
     pub(super) fn stuck(
         id: &'static str,
         title: Message,
@@ -103,6 +104,7 @@ pub(super) struct Remedy {
     /// Whether the remedy bypasses the cause instead of repairing it.
     pub(super) is_forced: bool,
     pub(super) risk: Option<Message>,
+    /// Whether the remedy lets a deletion finish (`Frees`), prevents one (`Keeps`) or corrects references (`Repairs`).
     pub(super) goal: FixGoal,
     /// Edits that represent a manual repair or an earlier step. They are simulated, but not printed.
     pub(super) assumed_edits: Vec<Edit>,

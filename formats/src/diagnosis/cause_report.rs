@@ -125,7 +125,7 @@ impl Findings {
                 source = entry.source
             ))
         });
-        let mut confirm = StepReport {
+        let mut confirm_step = StepReport {
             step: "confirm",
             what: cause.confirm_instruction.text(lang),
             commands: cause.confirm_commands.clone(),
@@ -140,13 +140,13 @@ impl Findings {
             .finding_indexes
             .iter()
             .map(|index| &self.diagnosis.findings[*index]);
-        let pending_deletions = findings.filter(|finding| {
+        let findings_with_pending_deletion = findings.filter(|finding| {
             matches!(finding.outcome, Outcome::WillBeDeleted | Outcome::Slow)
                 || finding.outcome == Outcome::Stuck && cause.remedies.is_empty()
         });
         self.add_data_loss_warnings(
-            &mut confirm,
-            &pending_deletions
+            &mut confirm_step,
+            &findings_with_pending_deletion
                 .map(|finding| &finding.object)
                 .collect::<Vec<_>>(),
             &[],
@@ -163,7 +163,7 @@ impl Findings {
                 .chain(finalizer_descriptions)
                 .collect(),
             findings: cause.finding_indexes.clone(),
-            steps: [confirm]
+            steps: [confirm_step]
                 .into_iter()
                 .chain(cause.remedies.iter().map(|remedy| self.step_report(remedy, lang)))
                 .collect(),
@@ -231,11 +231,11 @@ impl Findings {
         );
         step.warnings.extend(
             format_object_list(&volumes, lang)
-                .map(|list| tr!(lang, diagnosis_effect_destroys, objects = list)),
+                .map(|list| tr!(lang, diagnosis_effect_data_loss, objects = list)),
         );
         step.warnings.extend(
             format_object_list(&claims, lang)
-                .map(|list| tr!(lang, diagnosis_effect_may_destroy, objects = list)),
+                .map(|list| tr!(lang, diagnosis_effect_possible_data_loss, objects = list)),
         );
         [volumes, claims].concat()
     }
@@ -269,12 +269,12 @@ impl Findings {
 
         step.notes.extend(
             format_object_list(&effects.frees, lang)
-                .map(|list| tr!(lang, diagnosis_effect_frees, objects = list)),
+                .map(|list| tr!(lang, diagnosis_effect_completes_deletion, objects = list)),
         );
         let no_deletions_note = if effects.frees.is_empty() {
-            tr!(lang, diagnosis_effect_nothing)
+            tr!(lang, diagnosis_effect_deletes_nothing)
         } else {
-            tr!(lang, diagnosis_effect_nothing_else)
+            tr!(lang, diagnosis_effect_deletes_nothing_else)
         };
         step.notes.push(
             format_object_list(&effects.deletes, lang)

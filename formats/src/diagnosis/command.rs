@@ -1,4 +1,4 @@
-//! Builds shell-safe kubectl commands for edits and checks.
+//! Builds shell-safe kubectl commands that apply an [`Edit`] or inspect an object.
 
 use crate::forecast::sanitize;
 use crate::json::to_json;
@@ -213,6 +213,7 @@ fn owner_reference_json(cluster: &Cluster, reference: &OwnerReference) -> Value 
     fields
 }
 
+/// The text of `name`, with control and invisible characters replaced.
 fn sanitized_name(cluster: &Cluster, name: Name) -> String {
     sanitize(cluster.names.text(name))
 }

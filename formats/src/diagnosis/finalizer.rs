@@ -4,7 +4,7 @@ use crate::text::Lang;
 use serde::Deserialize;
 use std::sync::OnceLock;
 
-const DATA: &str = include_str!("../../data/finalizers.json");
+const FINALIZERS_JSON: &str = include_str!("../../data/finalizers.json");
 
 /// A description of a finalizer or a family of finalizers.
 ///
@@ -17,10 +17,12 @@ pub struct KnownFinalizer {
     /// The project that defines the finalizer.
     pub owner: String,
     /// The component that removes the finalizer.
-    by: [String; 2],
+    #[serde(rename = "by")]
+    removed_by: [String; 2],
     /// The condition for removal.
-    when: [String; 2],
-    /// What can prevent removal. Empty if the project's code shows no obstacle other than the condition in `when`.
+    #[serde(rename = "when")]
+    removal_condition: [String; 2],
+    /// What can prevent removal. Empty if the project's code shows no obstacle other than the removal condition.
     obstacle: [String; 2],
     /// A URL in the project's repository. Other versions of the project may behave differently.
     pub source: String,
@@ -29,12 +31,12 @@ pub struct KnownFinalizer {
 impl KnownFinalizer {
     /// The component that removes the finalizer.
     pub fn removed_by(&self, lang: Lang) -> &str {
-        in_language(&self.by, lang)
+        in_language(&self.removed_by, lang)
     }
 
     /// The condition for removal.
     pub fn removal_condition(&self, lang: Lang) -> &str {
-        in_language(&self.when, lang)
+        in_language(&self.removal_condition, lang)
     }
 
     /// What can prevent removal. Empty if the project's code shows no obstacle other than the
@@ -62,7 +64,7 @@ fn in_language(texts: &[String; 2], lang: Lang) -> &str {
 /// All entries of the table.
 pub fn known_finalizers() -> &'static [KnownFinalizer] {
     static ENTRIES: OnceLock<Vec<KnownFinalizer>> = OnceLock::new();
-    ENTRIES.get_or_init(|| serde_json::from_str(DATA).expect("data/finalizers.json is valid"))
+    ENTRIES.get_or_init(|| serde_json::from_str(FINALIZERS_JSON).expect("data/finalizers.json is valid"))
 }
 
 /// Returns the first entry that matches `finalizer`.
@@ -85,8 +87,8 @@ mod tests {
             let KnownFinalizer {
                 pattern,
                 owner,
-                by: removed_by,
-                when: removal_condition,
+                removed_by,
+                removal_condition,
                 obstacle,
                 source,
             } = entry;

@@ -45,7 +45,7 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
             let mut fixes: Vec<(Fix, RemedyIndexes)> = Vec::new();
             // One fix combines a remedy of each cause. It is offered only if every cause has a remedy that removes the
             // object in the simulation.
-            let mut combined = (
+            let mut combined_fix = (
                 Fix {
                     aim: FixGoal::Frees,
                     edits: Vec::new(),
@@ -89,14 +89,14 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                 if let Some((remedy_index, relevant_edits)) = selected_remedy {
                     relevant_edits
                         .into_iter()
-                        .for_each(|edit| merge_edit(&mut combined.0.edits, edit));
-                    combined.1.push((cause_index, remedy_index));
+                        .for_each(|edit| merge_edit(&mut combined_fix.0.edits, edit));
+                    combined_fix.1.push((cause_index, remedy_index));
                 }
             }
-            if is_complete && !combined.1.is_empty() {
+            if is_complete && !combined_fix.1.is_empty() {
                 // Delete an object only after patching it, because the deletion changes the finalizers that the patch
                 // tests.
-                let patched_keys: Set<_> = combined
+                let patched_keys: Set<_> = combined_fix
                     .0
                     .edits
                     .iter()
@@ -105,14 +105,14 @@ pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Ve
                     .map(|object| object.key())
                     .collect();
                 sort_by_key(
-                    &mut combined.0.edits,
+                    &mut combined_fix.0.edits,
                     |edit| matches!(edit, Edit::Delete { object, .. } if patched_keys.contains(&object.key())),
                 );
-                fixes.insert(0, combined);
+                fixes.insert(0, combined_fix);
             }
-            let origins;
-            (finding.fixes, origins) = fixes.into_iter().unzip();
-            origins
+            let fix_origins;
+            (finding.fixes, fix_origins) = fixes.into_iter().unzip();
+            fix_origins
         });
     origins.collect()
 }

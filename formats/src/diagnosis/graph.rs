@@ -1,4 +1,5 @@
-//! The graph of terminating objects that wait for each other.
+//! The graph of terminating objects that wait for each other. Each edge is a [`Wait`]: a terminating object and one of
+//! its direct blockers.
 
 use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
 use kubeloupe_core::object::{Name, ObjectKey};
@@ -47,18 +48,18 @@ impl<'a> WaitGraph<'a> {
 
     /// `roots` and everything that waits for them, the nearest first.
     pub(super) fn transitive_waiters(&self, roots: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
-        reachable(&self.incoming, roots)
+        reachable_keys(&self.incoming, roots)
     }
 
     /// `objects` and everything that they wait for.
     pub(super) fn transitive_blockers(&self, objects: impl Iterator<Item = ObjectKey>) -> Set<ObjectKey> {
-        reachable(&self.outgoing, objects)
+        reachable_keys(&self.outgoing, objects)
     }
 
     /// One blocking owner reference from each cycle, found by depth-first search.
     pub(super) fn cycles(&self) -> Vec<&'a Wait> {
         let is_blocking_reference = |wait: &&Wait| {
-            let mut owners = wait
+            let mut references = wait
                 .target
                 .as_ref()
                 .unwrap_or(&wait.object)
@@ -66,7 +67,9 @@ impl<'a> WaitGraph<'a> {
                 .owner_references
                 .iter();
             wait.object.meta.has_finalizer(Name::FOREGROUND_DELETION)
-                && owners.any(|owner| owner.uid == wait.object.meta.uid && owner.blocks_owner_deletion())
+                && references.any(|reference| {
+                    reference.uid == wait.object.meta.uid && reference.blocks_owner_deletion()
+                })
         };
         // The depth of an object on the current path, or `None` once it is finished.
         let mut depths: Map<ObjectKey, Option<usize>> = Map::default();
@@ -106,7 +109,7 @@ impl<'a> WaitGraph<'a> {
     }
 }
 
-fn reachable(
+fn reachable_keys(
     edges: &Map<ObjectKey, Vec<(ObjectKey, &Wait)>>,
     start: impl Iterator<Item = ObjectKey>,
 ) -> Set<ObjectKey> {

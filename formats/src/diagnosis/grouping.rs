@@ -1,6 +1,6 @@
 //! Assigns every finding to its root causes, and corrects the finding's outcome where the causes contradict it.
 
-use super::advice::eviction::{StrandedPod, find_stranded_pods};
+use super::advice::eviction::{UnevictedPod, find_unevicted_pods};
 use super::advice::{Context, finalizers, references};
 use super::cause::{Message, RootCause};
 use super::command::missing_input_command;
@@ -20,16 +20,16 @@ use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 
 /// The problem of a pod that remains on a failed node.
-pub(super) const STRANDED_POD_PROBLEM: Problem = Problem::Follows(Reason::Evicted);
+pub(super) const UNEVICTED_POD_PROBLEM: Problem = Problem::Follows(Reason::Evicted);
 
 #[derive(Clone, Debug)]
 pub(super) struct Grouping {
     /// The most urgent first.
     pub(super) causes: Vec<RootCause>,
     /// For each pod that remains on a failed node, why it has not been evicted.
-    pub(super) stranded_reasons: Map<ObjectKey, Message>,
+    pub(super) non_eviction_reasons: Map<ObjectKey, Message>,
     /// The number of findings that are omitted because they are outside the selected namespace.
-    pub(super) hidden_count: usize,
+    pub(super) omitted_count: usize,
 }
 
 pub(super) async fn group_findings(
@@ -37,34 +37,35 @@ pub(super) async fn group_findings(
     findings: &mut Vec<Finding>,
     work_budget: &mut WorkBudget,
 ) -> Grouping {
-    let (mut waits, mut stranded_by_node) = (
-        cx.run.waits(work_budget).await,
-        find_stranded_pods(cx, work_budget).await,
+    let (mut waits, mut unevicted_by_node) = (
+        cx.baseline.waits(work_budget).await,
+        find_unevicted_pods(cx, work_budget).await,
     );
-    work_budget.record_work(cx.run.world().api().len()).await;
-    findings.extend(stranded_by_node.values().flatten().map(stranded_finding));
-    let total = findings.len();
+    work_budget.record_work(cx.baseline.world().api().len()).await;
+    findings.extend(unevicted_by_node.values().flatten().map(unevicted_pod_finding));
+    let total_count = findings.len();
     if let Some(namespace) = &cx.options.namespace {
-        let is_selected = |object: &Object| is_in_namespace(cx.view.cluster, object, namespace);
+        let is_selected = |object: &Object| is_in_namespace(cx.input.cluster, object, namespace);
         let selected_objects = findings
             .iter()
             .map(|finding| &finding.object)
             .filter(|object| is_selected(object));
-        let scope = WaitGraph::new(&waits).transitive_blockers(selected_objects.map(|object| object.key()));
-        findings.retain(|finding| scope.contains(&finding.object.key()));
-        waits.retain(|wait| scope.contains(&wait.object.key()));
-        stranded_by_node
+        let keys_in_scope =
+            WaitGraph::new(&waits).transitive_blockers(selected_objects.map(|object| object.key()));
+        findings.retain(|finding| keys_in_scope.contains(&finding.object.key()));
+        waits.retain(|wait| keys_in_scope.contains(&wait.object.key()));
+        unevicted_by_node
             .values_mut()
-            .for_each(|pods| pods.retain(|stranded_pod| is_selected(&stranded_pod.pod)));
+            .for_each(|pods| pods.retain(|unevicted_pod| is_selected(&unevicted_pod.pod)));
     }
-    let blocking_causes = roots::find_causes(cx, &waits, &stranded_by_node);
+    let blocking_causes = roots::find_causes(cx, &waits, &unevicted_by_node);
     correct_outcomes(cx, findings, &blocking_causes);
     add_namespace_conditions(cx, findings);
     sort_by_key(findings, |finding| finding.outcome);
 
     let mut findings_by_object: Map<ObjectKey, Vec<usize>> = Map::default();
     for (index, finding) in findings.iter().enumerate() {
-        if finding.problem == STRANDED_POD_PROBLEM || !finding.chain.is_empty() {
+        if finding.problem == UNEVICTED_POD_PROBLEM || !finding.chain.is_empty() {
             findings_by_object
                 .entry(finding.object.key())
                 .or_default()
@@ -88,16 +89,19 @@ pub(super) async fn group_findings(
         .collect();
     causes.extend(remaining_causes(cx, findings, &assigned_indexes));
     sort_by_key(&mut causes, |cause| {
-        (urgency(cause), std::cmp::Reverse(cause.finding_indexes.len()))
+        (
+            urgency_rank(cause),
+            std::cmp::Reverse(cause.finding_indexes.len()),
+        )
     });
     Grouping {
         causes,
-        stranded_reasons: stranded_by_node
+        non_eviction_reasons: unevicted_by_node
             .into_values()
             .flatten()
-            .map(|stranded_pod| (stranded_pod.pod.key(), stranded_pod.reason))
+            .map(|unevicted_pod| (unevicted_pod.pod.key(), unevicted_pod.reason))
             .collect(),
-        hidden_count: total - findings.len(),
+        omitted_count: total_count - findings.len(),
     }
 }
 
@@ -116,7 +120,7 @@ pub(super) fn is_in_namespace(
 }
 
 /// The sort key of a cause. 0 is the most urgent.
-fn urgency(cause: &RootCause) -> u8 {
+fn urgency_rank(cause: &RootCause) -> u8 {
     match (cause.outcome, cause.id) {
         (Outcome::Stuck, _) | (_, "node-down") => 0,
         (Outcome::CannotVerify, _) => 3,
@@ -125,14 +129,15 @@ fn urgency(cause: &RootCause) -> u8 {
     }
 }
 
-fn stranded_finding(stranded_pod: &StrandedPod) -> Finding {
+fn unevicted_pod_finding(unevicted_pod: &UnevictedPod) -> Finding {
     Finding {
-        object: stranded_pod.pod.clone(),
-        problem: STRANDED_POD_PROBLEM,
-        rule: Rule(stranded_pod.rule),
+        object: unevicted_pod.pod.clone(),
+        problem: UNEVICTED_POD_PROBLEM,
+        rule: Rule(unevicted_pod.rule),
         outcome: Outcome::Stays,
         at: None,
-        others: vec![Identity::of(&stranded_pod.node, Name::V1, Name::NODE)],
+        // The only related object is the node. Nothing blocks the pod, so its chain of blockers is empty.
+        others: vec![Identity::of(&unevicted_pod.node, Name::V1, Name::NODE)],
         chain: Vec::new(),
         more_links: 0,
         why: Vec::new(),
@@ -169,6 +174,7 @@ fn add_namespace_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
             )
         });
         let namespace_identity = Identity::of(namespace, Name::V1, Name::NAMESPACE);
+        // Each link of a chain pairs a waiting object (`of`) with one blocker.
         let links = true_conditions(namespace).map(|condition| Link {
             of: namespace_identity,
             depth: 0,
@@ -202,7 +208,7 @@ fn correct_outcomes(
             *outcome = cause.outcome.min(*outcome);
         }
     }
-    let is_redacted_uid = |uid| is_redacted(&cx.view.cluster.names, uid);
+    let is_redacted_uid = |uid| is_redacted(&cx.input.cluster.names, uid);
     for finding in findings {
         if let Some(&outcome) = most_severe_outcomes
             .get(&finding.object.key())
@@ -286,11 +292,11 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned_indexes: &S
             .why
             .iter()
             .flat_map(|explanation| explanation.of.iter().chain(&explanation.refs));
-        let ancestor_group = related_objects.find_map(|identity| invalid_reference_groups.get(&identity.uid));
+        let related_group = related_objects.find_map(|identity| invalid_reference_groups.get(&identity.uid));
         let group = match finding.outcome {
-            Outcome::CannotVerify => Group::Unverified(missing_input_command(cx.view.cluster, finding)),
+            Outcome::CannotVerify => Group::Unverified(missing_input_command(cx.input.cluster, finding)),
             Outcome::Stuck => Group::Unexplained,
-            _ => ancestor_group.cloned().unwrap_or(Group::InProgress),
+            _ => related_group.cloned().unwrap_or(Group::InProgress),
         };
         groups.entry(group).or_default().push(index);
     }

@@ -1,4 +1,4 @@
-//! The stable ids and symbols that diagnosis reports use for the core's enums.
+//! The stable ids and symbols that diagnosis reports use for the enums of `kubeloupe_core`.
 
 use kubeloupe_core::analyse::Reason;
 use kubeloupe_core::analyse::diagnosis::{Blocker, Edit, FixGoal, Outcome, Problem, ReferenceFault};

@@ -1,9 +1,9 @@
 //! Diagnoses a cluster. A finding is a problem with one object. Findings are grouped by root cause, and each cause
 //! has remedies, which are simulated before they are offered.
 //!
-//! `kubeloupe_core` reports what each object waits for. `roots` and `grouping` turn that into causes, `advice` adds
-//! evidence and remedies, `run` simulates the remedies, and `vetting` removes those that are not justified or do not
-//! work.
+//! `kubeloupe_core` reports what each object waits for. The modules `roots` and `grouping` turn that into causes,
+//! `advice` adds evidence and remedies, `run` simulates the remedies, and `vetting` removes those that are not
+//! justified or do not work.
 
 mod advice;
 mod cause;
@@ -65,11 +65,11 @@ impl Findings {
 
     /// Diagnoses the current state of a simulated cluster.
     pub fn of_world(world: &World) -> Self {
-        let no_deletion = ForecastQuery {
+        let empty_query = ForecastQuery {
             delete: Vec::new(),
             cascade: Cascade::ApiDefault,
         };
-        let mut run = ForecastRun::new(world, no_deletion, Set::default(), ForecastLimits::default());
+        let mut run = ForecastRun::new(world, empty_query, Set::default(), ForecastLimits::default());
         while !run.advance(u64::MAX) {}
         Self::of_run(&run, Coverage::Cluster)
     }
@@ -105,12 +105,12 @@ impl Findings {
 
     /// Describes a finding's problem in one sentence.
     pub fn describe(&self, finding: &Finding, lang: Lang) -> String {
-        let stranded_reason = self
+        let non_eviction_reason = self
             .grouping
-            .stranded_reasons
+            .non_eviction_reasons
             .get(&finding.object.key())
-            .filter(|_| finding.problem == grouping::STRANDED_POD_PROBLEM);
-        stranded_reason.map_or_else(
+            .filter(|_| finding.problem == grouping::UNEVICTED_POD_PROBLEM);
+        non_eviction_reason.map_or_else(
             || crate::text::problem(finding, &self.cluster, lang),
             |reason| reason.text(lang),
         )
@@ -126,13 +126,13 @@ impl Findings {
 
     /// The edits that simulate a step of a cause. Returns `None` if the step cannot be simulated, as is the case for
     /// step 0, the read-only confirmation.
-    pub fn fix(&self, cause: usize, step: usize) -> Option<Fix> {
+    pub fn fix(&self, cause_index: usize, step_index: usize) -> Option<Fix> {
         let remedy = self
             .grouping
             .causes
-            .get(cause)?
+            .get(cause_index)?
             .remedies
-            .get(step.checked_sub(1)?)?;
+            .get(step_index.checked_sub(1)?)?;
         (remedy.trial_result.is_some() && remedy.simulated_only_deletion.is_none()).then(|| remedy.to_fix())
     }
 

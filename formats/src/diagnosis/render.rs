@@ -84,7 +84,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         markdown,
         lang,
     };
-    let [minor, objects, terminating] =
+    let [minor, object_count, terminating_count] =
         [cluster.minor as usize, diagnosis.objects, diagnosis.deleting].map(|number| number.to_string());
     writer.write_line(
         TITLE,
@@ -92,8 +92,8 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
             lang,
             diagnosis_title,
             minor = minor,
-            objects = objects,
-            terminating = terminating
+            object_count = object_count,
+            terminating_count = terminating_count
         ),
     );
     for line in findings.summary(lang) {
@@ -117,6 +117,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         writer.write_line(PARAGRAPH, &counts.collect::<Vec<_>>().join("  "));
     }
     for (index, cause) in findings.causes(lang).enumerate().take(MAX_CAUSES) {
+        // `what` states the cause in one sentence.
         writer.write_line(SECTION, &format!("{}. {}", index + 1, cause.what));
         write_cause(&mut writer, findings, &cause);
     }
@@ -125,7 +126,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
     let time_assumption = findings
         .snapshot_timestamp()
         .filter(|_| !diagnosis.findings.is_empty())
-        .map(|now| tr!(lang, diagnosis_assumes_time, time = now));
+        .map(|timestamp| tr!(lang, diagnosis_snapshot_time, time = timestamp));
     let assumptions: Set<_> = diagnosis
         .findings
         .iter()
@@ -152,7 +153,11 @@ fn write_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseRepo
     }
     writer.write_line(
         STEP,
-        &tr!(lang, diagnosis_affected, count = cause.findings.len().to_string()),
+        &tr!(
+            lang,
+            diagnosis_findings_heading,
+            count = cause.findings.len().to_string()
+        ),
     );
     for finding in cause
         .findings
@@ -211,35 +216,35 @@ impl Findings {
     /// The overall result, and the warnings that apply to all findings.
     pub fn summary(&self, lang: Lang) -> Vec<String> {
         let (diagnosis, causes) = (&self.diagnosis, &self.grouping.causes);
-        let is_normal = |id| ["in-progress", "finalizing", "incomplete-input"].contains(&id);
-        let result = if diagnosis.objects == 0 {
-            tr!(lang, diagnosis_nothing_read).to_owned()
+        let is_benign_cause = |id| ["in-progress", "finalizing", "incomplete-input"].contains(&id);
+        let overall_result = if diagnosis.objects == 0 {
+            tr!(lang, diagnosis_no_objects_read).to_owned()
         } else if causes.is_empty() {
             tr!(lang, diagnosis_no_problems).to_owned()
         } else if !self.is_anything_wrong() {
-            tr!(lang, diagnosis_no_problems_verified).to_owned()
-        } else if self.options.time_is_known && causes.iter().all(|cause| is_normal(cause.id)) {
+            tr!(lang, diagnosis_no_problems_some_unchecked).to_owned()
+        } else if self.options.time_is_known && causes.iter().all(|cause| is_benign_cause(cause.id)) {
             tr!(lang, diagnosis_nothing_stuck).to_owned()
         } else {
             tr!(
                 lang,
                 diagnosis_causes_found,
-                causes = causes.len().to_string(),
-                findings = diagnosis.findings.len().to_string()
+                cause_count = causes.len().to_string(),
+                finding_count = diagnosis.findings.len().to_string()
             )
         };
-        let mut lines = vec![result];
+        let mut lines = vec![overall_result];
         if let Some(namespace) = self
             .options
             .namespace
             .as_ref()
-            .filter(|_| self.grouping.hidden_count > 0)
+            .filter(|_| self.grouping.omitted_count > 0)
         {
             lines.push(tr!(
                 lang,
                 diagnosis_findings_elsewhere,
                 namespace = namespace,
-                count = self.grouping.hidden_count.to_string()
+                count = self.grouping.omitted_count.to_string()
             ));
         }
         if !self.options.time_is_known && causes.iter().any(|cause| cause.outcome == Outcome::Slow) {
@@ -247,7 +252,7 @@ impl Findings {
         }
         lines.extend(
             self.has_future_timestamps
-                .then(|| tr!(lang, diagnosis_time_too_early).to_owned()),
+                .then(|| tr!(lang, diagnosis_future_timestamps).to_owned()),
         );
         // The garbage collector does not start until it can list every resource.
         if !diagnosis.waits_for_monitors.is_empty() {

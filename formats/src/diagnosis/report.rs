@@ -212,20 +212,22 @@ impl Findings {
         build_report(self, lang, |fix, _| fix)
     }
 
-    /// The findings and their root causes. `left_out` is empty; the caller fills it in.
+    /// The findings and their root causes. The list of skipped input, [`FullReport::left_out`], is empty; the caller fills
+    /// it in.
     pub fn full_report(&self, lang: Lang) -> FullReport {
         let causes: Vec<CauseReport> = self.causes(lang).collect();
         let report = build_report(self, lang, |fix, origins| {
+            // Step 0 of a cause is its confirmation, and one step for each remedy follows.
             let steps = origins
                 .iter()
-                .map(|&(cause, remedy)| &causes[cause].steps[remedy + 1]);
+                .map(|&(cause_index, remedy_index)| &causes[cause_index].steps[remedy_index + 1]);
             let risks: kubeloupe_core::Set<_> = steps
                 .flat_map(|step| step.risk.iter().chain(&step.warnings))
                 .collect();
             AdvisedFix {
                 confirm: origins
                     .iter()
-                    .map(|&(cause, _)| causes[cause].steps[0].commands[0].clone())
+                    .map(|&(cause_index, _)| causes[cause_index].steps[0].commands[0].clone())
                     .collect(),
                 risks: risks.into_iter().cloned().collect(),
                 causes: origins.iter().map(|origin| origin.0).collect(),
@@ -384,9 +386,9 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
 /// Seconds since the object's deletion was requested. A pod's deletionTimestamp is the end of its grace period.
 pub(super) fn seconds_since_deletion(object: &Object) -> Option<i64> {
     let deletion_timestamp = object.meta.deletion_timestamp?;
-    let grace_s = object.meta.deletion_grace_period_s.unwrap_or(0);
-    let elapsed_s = deletion_timestamp.0.saturating_neg() / 1_000_000_000;
-    Some(elapsed_s.saturating_add(grace_s).max(0))
+    let grace_seconds = object.meta.deletion_grace_period_s.unwrap_or(0);
+    let elapsed_seconds = deletion_timestamp.0.saturating_neg() / 1_000_000_000;
+    Some(elapsed_seconds.saturating_add(grace_seconds).max(0))
 }
 
 fn owner_report(cluster: &Cluster, reference: &OwnerReference) -> OwnerReport {
@@ -400,7 +402,7 @@ fn owner_report(cluster: &Cluster, reference: &OwnerReference) -> OwnerReport {
 }
 
 fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
-    let object = link.blocker.target();
+    let blocking_object = link.blocker.target();
     let finalizer = match &link.blocker {
         Blocker::Finalizer(finalizer)
         | Blocker::Controller(finalizer)
@@ -411,7 +413,7 @@ fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
         of: identity_display_name(cluster, &link.of),
         depth: link.depth,
         blocker: blocker_id(&link.blocker),
-        reference: object.map(|object| identity_display_name(cluster, object)),
+        reference: blocking_object.map(|object| identity_display_name(cluster, object)),
         finalizer,
         what: link_text(link, cluster, lang),
         cause: link.is_cause,

@@ -1,6 +1,6 @@
 //! Finds the root causes of stuck deletions by classifying the leaves and cycles of the [`WaitGraph`].
 
-use super::advice::eviction::StrandedPod;
+use super::advice::eviction::UnevictedPod;
 use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
 use super::advice::{Context, backends, finalizers, jobs, namespaces, nodes, operators, references, storage};
 use super::cause::RootCause;
@@ -56,12 +56,12 @@ enum Root {
     Unexplained,
 }
 
-/// The causes of `waits` and of the pods that remain on failed nodes (`stranded_by_node`). Each cause comes with the
+/// The causes of `waits` and of the pods that remain on failed nodes (`unevicted_by_node`). Each cause comes with the
 /// objects that it blocks.
 pub(super) fn find_causes(
     cx: &Context<'_>,
     waits: &[Wait],
-    stranded_by_node: &Map<Name, Vec<StrandedPod>>,
+    unevicted_by_node: &Map<Name, Vec<UnevictedPod>>,
 ) -> Vec<(RootCause, Set<ObjectKey>)> {
     let graph = WaitGraph::new(waits);
     let mut blocked_requests: Map<ObjectKey, Vec<(usize, FailingRequest)>> = Map::default();
@@ -79,13 +79,13 @@ pub(super) fn find_causes(
                 .push((index, *request));
         }
     }
-    let mut roots: Map<Root, Vec<&Wait>> = Map::default();
+    let mut waits_by_root: Map<Root, Vec<&Wait>> = Map::default();
     for object_waits in waits.chunk_by(|wait, next| wait.object.key() == next.object.key()) {
         let failing_requests = blocked_requests
             .get(&object_waits[0].object.key())
             .map_or(&[][..], Vec::as_slice);
         for (index, _) in failing_requests {
-            roots
+            waits_by_root
                 .entry(Root::Obstacle(*index))
                 .or_default()
                 .push(&object_waits[0]);
@@ -96,29 +96,29 @@ pub(super) fn find_causes(
                     .iter()
                     .any(|(_, request)| request_explains_wait(*request, wait))
         }) {
-            if let Some(root) = classify(cx, wait, object_waits) {
-                roots.entry(root).or_default().push(wait);
+            if let Some(root) = find_root(cx, wait, object_waits) {
+                waits_by_root.entry(root).or_default().push(wait);
             }
         }
     }
-    roots.extend(
+    waits_by_root.extend(
         graph
             .cycles()
             .into_iter()
             .enumerate()
             .map(|(index, wait)| (Root::Cycle(index), vec![wait])),
     );
-    for node in stranded_by_node.keys() {
-        roots.entry(Root::Node(*node)).or_default();
+    for node in unevicted_by_node.keys() {
+        waits_by_root.entry(Root::Node(*node)).or_default();
     }
-    let causes = roots.into_iter().map(|(root, waits)| {
-        let stranded_pods = match root {
-            Root::Node(node) => stranded_by_node.get(&node).map_or(&[][..], Vec::as_slice),
+    let causes = waits_by_root.into_iter().map(|(root, waits)| {
+        let unevicted_pods = match root {
+            Root::Node(node) => unevicted_by_node.get(&node).map_or(&[][..], Vec::as_slice),
             _ => &[],
         };
         let mut blocked_objects = graph.transitive_waiters(waits.iter().map(|wait| wait.object.key()));
-        blocked_objects.extend(stranded_pods.iter().map(|stranded_pod| stranded_pod.pod.key()));
-        (build_cause(cx, root, &waits, stranded_pods), blocked_objects)
+        blocked_objects.extend(unevicted_pods.iter().map(|unevicted_pod| unevicted_pod.pod.key()));
+        (build_cause(cx, root, &waits, unevicted_pods), blocked_objects)
     });
     causes.collect()
 }
@@ -135,28 +135,28 @@ fn request_explains_wait(request: FailingRequest, wait: &Wait) -> bool {
 
 /// Finds the root of `wait`. `object_waits` has all waits of the same object. Returns `None` for a wait that has no
 /// root of its own, because it ends as soon as another wait ends.
-fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root> {
+fn find_root(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root> {
     let object = &wait.object;
     let mut pods = object_waits
         .iter()
         .filter_map(|wait| wait.target.as_ref())
-        .filter(|target| cx.view.is_kind(target, POD));
+        .filter(|target| cx.input.is_kind(target, POD));
     let has_volume_finalizer = || {
         object
             .meta
             .finalizers
             .iter()
-            .any(|finalizer| cx.view.text(*finalizer) == VOLUME_FINALIZER)
+            .any(|finalizer| cx.input.text(*finalizer) == VOLUME_FINALIZER)
     };
     Some(match wait.blocker {
-        Blocker::Finalizer(finalizer) => match cx.view.text(finalizer) {
+        Blocker::Finalizer(finalizer) => match cx.input.text(finalizer) {
             CLAIM_FINALIZER if pods.next().is_some() => return None,
             CLAIM_FINALIZER => Root::ClaimUsersUnknown {
                 is_overdue: deletion_age(object) >= STUCK_THRESHOLD,
             },
             VOLUME_FINALIZER if object_waits.iter().any(|wait| wait.target.is_some()) => return None,
             VOLUME_FINALIZER
-                if cx.view.fields(object)["status"]["phase"]
+                if cx.input.fields(object)["status"]["phase"]
                     .as_str()
                     .is_some_and(|phase| phase != "Bound") =>
             {
@@ -168,8 +168,8 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
             {
                 return None;
             }
-            JOB_TRACKING_FINALIZER if retrying_job(&cx.view, object).is_some() => {
-                Root::JobRetry(retrying_job(&cx.view, object)?.key())
+            JOB_TRACKING_FINALIZER if retrying_job(&cx.input, object).is_some() => {
+                Root::JobRetry(retrying_job(&cx.input, object)?.key())
             }
             _ if operators::argo_cd_blocker(cx, finalizer, object).is_some() => {
                 Root::ArgoCdBlocked(finalizer, object.key())
@@ -182,10 +182,10 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         },
         Blocker::SpecFinalizer(finalizer) if cx.is_finalizing(object) => Root::Finalizing(finalizer),
         Blocker::SpecFinalizer(finalizer) => Root::SpecFinalizer(finalizer),
-        Blocker::Dependent(_) if cx.view.is_kind(object, CLAIM) => {
+        Blocker::Dependent(_) if cx.input.is_kind(object, CLAIM) => {
             Root::ClaimInUse(pods.find(|pod| !pod.meta.is_deleting())?.key())
         }
-        Blocker::Dependent(_) if cx.view.is_kind(object, VOLUME) => Root::VolumeBound,
+        Blocker::Dependent(_) if cx.input.is_kind(object, VOLUME) => Root::VolumeBound,
         // The kubelet is unresponsive, or has not confirmed the pod's termination long after its grace period.
         Blocker::SilentNode(node) | Blocker::Unconfirmed(node) => Root::Node(node),
         Blocker::Discovery(failure) => Root::ApiUnavailable(failure),
@@ -193,10 +193,11 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         Blocker::UnmappedKind { .. } | Blocker::ScopeMismatch(_) | Blocker::Refusal { .. } => {
             Root::InvalidDependent(object.key())
         }
-        // An aggregated API can have finalizers outside `metadata`, as an OpenShift Project does.
+        // `Nothing` means that the object has no finalizers and no grace period. An aggregated API can still have finalizers
+        // outside `metadata`, as an OpenShift Project does.
         Blocker::Nothing
             if !matches!(
-                cx.view.cluster.kinds.get(object.kind).known_from,
+                cx.input.cluster.kinds.get(object.kind).known_from,
                 KindSource::BuiltIn | KindSource::Crd
             ) =>
         {
@@ -212,7 +213,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
     })
 }
 
-fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded_pods: &[StrandedPod]) -> RootCause {
+fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], unevicted_pods: &[UnevictedPod]) -> RootCause {
     let mut objects: Vec<_> = waits.iter().map(|wait| wait.object.clone()).collect();
     objects.dedup_by_key(|object| object.key());
     match root {
@@ -233,13 +234,17 @@ fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded_pods: &[S
         Root::SnapshotNotReady(finalizer) => operators::snapshot_not_ready_cause(cx, finalizer, &objects),
         Root::ArgoCdBlocked(finalizer, _) => operators::argo_cd_blocker_cause(cx, finalizer, &objects),
         Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer_cause(cx, finalizer, &objects),
-        Root::Node(node) => nodes::failed_node_cause(cx, node, &objects, stranded_pods),
+        Root::Node(node) => nodes::failed_node_cause(cx, node, &objects, unevicted_pods),
         Root::JobRetry(job) => {
-            jobs::job_retry_cause(cx, cx.view.get(job).expect("the Job is in the input"), &objects)
+            jobs::job_retry_cause(cx, cx.input.get(job).expect("the Job is in the input"), &objects)
         }
         Root::ClaimInUse(pod) => storage::claim_in_use_cause(
             cx,
-            cx.run.world().api().get(&pod).expect("a wait's target is stored"),
+            cx.baseline
+                .world()
+                .api()
+                .get(&pod)
+                .expect("a wait's target is stored"),
             waits,
         ),
         Root::ClaimUsersUnknown { .. } => storage::claim_users_unknown_cause(cx, &objects),

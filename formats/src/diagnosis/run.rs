@@ -51,13 +51,13 @@ impl DiagnosisOptions {
     /// An error message if there is no object to diagnose. An empty report would look like a healthy cluster.
     pub fn empty_input_message(&self, input: &Forecaster, lang: Lang) -> Option<String> {
         if input.objects().next().is_none() {
-            return Some(tr!(lang, diagnosis_nothing_read).to_owned());
+            return Some(tr!(lang, diagnosis_no_objects_read).to_owned());
         }
         let namespace = self.namespace.as_ref()?;
-        let is_known = input
+        let namespace_exists = input
             .objects()
             .any(|object| grouping::is_in_namespace(input.cluster(), object, namespace));
-        (!is_known).then(|| tr!(lang, diagnosis_no_such_namespace, namespace = namespace))
+        (!namespace_exists).then(|| tr!(lang, diagnosis_no_such_namespace, namespace = namespace))
     }
 }
 
@@ -140,7 +140,7 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, work
             .map(Remedy::to_fix)
         {
             let related_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
-            let result = trial(baseline, &fix, &related_edits, work_budget).await;
+            let trial_result = trial(baseline, &fix, &related_edits, work_budget).await;
             // Reuse the result for all remedies with the same edits. Removing a finalizer by hand, for example, is the
             // same edit as the one that simulates a repair of its controller.
             for remedy in causes[cause_index]
@@ -148,7 +148,7 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, work
                 .iter_mut()
                 .filter(|remedy| remedy.to_fix() == fix)
             {
-                remedy.trial_result = Some(result.clone());
+                remedy.trial_result = Some(trial_result.clone());
             }
             vetting::vet_after_trial(&mut causes[cause_index], |key| {
                 api.get(&key).is_some_and(|object| !object.meta.is_deleting())
@@ -195,8 +195,8 @@ async fn analyse(
     let mut diagnosis = run.diagnosis_in_slices(options.coverage, work_budget).await;
     work_budget.record_work(object_count).await;
     let cx = Context {
-        view,
-        run,
+        input: view,
+        baseline: run,
         options: &options,
         obstacles: &obstacles,
         inventories: Default::default(),
@@ -204,7 +204,7 @@ async fn analyse(
     };
     let mut grouping = grouping::group_findings(&cx, &mut diagnosis.findings, work_budget).await;
     work_budget.record_work(object_count).await;
-    let view = &cx.view;
+    let view = &cx.input;
     vetting::vet_before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
     let data_at_risk = DataAtRisk::new(view, work_budget).await;
     let has_future_timestamps = is_original_snapshot
@@ -245,6 +245,7 @@ fn related_cause_edits(causes: &[RootCause], cause_index: usize, findings: &[Fin
     let mut related_causes: Vec<&RootCause> = related_causes.collect();
     // Webhooks come first, because they would reject the other edits.
     kubeloupe_core::sorted::sort_by_key(&mut related_causes, |cause| cause.id != "webhook");
+    // Leave out the edits of the cause itself, unless it is a webhook.
     let is_excluded = |cause: &RootCause| std::ptr::eq(cause, &causes[cause_index]) && cause.id != "webhook";
     related_causes
         .into_iter()

@@ -2,7 +2,7 @@
 //! simulation on a copy of the cluster, and some after.
 
 use super::cause::{Message, Remedy, RootCause, message};
-use super::grouping::STRANDED_POD_PROBLEM;
+use super::grouping::UNEVICTED_POD_PROBLEM;
 use crate::dump::is_redacted;
 use crate::snapshot::view::SnapshotView;
 use kubeloupe_core::Set;
@@ -60,18 +60,18 @@ pub(super) fn vet_before_trials(
         let mut affected_findings = cause.finding_indexes.iter().map(|index| &findings[*index]);
         let (has_started_in_input, is_webhook) = (
             affected_findings.any(|finding| {
-                finding.problem == STRANDED_POD_PROBLEM || deletion_has_started(finding.object.key())
+                finding.problem == UNEVICTED_POD_PROBLEM || deletion_has_started(finding.object.key())
             }),
             cause.id == "webhook",
         );
         retain_edits(cause, message!(advice_withheld_not_started), |remedy, edit| {
-            let forced_key = edit
+            let forced_object_key = edit
                 .object()
                 .filter(|_| remedy.is_forced && !is_webhook)
                 .map(|object| object.key());
             remedy.goal != FixGoal::Frees
                 || has_started_in_input
-                    && forced_key
+                    && forced_object_key
                         .into_iter()
                         .chain(remedy.required_removal)
                         .all(deletion_has_started)
@@ -99,7 +99,7 @@ pub(super) fn vet_after_trial(cause: &mut RootCause, survives_without_remedy: im
             return true;
         };
         // `later` has the objects that are deleted once the related causes are fixed too. `saved` has those that are
-        // deleted only without the remedy.
+        // deleted only without the remedy, and `refused` those whose edits the API server rejected.
         let is_removed = |key| trial.removed.contains_key(&key) || trial.later.contains_key(&key);
         let is_kept = |key| {
             (survives_without_remedy(key) || trial.saved.contains(&key))

@@ -120,35 +120,38 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
             .collect()
     };
     let (real_edges, simulated_edges) = (edge_endpoints(real), edge_endpoints(simulated));
-    let mut unmatched: SortedSet<&(String, String)> = simulated_edges.difference(&real_edges).collect();
+    let mut unmatched_edges: SortedSet<&(String, String)> = simulated_edges.difference(&real_edges).collect();
     // Index the dependents of each missing owner. Because of the upstream bug described at `DotEdge::is_doubtful`, an
     // edge to such an owner may really lead to any of those dependents, including the edge's own source.
-    let mut dependents: SortedMap<&str, Vec<&str>> = SortedMap::new();
+    let mut dependents_by_owner: SortedMap<&str, Vec<&str>> = SortedMap::new();
     let is_missing = |uid: &String| real.vertices.get(uid).is_none_or(|owner| owner.is_missing);
     for edge in real.edges.iter().filter(|edge| is_missing(&edge.owner)) {
-        dependents.entry(&edge.owner).or_default().push(&edge.dependent);
+        dependents_by_owner
+            .entry(&edge.owner)
+            .or_default()
+            .push(&edge.dependent);
     }
     let mut corrected_count = 0;
     for edge in &real.edges {
-        let pair = (edge.dependent.clone(), edge.owner.clone());
-        if let Some(candidates) = dependents.get(edge.owner.as_str()) {
+        let endpoints = (edge.dependent.clone(), edge.owner.clone());
+        if let Some(candidates) = dependents_by_owner.get(edge.owner.as_str()) {
             // One edge may represent several, because a strict digraph merges edges with the same ends.
-            let before = unmatched.len();
-            unmatched.retain(|(dependent, owner)| {
+            let previous_len = unmatched_edges.len();
+            unmatched_edges.retain(|(dependent, owner)| {
                 *dependent != edge.dependent || !candidates.contains(&owner.as_str())
             });
-            corrected_count += before - unmatched.len();
-            if unmatched.len() < before {
+            corrected_count += previous_len - unmatched_edges.len();
+            if unmatched_edges.len() < previous_len {
                 continue;
             }
         }
-        if !simulated_edges.contains(&pair) {
-            let (dependent, owner) = pair;
+        if !simulated_edges.contains(&endpoints) {
+            let (dependent, owner) = endpoints;
             differences.push(Difference::ExtraEdge { dependent, owner });
         }
     }
     differences.extend(
-        unmatched
+        unmatched_edges
             .into_iter()
             .map(|(dependent, owner)| Difference::MissingEdge {
                 dependent: dependent.clone(),
@@ -224,7 +227,7 @@ impl GraphDiff {
                 Difference::Coordinates { uid, real, simulated } => {
                     tr!(
                         lang,
-                        graph_coordinates,
+                        graph_identity_differs,
                         uid = uid,
                         real = real,
                         simulated = simulated
@@ -250,19 +253,25 @@ impl GraphDiff {
                 }
             })
             .collect();
-        let (nodes, edges) = (self.nodes.to_string(), self.edges.to_string());
+        let (node_count, edge_count) = (self.nodes.to_string(), self.edges.to_string());
         if lines.is_empty() {
-            lines.push(tr!(lang, graph_same, nodes = nodes, edges = edges));
+            lines.push(tr!(
+                lang,
+                graph_same,
+                node_count = node_count,
+                edge_count = edge_count
+            ));
         } else {
             let count = self.differences.len().to_string();
             lines.push(tr!(
                 lang,
                 graph_differs,
                 count = count,
-                nodes = nodes,
-                edges = edges
+                node_count = node_count,
+                edge_count = edge_count
             ));
         }
+        // Mention the edges that matched only after correcting for the upstream bug.
         if self.edges_put_right > 0 {
             let count = self.edges_put_right;
             lines.push(tr!(lang, graph_edges_corrected, count = count));

@@ -30,9 +30,9 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
         ..
     } = reader;
     for edge in &mut graph.edges {
-        for end in [&mut edge.dependent, &mut edge.owner] {
-            if let Some(uid) = uids.get(end) {
-                end.clone_from(uid);
+        for endpoint in [&mut edge.dependent, &mut edge.owner] {
+            if let Some(uid) = uids.get(endpoint) {
+                endpoint.clone_from(uid);
             }
         }
     }
@@ -48,10 +48,10 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
     }
     graph.normalize_edges();
     let max_owners = limits.get(Limit::OwnerReferences);
-    let mut by_dependent = graph
+    let mut edges_by_dependent = graph
         .edges
         .chunk_by(|left, right| left.dependent == right.dependent);
-    if by_dependent.any(|edges| edges.len() as u64 > max_owners) {
+    if edges_by_dependent.any(|edges| edges.len() as u64 > max_owners) {
         return Err(tokens.limit_error(0, Limit::OwnerReferences, max_owners));
     }
     Ok(graph)

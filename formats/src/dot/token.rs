@@ -63,7 +63,6 @@ impl<'t> Tokens<'t> {
         Ok(Some((start, token)))
     }
 
-    /// Skips whitespace and comments.
     fn skip_whitespace_and_comments(&mut self) {
         loop {
             let rest = self.text[self.offset..].trim_start();
@@ -121,12 +120,12 @@ impl<'t> Tokens<'t> {
             if let Some(unescaped) = unescaped {
                 text.push(unescaped);
             } else if digit_count > 0 {
-                let code: String = characters
+                let hex_digits: String = characters
                     .by_ref()
                     .take(digit_count)
                     .map(|(_, digit)| digit)
                     .collect();
-                let Ok(number) = u32::from_str_radix(&code, 16) else {
+                let Ok(code_point) = u32::from_str_radix(&hex_digits, 16) else {
                     let offset = start + 1 + offset;
                     return Err(self.syntax_error(
                         offset,
@@ -134,8 +133,8 @@ impl<'t> Tokens<'t> {
                     ));
                 };
                 // A single byte above 127 is not valid UTF-8.
-                let is_non_ascii_byte = escaped == 'x' && number > 0x7f;
-                let character = char::from_u32(number).filter(|_| !is_non_ascii_byte);
+                let is_non_ascii_byte = escaped == 'x' && code_point > 0x7f;
+                let character = char::from_u32(code_point).filter(|_| !is_non_ascii_byte);
                 text.push(character.unwrap_or(char::REPLACEMENT_CHARACTER));
             } else {
                 text.push('\\');

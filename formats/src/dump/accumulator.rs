@@ -27,15 +27,19 @@ pub(crate) struct Accumulator {
     /// The flag also means that a dump is being read, not a scenario. Only then is a truncated YAML list an error, and
     /// only then are ReplicaSet templates sampled to infer the Kubernetes version.
     pub(crate) repairs_uids: bool,
+    /// The dumps of the garbage collector's graph.
     pub(super) graphs: Vec<Graph>,
-    pub(super) templates: TemplateSample,
+    /// A sample of ReplicaSet pod templates, for inferring the Kubernetes version.
+    pub(super) template_sample: TemplateSample,
     /// The current document, if it is being read field by field.
     pub(super) partial_document: Option<PartialDocument>,
     /// The number of Nodes read. It is only counted if [`Options::nodes`](super::Options::nodes) is set.
     pub(super) node_count: usize,
     /// The names of the sources, in order. The last is the current one.
     pub(super) sources: Vec<String>,
+    /// Tracks the notes about the current source, so that repeated messages share one note.
     pub(super) source_notes: SourceNotes,
+    /// The pages of paginated lists, for detecting missing ones.
     pub(super) pages: Vec<Page>,
     /// The watch events, each with the index of its object.
     pub(crate) watch_events: Vec<(usize, WatchEvent)>,
@@ -106,7 +110,7 @@ impl Accumulator {
     pub(crate) fn checkpoint(&self) -> Checkpoint {
         Checkpoint {
             objects: self.drafts.len(),
-            pending: 0,
+            kindless_objects: 0,
             nodes: self.node_count,
             graphs: self.graphs.len(),
             lists: self.list_count,
@@ -132,6 +136,7 @@ impl Accumulator {
         self.source_notes.forget_notes_from(checkpoint.notes);
     }
 
+    /// Adds a note for a file that was opened but could not be read.
     pub(crate) fn skip_file(&mut self, error: LoadError) {
         self.notes.push(Note::FileSkipped(error));
     }
@@ -167,13 +172,14 @@ impl Accumulator {
         self.list_count > start.lists || self.drafts.len() > start.objects || self.graphs.len() > start.graphs
     }
 
-    pub(super) fn origin_of_item(&self, item: u32) -> Origin {
+    /// The origin of a list item of the current document. Items are numbered from 1; 0 is the document itself.
+    pub(super) fn origin_of_item(&self, item_number: u32) -> Origin {
         Origin {
             source: u32::try_from(self.sources.len())
                 .unwrap_or(u32::MAX)
                 .saturating_sub(1),
             document: self.document_number,
-            item,
+            item_number,
             line: 0,
         }
     }
@@ -197,10 +203,10 @@ impl Accumulator {
             self.skipped_without_note += 1;
             return;
         }
-        let item = origin.item.checked_sub(1);
+        let item_index = origin.item_number.checked_sub(1);
         self.notes.push(Note::Skipped {
             place: self.place_of_origin(origin),
-            item,
+            item: item_index,
             why: reason,
         });
     }
@@ -259,9 +265,9 @@ impl Accumulator {
 
     /// Whether a line number is still missing from a note, or from a draft that may get a note later. Each note and
     /// draft is examined only once.
-    pub(super) fn needs_line(&mut self) -> bool {
+    pub(super) fn needs_line_number(&mut self) -> bool {
         let (first_note, first_draft) = self.first_indexes_without_line;
-        let any_lacks_line = self.notes.iter().skip(first_note).any(lacks_line)
+        let any_lacks_line = self.notes.iter().skip(first_note).any(lacks_line_number)
             || self.drafts.iter().skip(first_draft).any(Draft::is_incomplete);
         if !any_lacks_line {
             self.first_indexes_without_line = (self.notes.len(), self.drafts.len());
@@ -270,10 +276,10 @@ impl Accumulator {
     }
 
     /// Sets the line number of the notes and drafts that have none.
-    pub(super) fn set_line(&mut self, line: u64) {
+    pub(super) fn set_line_number(&mut self, line: u64) {
         let (first_note, first_draft) = self.first_indexes_without_line;
         for note in self.notes.iter_mut().skip(first_note) {
-            if lacks_line(note)
+            if lacks_line_number(note)
                 && let Note::Skipped { place, .. } = note
             {
                 place.line = line;
@@ -289,6 +295,6 @@ impl Accumulator {
     }
 }
 
-fn lacks_line(note: &Note) -> bool {
+fn lacks_line_number(note: &Note) -> bool {
     matches!(note, Note::Skipped { place, .. } if place.line == 0)
 }

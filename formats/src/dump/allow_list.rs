@@ -1,5 +1,5 @@
-//! While an object is parsed, copies some of its fields into compact JSON: those that the simulated controllers read.
-//! Everything else is skipped.
+//! While an object is parsed, copies some of its fields into compact JSON: those that the simulated controllers read,
+//! which [`fields_read`] and [`annotations_read`] list. Everything else is skipped.
 
 use crate::input::{MapReader, ReadError, Seed, SeqReader, Token};
 use crate::json::write_text;
@@ -34,15 +34,15 @@ pub(super) struct Filter {
 
 struct Filters {
     /// Group, kind and filter.
-    kinds: Vec<(&'static str, &'static str, Filter)>,
+    by_kind: Vec<(&'static str, &'static str, Filter)>,
     /// Allows the fields of every kind. It is used while an object's kind is not known yet.
     union: Filter,
-    /// Allows only annotations. It is used for the kinds that are not in `kinds`.
+    /// Allows only annotations. It is used for the kinds that are not in `by_kind`.
     annotations: Filter,
 }
 
 static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
-    let annotations = || {
+    let new_annotations_filter = || {
         let mut filter = Filter::default();
         for key in annotations_read() {
             filter
@@ -50,26 +50,26 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
                 .get_or_insert("annotations")
                 .get_or_insert(key);
         }
-        // Allow all of `managedFields`, because `Metadata` has already dropped every entry except those of the field
-        // managers that own the annotation `helm.sh/resource-policy`.
+        // Allow all of `managedFields`, because the reader of `metadata` has already dropped every entry except those of
+        // the field managers that own the annotation `helm.sh/resource-policy`.
         filter.get_or_insert("metadata").get_or_insert("managedFields");
         filter
     };
     let mut filters = Filters {
-        kinds: Vec::new(),
-        union: annotations(),
-        annotations: annotations(),
+        by_kind: Vec::new(),
+        union: new_annotations_filter(),
+        annotations: new_annotations_filter(),
     };
     for ((group, kind), path) in fields_read() {
         let position = filters
-            .kinds
+            .by_kind
             .iter()
             .position(|entry| (entry.0, entry.1) == (group, kind))
             .unwrap_or_else(|| {
-                filters.kinds.push((group, kind, annotations()));
-                filters.kinds.len() - 1
+                filters.by_kind.push((group, kind, new_annotations_filter()));
+                filters.by_kind.len() - 1
             });
-        for root in [&mut filters.kinds[position].2, &mut filters.union] {
+        for root in [&mut filters.by_kind[position].2, &mut filters.union] {
             root.allow(path);
         }
     }
@@ -79,7 +79,7 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
 impl Filter {
     pub(super) fn for_kind(group: &str, kind: &str) -> &'static Filter {
         FILTERS
-            .kinds
+            .by_kind
             .iter()
             .find(|entry| (entry.0, entry.1) == (group, kind))
             .map_or(&FILTERS.annotations, |entry| &entry.2)
@@ -108,12 +108,12 @@ impl Filter {
     fn allow(&mut self, path: &'static str) {
         let mut node = self;
         for key in path.trim_end_matches(['!', '?']).split('.') {
-            let sparse = node.omit_if_empty || PRUNABLE_KEYS.contains(&key);
+            let omit_if_empty = node.omit_if_empty || PRUNABLE_KEYS.contains(&key);
             node = node.get_or_insert(key);
             if node.allows_whole_value {
                 return;
             }
-            node.omit_if_empty = sparse;
+            node.omit_if_empty = omit_if_empty;
         }
         (node.presence_only, node.incidental) = (path.ends_with('!'), path.ends_with('?'));
         node.allows_whole_value = !node.presence_only;
@@ -226,7 +226,7 @@ impl Seed for FilteredCopy<'_> {
             } else {
                 filter.get(&key)
             }) else {
-                map.ignore()?;
+                map.skip_value()?;
                 continue;
             };
             let start = json.len();

@@ -24,7 +24,7 @@ pub(super) fn is_error_list(path: &str) -> bool {
 
 /// Sets the kind of the objects that have none, where the path of their file shows it.
 pub(super) fn fill_in_kinds_from_paths(accumulator: &mut Accumulator, names: &Names, kinds: &Kinds) {
-    // The index of the last source, and the kind that its path implies.
+    // The index of the previous draft's source, and the kind that the source's path implies.
     let mut cached_source_kind = None;
     for draft in accumulator
         .drafts

@@ -4,20 +4,20 @@ use crate::dump::allow_list::Filter;
 use crate::dump::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};
 use crate::epoch::Epoch;
 use kubeloupe_core::object::{
-    ConditionFact, CrdFacts, Facts, IpAddressFacts, KindId, Kinds, LeaseFacts, List, Name, Names,
+    CrdFacts, Facts, IpAddressFacts, KindId, Kinds, LeaseFacts, List, Name, Names, NamespaceCondition,
     NamespaceFacts, NamespacePhase, Object, PodFacts, Time,
 };
 use std::sync::Arc;
 
-/// The interned allow-listed fields of a draft of this kind.
+/// The interned JSON of the draft's fields that the simulated controllers read, as selected by the kind's [`Filter`].
 pub(crate) fn intern_draft_fields(
     draft: &Draft,
     kind: KindId,
     names: &mut Names,
     kinds: &Kinds,
 ) -> Option<Name> {
-    match draft.fields.as_ref()? {
-        DraftFields::Final(name) => Some(*name),
+    match draft.fields_json.as_ref()? {
+        DraftFields::Final(interned_json) => Some(*interned_json),
         DraftFields::Provisional(json) => {
             let kind = kinds.get(kind);
             let filter = Filter::for_kind(names.text(kind.group), names.text(kind.kind));
@@ -27,7 +27,7 @@ pub(crate) fn intern_draft_fields(
 }
 
 /// The part of a manifest or patch that controllers read, as JSON.
-pub(crate) fn allowed_fields(group: &str, kind: &str, body: &serde_json::Value) -> String {
+pub(crate) fn allowed_fields_json(group: &str, kind: &str, body: &serde_json::Value) -> String {
     Filter::for_kind(group, kind).apply(body)
 }
 
@@ -94,13 +94,18 @@ pub(crate) fn draft_to_object(
     Object { kind, meta, facts }
 }
 
-fn namespace_facts(draft: DraftNamespace, deleting: bool, epoch: Epoch, names: &mut Names) -> NamespaceFacts {
+fn namespace_facts(
+    draft: DraftNamespace,
+    is_deleting: bool,
+    epoch: Epoch,
+    names: &mut Names,
+) -> NamespaceFacts {
     let phase = match names.text(draft.phase) {
         "Terminating" => NamespacePhase::Terminating,
-        "" if deleting => NamespacePhase::Terminating,
+        "" if is_deleting => NamespacePhase::Terminating,
         _ => NamespacePhase::Active,
     };
-    let mut conditions: Vec<ConditionFact> = draft.conditions;
+    let mut conditions: Vec<NamespaceCondition> = draft.conditions;
     for condition in &mut conditions {
         condition.last_transition = condition.last_transition.map(|time| epoch.time(time.0));
         crate::condition::parse_raw_message(names, condition);

@@ -14,6 +14,7 @@ pub(crate) struct CustomKind {
     pub(crate) resource: Name,
     pub(crate) scope: Scope,
     pub(crate) versions: Vec<ServedVersion>,
+    /// Where the kind was found, such as in a CustomResourceDefinition.
     pub(crate) known_from: KindSource,
 }
 
@@ -61,7 +62,7 @@ pub(crate) fn register_crd_kind(crd: &DraftCrd, names: &mut Names, kinds: &mut K
     let versions = sorted_versions
         .into_iter()
         .map(|(version, served)| ServedVersion {
-            api_version: api_version(names, group, version),
+            api_version: intern_api_version(names, group, version),
             served,
         })
         .collect();
@@ -87,7 +88,7 @@ pub(crate) fn register_crd_kind(crd: &DraftCrd, names: &mut Names, kinds: &mut K
 }
 
 /// Interns `group/version`, or only the version for the core group.
-pub(crate) fn api_version(names: &mut Names, group: Name, version: Name) -> Name {
+pub(crate) fn intern_api_version(names: &mut Names, group: Name, version: Name) -> Name {
     if group == Name::EMPTY {
         return version;
     }
@@ -203,8 +204,8 @@ mod tests {
             ("Switch", "switches"),
         ] {
             let kind = names.intern(kind);
-            let found = guess_plural(names, kind);
-            assert_eq!(names.text(found), plural);
+            let guessed_plural = guess_plural(names, kind);
+            assert_eq!(names.text(guessed_plural), plural);
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{
-    Checkpoint, Context, Documents, Input, MapReader, Mapping, ReadError, Seed, Segment, SeqReader,
+    Checkpoint, Context, DocumentSink, Input, MapReader, MappingSeed, ReadError, Seed, Segment, SeqReader,
     SingleValueMap, SourceDiagnostic, Text, TextPrefix, Token,
 };
 use crate::limits::Limit;
@@ -30,7 +30,7 @@ impl<'c, 'n> Reader<'c, 'n> {
     }
 }
 
-impl<'n> Documents<'n> for Reader<'_, 'n> {
+impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
     fn context(&mut self) -> &mut Context<'n> {
         self.context
     }
@@ -44,12 +44,12 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.accumulator.report(line, diagnostic);
     }
 
-    fn unused_keys(&self, item: &str) -> &'static [&'static str] {
+    fn unused_keys(&self, item_text: &str) -> &'static [&'static str] {
         // Parse the whole item if its pod template may be hashed, or if it mentions the annotation
         // `helm.sh/resource-policy`, whose field manager must be looked up in `managedFields`.
         let needs_whole_item = self.context.keep_workload_fields
-            || item.contains(HELM_POLICY_ANNOTATION)
-            || self.accumulator.templates.may_sample(item);
+            || item_text.contains(HELM_POLICY_ANNOTATION)
+            || self.accumulator.template_sample.may_belong_in_sample(item_text);
         if needs_whole_item { &[] } else { PRUNABLE_KEYS }
     }
 
@@ -104,7 +104,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
 
     fn field(&mut self, key: &str, map: &mut SingleValueMap<Input<'_, '_>>) -> Result<(), ReadError> {
         let Some(mut partial) = self.accumulator.partial_document.take() else {
-            return map.ignore();
+            return map.skip_value();
         };
         let result = partial.read_field(self.context, self.accumulator, key, map);
         self.accumulator.partial_document = Some(partial);
@@ -114,15 +114,15 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     fn begin_items(&mut self) {
         if let Some(partial) = &mut self.accumulator.partial_document {
             partial.has_items = true;
-            partial.assumed_kind = assumed_element_class(self.context.names.text(partial.kind));
+            partial.assumed_element_class = assumed_element_class(self.context.names.text(partial.kind));
         }
     }
 
     fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
         let partial = self.accumulator.partial_document.as_ref();
         Document {
-            item: index.saturating_add(1),
-            assumed_kind: partial.map_or(KindClass::Any, |partial| partial.assumed_kind),
+            item_number: index.saturating_add(1),
+            assumed_class: partial.map_or(KindClass::Any, |partial| partial.assumed_element_class),
             // The elements of a top-level array are parsed on their own, so they start at depth 0.
             depth: partial.map_or(0, |partial| u32::from(!partial.is_array)),
             ..Document::new(self.context, self.accumulator)
@@ -142,11 +142,11 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     }
 
     fn has_notes_without_line(&mut self) -> bool {
-        self.accumulator.needs_line()
+        self.accumulator.needs_line_number()
     }
 
     fn set_missing_note_lines(&mut self, line: u64) {
-        self.accumulator.set_line(line);
+        self.accumulator.set_line_number(line);
     }
 }
 
@@ -155,9 +155,9 @@ pub(crate) struct Document<'c, 'n> {
     context: &'c mut Context<'n>,
     accumulator: &'c mut Accumulator,
     /// The position in the enclosing list, from 1; 0 for a top-level document.
-    item: u32,
-    /// The kind to assume if the document has none: the element kind of the enclosing typed list.
-    assumed_kind: KindClass,
+    item_number: u32,
+    /// The kind class to assume if the document has no `kind`: that of the elements of the enclosing typed list.
+    assumed_class: KindClass,
     /// The number of enclosing lists and watch events.
     depth: u32,
 }
@@ -167,20 +167,20 @@ impl<'c, 'n> Document<'c, 'n> {
         Document {
             context,
             accumulator,
-            item: 0,
-            assumed_kind: KindClass::Any,
+            item_number: 0,
+            assumed_class: KindClass::Any,
             depth: 0,
         }
     }
 
-    /// A reader for the list element at position `number`, counted from 1.
+    /// A reader for the list element at position `item_number`, counted from 1.
     pub(crate) fn for_list_element(
         context: &'c mut Context<'n>,
         accumulator: &'c mut Accumulator,
-        number: u32,
+        item_number: u32,
     ) -> Self {
         Document {
-            item: number,
+            item_number,
             ..Document::new(context, accumulator)
         }
     }
@@ -192,7 +192,7 @@ impl Seed for Document<'_, '_> {
     fn token(self, token: Token<'_>) -> Result<(), ReadError> {
         if !matches!(token, Token::Null) {
             self.accumulator
-                .record_skipped_value(self.accumulator.origin_of_item(self.item), Skipped::Scalar);
+                .record_skipped_value(self.accumulator.origin_of_item(self.item_number), Skipped::Scalar);
         }
         Ok(())
     }
@@ -201,37 +201,37 @@ impl Seed for Document<'_, '_> {
         let Document {
             context,
             accumulator,
-            item,
-            assumed_kind,
+            item_number,
+            assumed_class,
             depth,
         } = self;
-        let mut partial = PartialDocument::new(accumulator, assumed_kind, depth, false);
+        let mut partial = PartialDocument::new(accumulator, assumed_class, depth, false);
         while let Some(key) = map.key()? {
             if let Err(error) = partial.read_field(context, accumulator, &key, &mut map) {
                 context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
         }
-        partial.finish_mapping(context, accumulator, item)
+        partial.finish_mapping(context, accumulator, item_number)
     }
 
     fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), ReadError> {
         let Document {
             context,
             accumulator,
-            item,
+            item_number,
             depth,
             ..
         } = self;
         let partial = PartialDocument::new(accumulator, KindClass::Any, depth, true);
-        Items {
+        ItemsReader {
             context,
             accumulator: &mut *accumulator,
-            assumed_kind: KindClass::Any,
+            assumed_class: KindClass::Any,
             depth,
         }
         .list(list)?;
-        partial.finish_array(accumulator, item);
+        partial.finish_array(accumulator, item_number);
         Ok(())
     }
 }
@@ -239,42 +239,42 @@ impl Seed for Document<'_, '_> {
 /// A partly read document. Whether it is an object or a list is often known only at its end, because kubectl prints
 /// `items` before `kind`.
 pub(super) struct PartialDocument {
-    /// The indexes in the accumulator at which this document's drafts and notes begin.
-    first_draft: usize,
-    first_note: usize,
+    /// The indexes in the accumulator at which this document's objects ([`Draft`]s) and [`Note`](super::Note)s begin.
+    first_draft_index: usize,
+    first_note_index: usize,
     api_version: Name,
     kind: Name,
     metadata: Metadata,
     body: ObjectBody,
     has_items: bool,
     /// `type` of a watch event, and whether it has an `object`.
-    event: Option<WatchEvent>,
+    event_type: Option<WatchEvent>,
     has_object: bool,
     /// `message` of a `Status`.
-    message: Option<String>,
+    status_message: Option<String>,
     depth: u32,
     /// The document is an array instead of a mapping.
     is_array: bool,
-    /// The kind to assume for elements that have none.
-    assumed_kind: KindClass,
+    /// The kind class to assume for list elements that have no `kind`.
+    assumed_element_class: KindClass,
 }
 
 impl PartialDocument {
-    fn new(accumulator: &Accumulator, assumed_kind: KindClass, depth: u32, is_array: bool) -> Self {
+    fn new(accumulator: &Accumulator, assumed_class: KindClass, depth: u32, is_array: bool) -> Self {
         PartialDocument {
-            first_draft: accumulator.drafts.len(),
-            first_note: accumulator.notes.len(),
+            first_draft_index: accumulator.drafts.len(),
+            first_note_index: accumulator.notes.len(),
             api_version: Name::EMPTY,
             kind: Name::EMPTY,
             metadata: Metadata::default(),
-            body: ObjectBody::new(assumed_kind),
+            body: ObjectBody::new(assumed_class),
             has_items: false,
-            event: None,
+            event_type: None,
             has_object: false,
-            message: None,
+            status_message: None,
             depth,
             is_array,
-            assumed_kind: KindClass::Any,
+            assumed_element_class: KindClass::Any,
         }
     }
 
@@ -293,10 +293,10 @@ impl PartialDocument {
             }
             "metadata" => {
                 self.metadata = Metadata::default();
-                map.read(Mapping::strict(context, &mut self.metadata))?;
+                map.read(MappingSeed::strict(context, &mut self.metadata))?;
             }
             "type" if self.lacks_type_and_name() => {
-                self.event = WatchEvent::from_type(&map.read(TextPrefix)?)
+                self.event_type = WatchEvent::from_type(&map.read(TextPrefix)?)
             }
             "object" if self.lacks_type_and_name() => {
                 self.has_object = true;
@@ -308,32 +308,35 @@ impl PartialDocument {
                 })?;
             }
             "message" if context.names.text(self.kind) == "Status" => {
-                self.message = Some(map.read(TextPrefix)?)
+                self.status_message = Some(map.read(TextPrefix)?)
             }
             "items" => {
                 self.has_items = true;
-                let assumed_kind = assumed_element_class(context.names.text(self.kind));
+                let assumed_class = assumed_element_class(context.names.text(self.kind));
                 let depth = self.depth + 1;
                 context.check_limit(Limit::Depth, depth as usize)?;
-                map.read(Items {
+                map.read(ItemsReader {
                     context,
                     accumulator,
-                    assumed_kind,
+                    assumed_class,
                     depth,
                 })?;
             }
-            // Sample ReplicaSet templates to infer the Kubernetes version. Only a dump, not a scenario, has `repairs_uids` set.
+            // Sample ReplicaSet templates to infer the Kubernetes version. `repairs_uids` tells a dump from a scenario:
+            // it is set only while a dump is read.
             "spec"
                 if self.body.class == KindClass::Workload
                     && accumulator.repairs_uids
                     && !context.keep_workload_fields
-                    && let Some(label) = accumulator
-                        .templates
-                        .label_to_sample(context.names, &self.metadata.meta) =>
+                    && let Some(hash_label) = accumulator
+                        .template_sample
+                        .hash_label_if_sampled(context.names, &self.metadata.meta) =>
             {
                 let spec = map.read_json_value()?;
                 self.body.capture(key, &spec);
-                accumulator.templates.add(&self.metadata.meta, label, &spec);
+                accumulator
+                    .template_sample
+                    .add(&self.metadata.meta, hash_label, &spec);
             }
             "spec" => self.body.read_spec(context, map)?,
             "status" => self.body.read_status(context, map)?,
@@ -346,8 +349,9 @@ impl PartialDocument {
             }
             _ => self.body.read_other_field(key, map)?,
         }
+        // Select the allow-list of fields for this group and kind, unless fields were already copied without it.
         if self.body.filter.is_none()
-            && self.body.captured.is_empty()
+            && self.body.captured_fields.is_empty()
             && ![self.api_version, self.kind].contains(&Name::EMPTY)
         {
             let (group, _) = context
@@ -366,10 +370,10 @@ impl PartialDocument {
     }
 
     /// Finishes a document that is an array.
-    fn finish_array(self, accumulator: &mut Accumulator, item: u32) {
-        if accumulator.drafts.len() == self.first_draft {
-            accumulator.remove_skipped_notes(self.first_note);
-            accumulator.record_skipped_value(accumulator.origin_of_item(item), Skipped::List);
+    fn finish_array(self, accumulator: &mut Accumulator, item_number: u32) {
+        if accumulator.drafts.len() == self.first_draft_index {
+            accumulator.remove_skipped_notes(self.first_note_index);
+            accumulator.record_skipped_value(accumulator.origin_of_item(item_number), Skipped::List);
         }
     }
 
@@ -378,26 +382,26 @@ impl PartialDocument {
         self,
         context: &mut Context<'_>,
         accumulator: &mut Accumulator,
-        item: u32,
+        item_number: u32,
     ) -> Result<(), ReadError> {
         let kind = context.names.text(self.kind);
         let has_name = self.metadata.meta.name != Name::EMPTY;
-        let object_count = accumulator.drafts.len() - self.first_draft;
-        if let Some(event) = self
-            .event
+        let object_count = accumulator.drafts.len() - self.first_draft_index;
+        if let Some(event_type) = self
+            .event_type
             .filter(|_| self.has_object && self.lacks_type_and_name() && object_count <= 1)
         {
-            if event == WatchEvent::BookmarkOrError {
-                accumulator.remove_skipped_notes(self.first_note);
+            if event_type == WatchEvent::BookmarkOrError {
+                accumulator.remove_skipped_notes(self.first_note_index);
             }
-            accumulator.record_watch_event((object_count == 1).then_some(self.first_draft), event);
+            accumulator.record_watch_event((object_count == 1).then_some(self.first_draft_index), event_type);
             return Ok(());
         }
-        if let Some(message) = self.message.as_ref().filter(|_| !has_name) {
+        if let Some(message) = self.status_message.as_ref().filter(|_| !has_name) {
             accumulator.record_status(message);
             return Ok(());
         }
-        let is_top_level_list = self.has_items && !has_name && (self.depth, item) == (0, 0);
+        let is_top_level_list = self.has_items && !has_name && (self.depth, item_number) == (0, 0);
         if context.is_yaml
             && is_top_level_list
             && is_truncated_list(context.names.text(self.api_version), kind)
@@ -405,9 +409,9 @@ impl PartialDocument {
             // A cut-off list is an error in a dump, and `repairs_uids` is set only while a dump is read. In a file that
             // a scenario lists, it is only a warning, because a hand-written list may omit its kind.
             if accumulator.repairs_uids {
-                return Err(context.fail(Issue::ListCutOff.into()));
+                return Err(context.fail(Issue::ListTruncated.into()));
             }
-            accumulator.report(0, SourceDiagnostic::Issue(Issue::ListMayBeCutOff));
+            accumulator.report(0, SourceDiagnostic::Issue(Issue::ListMayBeTruncated));
         }
         let is_list = !has_name && (kind.ends_with("List") || (kind.is_empty() && self.has_items));
         if is_list {
@@ -426,16 +430,16 @@ impl PartialDocument {
             let item_kind = element_kind(kind).map(str::to_owned);
             if let Some(item_kind) = item_kind {
                 let item_kind = context.names.intern(&item_kind);
-                fill_in_type_meta(accumulator, self.first_draft, self.api_version, item_kind);
+                fill_in_type_meta(accumulator, self.first_draft_index, self.api_version, item_kind);
             }
             return Ok(());
         }
         // This is not a list, so its `items` were not objects, even if they looked like objects.
-        accumulator.drop_drafts(self.first_draft);
+        accumulator.drop_drafts(self.first_draft_index);
         if self.has_items || self.has_object {
-            accumulator.remove_skipped_notes(self.first_note);
+            accumulator.remove_skipped_notes(self.first_note_index);
         }
-        let origin = accumulator.origin_of_item(item);
+        let origin = accumulator.origin_of_item(item_number);
         if !has_name {
             let lacks_type = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
             accumulator.record_skipped_value(
@@ -451,7 +455,7 @@ impl PartialDocument {
         let Metadata {
             meta,
             annotations,
-            helm_policy_owners,
+            helm_policy_managed_fields,
             ..
         } = self.metadata;
         let grace_ns = meta
@@ -476,12 +480,12 @@ impl PartialDocument {
         let allowed_annotations =
             (!annotations.is_empty()).then(|| Filter::annotations().apply(&annotations.clone().into()));
         let managed_fields_json =
-            helm_policy_owners.map_or_else(String::new, |json| format!(r#","managedFields":{json}"#));
-        body.captured.push(
+            helm_policy_managed_fields.map_or_else(String::new, |json| format!(r#","managedFields":{json}"#));
+        body.captured_fields.push(
             "metadata",
             allowed_annotations.map(|json| format!(r#"{{"annotations":{json}{managed_fields_json}}}"#)),
         );
-        let fields = body.captured.take().map(|json| match body.filter {
+        let fields_json = body.captured_fields.take().map(|json| match body.filter {
             Some(_) => DraftFields::Final(context.names.intern(&json)),
             None => DraftFields::Provisional(json.into()),
         });
@@ -522,7 +526,7 @@ impl PartialDocument {
             facts,
             origin,
             full_json,
-            fields,
+            fields_json,
         });
         context.check_limit(Limit::Objects, accumulator.drafts.len())
     }
@@ -533,14 +537,14 @@ pub(crate) fn is_truncated_list(api_version: &str, kind: &str) -> bool {
     !api_version.is_empty() && kind != "List" && "List".starts_with(kind)
 }
 
-/// The kind to assume for the elements of a list of kind `list_kind`.
+/// The kind class to assume for the elements of a list of kind `list_kind`.
 fn assumed_element_class(list_kind: &str) -> KindClass {
     element_kind(list_kind).map_or(KindClass::Any, KindClass::from_kind_name)
 }
 
 /// Copies a typed list's apiVersion and element kind to its elements, which omit both.
-fn fill_in_type_meta(accumulator: &mut Accumulator, first_draft: usize, api_version: Name, kind: Name) {
-    for draft in &mut accumulator.drafts[first_draft..] {
+fn fill_in_type_meta(accumulator: &mut Accumulator, first_draft_index: usize, api_version: Name, kind: Name) {
+    for draft in &mut accumulator.drafts[first_draft_index..] {
         if draft.kind == Name::EMPTY {
             draft.kind = kind;
         }
@@ -556,14 +560,14 @@ fn element_kind(list_kind: &str) -> Option<&str> {
 }
 
 /// Reads `items`. A value that is not an array is ignored.
-struct Items<'c, 'n> {
+struct ItemsReader<'c, 'n> {
     context: &'c mut Context<'n>,
     accumulator: &'c mut Accumulator,
-    assumed_kind: KindClass,
+    assumed_class: KindClass,
     depth: u32,
 }
 
-impl Seed for Items<'_, '_> {
+impl Seed for ItemsReader<'_, '_> {
     type Value = ();
 
     fn token(self, _: Token<'_>) -> Result<(), ReadError> {
@@ -571,27 +575,27 @@ impl Seed for Items<'_, '_> {
     }
 
     fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), ReadError> {
-        let Items {
+        let ItemsReader {
             context,
             accumulator,
-            assumed_kind,
+            assumed_class,
             depth,
         } = self;
-        let mut item: u32 = 0;
+        let mut item_number: u32 = 0;
         loop {
-            item = item.saturating_add(1);
+            item_number = item_number.saturating_add(1);
             let element = Document {
                 context,
                 accumulator,
-                item,
-                assumed_kind,
+                item_number,
+                assumed_class,
                 depth,
             };
             match list.read(element) {
                 Ok(Some(())) => {}
                 Ok(None) => return Ok(()),
                 Err(error) => {
-                    context.add_to_path(Segment::Index(item as usize - 1));
+                    context.add_to_path(Segment::Index(item_number as usize - 1));
                     return Err(error);
                 }
             }

@@ -6,30 +6,37 @@ use crate::error::Place;
 use kubeloupe_core::object::{Name, Names, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::SortedMap;
 
-/// Creates a [`Draft`] of an object for each node of a graph that is neither virtual nor missing. Nodes that are being
-/// deleted get `now` (nanoseconds since 1970) as their `deletionTimestamp`.
+/// Creates a [`Draft`] of an object for each vertex of a graph that is neither virtual nor missing. Objects that are
+/// being deleted get `now` (nanoseconds since 1970) as their `deletionTimestamp`.
 ///
 /// The graph has no labels, no `blockOwnerDeletion`, and no finalizers other than `foregroundDeletion`.
 pub(crate) fn drafts_from_graph(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> Vec<Draft> {
-    let mut owners: SortedMap<&str, Vec<&str>> = SortedMap::new();
+    let mut owner_uids_by_dependent: SortedMap<&str, Vec<&str>> = SortedMap::new();
     for edge in &graph.edges {
-        owners.entry(&edge.dependent).or_default().push(&edge.owner);
+        owner_uids_by_dependent
+            .entry(&edge.dependent)
+            .or_default()
+            .push(&edge.owner);
     }
     let observed_vertices = graph.vertices.iter();
     let observed_vertices = observed_vertices.filter(|(_, vertex)| !vertex.is_virtual && !vertex.is_missing);
     observed_vertices
         .map(|(uid, vertex)| {
-            let references = owners.get(uid.as_str()).into_iter().flatten().map(|owner| {
-                let owner_vertex = graph.vertices.get(*owner).cloned().unwrap_or_default();
-                OwnerReference {
-                    api_version: names.intern(&owner_vertex.api_version),
-                    kind: names.intern(&owner_vertex.kind),
-                    name: names.intern(&owner_vertex.name),
-                    uid: names.intern(owner),
-                    controller: None,
-                    block_owner_deletion: None,
-                }
-            });
+            let references = owner_uids_by_dependent
+                .get(uid.as_str())
+                .into_iter()
+                .flatten()
+                .map(|owner_uid| {
+                    let owner_vertex = graph.vertices.get(*owner_uid).cloned().unwrap_or_default();
+                    OwnerReference {
+                        api_version: names.intern(&owner_vertex.api_version),
+                        kind: names.intern(&owner_vertex.kind),
+                        name: names.intern(&owner_vertex.name),
+                        uid: names.intern(owner_uid),
+                        controller: None,
+                        block_owner_deletion: None,
+                    }
+                });
             let owner_references = references.collect::<Vec<_>>().into();
             let finalizers = if vertex.deleting_dependents {
                 vec![Name::FOREGROUND_DELETION].into()
@@ -57,15 +64,15 @@ pub(crate) fn drafts_from_graph(graph: &DotGraph, names: &mut Names, now: Option
 
 /// The note that explains that objects were derived from a graph.
 pub(crate) fn graph_note(source: &str, graph: &DotGraph) -> Note {
-    let unobserved = graph.vertices.values();
-    let unobserved = unobserved.filter(|vertex| vertex.is_virtual || vertex.is_missing);
+    let vertices = graph.vertices.values();
+    let unobserved_vertices = vertices.filter(|vertex| vertex.is_virtual || vertex.is_missing);
     Note::FromGraph {
         place: Place {
             source: source.to_owned(),
             ..Place::default()
         },
-        objects: graph.vertices.len() - unobserved.clone().count(),
-        unobserved: unobserved.count(),
+        objects: graph.vertices.len() - unobserved_vertices.clone().count(),
+        unobserved: unobserved_vertices.count(),
         doubtful_edges: graph.edges.iter().filter(|edge| edge.is_doubtful).count(),
     }
 }

@@ -1,6 +1,6 @@
 use super::body::ObjectBody;
 use super::node_fields::NodeControllerFields;
-use kubeloupe_core::object::{ConditionFact, Name, ObjectMeta, PodFacts};
+use kubeloupe_core::object::{Name, NamespaceCondition, ObjectMeta, PodFacts};
 
 /// A parsed object whose kind is not resolved yet. Its times are in nanoseconds since 1970.
 #[derive(Default)]
@@ -10,28 +10,28 @@ pub(crate) struct Draft {
     pub(crate) meta: ObjectMeta,
     pub(crate) facts: DraftFacts,
     pub(crate) origin: Origin,
-    /// The allow-listed fields.
-    pub(crate) fields: Option<DraftFields>,
+    /// The fields that the simulated controllers read, as selected by the kind's [allow-list](super::allow_list).
+    pub(crate) fields_json: Option<DraftFields>,
     /// The JSON of a workload, revision or pod, if the workload controllers need it.
     pub(crate) full_json: Option<Box<serde_json::Value>>,
 }
 
-/// JSON of the allow-listed fields.
+/// The JSON of the fields that the [allow-list](super::allow_list) selects.
 pub(crate) enum DraftFields {
     /// Filtered for the object's group and kind, and interned.
     Final(Name),
-    /// Read before the group and kind were known, so it may include fields that are allow-listed only for other kinds.
+    /// Read before the group and kind were known, so it may include fields that are allowed only for other kinds.
     Provisional(Box<str>),
 }
 
-/// Where a draft was read, for notes.
+/// The position in the input at which a [`Draft`] was read. A [`Note`](super::Note) about the draft reports it.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Origin {
     /// An index into `Accumulator::sources`.
     pub(crate) source: u32,
     pub(crate) document: u32,
     /// The position in the enclosing list, from 1; 0 for a top-level document.
-    pub(crate) item: u32,
+    pub(crate) item_number: u32,
     /// The line number in the source, or 0 if no note will need it.
     pub(crate) line: u32,
 }
@@ -51,7 +51,7 @@ pub(crate) enum DraftFacts {
     None,
     /// The object has no `kind`. The enclosing list may supply it later.
     KindUnknown(Box<ObjectBody>),
-    /// A pod, with the fields that the node controllers read if those are kept.
+    /// A pod. The fields that the node controllers read are present only if those controllers are simulated.
     Pod(PodFacts, Option<Box<NodeControllerFields>>),
     Node(Box<NodeControllerFields>),
     Namespace(Box<DraftNamespace>),
@@ -82,7 +82,7 @@ pub(crate) struct DraftNamespace {
     pub(crate) spec_finalizers: Vec<Name>,
     pub(crate) phase: Name,
     /// Times are in nanoseconds since 1970.
-    pub(crate) conditions: Vec<ConditionFact>,
+    pub(crate) conditions: Vec<NamespaceCondition>,
 }
 
 /// The parts of a CustomResourceDefinition's spec that describe its kind.

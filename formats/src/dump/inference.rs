@@ -27,8 +27,8 @@ const KUBELET_EVIDENCE: &str = "kubeletVersion";
 const HASH_EVIDENCE: &str = "pod-template-hash";
 
 impl InferredVersion {
-    /// Infers the version from the minor of the newest kubelet, and from the pod template and `pod-template-hash` label
-    /// of each ReplicaSet, newest first.
+    /// Infers the version from the minor version of the newest kubelet, and from the pod template and
+    /// `pod-template-hash` label of each ReplicaSet, newest first.
     ///
     /// Both are lower bounds: a kubelet is never newer than the API server, and a ReplicaSet keeps its label across
     /// upgrades. The higher bound wins.
@@ -37,17 +37,20 @@ impl InferredVersion {
         replica_sets: impl Iterator<Item = (Template, &'a str)>,
         supported: RangeInclusive<u32>,
     ) -> Option<Self> {
+        // For each ReplicaSet, the oldest and newest minor version that hash its template to its label.
         let hash_minor_ranges = replica_sets
             .take(REPLICA_SETS_EXAMINED)
             .filter_map(|(template, label)| {
-                let sources =
+                let matching_versions =
                     find_hash_sources(&template, Form::Stored, label, DEFAULT_MAX_COLLISION_COUNT).ok()?;
-                Some((sources.last()?.minor, sources.first()?.minor))
+                Some((matching_versions.last()?.minor, matching_versions.first()?.minor))
             });
         let (minor, evidence) = match (kubelet_minor, hash_minor_ranges.max()) {
-            (Some(kubelet), Some((oldest, _))) if oldest > kubelet => (oldest, HASH_EVIDENCE),
-            (Some(kubelet), _) => (kubelet, KUBELET_EVIDENCE),
-            (None, Some((_, newest))) => (newest, HASH_EVIDENCE),
+            (Some(kubelet_minor), Some((oldest_minor, _))) if oldest_minor > kubelet_minor => {
+                (oldest_minor, HASH_EVIDENCE)
+            }
+            (Some(kubelet_minor), _) => (kubelet_minor, KUBELET_EVIDENCE),
+            (None, Some((_, newest_minor))) => (newest_minor, HASH_EVIDENCE),
             (None, None) => return None,
         };
         Some(InferredVersion {
@@ -60,20 +63,25 @@ impl InferredVersion {
     /// States the version and the evidence for it.
     pub fn describe(&self, lang: Lang) -> String {
         let sentence = if self.from == KUBELET_EVIDENCE {
-            tr!(lang, versions_from_kubelet, version = self.kubernetes)
+            tr!(lang, versions_inferred_from_kubelet, version = self.kubernetes)
         } else {
-            tr!(lang, versions_from_hash, version = self.kubernetes)
+            tr!(lang, versions_inferred_from_hash, version = self.kubernetes)
         };
 
-        let simulated = format!("1.{}", self.minor);
-        if simulated == self.kubernetes {
+        let simulated_version = format!("1.{}", self.minor);
+        if simulated_version == self.kubernetes {
             sentence
         } else {
-            tr!(lang, versions_nearest, evidence = sentence, version = simulated)
+            tr!(
+                lang,
+                versions_nearest_supported,
+                evidence = sentence,
+                version = simulated_version
+            )
         }
     }
 
-    pub(crate) fn describe_with_hint(&self, lang: Lang) -> String {
+    pub(crate) fn describe_with_override_hint(&self, lang: Lang) -> String {
         tr!(lang, versions_override_hint, evidence = self.describe(lang))
     }
 }

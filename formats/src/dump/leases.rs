@@ -23,13 +23,14 @@ impl Leases {
     }
 
     /// The nodes whose kubelets stopped renewing their leases.
-    pub(super) fn unresponsive_nodes(&self, now: crate::epoch::Epoch) -> Vec<Name> {
+    pub(super) fn unresponsive_nodes(&self, dump_time: crate::epoch::Epoch) -> Vec<Name> {
         // Limit the newest renewal to the time of the dump. A later one comes from a clock that runs fast.
-        let newest = self
+        let newest_renew_time = self
             .newest_renew_time
             .unwrap_or_default()
-            .min(now.unix_s.saturating_mul(1_000_000_000));
-        let is_stale = |renew_time: i64| newest.saturating_sub(renew_time) > NODE_MONITOR_GRACE_PERIOD_NS;
+            .min(dump_time.unix_s.saturating_mul(1_000_000_000));
+        let is_stale =
+            |renew_time: i64| newest_renew_time.saturating_sub(renew_time) > NODE_MONITOR_GRACE_PERIOD_NS;
         let stale_leases = self
             .node_leases
             .iter()

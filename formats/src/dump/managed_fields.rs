@@ -6,15 +6,15 @@ use serde_json::{Value, json};
 
 /// Returns, as JSON, the entries of `managed_fields` whose manager owns the annotation. Each keeps only its manager and
 /// that annotation. Returns `None` if there are no such entries.
-pub(super) fn helm_policy_owners(managed_fields: &Value) -> Option<String> {
+pub(super) fn helm_policy_managed_fields(managed_fields: &Value) -> Option<String> {
     let field = format!("f:{HELM_POLICY_ANNOTATION}");
-    let owners = managed_fields
+    let owning_entries = managed_fields
         .as_array()?
         .iter()
         .filter(|entry| entry["fieldsV1"]["f:metadata"]["f:annotations"][&field].is_object());
     let owned_fields = json!({ "f:metadata": { "f:annotations": { &field: {} } } });
-    let owners: Vec<Value> = owners
+    let trimmed_entries: Vec<Value> = owning_entries
         .map(|entry| json!({ "manager": entry["manager"], "fieldsV1": owned_fields }))
         .collect();
-    (!owners.is_empty()).then(|| Value::from(owners).to_string())
+    (!trimmed_entries.is_empty()).then(|| Value::from(trimmed_entries).to_string())
 }

@@ -1,8 +1,8 @@
 use super::allow_list::Filter;
 use crate::error::Expected;
 use crate::input::{
-    Bool, Context, Element, Elements, Fields, Integer, LenientInteger, MapReader, Mapping, ReadError, Seed,
-    Text, TextPrefix, Timestamp, Token,
+    Bool, Context, ElementVisitor, FieldVisitor, Integer, LenientInteger, ListSeed, MapReader, MappingSeed,
+    ReadError, Seed, Text, TextPrefix, Timestamp, Token,
 };
 use crate::limits::Limit;
 use kubeloupe_core::controllers::HELM_POLICY_ANNOTATION;
@@ -17,7 +17,7 @@ pub(super) struct Metadata {
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
     /// The entries of `managedFields` whose manager owns the annotation `helm.sh/resource-policy`, as JSON.
-    pub(super) helm_policy_owners: Option<String>,
+    pub(super) helm_policy_managed_fields: Option<String>,
     /// For a list: whether it has a continue token, and its `remainingItemCount`.
     pub(super) has_continue_token: bool,
     pub(super) remaining_item_count: u64,
@@ -35,7 +35,7 @@ struct OwnerReferences(Vec<OwnerReference>);
 #[derive(Default)]
 struct Labels(Vec<(Name, Name)>);
 
-impl Fields for Metadata {
+impl FieldVisitor for Metadata {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -60,17 +60,17 @@ impl Fields for Metadata {
             }
             "finalizers" => {
                 let mut finalizers = Finalizers::default();
-                map.read(Elements::strict(context, &mut finalizers, Limit::Finalizers))?;
+                map.read(ListSeed::strict(context, &mut finalizers, Limit::Finalizers))?;
                 meta.finalizers = finalizers.0.into();
             }
             "ownerReferences" => {
                 let mut references = OwnerReferences::default();
-                map.read(Elements::strict(context, &mut references, Limit::OwnerReferences))?;
+                map.read(ListSeed::strict(context, &mut references, Limit::OwnerReferences))?;
                 meta.owner_references = references.0.into();
             }
             "labels" => {
                 let mut labels = Labels::default();
-                map.read(Mapping::strict(context, &mut labels))?;
+                map.read(MappingSeed::strict(context, &mut labels))?;
                 // The last of several equal keys wins.
                 labels.0.reverse();
                 sort_by(&mut labels.0, |left, right| {
@@ -80,18 +80,22 @@ impl Fields for Metadata {
                 meta.labels = labels.0.into();
             }
             "annotations" => {
-                map.read(Mapping::lenient(context, &mut Annotations(&mut self.annotations)))?;
+                map.read(MappingSeed::lenient(
+                    context,
+                    &mut Annotations(&mut self.annotations),
+                ))?;
             }
             // The API server and kubectl both write `annotations` before `managedFields`.
             "managedFields" if self.annotations.contains_key(HELM_POLICY_ANNOTATION) => {
-                self.helm_policy_owners = super::managed_fields::helm_policy_owners(&map.read_json_value()?);
+                self.helm_policy_managed_fields =
+                    super::managed_fields::helm_policy_managed_fields(&map.read_json_value()?);
             }
             // The official JavaScript client renames this field.
             "continue" | "_continue" => self.has_continue_token = !map.read(TextPrefix)?.is_empty(),
             "remainingItemCount" => {
                 self.remaining_item_count = map.read(LenientInteger)?.unwrap_or(0).unsigned_abs()
             }
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
@@ -100,7 +104,7 @@ impl Fields for Metadata {
 /// `metadata.annotations`, of which only those that a controller reads are kept.
 struct Annotations<'a>(&'a mut serde_json::Map<String, serde_json::Value>);
 
-impl Fields for Annotations<'_> {
+impl FieldVisitor for Annotations<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -113,11 +117,11 @@ impl Fields for Annotations<'_> {
             self.0.insert(key.to_owned(), map.read_json_value()?);
             return Ok(());
         }
-        map.ignore()
+        map.skip_value()
     }
 }
 
-impl Element for Finalizers {
+impl ElementVisitor for Finalizers {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -128,14 +132,14 @@ impl Element for Finalizers {
     }
 }
 
-impl Element for OwnerReferences {
+impl ElementVisitor for OwnerReferences {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
     ) -> Result<(), ReadError> {
         let mut reference = OwnerReferenceFields(OwnerReference::default());
-        Mapping::strict(context, &mut reference).read(input)?;
+        MappingSeed::strict(context, &mut reference).read(input)?;
         self.0.push(reference.0);
         Ok(())
     }
@@ -143,7 +147,7 @@ impl Element for OwnerReferences {
 
 struct OwnerReferenceFields(OwnerReference);
 
-impl Fields for OwnerReferenceFields {
+impl FieldVisitor for OwnerReferenceFields {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -157,13 +161,13 @@ impl Fields for OwnerReferenceFields {
             "uid" => self.0.uid = map.read(Text::new(context))?,
             "controller" => self.0.controller = map.read(Bool { context })?,
             "blockOwnerDeletion" => self.0.block_owner_deletion = map.read(Bool { context })?,
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
 }
 
-impl Fields for Labels {
+impl FieldVisitor for Labels {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,

@@ -38,7 +38,7 @@ pub use reader::{DumpReader, Progress};
 pub(crate) use accumulator::Accumulator;
 pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;
-pub(crate) use convert::{allowed_fields, draft_to_object, intern_draft_fields};
+pub(crate) use convert::{allowed_fields_json, draft_to_object, intern_draft_fields};
 pub(crate) use custom_kinds::{CustomKind, group_of, guess_plural, register_crd_kind};
 pub(crate) use document::{Document, is_truncated_list};
 pub(crate) use draft::{Draft, DraftFacts};
@@ -58,7 +58,7 @@ use kubeloupe_core::sim::Config;
 pub struct Dump {
     /// The objects in input order, without duplicates.
     pub objects: Vec<Object>,
-    /// What the reader assumed, generated or skipped.
+    /// What the reader assumed, generated or skipped. Show these notes together with any result.
     pub notes: Vec<Note>,
     /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
@@ -75,7 +75,8 @@ pub struct Dump {
 }
 
 impl Dump {
-    /// Adds [`Self::silent_nodes`], [`Self::guessed_owners`] and the pods whose termination is overdue to `config`.
+    /// Returns `config` with [`Self::silent_nodes`], [`Self::guessed_owners`] and the pods whose termination is overdue
+    /// added to it.
     pub fn config(&self, mut config: Config) -> Config {
         config.silent_nodes.extend(self.silent_nodes.iter().copied());
         config

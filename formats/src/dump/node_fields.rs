@@ -3,8 +3,8 @@
 
 use crate::epoch::Epoch;
 use crate::input::{
-    Context, Element, Elements, Fields, LenientBool, LenientInteger, LenientText, MapReader, Mapping,
-    ReadError, Seed,
+    Context, ElementVisitor, FieldVisitor, LenientBool, LenientInteger, LenientText, ListSeed, MapReader,
+    MappingSeed, ReadError, Seed,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{
@@ -24,7 +24,7 @@ pub(crate) struct NodeControllerFields {
 
 #[derive(Clone, Copy, Default)]
 struct Condition {
-    kind: Name,
+    condition_type: Name,
     status: Name,
     reason: Name,
     message: Name,
@@ -42,7 +42,7 @@ impl NodeControllerFields {
     ) -> Result<bool, ReadError> {
         match key {
             "taints" => {
-                map.read(Elements::lenient(
+                map.read(ListSeed::lenient(
                     context,
                     &mut Taints(&mut self.taints),
                     Limit::Conditions,
@@ -50,7 +50,7 @@ impl NodeControllerFields {
             }
             "tolerations" => {
                 let mut tolerations = Tolerations(&mut self.tolerations);
-                map.read(Elements::lenient(context, &mut tolerations, Limit::Conditions))?;
+                map.read(ListSeed::lenient(context, &mut tolerations, Limit::Conditions))?;
             }
             "unschedulable" => self.unschedulable = map.read(LenientBool)?.unwrap_or(false),
             _ => return Ok(false),
@@ -65,21 +65,21 @@ impl NodeControllerFields {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         let mut conditions = Conditions(&mut self.conditions);
-        map.read(Elements::lenient(context, &mut conditions, Limit::Conditions))
+        map.read(ListSeed::lenient(context, &mut conditions, Limit::Conditions))
     }
 
     pub(crate) fn into_node_facts(self, epoch: Epoch, names: &Names) -> NodeFacts {
-        let to_stored_time = |timestamp: i64| epoch.time(timestamp).truncate_to_seconds();
+        let to_simulated_time = |timestamp: i64| epoch.time(timestamp).truncate_to_seconds();
         let taints = self.taints.into_iter().map(|taint| Taint {
-            time_added: taint.time_added.map(|timestamp| to_stored_time(timestamp.0)),
+            time_added: taint.time_added.map(|timestamp| to_simulated_time(timestamp.0)),
             ..taint
         });
         let conditions = self.conditions.iter().map(|condition| NodeCondition {
-            kind: condition.kind,
+            kind: condition.condition_type,
             status: ConditionStatus::parse(names.text(condition.status)),
             reason: condition.reason,
-            last_heartbeat: condition.last_heartbeat.map(to_stored_time),
-            last_transition: condition.last_transition.map(to_stored_time),
+            last_heartbeat: condition.last_heartbeat.map(to_simulated_time),
+            last_transition: condition.last_transition.map(to_simulated_time),
         });
         NodeFacts {
             taints: taints.collect(),
@@ -90,7 +90,7 @@ impl NodeControllerFields {
 
     pub(crate) fn into_pod_detail(self, epoch: Epoch, names: &Names) -> PodDetail {
         let conditions = self.conditions.iter().map(|condition| PodCondition {
-            kind: condition.kind,
+            kind: condition.condition_type,
             status: ConditionStatus::parse(names.text(condition.status)),
             reason: condition.reason,
             message: condition.message,
@@ -109,7 +109,7 @@ impl NodeControllerFields {
 
 struct Taints<'p>(&'p mut Vec<Taint>);
 
-impl Element for Taints<'_> {
+impl ElementVisitor for Taints<'_> {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -121,7 +121,7 @@ impl Element for Taints<'_> {
             effect: Name::EMPTY,
             time_added: None,
         });
-        Mapping::lenient(context, &mut taint).read(input)?;
+        MappingSeed::lenient(context, &mut taint).read(input)?;
         if taint.0.key != Name::EMPTY {
             self.0.push(taint.0);
         }
@@ -131,7 +131,7 @@ impl Element for Taints<'_> {
 
 struct TaintFields(Taint);
 
-impl Fields for TaintFields {
+impl FieldVisitor for TaintFields {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -139,11 +139,11 @@ impl Fields for TaintFields {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         match key {
-            "key" => self.0.key = read_name(context, map)?,
-            "value" => self.0.value = read_name(context, map)?,
-            "effect" => self.0.effect = read_name(context, map)?,
+            "key" => self.0.key = read_interned_string(context, map)?,
+            "value" => self.0.value = read_interned_string(context, map)?,
+            "effect" => self.0.effect = read_interned_string(context, map)?,
             "timeAdded" => self.0.time_added = read_timestamp(context, map)?.map(Time),
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
@@ -151,7 +151,7 @@ impl Fields for TaintFields {
 
 struct Tolerations<'p>(&'p mut Vec<Toleration>);
 
-impl Element for Tolerations<'_> {
+impl ElementVisitor for Tolerations<'_> {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -164,7 +164,7 @@ impl Element for Tolerations<'_> {
             effect: Name::EMPTY,
             seconds: None,
         });
-        Mapping::lenient(context, &mut toleration).read(input)?;
+        MappingSeed::lenient(context, &mut toleration).read(input)?;
         self.0.push(toleration.0);
         Ok(())
     }
@@ -172,7 +172,7 @@ impl Element for Tolerations<'_> {
 
 struct TolerationFields(Toleration);
 
-impl Fields for TolerationFields {
+impl FieldVisitor for TolerationFields {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -180,15 +180,15 @@ impl Fields for TolerationFields {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         match key {
-            "key" => self.0.key = read_name(context, map)?,
-            "value" => self.0.value = read_name(context, map)?,
-            "effect" => self.0.effect = read_name(context, map)?,
+            "key" => self.0.key = read_interned_string(context, map)?,
+            "value" => self.0.value = read_interned_string(context, map)?,
+            "effect" => self.0.effect = read_interned_string(context, map)?,
             "operator" => {
-                let operator = read_name(context, map)?;
+                let operator = read_interned_string(context, map)?;
                 self.0.operator = TolerationOperator::parse(context.names.text(operator));
             }
             "tolerationSeconds" => self.0.seconds = map.read(LenientInteger)?,
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
@@ -196,22 +196,22 @@ impl Fields for TolerationFields {
 
 struct Conditions<'p>(&'p mut Vec<Condition>);
 
-impl Element for Conditions<'_> {
+impl ElementVisitor for Conditions<'_> {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
     ) -> Result<(), ReadError> {
         let mut condition = Condition::default();
-        Mapping::lenient(context, &mut condition).read(input)?;
-        if condition.kind != Name::EMPTY {
+        MappingSeed::lenient(context, &mut condition).read(input)?;
+        if condition.condition_type != Name::EMPTY {
             self.0.push(condition);
         }
         Ok(())
     }
 }
 
-impl Fields for Condition {
+impl FieldVisitor for Condition {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -219,19 +219,22 @@ impl Fields for Condition {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         match key {
-            "type" => self.kind = read_name(context, map)?,
-            "status" => self.status = read_name(context, map)?,
-            "reason" => self.reason = read_name(context, map)?,
-            "message" => self.message = read_name(context, map)?,
+            "type" => self.condition_type = read_interned_string(context, map)?,
+            "status" => self.status = read_interned_string(context, map)?,
+            "reason" => self.reason = read_interned_string(context, map)?,
+            "message" => self.message = read_interned_string(context, map)?,
             "lastHeartbeatTime" => self.last_heartbeat = read_timestamp(context, map)?,
             "lastTransitionTime" => self.last_transition = read_timestamp(context, map)?,
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
 }
 
-fn read_name<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Name, ReadError> {
+fn read_interned_string<'de>(
+    context: &mut Context<'_>,
+    map: &mut impl MapReader<'de>,
+) -> Result<Name, ReadError> {
     Ok(map.read(LenientText::new(context))?.unwrap_or_default())
 }
 
@@ -239,7 +242,7 @@ fn read_timestamp<'de>(
     context: &mut Context<'_>,
     map: &mut impl MapReader<'de>,
 ) -> Result<Option<i64>, ReadError> {
-    let text = read_name(context, map)?;
+    let text = read_interned_string(context, map)?;
     Ok(crate::epoch::parse_timestamp(context.names.text(text))
         .ok()
         .flatten())

@@ -15,8 +15,8 @@ fn node_statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value>
         .iter()
         .filter(move |draft| Some((draft.api_version, draft.kind)) == node_type);
     nodes.filter_map(|draft| {
-        let json = match draft.fields.as_ref()? {
-            DraftFields::Final(name) => names.text(*name),
+        let json = match draft.fields_json.as_ref()? {
+            DraftFields::Final(interned_json) => names.text(*interned_json),
             DraftFields::Provisional(json) => json,
         };
         Some(
@@ -34,7 +34,7 @@ pub(super) fn infer_version(names: &Names, accumulator: &Accumulator) -> Option<
         .filter_map(|status| parse_minor(status["nodeInfo"]["kubeletVersion"].as_str()?));
     InferredVersion::from_evidence(
         minors.max(),
-        accumulator.templates.templates(names),
+        accumulator.template_sample.templates(names),
         SUPPORTED_MINORS,
     )
 }

@@ -124,7 +124,7 @@ pub enum Note {
     FromGraph {
         place: Place,
         objects: usize,
-        /// The number of virtual or missing nodes, which did not become objects.
+        /// The number of virtual or missing vertices, which did not become objects.
         unobserved: usize,
         /// The number of edges that may point to the wrong owner. See [`DotEdge::is_doubtful`](crate::dot::DotEdge).
         doubtful_edges: usize,
@@ -136,7 +136,8 @@ pub enum Note {
     /// This minor version is older than those that were compared with upstream, so only some of its behavior is known
     /// to be simulated correctly.
     OlderMinor(u32),
-    /// This [`Switch`], a behavior that differs between Kubernetes versions, affects nothing that is simulated.
+    /// This [`Switch`], a setting for behavior that differs between Kubernetes versions, affects nothing that is
+    /// simulated.
     SwitchWithoutEffect(Switch),
     /// This feature gate affects nothing that is simulated.
     GateWithoutEffect(Gate),
@@ -163,8 +164,8 @@ impl Note {
     }
 }
 
-/// What a [`Note`] means; see [`Note::kind`]. `Note` cannot gain variants without breaking callers, so some notes are
-/// encoded in a variant that has another purpose.
+/// How to interpret a [`Note`]; see [`Note::kind`]. `Note` cannot gain variants without breaking callers, so some
+/// notes are encoded in a variant that has another purpose.
 pub(crate) enum NoteKind {
     /// The note means what its variant says. Match on the variant directly.
     Basic,

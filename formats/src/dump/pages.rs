@@ -21,9 +21,9 @@ pub(super) fn incomplete_lists(pages: &[Page]) -> Vec<(&Page, u64)> {
     let mut lists: BTreeMap<_, Vec<&Page>> = BTreeMap::new();
     for (index, page) in pages.iter().enumerate() {
         // A page without a resourceVersion cannot be matched to others, so it counts as a list of its own.
-        let standalone_index = (page.list_key.1 == 0).then_some(index);
+        let index_if_unversioned = (page.list_key.1 == 0).then_some(index);
         lists
-            .entry((&page.list_key, standalone_index))
+            .entry((&page.list_key, index_if_unversioned))
             .or_default()
             .push(page);
     }

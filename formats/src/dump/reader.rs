@@ -37,7 +37,7 @@ use std::sync::Arc;
 pub struct DumpReader<'a> {
     cluster: Cluster,
     options: Options,
-    feed: Feed<'a>,
+    sources: Feed<'a>,
     accumulator: Accumulator,
     error: Option<LoadError>,
 }
@@ -63,7 +63,7 @@ impl<'a> DumpReader<'a> {
         DumpReader {
             cluster,
             options,
-            feed: Feed::default(),
+            sources: Feed::default(),
             accumulator,
             error: None,
         }
@@ -77,30 +77,30 @@ impl<'a> DumpReader<'a> {
 
     /// Adds a source: text, compressed text or an archive. Reading fails if it is invalid or has no Kubernetes objects.
     pub fn add(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
-        self.feed.add(name.into(), bytes.into(), false);
+        self.sources.add(name.into(), bytes.into(), false);
     }
 
     /// Adds a file that was found in a folder. If it is invalid or has no Kubernetes objects, it is skipped with a
     /// note.
     pub fn add_from_folder(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
-        self.feed.add(name.into(), bytes.into(), true);
+        self.sources.add(name.into(), bytes.into(), true);
     }
 
     /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. With `skip_if_invalid`,
     /// the source is treated as in [`Self::add_from_folder`].
     pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, skip_if_invalid: bool) {
-        self.feed.add_streamed(name.into(), size, skip_if_invalid);
+        self.sources.add_streamed(name.into(), size, skip_if_invalid);
     }
 
     /// The number of the streamed source whose next chunk is needed to continue. Streamed sources are numbered from 0
     /// in the order in which they were added. A source that is skipped is not read to its end.
     pub fn awaited_source(&self) -> Option<usize> {
-        self.feed.awaited_source()
+        self.sources.awaited_source()
     }
 
     /// Passes the next chunk of the [awaited source](Self::awaited_source). An empty chunk ends it.
     pub fn supply(&mut self, chunk: &[u8]) {
-        self.feed.supply(chunk);
+        self.sources.supply(chunk);
     }
 
     /// Records that a file in a folder was not opened.
@@ -113,7 +113,7 @@ impl<'a> DumpReader<'a> {
     /// An error is final, except for [`Problem::YamlNotBuiltIn`]: reading continues once a parser is installed.
     pub fn advance(&mut self, bytes: usize) -> Result<Progress, LoadError> {
         let done = self.with_reader(|feed, reader| feed.advance(reader, bytes))?;
-        let (read, added) = self.feed.progress();
+        let (read, added) = self.sources.progress();
         Ok(Progress {
             read,
             added,
@@ -123,9 +123,10 @@ impl<'a> DumpReader<'a> {
         })
     }
 
+    /// Calls `read` with the sources and a document reader. A final error is stored, and returned by every later call.
     fn with_reader<T>(
         &mut self,
-        operation: impl FnOnce(&mut Feed<'a>, &mut Reader<'_, '_>) -> Result<T, LoadError>,
+        read: impl FnOnce(&mut Feed<'a>, &mut Reader<'_, '_>) -> Result<T, LoadError>,
     ) -> Result<T, LoadError> {
         if let Some(error) = &self.error {
             return Err(error.clone());
@@ -134,8 +135,8 @@ impl<'a> DumpReader<'a> {
         let mut context = Context::new(names, self.options.limits);
         context.keep_node_fields = self.options.nodes;
         context.keep_workload_fields = self.options.workloads;
-        operation(
-            &mut self.feed,
+        read(
+            &mut self.sources,
             &mut Reader::new(&mut context, &mut self.accumulator),
         )
         .inspect_err(|error| {
@@ -183,11 +184,11 @@ impl<'a> DumpReader<'a> {
             return (self.cluster, Err(error));
         }
         for drafts in self.accumulator.drafts.chunks(256) {
-            let newest = super::node_status::newest_condition_time(names, drafts);
-            self.accumulator.newest_timestamp = self.accumulator.newest_timestamp.max(newest);
+            let newest_condition_time = super::node_status::newest_condition_time(names, drafts);
+            self.accumulator.newest_timestamp = self.accumulator.newest_timestamp.max(newest_condition_time);
             // Count a chunk with Nodes as more work towards the next pause, because each Node's status is parsed.
             work_budget
-                .record_work(drafts.len() * if newest.is_some() { 32 } else { 1 })
+                .record_work(drafts.len() * if newest_condition_time.is_some() { 32 } else { 1 })
                 .await;
         }
         self.accumulator.add_summary_notes();
@@ -199,7 +200,7 @@ impl<'a> DumpReader<'a> {
             short_names,
             discovery_failure,
             graphs,
-            silent_nodes,
+            unresponsive_nodes: silent_nodes,
             guessed_owners,
         } = assemble_in_slices(names, kinds, self.accumulator, self.options.epoch, work_budget).await;
         self.cluster.discovery_failure = discovery_failure;

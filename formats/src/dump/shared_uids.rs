@@ -15,12 +15,13 @@ pub(crate) fn is_redacted(names: &Names, uid: Name) -> bool {
     names.text(uid).starts_with(REDACTED_PREFIX)
 }
 
-/// Keeps one entry of each object, and replaces overwritten uids. `fields` has an element for each object.
-pub(super) async fn repair(
+/// Keeps one entry of each object, and replaces overwritten uids. `fields_json` holds, for each object, the interned
+/// JSON of the fields that controllers read.
+pub(super) async fn repair_shared_uids(
     names: &mut Names,
     kinds: &Kinds,
     objects: &mut Vec<Object>,
-    fields: &mut Vec<Option<Name>>,
+    fields_json: &mut Vec<Option<Name>>,
     work_budget: &mut WorkBudget,
 ) -> Vec<Note> {
     let mut retained_index_by_uid: Map<Name, usize> = Map::default();
@@ -37,15 +38,16 @@ pub(super) async fn repair(
         );
         let retained_object = &objects[*retained_index];
         let (kind, retained_kind) = (kinds.get(object.kind), kinds.get(retained_object.kind));
-        let built_in = [kind, retained_kind].map(|kind| kind.known_from == KindSource::BuiltIn);
+        let is_built_in = [kind, retained_kind].map(|kind| kind.known_from == KindSource::BuiltIn);
         let is_alias = (retained_object.meta.namespace, retained_object.meta.name)
             == (object.meta.namespace, object.meta.name)
             && kind.group != retained_kind.group
-            && (kind.kind == retained_kind.kind || built_in != [true; 2]);
-        if is_placeholder(names.text(uid)) || *retained_index != index && !is_alias {
+            && (kind.kind == retained_kind.kind || is_built_in != [true; 2]);
+        if is_placeholder_uid(names.text(uid)) || *retained_index != index && !is_alias {
             overwritten_uids.insert(uid);
         } else if is_alias {
             aliased_uids.insert(uid);
+            // Prefer a built-in kind to a custom one. Among custom kinds, prefer one that a CRD defines.
             if retained_kind.custom && (!kind.custom || kind.known_from == KindSource::Crd) {
                 *retained_index = index;
             }
@@ -69,9 +71,9 @@ pub(super) async fn repair(
         .filter(|object| is_alias(object))
         .map(|object| (object.meta.uid, Some(object.kind)))
         .collect();
-    (*objects, *fields) = objects
+    (*objects, *fields_json) = objects
         .drain(..)
-        .zip(fields.drain(..))
+        .zip(fields_json.drain(..))
         .filter(|(object, _)| !is_alias(object))
         .unzip();
 
@@ -117,7 +119,8 @@ pub(super) async fn repair(
         .collect()
 }
 
-fn is_placeholder(uid: &str) -> bool {
+/// Whether `uid` is text that an anonymizer substitutes for a uid, such as `xxxx-xxxx` or `<redacted>`.
+fn is_placeholder_uid(uid: &str) -> bool {
     uid.len() > 2 && uid.chars().all(|c| "0xX*-".contains(c))
         || uid
             .trim_matches(['<', '>', '[', ']', '*'])

@@ -1,4 +1,4 @@
-//! Creates notes about the parts of a source that are not objects, and explains a source that has no objects.
+//! Creates [`Note`]s about the parts of a source that are not objects, and explains a source that has no objects.
 
 use super::accumulator::Accumulator;
 use super::note::{NotListed, Note};
@@ -13,17 +13,17 @@ use kubeloupe_core::sorted::SortedMap;
 /// together with kubectl's other messages.
 const MAX_FAILURE_NOTES: usize = 1_000;
 
-/// What is known about the current source.
+/// The notes that were created for the current source, and the error to report if it has no objects.
 #[derive(Default)]
 pub(super) struct SourceNotes {
     /// The indexes of the notes that count the source's kubectl messages and unrecognized lines.
-    messages_note: Option<usize>,
-    unrecognized_lines_note: Option<usize>,
+    messages_note_index: Option<usize>,
+    unrecognized_lines_note_index: Option<usize>,
     /// The index of the note for each failure. kubectl repeats its messages, and each gets only one note.
-    failure_notes: SortedMap<KubectlMessage, usize>,
+    note_index_by_failure: SortedMap<KubectlMessage, usize>,
     has_duplicate_key: bool,
     /// The index of the note about the source's watch events.
-    watch_note: Option<usize>,
+    watch_note_index: Option<usize>,
     /// The problem to report if the source has no objects.
     no_objects_problem: Option<Problem>,
 }
@@ -31,8 +31,9 @@ pub(super) struct SourceNotes {
 impl SourceNotes {
     /// Forgets the notes from index `first_removed` on, which were removed.
     pub(super) fn forget_notes_from(&mut self, first_removed: usize) {
-        self.failure_notes.retain(|_, index| *index < first_removed);
-        self.watch_note.take_if(|index| *index >= first_removed);
+        self.note_index_by_failure
+            .retain(|_, index| *index < first_removed);
+        self.watch_note_index.take_if(|index| *index >= first_removed);
     }
 }
 
@@ -44,13 +45,13 @@ impl Accumulator {
             }
             SourceDiagnostic::UnrecognizedLine => match self
                 .source_notes
-                .unrecognized_lines_note
+                .unrecognized_lines_note_index
                 .and_then(|index| self.notes.get_mut(index))
             {
                 Some(Note::StrayText { count, .. }) => *count += 1,
                 _ => {
-                    self.source_notes.unrecognized_lines_note = Some(self.notes.len());
-                    let place = self.place_at(line);
+                    self.source_notes.unrecognized_lines_note_index = Some(self.notes.len());
+                    let place = self.place_at_line(line);
                     self.notes.push(Note::StrayText { place, count: 1 });
                 }
             },
@@ -60,7 +61,7 @@ impl Accumulator {
             SourceDiagnostic::Issue(Issue::DuplicateKey(_)) if self.source_notes.has_duplicate_key => {}
             SourceDiagnostic::Issue(issue) => {
                 self.source_notes.has_duplicate_key |= matches!(issue, Issue::DuplicateKey(_));
-                self.warn(self.place_at(line), issue.into());
+                self.warn(self.place_at_line(line), issue.into());
             }
         }
     }
@@ -73,11 +74,11 @@ impl Accumulator {
     /// Records a watch event. `index` is the position of its object in `drafts`, or `None` if no object was read.
     pub(crate) fn record_watch_event(&mut self, index: Option<usize>, event: WatchEvent) {
         self.increment_list_count();
-        if self.source_notes.watch_note.is_none() {
-            self.source_notes.watch_note = Some(self.notes.len());
+        if self.source_notes.watch_note_index.is_none() {
+            self.source_notes.watch_note_index = Some(self.notes.len());
             let place = Place {
                 document: 0,
-                ..self.place_at(0)
+                ..self.place_at_line(0)
             };
             self.warn(place, Issue::WatchEvents.into());
         }
@@ -94,7 +95,7 @@ impl Accumulator {
     ) {
         if remaining_item_count.is_some() || list_key.1 != 0 {
             self.pages.push(Page {
-                place: self.place_at(0),
+                place: self.place_at_line(0),
                 list_key: (list_key.0.to_owned(), list_key.1),
                 item_count,
                 has_continue_token: remaining_item_count.is_some(),
@@ -116,14 +117,14 @@ impl Accumulator {
         if self.has_read_data_since(start) {
             return Ok(());
         }
-        let lists_bundle_errors = self
+        let is_support_bundle_error_list = self
             .sources
             .last()
             .is_some_and(|path| super::bundle::is_error_list(path))
             && self.checkpoint().skipped > start.skipped;
         Err(match self.source_notes.no_objects_problem.take() {
             Some(problem) => problem,
-            None if lists_bundle_errors => Issue::BundleErrors.into(),
+            None if is_support_bundle_error_list => Issue::SupportBundleErrors.into(),
             None => Problem::NothingFound,
         })
     }
@@ -139,16 +140,20 @@ impl Accumulator {
             .unwrap_or_else(nothing_found))
     }
 
-    /// The error of the first skipped file that may contain objects, starting at note index `first_note`.
-    pub(crate) fn first_damaged_file_error(&self, first_note: usize) -> Option<LoadError> {
-        self.notes.iter().skip(first_note).find_map(|note| match note {
-            Note::FileSkipped(error) if note.is_missing_input() => Some(error.clone()),
-            _ => None,
-        })
+    /// The error of the first skipped file that may contain objects. Only the notes from `first_note_index` on are
+    /// searched.
+    pub(crate) fn first_damaged_file_error(&self, first_note_index: usize) -> Option<LoadError> {
+        self.notes
+            .iter()
+            .skip(first_note_index)
+            .find_map(|note| match note {
+                Note::FileSkipped(error) if note.is_missing_input() => Some(error.clone()),
+                _ => None,
+            })
     }
 
     fn record_kubectl_message(&mut self, line: u64, parsed_message: KubectlMessage) {
-        let place = self.place_at(line);
+        let place = self.place_at_line(line);
         let source_notes = &mut self.source_notes;
         match &parsed_message {
             KubectlMessage::Failure { message, .. } | KubectlMessage::NotFound(message) => {
@@ -166,19 +171,19 @@ impl Accumulator {
             }
             KubectlMessage::Other | KubectlMessage::LogsBegin | KubectlMessage::IncompleteDiscovery(_) => {}
         }
-        if parsed_message.is_failure() && source_notes.failure_notes.len() < MAX_FAILURE_NOTES {
-            if source_notes.failure_notes.contains_key(&parsed_message) {
+        if parsed_message.is_failure() && source_notes.note_index_by_failure.len() < MAX_FAILURE_NOTES {
+            if source_notes.note_index_by_failure.contains_key(&parsed_message) {
                 return;
             }
             source_notes
-                .failure_notes
+                .note_index_by_failure
                 .insert(parsed_message.clone(), self.notes.len());
             match parsed_message {
                 KubectlMessage::IncompleteDiscovery(groups) => {
                     self.notes.push(Note::IncompleteDiscovery { place, groups });
                 }
                 KubectlMessage::Failure {
-                    forbidden: Some(resource),
+                    forbidden_resource: Some(resource),
                     ..
                 } => {
                     let reason = NotListed::Forbidden;
@@ -198,12 +203,12 @@ impl Accumulator {
             return;
         }
         match source_notes
-            .messages_note
+            .messages_note_index
             .and_then(|index| self.notes.get_mut(index))
         {
             Some(Note::TextPassedOver { count, .. }) => *count = count.saturating_add(1),
             _ => {
-                source_notes.messages_note = Some(self.notes.len());
+                source_notes.messages_note_index = Some(self.notes.len());
                 self.notes.push(Note::TextPassedOver { place, count: 1 });
             }
         }
@@ -216,7 +221,7 @@ impl Accumulator {
             .push(Note::FileSkipped(LoadError::for_document(place, problem)));
     }
 
-    fn place_at(&self, line: u64) -> Place {
+    fn place_at_line(&self, line: u64) -> Place {
         Place {
             line,
             ..self.place_of_origin(self.origin_of_item(0))

@@ -14,7 +14,7 @@ pub(super) struct TemplateSample(Vec<(Option<i64>, Template, Name)>);
 impl TemplateSample {
     /// Returns the object's `pod-template-hash` label if the object belongs in the sample, that is, if it has the label
     /// and is among the newest so far.
-    pub(super) fn label_to_sample(&self, names: &Names, meta: &ObjectMeta) -> Option<Name> {
+    pub(super) fn hash_label_if_sampled(&self, names: &Names, meta: &ObjectMeta) -> Option<Name> {
         let (_, label) = meta
             .labels
             .iter()
@@ -25,15 +25,15 @@ impl TemplateSample {
 
     /// Whether an unparsed YAML list item may belong in the sample, judging by its first lines and its first
     /// `creationTimestamp`.
-    pub(super) fn may_sample(&self, item: &str) -> bool {
-        if !item
+    pub(super) fn may_belong_in_sample(&self, item_text: &str) -> bool {
+        if !item_text
             .lines()
             .take(4)
             .any(|line| line.ends_with("kind: ReplicaSet"))
         {
             return false;
         }
-        let creation_time = item
+        let creation_time = item_text
             .lines()
             .find_map(|line| line.trim_start().strip_prefix("creationTimestamp: "));
         self.is_new_enough(
@@ -41,7 +41,7 @@ impl TemplateSample {
         )
     }
 
-    pub(super) fn add(&mut self, meta: &ObjectMeta, label: Name, spec: &Value) {
+    pub(super) fn add(&mut self, meta: &ObjectMeta, hash_label: Name, spec: &Value) {
         let creation_time = meta.creation_timestamp.map(|time| time.0);
         if let Ok(template) = Template::new(crate::wire::to_hashable_value(&spec["template"])) {
             let position = self
@@ -49,7 +49,7 @@ impl TemplateSample {
                 .iter()
                 .take_while(|(sampled_time, ..)| *sampled_time >= creation_time)
                 .count();
-            self.0.insert(position, (creation_time, template, label));
+            self.0.insert(position, (creation_time, template, hash_label));
             self.0.truncate(REPLICA_SETS_EXAMINED);
         }
     }

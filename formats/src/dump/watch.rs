@@ -22,7 +22,8 @@ impl WatchEvent {
     }
 }
 
-/// For each object, whether it remains after `events`, which are sorted by the index of their object.
+/// For each object, whether it remains after `events`. `keys` identifies the objects. Each event comes with the index
+/// of its object in `keys`, and the events are sorted by that index.
 pub(crate) fn keep_flags_after_events<K: Ord>(keys: &[K], events: &[(usize, WatchEvent)]) -> Vec<bool> {
     let mut last_events = BTreeMap::new();
     let mut keep_flags = vec![true; keys.len()];

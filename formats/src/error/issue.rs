@@ -2,7 +2,7 @@
 
 use crate::catalogue::Lang;
 
-/// What a [`Problem`](super::Problem) means; see [`Problem::kind`](super::Problem::kind). `Problem` cannot gain
+/// How to interpret a [`Problem`](super::Problem); see [`Problem::kind`](super::Problem::kind). `Problem` cannot gain
 /// variants without breaking callers, so some problems are encoded in a variant that has another purpose.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -30,8 +30,8 @@ pub enum Issue {
     ErrorMessage(String),
     /// The file has only kubectl's message that it found no resources.
     NoResources,
-    /// The file is a support bundle's list of errors.
-    BundleErrors,
+    /// The file is the list of failed requests in a troubleshoot.sh support bundle.
+    SupportBundleErrors,
     /// A file in a folder or archive is empty.
     EmptyFile,
     /// The text is indented with no-break spaces.
@@ -39,7 +39,7 @@ pub enum Issue {
     /// The text has terminal escape sequences.
     TerminalColours,
     /// A YAML list lacks the `kind` that kubectl prints last.
-    ListCutOff,
+    ListTruncated,
     /// A scenario or lesson repeats this key.
     RepeatedKey(String),
     /// An object, line or document exceeds this many MiB.
@@ -54,16 +54,16 @@ pub enum Issue {
     RequestFailed(String),
     /// Warning: pages of a list are missing. Holds the number of missing objects, or 0 if that is unknown.
     PagesMissing(u64),
-    /// Warning: like [`Issue::ListCutOff`], in a file that a scenario lists.
-    ListMayBeCutOff,
+    /// Warning: like [`Issue::ListTruncated`], in a file that a scenario lists.
+    ListMayBeTruncated,
     /// Warning: a tar archive has no end marker.
-    ArchiveNotEnded,
+    ArchiveEndMissing,
     /// Warning: the output of `kubectl cluster-info dump` ends in the middle of a container's log.
-    LogsNotEnded,
+    LogsEndMissing,
     /// Warning: watch events were replayed.
     WatchEvents,
     /// Warning: a scenario's action sets this field, but the simulation does not apply the new value.
-    NotApplied(String),
+    FieldNotApplied(String),
 }
 
 impl Issue {
@@ -75,11 +75,11 @@ impl Issue {
             DuplicateKey(_)
                 | RequestFailed(_)
                 | PagesMissing(_)
-                | ListMayBeCutOff
-                | ArchiveNotEnded
-                | LogsNotEnded
+                | ListMayBeTruncated
+                | ArchiveEndMissing
+                | LogsEndMissing
                 | WatchEvents
-                | NotApplied(_)
+                | FieldNotApplied(_)
         )
     }
 
@@ -88,7 +88,7 @@ impl Issue {
         use Issue::*;
         !matches!(
             self,
-            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents | NotApplied(_)
+            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents | FieldNotApplied(_)
         )
     }
 
@@ -96,25 +96,27 @@ impl Issue {
         match self {
             Issue::DescribeOutput => tr!(lang, error_describe_output).to_owned(),
             Issue::Table => tr!(lang, error_table).to_owned(),
-            Issue::ErrorMessage(message) => tr!(lang, error_only_error, message = message),
+            Issue::ErrorMessage(message) => tr!(lang, error_file_is_error_message, message = message),
             Issue::NoResources => tr!(lang, error_no_resources).to_owned(),
-            Issue::BundleErrors => tr!(lang, error_bundle_errors).to_owned(),
+            Issue::SupportBundleErrors => tr!(lang, error_support_bundle_errors).to_owned(),
             Issue::EmptyFile => tr!(lang, error_empty_file).to_owned(),
             Issue::NoBreakSpace => tr!(lang, error_no_break_space).to_owned(),
-            Issue::TerminalColours => tr!(lang, error_colours).to_owned(),
-            Issue::ListCutOff | Issue::ListMayBeCutOff => tr!(lang, error_list_cut_off).to_owned(),
+            Issue::TerminalColours => tr!(lang, error_terminal_colours).to_owned(),
+            Issue::ListTruncated | Issue::ListMayBeTruncated => tr!(lang, error_list_truncated).to_owned(),
             Issue::RepeatedKey(key) => tr!(lang, error_repeated_key, key = key),
-            Issue::DocumentTooLarge(max) => tr!(lang, error_document_too_large, max = max),
-            Issue::ZipTooLarge(max) => tr!(lang, error_zip_too_large, max = max),
+            Issue::DocumentTooLarge(max_mib) => tr!(lang, error_document_too_large, max = max_mib),
+            Issue::ZipTooLarge(max_mib) => tr!(lang, error_zip_too_large, max = max_mib),
             Issue::FixedSwitch(name) => tr!(lang, error_fixed_switch, name = name),
             Issue::DuplicateKey(key) => tr!(lang, note_duplicate_key, key = key),
             Issue::RequestFailed(message) => tr!(lang, note_request_failed, message = message),
             Issue::PagesMissing(0) => tr!(lang, note_pages_missing).to_owned(),
             Issue::PagesMissing(count) => tr!(lang, note_objects_missing, count = count),
-            Issue::ArchiveNotEnded => tr!(lang, note_archive_not_ended).to_owned(),
-            Issue::LogsNotEnded => tr!(lang, note_logs_not_ended).to_owned(),
-            Issue::NotApplied(field) if field == "spec.replicas" => tr!(lang, note_not_scaled).to_owned(),
-            Issue::NotApplied(field) => tr!(lang, note_not_applied, field = field),
+            Issue::ArchiveEndMissing => tr!(lang, note_archive_end_missing).to_owned(),
+            Issue::LogsEndMissing => tr!(lang, note_logs_end_missing).to_owned(),
+            Issue::FieldNotApplied(field) if field == "spec.replicas" => {
+                tr!(lang, note_replicas_not_applied).to_owned()
+            }
+            Issue::FieldNotApplied(field) => tr!(lang, note_field_not_applied, field = field),
             Issue::WatchEvents => tr!(lang, note_watch_events).to_owned(),
         }
     }

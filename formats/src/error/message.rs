@@ -6,7 +6,7 @@ use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::Limit;
 use kubeloupe_core::versions::{Gate, GateError, GateState};
 
-/// Formats an error as `place: field: cause. Remedy.`
+/// Formats an error as `location: field: cause. Remedy.`
 pub fn describe_error(error: &LoadError, lang: Lang) -> String {
     [&error.field, &describe_place(&error.place, lang)]
         .into_iter()
@@ -43,7 +43,12 @@ fn describe_problem(problem: &Problem, lang: Lang) -> String {
     match problem.kind() {
         ProblemKind::Issue(issue) => issue.describe(lang),
         ProblemKind::NotScalable { kind, scalable } => {
-            tr!(lang, error_not_scalable, kind = kind, kinds = scalable.join(", "))
+            tr!(
+                lang,
+                error_not_scalable,
+                kind = kind,
+                scalable_kinds = scalable.join(", ")
+            )
         }
         ProblemKind::Basic => describe_basic_problem(problem, lang),
     }
@@ -64,7 +69,7 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
                 self::found_text(*found, lang),
             );
             if needs_quotes {
-                tr!(lang, error_unquoted, expected = expected, found = found)
+                tr!(lang, error_value_needs_quotes, expected = expected, found = found)
             } else {
                 tr!(lang, error_wrong_type, expected = expected, found = found)
             }
@@ -76,7 +81,7 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
             text = text
         ),
         Problem::Limit { limit, value } => {
-            let unit = limit_text(*limit, lang);
+            let unit = limit_unit_text(*limit, lang);
             match limit {
                 Limit::InputBytes
                 | Limit::Objects
@@ -95,7 +100,7 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
             lang,
             error_unknown_field,
             name = name,
-            hint = suggestion(*nearest, known, lang)
+            hint = valid_names_hint(*nearest, known, lang)
         ),
         Problem::UnknownWord {
             vocabulary,
@@ -104,14 +109,14 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
             known,
         } => {
             let hint = match (vocabulary, nearest) {
-                // There are too many switches to list.
+                // There are too many switches (settings for behavior that differs between Kubernetes versions) to list.
                 (Vocabulary::Switch, None) => tr!(lang, error_hint_switches).to_owned(),
-                _ => suggestion(*nearest, known, lang),
+                _ => valid_names_hint(*nearest, known, lang),
             };
             tr!(
                 lang,
                 error_unknown_value,
-                category = vocabulary_text(*vocabulary, lang),
+                category = value_category_text(*vocabulary, lang),
                 value = value,
                 hint = hint
             )
@@ -121,8 +126,8 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::NoSuchNode { name } => tr!(lang, error_no_such_node, name = name),
         Problem::NoSuchZone { name } => tr!(lang, error_no_such_zone, name = name),
         // A scenario action must have exactly one verb, such as `create` or `delete`.
-        Problem::OneVerb => tr!(lang, error_one_verb).to_owned(),
-        Problem::Patch(detail) => tr!(lang, error_patch, detail = detail),
+        Problem::OneVerb => tr!(lang, error_action_needs_one_verb).to_owned(),
+        Problem::Patch(detail) => tr!(lang, error_invalid_request_body, detail = detail),
         Problem::SecondDocument => tr!(lang, error_second_document).to_owned(),
         Problem::UnknownKind { api_version, kind } => tr!(
             lang,
@@ -138,10 +143,10 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::NamespaceMissing { kind } => tr!(lang, error_namespace_missing, kind = kind),
         Problem::NamespaceNotAllowed { kind } => tr!(lang, error_namespace_not_allowed, kind = kind),
         Problem::NotAnObject => tr!(lang, error_not_an_object).to_owned(),
-        Problem::File { name, reason } => tr!(lang, error_file, name = name, reason = reason),
+        Problem::File { name, reason } => tr!(lang, error_cannot_read_file, name = name, reason = reason),
         Problem::NotText => tr!(lang, error_not_text).to_owned(),
-        Problem::Compressed => tr!(lang, error_compressed).to_owned(),
-        Problem::Damaged => tr!(lang, error_damaged).to_owned(),
+        Problem::Compressed => tr!(lang, error_unsupported_archive).to_owned(),
+        Problem::Damaged => tr!(lang, error_damaged_archive).to_owned(),
         Problem::OutOfRange {
             least: min,
             most: max,
@@ -153,7 +158,7 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
             max = max.to_string(),
             found = found
         ),
-        Problem::StrayText => tr!(lang, error_stray_text).to_owned(),
+        Problem::StrayText => tr!(lang, error_unrecognized_line).to_owned(),
         Problem::YamlNotBuiltIn => tr!(lang, error_yaml_not_loaded).to_owned(),
         Problem::MinorNotKnown { minor, nearest } => tr!(
             lang,
@@ -173,27 +178,31 @@ fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
 
 /// Explains why a feature gate cannot be set, and what to do instead.
 fn describe_gate_error(feature_gate: Gate, minor: u32, reason: GateError, lang: Lang) -> String {
-    let version = minor.to_string();
+    let minor_text = minor.to_string();
     let cause = match reason {
-        GateError::MinorNotCompared => tr!(lang, error_gate_minor_not_compared, minor = version),
-        GateError::NotThere { since: None } => tr!(lang, error_gate_unknown, minor = version),
+        GateError::MinorNotCompared => tr!(lang, error_gates_not_simulated, minor = minor_text),
+        GateError::NotThere { since: None } => tr!(lang, error_gate_unknown, minor = minor_text),
         GateError::NotThere { since: Some(since) } => {
             tr!(
                 lang,
                 error_gate_too_new,
-                minor = version,
+                minor = minor_text,
                 since = since.to_string()
             )
         }
-        GateError::Fixed(GateState::GoneOff) => tr!(lang, error_gate_removed_off, minor = version),
-        GateError::Fixed(GateState::GoneOn) => tr!(lang, error_gate_removed_on, minor = version),
-        GateError::Fixed(_) => tr!(lang, error_gate_locked, minor = version),
-        GateError::Needs(required_gate) => tr!(lang, error_gate_needs, required = required_gate.name()),
+        GateError::Fixed(GateState::GoneOff) => tr!(lang, error_gate_removed_disabled, minor = minor_text),
+        GateError::Fixed(GateState::GoneOn) => tr!(lang, error_gate_removed_enabled, minor = minor_text),
+        GateError::Fixed(_) => tr!(lang, error_gate_locked, minor = minor_text),
+        GateError::Needs(required_gate) => tr!(
+            lang,
+            error_gate_dependency_disabled,
+            required = required_gate.name()
+        ),
     };
     let remedy = match (reason, feature_gate.switches().next()) {
         (GateError::Needs(required_gate), _) => tr!(
             lang,
-            error_remedy_gate_needs,
+            error_remedy_gate_dependency,
             gate = feature_gate.name(),
             required = required_gate.name()
         ),
@@ -203,10 +212,10 @@ fn describe_gate_error(feature_gate: Gate, minor: u32, reason: GateError, lang: 
     tr!(lang, common_sentences, first = cause, second = remedy)
 }
 
-fn suggestion(nearest: Option<&str>, known: &[&str], lang: Lang) -> String {
+fn valid_names_hint(nearest: Option<&str>, known: &[&str], lang: Lang) -> String {
     match nearest {
-        Some(nearest) => tr!(lang, error_hint_nearest, name = nearest),
-        None => tr!(lang, error_hint_known, names = known.join(lang.comma())),
+        Some(nearest) => tr!(lang, error_hint_similar_name, name = nearest),
+        None => tr!(lang, error_hint_valid_names, names = known.join(lang.comma())),
     }
 }
 
@@ -241,11 +250,11 @@ fn found_text(found_type: Found, lang: Lang) -> &'static str {
     }
 }
 
-fn vocabulary_text(vocabulary: Vocabulary, lang: Lang) -> &'static str {
+fn value_category_text(vocabulary: Vocabulary, lang: Lang) -> &'static str {
     match vocabulary {
         Vocabulary::Controller => tr!(lang, error_vocabulary_controller),
         Vocabulary::Flag => tr!(lang, error_vocabulary_flag),
-        Vocabulary::Fate => tr!(lang, error_vocabulary_fate),
+        Vocabulary::Fate => tr!(lang, error_vocabulary_outcome),
         Vocabulary::Schedule => tr!(lang, error_vocabulary_schedule),
         Vocabulary::Policy => tr!(lang, error_vocabulary_policy),
         Vocabulary::Fault => tr!(lang, error_vocabulary_fault),
@@ -256,7 +265,7 @@ fn vocabulary_text(vocabulary: Vocabulary, lang: Lang) -> &'static str {
     }
 }
 
-fn limit_text(limit: Limit, lang: Lang) -> &'static str {
+fn limit_unit_text(limit: Limit, lang: Lang) -> &'static str {
     match limit {
         Limit::InputBytes => tr!(lang, error_limit_input_bytes),
         Limit::Objects => tr!(lang, error_limit_objects),
@@ -278,7 +287,7 @@ fn limit_text(limit: Limit, lang: Lang) -> &'static str {
         Limit::Files => tr!(lang, error_limit_files),
         Limit::UnpackedBytes => tr!(lang, error_limit_unpacked_bytes),
         Limit::Nodes => tr!(lang, error_limit_nodes),
-        Limit::Recorded => tr!(lang, error_limit_recorded),
+        Limit::Recorded => tr!(lang, error_limit_recorded_requests),
         Limit::TemplateValues => tr!(lang, error_limit_template_values),
     }
 }

@@ -40,9 +40,9 @@ impl LoadError {
 impl Limits {
     /// Fails if `count` exceeds `limit`.
     pub(crate) fn check(&self, limit: Limit, count: u64) -> Result<(), Problem> {
-        let value = self.get(limit);
-        if count > value {
-            return Err(Problem::Limit { limit, value });
+        let max = self.get(limit);
+        if count > max {
+            return Err(Problem::Limit { limit, value: max });
         }
         Ok(())
     }
@@ -64,7 +64,7 @@ pub struct Place {
 /// no variant of their own.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
-    /// A scenario injects a node fault, but runs no node controller.
+    /// A scenario injects a node fault, but runs no node controller. `fault` is the name of the fault.
     NodesNotSimulated { fault: &'static str },
     /// A fault names a node that the scenario neither lists nor creates.
     NoSuchNode { name: String },

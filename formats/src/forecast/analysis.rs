@@ -15,16 +15,17 @@ use std::sync::{Arc, OnceLock};
 pub struct DeletionAnalysis {
     cluster: Cluster,
     targets: Vec<Arc<Object>>,
-    /// One forecast per policy, each with its caveats and what follows once operators remove their finalizers.
+    /// One forecast per policy, each with its warnings and assumptions, and the outcomes once operators remove their
+    /// finalizers.
     impacts: Vec<Impact>,
-    /// Copies of the `forecast` of each of `impacts`, made on first use.
+    /// A copy of [`Impact::forecast`] for each of `impacts`, made on first use.
     forecasts: OnceLock<Vec<Forecast>>,
     notes: Vec<Note>,
 }
 
 impl DeletionAnalysis {
-    /// Forecasts the deletion of `targets`, in this order, under each of `cascades`. See [`Forecaster::object`] for the
-    /// syntax of a target.
+    /// Forecasts the deletion of `targets`, in this order, under each of `cascades`. See [`Forecaster::resolve_target`]
+    /// for the syntax of a target.
     pub fn new(
         forecaster: &Forecaster,
         targets: &[String],
@@ -51,8 +52,8 @@ impl DeletionAnalysis {
         })
     }
 
-    /// The forecasts, each with its caveats and what follows once operators remove their finalizers, in the order of
-    /// the policies.
+    /// The forecasts, in the order of the policies. Each has its warnings and assumptions, and the outcomes once
+    /// operators remove their finalizers.
     pub fn impacts(&self) -> &[Impact] {
         &self.impacts
     }
@@ -102,16 +103,16 @@ impl DeletionAnalysis {
         json + &last_chunk
     }
 
-    /// Streams [`DeletionAnalysis::json`] without holding it in memory. `receive` gets each chunk but the last, which
-    /// is returned.
-    pub fn json_chunks(&self, receive: &mut dyn FnMut(&str)) -> String {
-        crate::json::to_json_chunks(&self.full_report(), receive)
+    /// Streams [`DeletionAnalysis::json`] without holding it in memory. `on_chunk` is called with each chunk but the
+    /// last, which is returned.
+    pub fn json_chunks(&self, on_chunk: &mut dyn FnMut(&str)) -> String {
+        crate::json::to_json_chunks(&self.full_report(), on_chunk)
     }
 
     /// The data of [`DeletionAnalysis::json`], for other serializers.
     pub fn full_report(&self) -> impl serde::Serialize {
-        let base = build_report(&self.cluster, &self.targets, &[], &self.notes);
-        super::impact_report::build_document(base, &self.targets, &self.impacts)
+        let base_report = build_report(&self.cluster, &self.targets, &[], &self.notes);
+        super::impact_report::build_document(base_report, &self.targets, &self.impacts)
     }
 
     /// Inserts `notes` before the notes about the input.
@@ -121,7 +122,7 @@ impl DeletionAnalysis {
         self
     }
 
-    /// Adds caveats that hold under every policy.
+    /// Adds warnings and assumptions ([`Caveat`]s) that hold under every policy.
     #[doc(hidden)]
     #[must_use]
     pub fn with_caveats(mut self, caveats: &[Caveat]) -> Self {
@@ -157,12 +158,10 @@ impl DeletionAnalysis {
 /// Computes a [`DeletionAnalysis`] a few steps at a time, so that the caller can show progress.
 #[derive(Clone, Debug)]
 pub struct DeletionAnalysisRun {
-    /// The targets of the deletion.
-    keys: Vec<ObjectKey>,
+    targets: Vec<ObjectKey>,
     /// The policies that remain to be simulated, in reverse order.
-    cascades: Vec<Cascade>,
-    /// The simulation of the current policy.
-    run: Option<ImpactRun>,
+    remaining_cascades: Vec<Cascade>,
+    current_run: Option<ImpactRun>,
     impacts: Vec<Impact>,
 }
 
@@ -183,41 +182,44 @@ impl DeletionAnalysisRun {
     /// Like [`Self::new`], for targets that are already resolved.
     pub fn of_keys(keys: Vec<ObjectKey>, cascades: &[Cascade]) -> Self {
         DeletionAnalysisRun {
-            keys,
-            cascades: cascades.iter().rev().copied().collect(),
-            run: None,
+            targets: keys,
+            remaining_cascades: cascades.iter().rev().copied().collect(),
+            current_run: None,
             impacts: Vec::new(),
         }
     }
 
     /// Takes up to `steps` steps. Returns whether every policy has been simulated.
     pub fn advance(&mut self, forecaster: &Forecaster, steps: u64) -> bool {
-        if let Some(run) = &mut self.run {
+        if let Some(run) = &mut self.current_run {
             if let Some(impact) = run.advance(steps, Some(forecaster.baseline())) {
                 self.impacts.push(impact);
-                self.run = None;
+                self.current_run = None;
             }
-        } else if let Some(cascade) = self.cascades.pop() {
-            if let Some(impact) = self.reuse_background(forecaster, cascade) {
+        } else if let Some(cascade) = self.remaining_cascades.pop() {
+            if let Some(impact) = self.reuse_background_forecast(forecaster, cascade) {
                 self.impacts.push(impact);
-                return self.cascades.is_empty();
+                return self.remaining_cascades.is_empty();
             }
-            let mut run = forecaster.start_run(&self.keys, cascade);
+            let mut run = forecaster.start_run(&self.targets, cascade);
             if let Some(previous) = self.impacts.last() {
                 run = run.with_names(previous.cluster.names.clone());
             }
-            self.run = Some(ImpactRun::new(run));
+            self.current_run = Some(ImpactRun::new(run));
         }
-        self.run.is_none() && self.cascades.is_empty()
+        self.current_run.is_none() && self.remaining_cascades.is_empty()
     }
 
     /// Copies the forecast for background deletion as the forecast for the API's default policy, if every target
     /// defaults to background deletion.
-    fn reuse_background(&self, forecaster: &Forecaster, cascade: Cascade) -> Option<Impact> {
+    fn reuse_background_forecast(&self, forecaster: &Forecaster, cascade: Cascade) -> Option<Impact> {
         let is_background = |impact: &&Impact| impact.forecast.question.cascade == Cascade::Background;
         let background = self.impacts.iter().find(is_background)?;
         if cascade != Cascade::ApiDefault
-            || !self.keys.iter().all(|key| forecaster.defaults_to_background(key))
+            || !self
+                .targets
+                .iter()
+                .all(|key| forecaster.defaults_to_background(key))
         {
             return None;
         }
@@ -230,7 +232,7 @@ impl DeletionAnalysisRun {
     /// The number of steps taken so far, over all policies.
     pub fn steps(&self) -> u64 {
         let finished_steps: u64 = self.impacts.iter().map(|impact| impact.forecast.steps).sum();
-        finished_steps + self.run.as_ref().map_or(0, ImpactRun::steps)
+        finished_steps + self.current_run.as_ref().map_or(0, ImpactRun::steps)
     }
 
     /// Returns the forecasts of the policies that have been simulated.
@@ -240,7 +242,7 @@ impl DeletionAnalysisRun {
         }
         let stored_object = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
         DeletionAnalysis {
-            targets: self.keys.iter().filter_map(stored_object).collect(),
+            targets: self.targets.iter().filter_map(stored_object).collect(),
             cluster: self
                 .impacts
                 .last()
@@ -267,7 +269,8 @@ pub fn forecast_markdown(
     impact_markdown(targets, &impacts, lang)
 }
 
-/// Like [`forecast_markdown`], with the caveats and what follows once operators remove their finalizers.
+/// Like [`forecast_markdown`], with the warnings and assumptions, and the outcomes once operators remove their
+/// finalizers.
 pub fn impact_markdown(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> String {
     render(targets, impacts, lang, true)
 }

@@ -3,14 +3,13 @@ use std::fmt::Write as _;
 
 /// A table whose columns are aligned when it is written.
 #[derive(Default)]
-pub(super) struct Columns {
+pub(super) struct Table {
     rows: Vec<Vec<String>>,
 }
 
 const COLUMN_GAP: usize = 2;
 
-impl Columns {
-    /// Appends a row.
+impl Table {
     pub(super) fn push_row(&mut self, row: Vec<String>) {
         self.rows.push(row);
     }
@@ -66,22 +65,22 @@ mod tests {
 
     #[test]
     fn columns_align_with_wide_characters() {
-        let mut columns = Columns::default();
-        columns.push_row(vec!["对象".to_owned(), "a".to_owned(), String::new()]);
-        columns.push_row(vec!["Pod x".to_owned(), "b".to_owned()]);
+        let mut table = Table::default();
+        table.push_row(vec!["对象".to_owned(), "a".to_owned(), String::new()]);
+        table.push_row(vec!["Pod x".to_owned(), "b".to_owned()]);
         let mut text = String::new();
-        columns.write_plain_text(&mut text);
+        table.write_plain_text(&mut text);
         assert_eq!(text, "对象   a\nPod x  b\n");
     }
 
     #[test]
     fn markdown_cells_are_escaped() {
-        let mut columns = Columns::default();
-        columns.push_row(vec!["object".to_owned(), "a".to_owned()]);
-        columns.push_row(vec!["Pod x|y".to_owned(), "<b>".to_owned()]);
-        columns.push_row(vec!["Pod z".to_owned(), String::new()]);
+        let mut table = Table::default();
+        table.push_row(vec!["object".to_owned(), "a".to_owned()]);
+        table.push_row(vec!["Pod x|y".to_owned(), "<b>".to_owned()]);
+        table.push_row(vec!["Pod z".to_owned(), String::new()]);
         let mut text = String::new();
-        columns.write_markdown(&mut text);
+        table.write_markdown(&mut text);
         assert_eq!(
             text,
             "| object | a |\n| --- | --- |\n| Pod x\\|y | \\<b\\> |\n| Pod z |  |\n"

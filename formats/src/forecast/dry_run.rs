@@ -5,7 +5,7 @@ use super::manifest::ManifestEntry;
 use crate::input::Source;
 
 /// What `kubectl apply` prints after the name of an object.
-const OPERATIONS: [&str; 5] = [
+const APPLY_OPERATIONS: [&str; 5] = [
     "pruned",
     "created",
     "configured",
@@ -14,7 +14,7 @@ const OPERATIONS: [&str; 5] = [
 ];
 
 /// Returns the pruned objects in file order, or `None` if `source` is not the output of `kubectl apply`.
-pub(super) fn read_pruned(source: Source<'_>) -> Option<Result<Vec<ManifestEntry>, SelectionError>> {
+pub(super) fn read_pruned_objects(source: Source<'_>) -> Option<Result<Vec<ManifestEntry>, SelectionError>> {
     let text = str::from_utf8(source.bytes).ok()?.trim_start_matches('\u{feff}');
     text.lines().find_map(parse_line)?;
     // kubectl stops before it prunes if anything fails, so the output does not show what a later run would prune.
@@ -29,11 +29,11 @@ pub(super) fn read_pruned(source: Source<'_>) -> Option<Result<Vec<ManifestEntry
             message: line.to_owned(),
         }));
     }
-    let pruned = text
+    let pruned_lines = text
         .lines()
         .filter_map(parse_line)
         .filter(|(.., operation)| *operation == "pruned");
-    let entries = pruned.map(|(kind, name, _)| {
+    let entries = pruned_lines.map(|(kind, name, _)| {
         let (kind, group) = kind.split_once('.').unwrap_or((kind, ""));
         ManifestEntry {
             group: group.to_owned(),
@@ -52,5 +52,6 @@ fn parse_line(line: &str) -> Option<(&str, &str, &str)> {
     let is_kind = kind
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
-    (is_kind && !name.ends_with(':') && OPERATIONS.contains(&operation)).then_some((kind, name, operation))
+    (is_kind && !name.ends_with(':') && APPLY_OPERATIONS.contains(&operation))
+        .then_some((kind, name, operation))
 }

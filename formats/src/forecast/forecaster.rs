@@ -25,7 +25,7 @@ pub struct Forecaster {
     settled_run: ForecastRun,
     /// The UIDs of placeholder objects for owners that are not in the dump.
     placeholders: Set<Name>,
-    /// What happens if nothing is deleted. Each forecast is compared with it.
+    /// The outcomes if nothing is deleted. Each forecast is compared with them.
     baseline: Baseline,
     short_names: Vec<(Name, KindId)>,
     notes: Vec<Note>,
@@ -82,7 +82,7 @@ impl Forecaster {
         self.finish(&self.run(targets, cascade))
     }
 
-    /// Simulates the cluster to the end without deleting anything. A diagnosis is based on this run.
+    /// Simulates the cluster to the end without deleting anything. The `diagnose` command reports on this run.
     pub fn run_baseline(&self) -> ForecastRun {
         let mut run = self.start_baseline();
         while !run.advance(u64::MAX) {}
@@ -97,11 +97,11 @@ impl Forecaster {
     /// Whether a DELETE of this object without a policy is a background deletion (API-11).
     pub(super) fn defaults_to_background(&self, key: &ObjectKey) -> bool {
         let world = self.settled_run.world();
-        let has_policy = |object: &Arc<Object>| {
+        let has_policy_finalizer = |object: &Arc<Object>| {
             object.meta.has_finalizer(Name::ORPHAN) || object.meta.has_finalizer(Name::FOREGROUND_DELETION)
         };
         world.cluster().kinds.get(key.kind).default_policy == DefaultPolicy::DeleteDependents
-            && !world.api().get(key).is_some_and(has_policy)
+            && !world.api().get(key).is_some_and(has_policy_finalizer)
     }
 
     pub(super) fn baseline(&self) -> &Baseline {
@@ -149,7 +149,7 @@ impl Forecaster {
 #[derive(Clone, Debug)]
 pub struct Preparation {
     state: Arc<Mutex<State>>,
-    steps: Arc<AtomicU64>,
+    step_count: Arc<AtomicU64>,
 }
 
 #[derive(Debug)]
@@ -171,11 +171,11 @@ impl Preparation {
         listed_kinds: &Set<KindId>,
         config: Config,
     ) -> Self {
-        let steps = Arc::<AtomicU64>::default();
-        let (listed_kinds, progress) = (listed_kinds.clone(), steps.clone());
+        let step_count = Arc::<AtomicU64>::default();
+        let (listed_kinds, job_step_count) = (listed_kinds.clone(), step_count.clone());
         let job = Job::new(async move {
             let version_note = older_minor_note(config.minor);
-            let extend_config = dump.config(config);
+            let config_with_dump = dump.config(config);
             let (mut objects, mut work_budget) =
                 (Vec::with_capacity(dump.objects.len()), WorkBudget::default());
             for object in dump.objects {
@@ -186,12 +186,12 @@ impl Preparation {
                 notes: version_note.into_iter().chain(dump.notes).collect(),
                 epoch: dump.epoch,
                 short_names: dump.short_names,
-                ..prepare(cluster, objects, listed_kinds, extend_config, progress).await
+                ..prepare(cluster, objects, listed_kinds, config_with_dump, job_step_count).await
             }
         });
         Preparation {
             state: Arc::new(Mutex::new(State::Running(job))),
-            steps,
+            step_count,
         }
     }
 
@@ -209,7 +209,7 @@ impl Preparation {
 
     /// The number of steps taken so far.
     pub fn steps(&self) -> u64 {
-        self.steps.load(Ordering::Relaxed)
+        self.step_count.load(Ordering::Relaxed)
     }
 
     /// Does all remaining work.
@@ -227,13 +227,14 @@ impl Preparation {
     }
 }
 
-/// Loads the objects, lets the controllers sync, and runs the baseline. `progress` receives the number of steps.
+/// Loads the objects, lets the controllers sync, and simulates the cluster without any deletion. `step_count` is
+/// updated with the number of steps taken so far.
 async fn prepare(
     cluster: Cluster,
     objects: Vec<Arc<Object>>,
     listed_kinds: Set<KindId>,
     config: Config,
-    progress: Arc<AtomicU64>,
+    step_count: Arc<AtomicU64>,
 ) -> Forecaster {
     let work_budget = &mut WorkBudget::default();
     let Snapshot {
@@ -251,33 +252,34 @@ async fn prepare(
     while let Some(action) = world.next_startup_action()
         && world.apply_silently(&action).is_ok()
     {
-        progress.store(world.steps(), Ordering::Relaxed);
+        step_count.store(world.steps(), Ordering::Relaxed);
         work_budget.record_work(4).await;
     }
-    let no_deletion = ForecastQuery {
+    let empty_query = ForecastQuery {
         delete: Vec::new(),
         cascade: Cascade::ApiDefault,
     };
     let mut settled_run = ForecastRun::new(
         &world,
-        no_deletion,
+        empty_query,
         placeholders.clone(),
         ForecastLimits::default(),
     );
-    let report_progress = |run: &ForecastRun| progress.store(world.steps() + run.steps(), Ordering::Relaxed);
+    let report_progress =
+        |run: &ForecastRun| step_count.store(world.steps() + run.steps(), Ordering::Relaxed);
     // `unshare` copies large state that is shared with a clone. Pause after each copy, because it is slow.
     while settled_run.unshare() || !settled_run.settle_for(SLICE_STEPS) {
         report_progress(&settled_run);
         work_budget.end_slice().await;
     }
-    let mut baseline = settled_run.clone();
-    while baseline.unshare() || !baseline.advance(SLICE_STEPS) {
-        report_progress(&baseline);
+    let mut baseline_run = settled_run.clone();
+    while baseline_run.unshare() || !baseline_run.advance(SLICE_STEPS) {
+        report_progress(&baseline_run);
         work_budget.end_slice().await;
     }
-    report_progress(&baseline);
+    report_progress(&baseline_run);
     Forecaster {
-        baseline: baseline.baseline_in_slices(work_budget).await,
+        baseline: baseline_run.baseline_in_slices(work_budget).await,
         initial_world: world,
         settled_run,
         placeholders,

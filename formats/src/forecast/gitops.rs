@@ -8,7 +8,8 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::Exemption;
 
 /// Formats a caveat as a sentence. Returns `None` if it does not concern Argo CD, Flux or Helm.
-pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option<String> {
+pub(crate) fn describe_caveat(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option<String> {
+    // `exemption` is the reason why the tool does not delete `objects` when it finalizes `owner`.
     let (exemption, owner, objects) = match caveat {
         Caveat::Exempt(exemption, owner, objects) => (exemption, key_display_name(cluster, *owner), objects),
         Caveat::About(concern, key) => {
@@ -22,7 +23,12 @@ pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option
         .collect();
     let objects = abbreviated_list(&names, lang);
     let sentence = match exemption {
-        Exemption::HelmPolicy => tr!(lang, gitops_helm_policy, owner = owner, objects = objects),
+        Exemption::HelmPolicy => tr!(
+            lang,
+            gitops_helm_policy_requires_manifest,
+            owner = owner,
+            objects = objects
+        ),
         Exemption::HelmPolicyNotFromChart => tr!(
             lang,
             gitops_helm_policy_not_from_chart,
@@ -30,20 +36,35 @@ pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option
             objects = objects
         ),
         Exemption::ApplicationOption => {
-            tr!(lang, gitops_application_option, owner = owner, objects = objects)
+            tr!(lang, gitops_delete_false_option, owner = owner, objects = objects)
         }
         Exemption::ApprovalRequired => tr!(lang, gitops_approval_required, owner = owner),
         Exemption::ProjectMissing => tr!(lang, gitops_project_missing, owner = owner),
         Exemption::ProjectInUse => tr!(lang, gitops_project_in_use, owner = owner, objects = objects),
-        Exemption::AccountMissing => tr!(lang, gitops_account_missing, owner = owner, objects = objects),
-        Exemption::AccountDeleted => tr!(lang, gitops_account_deleted, owner = owner, objects = objects),
+        Exemption::AccountMissing => tr!(
+            lang,
+            gitops_service_account_missing,
+            owner = owner,
+            objects = objects
+        ),
+        Exemption::AccountDeleted => tr!(
+            lang,
+            gitops_service_account_deleted,
+            owner = owner,
+            objects = objects
+        ),
         _ => return None,
     };
     // Some exemptions only delay the deletion. Name the objects that are deleted once it continues.
     let deletes_later =
         exemption.blocks_finalization() && exemption.may_not_prevent_deletion() && !names.is_empty();
     Some(if deletes_later {
-        tr!(lang, gitops_then_deletes, sentence = sentence, objects = objects)
+        tr!(
+            lang,
+            gitops_deleted_once_unblocked,
+            sentence = sentence,
+            objects = objects
+        )
     } else {
         sentence
     })

@@ -1,5 +1,5 @@
-//! The JSON of a forecast: a [`Report`] in which each policy also has a summary, and what follows once operators remove
-//! their finalizers.
+//! The JSON of a forecast: a [`Report`] in which each cascading policy also has a summary, and the outcomes once
+//! operators remove their finalizers.
 
 use super::outages::describe_outages;
 use super::report::{ForecastReport, ObjectReport, Report, object_reports, policy_report};
@@ -35,7 +35,7 @@ struct ForecastDocument<'a> {
     left_out: Vec<SkippedInput>,
 }
 
-/// A forecast with its summary, and what follows once operators remove their finalizers.
+/// A forecast with its summary, and the outcomes once operators remove their finalizers.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ImpactForecast", concrete(O = Vec<ObjectReport>)))]

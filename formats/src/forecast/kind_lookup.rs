@@ -13,18 +13,18 @@ pub fn kinds_named(cluster: &Cluster, short_names: &[(Name, KindId)], resource_a
         Some((name, qualifier)) => (name, Some(qualifier)),
     };
     let matches_name = |id: &KindId| has_name(cluster, short_names, *id, name);
-    let matching: Vec<KindId> = cluster.kinds.ids().filter(matches_name).collect();
+    let name_matches: Vec<KindId> = cluster.kinds.ids().filter(matches_name).collect();
     let Some(qualifier) = qualifier else {
-        return matching;
+        return name_matches;
     };
     let names = &cluster.names;
-    let is_exact = |id: &KindId| is_qualified(cluster.kinds.get(*id), names, qualifier);
-    let exact_matches: Vec<KindId> = matching.iter().copied().filter(is_exact).collect();
+    let is_exact = |id: &KindId| matches_qualifier(cluster.kinds.get(*id), names, qualifier);
+    let exact_matches: Vec<KindId> = name_matches.iter().copied().filter(is_exact).collect();
     if !exact_matches.is_empty() {
         return exact_matches;
     }
     let has_group_prefix = |id: &KindId| names.text(cluster.kinds.get(*id).group).starts_with(qualifier);
-    matching.into_iter().filter(has_group_prefix).collect()
+    name_matches.into_iter().filter(has_group_prefix).collect()
 }
 
 /// Every name of every kind, for suggestions.
@@ -56,7 +56,7 @@ fn has_name(cluster: &Cluster, short_names: &[(Name, KindId)], id: KindId, name:
 }
 
 /// Whether `qualifier` is the kind's group, or one of its versions and the group.
-fn is_qualified(kind: &Kind, names: &Names, qualifier: &str) -> bool {
+fn matches_qualifier(kind: &Kind, names: &Names, qualifier: &str) -> bool {
     let group = names.text(kind.group);
     if qualifier == group {
         return true;

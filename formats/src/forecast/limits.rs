@@ -10,21 +10,24 @@ use serde::Serialize;
 /// Something that can change the outcome of the deletion, but is not simulated.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastLimit"))]
-pub(super) struct LimitReport {
+pub(super) struct SimulationLimitReport {
     /// The id of the limit, such as `resource-quota`.
     limit: &'static str,
     /// The objects through which it affects the deletion.
     refs: Vec<String>,
 }
 
-pub(super) fn limit_reports(impact: &Impact) -> Vec<LimitReport> {
-    let reports = impact.simulation_limits.iter().map(|(limit, keys)| LimitReport {
-        limit,
-        refs: keys
-            .iter()
-            .map(|key| key_display_name(&impact.cluster, *key))
-            .collect(),
-    });
+pub(super) fn limit_reports(impact: &Impact) -> Vec<SimulationLimitReport> {
+    let reports = impact
+        .simulation_limits
+        .iter()
+        .map(|(limit, keys)| SimulationLimitReport {
+            limit,
+            refs: keys
+                .iter()
+                .map(|key| key_display_name(&impact.cluster, *key))
+                .collect(),
+        });
     reports.collect()
 }
 
@@ -83,7 +86,7 @@ mod tests {
             let effect = tr!(Lang::En, limit_effect, limit = limit.id);
             format!(
                 "| `{}` | {} | {effect} | {} |\n",
-                limit.id, limit.subjects, limit.upstream
+                limit.id, limit.checked_inputs, limit.upstream_path
             )
         });
         let page = [

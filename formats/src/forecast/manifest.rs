@@ -1,7 +1,7 @@
 //! The objects that a manifest names, as `kubectl delete --filename` reads them.
 
 use super::SelectionError;
-use crate::input::{Context, Documents, Input, ReadError, Source, read_source};
+use crate::input::{Context, DocumentSink, Input, ReadError, Source, read_source};
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 use serde::Deserialize;
@@ -68,7 +68,7 @@ impl ManifestReader<'_> {
     }
 }
 
-impl<'n> Documents<'n> for ManifestReader<'n> {
+impl<'n> DocumentSink<'n> for ManifestReader<'n> {
     fn context(&mut self) -> &mut Context<'n> {
         &mut self.context
     }

@@ -28,11 +28,11 @@ pub use analysis::{
 };
 pub use escape::sanitize;
 pub use forecaster::{Forecaster, Preparation, built_in_cluster};
-pub(crate) use gitops::describe as describe_gitops;
+pub(crate) use gitops::describe_caveat as describe_gitops;
 pub use impact_report::impact_json;
 pub use kind_lookup::kinds_named;
 pub use limits::limit_headline;
-pub use outages::{describe_outages, outage_headline, outage_title, stopped_objects};
+pub use outages::{describe_outages, objects_with_outage, outage_headline, outage_title};
 pub use render::with_skipped_input;
 pub use report::{ExplanationStepReport, ForecastReport, ObjectReport, Report, forecast_report};
 pub(crate) use report::{explanation_step_report, outcome_id};

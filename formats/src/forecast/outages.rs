@@ -39,7 +39,7 @@ pub(super) fn outage_reports(impact: &Impact) -> Vec<OutageReport> {
 
 /// The objects that stop working, each as `Kind namespace/name`.
 #[doc(hidden)]
-pub fn stopped_objects(impact: &Impact) -> Vec<String> {
+pub fn objects_with_outage(impact: &Impact) -> Vec<String> {
     let keys: Set<ObjectKey> = impact.outages.iter().map(|outage| outage.object).collect();
     keys.iter()
         .map(|key| key_display_name(&impact.cluster, *key))
@@ -49,7 +49,7 @@ pub fn stopped_objects(impact: &Impact) -> Vec<String> {
 /// The label and value of the line that counts the outages at the top of a report. Returns `None` if there are none.
 #[doc(hidden)]
 pub fn outage_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
-    let objects = Some(stopped_objects(impact)).filter(|objects| !objects.is_empty())?;
+    let objects = Some(objects_with_outage(impact)).filter(|objects| !objects.is_empty())?;
     let (count, names) = (objects.len().to_string(), abbreviated_list(&objects, lang));
     Some((
         tr!(lang, outage_headline),
@@ -69,36 +69,40 @@ pub fn describe_outages(impact: &Impact, lang: Lang) -> Vec<String> {
     let mut sentences = Vec::new();
     // Group the affected objects by the missing object, the reason, and whether this deletion removes the missing
     // object.
-    let mut referrers: Map<(String, &str, bool), Vec<String>> = Map::new();
+    let mut referrers_by_cause: Map<(String, &str, bool), Vec<String>> = Map::new();
     for outage in &impact.outages {
         let object = key_display_name(&impact.cluster, outage.object);
         match outage.missing {
-            Some(missing) => {
+            Some(missing_key) => {
                 let key = (
-                    key_display_name(&impact.cluster, missing),
+                    key_display_name(&impact.cluster, missing_key),
                     outage.reason,
                     outage.is_deleted,
                 );
-                referrers.entry(key).or_default().push(object);
+                referrers_by_cause.entry(key).or_default().push(object);
             }
             None => sentences.push(tr!(
                 lang,
-                outage_of_workload,
+                outage_workload_fails,
                 reason = outage.reason,
                 object = object
             )),
         }
     }
-    sentences.extend(referrers.iter().map(|((missing, reason, is_deleted), objects)| {
-        tr!(
-            lang,
-            outage_of_reference,
-            objects = abbreviated_list(objects, lang),
-            count = objects.len(),
-            missing = missing,
-            deleted = is_deleted,
-            reason = reason
-        )
-    }));
+    sentences.extend(
+        referrers_by_cause
+            .iter()
+            .map(|((missing_object, reason, is_deleted), objects)| {
+                tr!(
+                    lang,
+                    outage_missing_reference,
+                    objects = abbreviated_list(objects, lang),
+                    count = objects.len(),
+                    missing_object = missing_object,
+                    is_deleted = is_deleted,
+                    reason = reason
+                )
+            }),
+    );
     sentences
 }

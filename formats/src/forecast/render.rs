@@ -1,11 +1,11 @@
 //! Renders a forecast as plain text or Markdown: the totals, then the owner tree, then the assumptions.
 
-use super::columns::Columns;
+use super::columns::Table;
 use super::escape::{escape_markdown, sanitize};
-use super::outages::{describe_outages, outage_title, stopped_objects};
+use super::outages::{describe_outages, objects_with_outage, outage_title};
 use super::report::{cascade_id, rejected_targets};
 use super::summary::{
-    Summary, Total, abbreviated_list, assumptions, final_stuck_count, headline, warnings,
+    Summary, TotalKind, abbreviated_list, assumptions, final_stuck_count, headline, warnings,
     warnings_with_pod_names_from,
 };
 use super::symbol::outcome_symbol;
@@ -34,17 +34,20 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
         lang,
         markdown,
     };
-    let Some(first) = impacts.first() else {
+    let Some(first_impact) = impacts.first() else {
         return writer.text;
     };
     if targets.is_empty() {
         writer.write_paragraph("", tr!(lang, forecast_no_targets));
-        writer.write_section(tr!(lang, forecast_warnings), warnings(first, lang).into_iter());
+        writer.write_section(
+            tr!(lang, forecast_warnings),
+            warnings(first_impact, lang).into_iter(),
+        );
         return writer.text;
     }
     let target_names: Vec<String> = targets
         .iter()
-        .map(|object| object_display_name(&first.cluster, object))
+        .map(|object| object_display_name(&first_impact.cluster, object))
         .collect();
     writer.write_paragraph(
         "## ",
@@ -52,12 +55,12 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
             lang,
             forecast_title,
             objects = abbreviated_list(&target_names, lang),
-            minor = first.cluster.minor.to_string(),
-            cascade = policy_id(first)
+            minor = first_impact.cluster.minor.to_string(),
+            cascade = policy_id(first_impact)
         ),
     );
     writer.write_list(
-        headline(first, lang)
+        headline(first_impact, lang)
             .iter()
             .map(|(label, value)| tr!(lang, common_labelled, label = label, text = value)),
     );
@@ -68,7 +71,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
     let all_warnings = |impact: &Impact| {
         [
             request_warnings(targets, impact, lang),
-            warnings_with_pod_names_from(impact, first, lang),
+            warnings_with_pod_names_from(impact, first_impact, lang),
         ]
         .concat()
     };
@@ -87,7 +90,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
         writer.write_tree(
             &tr!(
                 lang,
-                forecast_tree_built_in,
+                forecast_tree_title_built_in,
                 policies = policies.join(lang.comma())
             ),
             &tree_rows(impact, &impact.forecast.verdicts, lang),
@@ -95,7 +98,7 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
         writer.write_tree(
             &tr!(
                 lang,
-                forecast_tree_if_finalized,
+                forecast_tree_title_if_finalized,
                 policies = policies.join(lang.comma())
             ),
             &tree_rows(impact, &impact.if_finalized, lang),
@@ -105,12 +108,12 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
         tr!(lang, common_assumptions),
         impacts.iter().flat_map(|impact| assumptions(impact, lang)),
     );
-    let unrelated_count = first
+    let unrelated_count = first_impact
         .forecast
         .verdicts
         .iter()
         .filter(|verdict| {
-            !first.is_relevant(verdict)
+            !first_impact.is_relevant(verdict)
                 && !matches!(
                     verdict.fate,
                     ObjectOutcome::Kept | ObjectOutcome::Created | ObjectOutcome::Changed
@@ -120,7 +123,11 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
     if unrelated_count > 0 {
         writer.write_paragraph(
             "",
-            &tr!(lang, forecast_unrelated, count = unrelated_count.to_string()),
+            &tr!(
+                lang,
+                forecast_unrelated_objects,
+                count = unrelated_count.to_string()
+            ),
         );
     }
     writer.text
@@ -136,7 +143,7 @@ pub fn with_skipped_input(
     lang: Lang,
     markdown: bool,
 ) -> String {
-    let is_skipped = |note: &&Note| {
+    let reports_skipped_input = |note: &&Note| {
         !matches!(
             note,
             Note::NotRead {
@@ -145,8 +152,8 @@ pub fn with_skipped_input(
             }
         ) && SkippedInput::from_note(note, cluster).is_some()
     };
-    let skipped: Vec<Note> = notes.iter().filter(is_skipped).cloned().collect();
-    if skipped.is_empty() {
+    let skipped_input_notes: Vec<Note> = notes.iter().filter(reports_skipped_input).cloned().collect();
+    if skipped_input_notes.is_empty() {
         return report;
     }
     let mut writer = ReportWriter {
@@ -156,7 +163,7 @@ pub fn with_skipped_input(
     };
     writer.write_section(
         tr!(lang, forecast_skipped_input),
-        describe_notes(&skipped, cluster, lang).into_iter(),
+        describe_notes(&skipped_input_notes, cluster, lang).into_iter(),
     );
     writer.text
 }
@@ -184,7 +191,7 @@ fn merge_policy_sentences(
         let policies = policies.into_iter().collect::<Vec<_>>().join(lang.comma());
         tr!(
             lang,
-            forecast_warning_of_policies,
+            forecast_policy_specific_warning,
             policies = policies,
             warning = sentence
         )
@@ -224,7 +231,7 @@ fn request_warnings(targets: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec
     let unfinished_warning = (!forecast.quiescent).then(|| {
         tr!(
             lang,
-            forecast_cut_off,
+            forecast_simulation_unfinished,
             duration = format_rounded_time(forecast.end)
         )
     });
@@ -232,7 +239,7 @@ fn request_warnings(targets: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec
         .map(|object| {
             tr!(
                 lang,
-                forecast_deletion_refused,
+                forecast_deletion_rejected,
                 object = object_display_name(&impact.cluster, object)
             )
         })
@@ -255,20 +262,20 @@ struct ReportWriter {
 }
 
 impl ReportWriter {
-    fn write_line(&mut self, markup: &str, indent: &str, content: &str) {
+    fn write_line(&mut self, markdown_prefix: &str, plain_prefix: &str, content: &str) {
         self.text += &if self.markdown {
-            format!("{markup}{}\n", escape_markdown(content))
+            format!("{markdown_prefix}{}\n", escape_markdown(content))
         } else {
-            format!("{indent}{}\n", sanitize(content))
+            format!("{plain_prefix}{}\n", sanitize(content))
         };
     }
 
-    fn write_paragraph(&mut self, markup: &str, text: &str) {
+    fn write_paragraph(&mut self, markdown_prefix: &str, text: &str) {
         if !self.text.is_empty() {
             self.text.push('\n');
         }
-        self.write_line(markup, "", text);
-        if self.markdown && !markup.is_empty() {
+        self.write_line(markdown_prefix, "", text);
+        if self.markdown && !markdown_prefix.is_empty() {
             self.text.push('\n');
         }
     }
@@ -304,9 +311,9 @@ impl ReportWriter {
     /// Adds a table that compares the policies. A count that changes once operators remove their finalizers is shown as
     /// `before → after`.
     fn write_comparison(&mut self, impacts: &[Impact]) {
-        let mut columns = Columns::default();
+        let mut table = Table::default();
         let mut add_row =
-            |label: &str, cells: Vec<String>| columns.push_row([vec![label.to_owned()], cells].concat());
+            |label: &str, cells: Vec<String>| table.push_row([vec![label.to_owned()], cells].concat());
         add_row(
             "--cascade",
             impacts
@@ -326,13 +333,13 @@ impl ReportWriter {
             .iter()
             .map(|summary| (summary.built_in.counts(), summary.if_finalized.counts()))
             .collect();
-        for (row_index, &(total, _)) in counts[0].0.iter().enumerate() {
+        for (row_index, &(total_kind, _)) in counts[0].0.iter().enumerate() {
             let cells = counts
                 .iter()
                 .zip(impacts)
                 .map(|((built_in_counts, finalized_counts), impact)| {
                     let initial_count = built_in_counts[row_index].1;
-                    let final_count = if total == Total::ObjectsStuck {
+                    let final_count = if total_kind == TotalKind::ObjectsStuck {
                         final_stuck_count(impact)
                     } else {
                         initial_count + finalized_counts[row_index].1
@@ -345,13 +352,13 @@ impl ReportWriter {
                 });
             let cells: Vec<String> = cells.collect();
             if cells.iter().any(|cell| cell != "0") {
-                add_row(total.text(self.lang), cells);
+                add_row(total_kind.label(self.lang), cells);
             }
         }
         if impacts.iter().any(|impact| !impact.outages.is_empty()) {
             let cells = impacts
                 .iter()
-                .map(|impact| stopped_objects(impact).len().to_string());
+                .map(|impact| objects_with_outage(impact).len().to_string());
             add_row(tr!(self.lang, outage_headline), cells.collect());
         }
         add_row(
@@ -363,9 +370,9 @@ impl ReportWriter {
         );
         self.text.push('\n');
         if self.markdown {
-            columns.write_markdown(&mut self.text)
+            table.write_markdown(&mut self.text)
         } else {
-            columns.write_plain_text(&mut self.text)
+            table.write_plain_text(&mut self.text)
         }
     }
 
@@ -382,13 +389,18 @@ impl ReportWriter {
         for row in rows.iter().take(limit) {
             let indent = "  ".repeat(row.depth);
             let line = if row.explanation.is_empty() {
-                tr!(self.lang, common_labelled, label = row.label, text = row.outcome)
+                tr!(
+                    self.lang,
+                    common_labelled,
+                    label = row.label,
+                    text = row.outcome_text
+                )
             } else {
                 tr!(
                     self.lang,
-                    forecast_row_explained,
+                    forecast_row_with_reason,
                     object = row.label,
-                    outcome = row.outcome,
+                    outcome = row.outcome_text,
                     reason = row.explanation
                 )
             };

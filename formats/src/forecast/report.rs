@@ -211,19 +211,20 @@ pub(super) fn policy_report<O>(
 }
 
 pub(super) fn object_reports(cluster: &Cluster, verdicts: &[Verdict]) -> impl Iterator<Item = ObjectReport> {
-    let references = References::new(cluster, verdicts);
+    let formatter = ReferenceFormatter::new(cluster, verdicts);
     verdicts
         .iter()
-        .map(move |verdict| object_report(cluster, &references, verdict))
+        .map(move |verdict| object_report(cluster, &formatter, verdict))
 }
 
-fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) -> ObjectReport {
+fn object_report(cluster: &Cluster, formatter: &ReferenceFormatter, verdict: &Verdict) -> ObjectReport {
+    // `why` is the chain of causes that led to the outcome.
     let causes = verdict
         .why
         .iter()
         .map(|step| explanation_step_report(cluster, step, Lang::En));
     ObjectReport {
-        reference: references.format(cluster, &verdict.object),
+        reference: formatter.format(cluster, &verdict.object),
         uid: cluster.names.text(verdict.object.meta.uid).to_owned(),
         fate: outcome_id(verdict.fate),
         at: verdict.at.map(|at| at.to_string()),
@@ -234,6 +235,7 @@ fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) 
             .iter()
             .map(|entry| assumption(entry, &cluster.names, &cluster.kinds, Lang::En))
             .collect(),
+        // Whether the object has the same outcome if nothing is deleted.
         anyway: verdict.anyway,
     }
 }
@@ -265,6 +267,7 @@ pub(crate) fn explanation_step_report(
     lang: Lang,
 ) -> ExplanationStepReport {
     ExplanationStepReport {
+        // `of` is the owner that the step describes, or `None` for the object itself.
         of: step
             .of
             .as_ref()
@@ -281,26 +284,26 @@ pub(crate) fn explanation_step_report(
 }
 
 /// Formats object references, adding the UID where two objects of a forecast have the same reference.
-pub(super) struct References {
+pub(super) struct ReferenceFormatter {
     /// The references that several objects have, with the number of those objects.
-    ambiguous: Map<String, usize>,
+    ambiguous_counts: Map<String, usize>,
 }
 
-impl References {
+impl ReferenceFormatter {
     pub(super) fn new(cluster: &Cluster, verdicts: &[Verdict]) -> Self {
-        let mut ambiguous: Map<String, usize> = Map::default();
+        let mut ambiguous_counts: Map<String, usize> = Map::default();
         for verdict in verdicts {
-            *ambiguous
+            *ambiguous_counts
                 .entry(object_display_name(cluster, &verdict.object))
                 .or_default() += 1;
         }
-        ambiguous.retain(|_, count| *count > 1);
-        References { ambiguous }
+        ambiguous_counts.retain(|_, count| *count > 1);
+        ReferenceFormatter { ambiguous_counts }
     }
 
     pub(super) fn format(&self, cluster: &Cluster, object: &Object) -> String {
         let text = object_display_name(cluster, object);
-        if self.ambiguous.contains_key(&text) {
+        if self.ambiguous_counts.contains_key(&text) {
             format!("{text}#{}", cluster.names.text(object.meta.uid))
         } else {
             text

@@ -1,9 +1,9 @@
 //! Selects the objects to delete as `kubectl delete` does: by name, by label or by manifest.
 
-use super::dry_run::read_pruned;
+use super::dry_run::read_pruned_objects;
 use super::manifest::{ManifestEntry, read_manifest};
 use super::selector::Selector;
-use super::target::known_kinds;
+use super::target::resolve_kinds;
 use super::{Forecaster, TargetError, describe_target_error};
 use crate::dump::note::{Note, Skipped};
 use crate::error::message::describe_error;
@@ -24,7 +24,7 @@ const CATEGORY_ALL: &str = "po,rc,svc,ds,deploy,rs,sts,hpa,cj,jobs";
 #[derive(Clone, Default)]
 #[non_exhaustive]
 pub struct Selection<'a> {
-    /// Objects as [`Forecaster::object`] accepts them. With a selector: kinds, such as `deploy,svc` or `all`.
+    /// Objects as [`Forecaster::resolve_target`] accepts them. With a selector: kinds, such as `deploy,svc` or `all`.
     pub targets: &'a [String],
     /// The namespace for targets that do not specify one. By default all namespaces are searched.
     pub namespace: Option<&'a str>,
@@ -99,22 +99,22 @@ impl Selection<'_> {
         &self,
         forecaster: &Forecaster,
     ) -> Result<(Vec<ObjectKey>, Vec<Caveat>), SelectionError> {
-        let parse = |text| {
+        let parse_selector = |text| {
             Selector::parse(text).map_err(|column| SelectionError::Selector {
                 text: text.to_owned(),
                 column,
             })
         };
-        let selector = self.selector.map(parse).transpose()?;
+        let selector = self.selector.map(parse_selector).transpose()?;
         let (mut keys, mut caveats) = (Vec::new(), Vec::new());
         for target in self.targets {
             if let Some(selector) = &selector {
-                self.add_matching(forecaster, target, selector, &mut keys)?;
+                self.add_matching_objects(forecaster, target, selector, &mut keys)?;
                 continue;
             }
             let found = forecaster.resolve_target(target, self.namespace);
             if let Err(TargetError::NotFound { .. }) = found {
-                self.check_target_was_read(forecaster, target, self.namespace)?;
+                self.check_target_kind_was_listed(forecaster, target, self.namespace)?;
             }
             match found {
                 Err(TargetError::NotFound { .. }) if self.ignore_not_found => {}
@@ -124,10 +124,10 @@ impl Selection<'_> {
         // A dry run that prunes nothing is a valid result, so an empty selection is not an error.
         let mut may_be_empty = self.ignore_not_found;
         for &manifest in self.manifests {
-            let pruned = read_pruned(manifest).transpose()?;
-            let is_dry_run = pruned.is_some();
+            let pruned_entries = read_pruned_objects(manifest).transpose()?;
+            let is_dry_run = pruned_entries.is_some();
             may_be_empty |= is_dry_run;
-            for entry in pruned.map_or_else(|| read_manifest(manifest), Ok)? {
+            for entry in pruned_entries.map_or_else(|| read_manifest(manifest), Ok)? {
                 // kubectl applies the selector to the labels in the manifest, not to those in the cluster.
                 let mut applicable_selector = selector.iter().filter(|_| !is_dry_run);
                 // `helm template` prints hooks, but they are not part of the release.
@@ -153,7 +153,7 @@ impl Selection<'_> {
         Ok((keys, caveats))
     }
 
-    fn add_matching(
+    fn add_matching_objects(
         &self,
         forecaster: &Forecaster,
         kind_list: &str,
@@ -167,22 +167,22 @@ impl Selection<'_> {
         let text = |name| cluster.names.text(name);
         for kind_name in kind_list.split(',') {
             if kind_name == "all" {
-                self.add_matching(forecaster, CATEGORY_ALL, selector, keys)?;
+                self.add_matching_objects(forecaster, CATEGORY_ALL, selector, keys)?;
                 continue;
             }
-            let kinds =
-                known_kinds(cluster, forecaster.short_names(), kind_name).map_err(SelectionError::Target)?;
+            let kinds = resolve_kinds(cluster, forecaster.short_names(), kind_name)
+                .map_err(SelectionError::Target)?;
             // As in kubectl, a built-in kind takes precedence over custom kinds of the same name.
             let built_in = kinds
                 .iter()
                 .find(|id| cluster.kinds.get(**id).known_from == KindSource::BuiltIn);
             let kinds = built_in.map_or(&kinds[..], std::slice::from_ref);
             if kind_list != CATEGORY_ALL {
-                self.check_was_read(forecaster, kinds, self.namespace, true)?;
+                self.check_kinds_were_listed(forecaster, kinds, self.namespace, true)?;
             }
             let is_selected = |object: &&Object| {
                 let meta = &object.meta;
-                let label = |key: &str| {
+                let label_value = |key: &str| {
                     meta.labels
                         .iter()
                         .find(|(name, _)| text(*name) == key)
@@ -193,15 +193,15 @@ impl Selection<'_> {
                         || self
                             .namespace
                             .is_none_or(|namespace| namespace == text(meta.namespace)))
-                    && selector.matches(label)
+                    && selector.matches(label_value)
             };
-            let mut found: Vec<ObjectKey> = forecaster
+            let mut matching_keys: Vec<ObjectKey> = forecaster
                 .objects()
                 .filter(is_selected)
                 .map(Object::key)
                 .collect();
-            sort_by_key(&mut found, |key| (text(key.namespace), text(key.name)));
-            keys.extend(found);
+            sort_by_key(&mut matching_keys, |key| (text(key.namespace), text(key.name)));
+            keys.extend(matching_keys);
         }
         Ok(())
     }
@@ -222,7 +222,7 @@ impl Selection<'_> {
                 return Ok(Some(key));
             }
             Err(error @ TargetError::Ambiguous { .. }) => return Err(SelectionError::Target(error)),
-            _ => self.check_target_was_read(forecaster, &target, namespace)?,
+            _ => self.check_target_kind_was_listed(forecaster, &target, namespace)?,
         }
         if self.ignore_not_found {
             return Ok(None);
@@ -250,8 +250,8 @@ impl Selection<'_> {
                 Concern::HelmWouldKeep
             });
         }
-        let live = manifest_fields(&forecaster.cluster().names, forecaster.world().api().get(&key)?);
-        live["metadata"]["annotations"][HELM_POLICY_ANNOTATION]
+        let live_fields = manifest_fields(&forecaster.cluster().names, forecaster.world().api().get(&key)?);
+        live_fields["metadata"]["annotations"][HELM_POLICY_ANNOTATION]
             .is_string()
             .then_some(Concern::HelmIgnoresPolicy)
     }

@@ -25,10 +25,10 @@ impl<'t> Selector<'t> {
             .ok_or_else(|| text[..text.len() - parser.rest.len()].chars().count() + 1)
     }
 
-    /// Whether an object meets every requirement. `label` returns the value of the object's label with a given key.
-    pub fn matches<'l>(&self, label: impl Fn(&str) -> Option<&'l str>) -> bool {
+    /// Whether an object meets every requirement. `label_value` returns the value of the object's label with a given key.
+    pub fn matches<'l>(&self, label_value: impl Fn(&str) -> Option<&'l str>) -> bool {
         self.0.iter().all(|(key, requirement)| {
-            let value = label(key);
+            let value = label_value(key);
             let number = || value?.parse::<i64>().ok();
             match requirement {
                 Requirement::Exists => value.is_some(),

@@ -1,9 +1,9 @@
 //! A forecast's headline (the list of totals at its top), warnings and assumptions.
 //!
-//! A forecast has two stages: what the built-in controllers do, and what follows once operators remove their
-//! finalizers.
+//! A forecast has two stages. In the first, only the built-in controllers act. In the second, operators are assumed to
+//! remove their finalizers, and the simulation continues.
 
-use super::limits::{LimitReport, limit_headline, limit_reports, limit_warnings};
+use super::limits::{SimulationLimitReport, limit_headline, limit_reports, limit_warnings};
 use super::outages::{OutageReport, outage_headline, outage_reports};
 use crate::reference::{identity_display_name, key_display_name, object_display_name};
 use crate::text::{Lang, assumption};
@@ -15,7 +15,8 @@ use serde::Serialize;
 /// The number of names that a line lists; the rest are counted.
 const MAX_LISTED_NAMES: usize = 3;
 
-/// The effects of a deletion, either before or after operators remove their finalizers. Excludes unrelated objects.
+/// The effects of a deletion, either before or after operators remove their finalizers. Excludes objects whose outcome
+/// is unrelated to the deletion.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -38,9 +39,9 @@ pub struct Totals {
     pub stuck: usize,
 }
 
-/// A line of the headline.
+/// What a line of the headline counts.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Total {
+pub(super) enum TotalKind {
     VolumesDestroyed,
     VolumesReleased,
     ObjectsDeleted,
@@ -50,16 +51,16 @@ pub(super) enum Total {
     ObjectsStuck,
 }
 
-impl Total {
-    pub(super) fn text(self, lang: Lang) -> &'static str {
+impl TotalKind {
+    pub(super) fn label(self, lang: Lang) -> &'static str {
         match self {
-            Total::VolumesDestroyed => tr!(lang, forecast_volumes_destroyed),
-            Total::VolumesReleased => tr!(lang, forecast_volumes_released),
-            Total::ObjectsDeleted => tr!(lang, forecast_objects_deleted),
-            Total::ObjectsCreated => tr!(lang, forecast_objects_created),
-            Total::ObjectsOrphaned => tr!(lang, forecast_objects_orphaned),
-            Total::ObjectsKeepingAnOwner => tr!(lang, forecast_objects_keeping_an_owner),
-            Total::ObjectsStuck => tr!(lang, forecast_objects_stuck),
+            TotalKind::VolumesDestroyed => tr!(lang, forecast_volumes_destroyed),
+            TotalKind::VolumesReleased => tr!(lang, forecast_volumes_released),
+            TotalKind::ObjectsDeleted => tr!(lang, forecast_objects_deleted),
+            TotalKind::ObjectsCreated => tr!(lang, forecast_objects_created),
+            TotalKind::ObjectsOrphaned => tr!(lang, forecast_objects_orphaned),
+            TotalKind::ObjectsKeepingAnOwner => tr!(lang, forecast_objects_keeping_another_owner),
+            TotalKind::ObjectsStuck => tr!(lang, forecast_objects_stuck),
         }
     }
 }
@@ -72,15 +73,15 @@ impl Totals {
                 .filter(|verdict| verdict.fate == outcome)
                 .count()
         };
-        let volumes = |predicate: fn(&Verdict) -> bool| {
+        let volume_names = |predicate: fn(&Verdict) -> bool| {
             relevant_verdicts()
                 .filter(|verdict| predicate(verdict))
                 .map(|verdict| object_display_name(&impact.cluster, &verdict.object))
                 .collect()
         };
         Totals {
-            volumes_destroyed: volumes(Verdict::destroys_data),
-            volumes_released: volumes(Verdict::releases_volume),
+            volumes_destroyed: volume_names(Verdict::destroys_data),
+            volumes_released: volume_names(Verdict::releases_volume),
             deleted: count(ObjectOutcome::Deleted),
             created: count(ObjectOutcome::Created),
             orphaned: count(ObjectOutcome::Orphaned),
@@ -91,18 +92,18 @@ impl Totals {
         }
     }
 
-    pub(super) fn counts(&self) -> [(Total, usize); 7] {
+    pub(super) fn counts(&self) -> [(TotalKind, usize); 7] {
         [
-            (Total::VolumesDestroyed, self.volumes_destroyed.len()),
-            (Total::VolumesReleased, self.volumes_released.len()),
-            (Total::ObjectsDeleted, self.deleted),
-            (Total::ObjectsCreated, self.created),
+            (TotalKind::VolumesDestroyed, self.volumes_destroyed.len()),
+            (TotalKind::VolumesReleased, self.volumes_released.len()),
+            (TotalKind::ObjectsDeleted, self.deleted),
+            (TotalKind::ObjectsCreated, self.created),
             (
-                Total::ObjectsOrphaned,
+                TotalKind::ObjectsOrphaned,
                 self.orphaned.saturating_sub(self.keeping_an_owner),
             ),
-            (Total::ObjectsKeepingAnOwner, self.keeping_an_owner),
-            (Total::ObjectsStuck, self.stuck),
+            (TotalKind::ObjectsKeepingAnOwner, self.keeping_an_owner),
+            (TotalKind::ObjectsStuck, self.stuck),
         ]
     }
 }
@@ -116,7 +117,7 @@ pub struct Summary {
     /// What the built-in controllers do.
     #[serde(flatten)]
     pub built_in: Totals,
-    /// What follows once operators remove their finalizers.
+    /// The further effects once operators remove their finalizers.
     pub if_finalized: Totals,
     /// Claims whose data may be lost later, or whose volume the dump does not show.
     pub claims_at_risk: Vec<String>,
@@ -128,13 +129,13 @@ pub struct Summary {
     outages: Vec<OutageReport>,
     /// What can change the outcome, but is not simulated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    not_simulated: Vec<LimitReport>,
+    not_simulated: Vec<SimulationLimitReport>,
 }
 
 impl Summary {
-    /// Summarises both stages.
+    /// Summarises the effects before and after operators remove their finalizers.
     pub fn of(impact: &Impact) -> Self {
-        let references = |key_of: fn(&Caveat) -> Option<ObjectKey>| {
+        let object_names = |key_of: fn(&Caveat) -> Option<ObjectKey>| {
             let keys: Set<ObjectKey> = impact.caveats.iter().filter_map(key_of).collect();
             keys.iter()
                 .map(|key| key_display_name(&impact.cluster, *key))
@@ -143,8 +144,8 @@ impl Summary {
         Summary {
             built_in: Totals::new(impact, &impact.forecast.verdicts),
             if_finalized: Totals::new(impact, &impact.if_finalized),
-            claims_at_risk: references(Caveat::claim_at_risk),
-            not_ready: references(Caveat::unready_pod),
+            claims_at_risk: object_names(Caveat::claim_at_risk),
+            not_ready: object_names(Caveat::unready_pod),
             outages: outage_reports(impact),
             not_simulated: limit_reports(impact),
         }
@@ -167,11 +168,12 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
     let summary = Summary::of(impact);
     let without_kind = |reference: &String| reference.trim_start_matches("PersistentVolumeClaim ").to_owned();
     // List the claims instead of the volumes, because users know a volume by the name of its claim.
-    let claims = |predicate: fn(&Verdict) -> bool| -> Vec<String> {
+    let claim_names = |predicate: fn(&Verdict) -> bool| -> Vec<String> {
         let claims = impact
             .relevant_verdicts()
             .filter(|verdict| predicate(verdict))
             .filter_map(|verdict| {
+                // In the volume's chain of causes, the first step that cites a `CTL-` rule refers to the claim.
                 verdict
                     .why
                     .iter()
@@ -196,7 +198,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         }
     };
     let mut lines = Vec::new();
-    for ((total, built_in_count), (_, if_finalized_count)) in summary
+    for ((total_kind, built_in_count), (_, if_finalized_count)) in summary
         .built_in
         .counts()
         .into_iter()
@@ -205,51 +207,53 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         let count = match if_finalized_count {
             0 if built_in_count == 0
                 && matches!(
-                    total,
-                    Total::VolumesReleased | Total::ObjectsOrphaned | Total::ObjectsKeepingAnOwner
+                    total_kind,
+                    TotalKind::VolumesReleased
+                        | TotalKind::ObjectsOrphaned
+                        | TotalKind::ObjectsKeepingAnOwner
                 ) =>
             {
                 continue;
             }
-            _ if total == Total::ObjectsStuck && !impact.if_finalized.is_empty() => tr!(
+            _ if total_kind == TotalKind::ObjectsStuck && !impact.if_finalized.is_empty() => tr!(
                 lang,
-                forecast_count_stuck_later,
-                now = built_in_count.to_string(),
-                later = final_stuck_count(impact).to_string()
+                forecast_stuck_count_by_stage,
+                initial_count = built_in_count.to_string(),
+                final_count = final_stuck_count(impact).to_string()
             ),
             0 => built_in_count.to_string(),
             _ => tr!(
                 lang,
-                forecast_count_later,
-                now = built_in_count.to_string(),
-                later = if_finalized_count.to_string()
+                forecast_count_by_stage,
+                initial_count = built_in_count.to_string(),
+                additional_count = if_finalized_count.to_string()
             ),
         };
         let count = match summary.not_ready.len() {
-            unready_count @ 1.. if total == Total::ObjectsCreated => {
+            unready_count @ 1.. if total_kind == TotalKind::ObjectsCreated => {
                 tr!(
                     lang,
-                    outage_created_not_ready,
+                    outage_created_count_with_unready,
                     count = count,
-                    pods = unready_count
+                    unready_count = unready_count
                 )
             }
             _ => count,
         };
-        let names = match total {
-            Total::VolumesDestroyed => claims(Verdict::destroys_data),
-            Total::VolumesReleased => claims(Verdict::releases_volume),
+        let names = match total_kind {
+            TotalKind::VolumesDestroyed => claim_names(Verdict::destroys_data),
+            TotalKind::VolumesReleased => claim_names(Verdict::releases_volume),
             _ => Vec::new(),
         };
-        lines.push((total.text(lang), with_names(count, names)));
+        lines.push((total_kind.label(lang), with_names(count, names)));
     }
-    let at_risk: Vec<String> = summary.claims_at_risk.iter().map(without_kind).collect();
-    if !at_risk.is_empty() {
+    let claims_at_risk: Vec<String> = summary.claims_at_risk.iter().map(without_kind).collect();
+    if !claims_at_risk.is_empty() {
         lines.insert(
             1,
             (
                 tr!(lang, forecast_volumes_at_risk),
-                with_names(at_risk.len().to_string(), at_risk),
+                with_names(claims_at_risk.len().to_string(), claims_at_risk),
             ),
         );
     }
@@ -275,10 +279,14 @@ pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
     warnings_with_pod_names_from(impact, impact, lang)
 }
 
-/// Like [`warnings`], but takes the names of new pods from `first`, the forecast for the first cascading policy. Each
-/// policy generates different random suffixes, so equivalent warnings would otherwise differ.
-pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang: Lang) -> Vec<String> {
-    let mut first_policy_pods = first.caveats.iter().filter_map(Caveat::unready_pod);
+/// Like [`warnings`], but takes the names of new pods from `first_impact`, the forecast for the first cascading policy.
+/// Each policy generates different random suffixes, so equivalent warnings would otherwise differ.
+pub(super) fn warnings_with_pod_names_from(
+    impact: &Impact,
+    first_impact: &Impact,
+    lang: Lang,
+) -> Vec<String> {
+    let mut first_policy_pods = first_impact.caveats.iter().filter_map(Caveat::unready_pod);
     let namespace_and_prefix = |pod: ObjectKey| {
         let (prefix, suffix) = impact.cluster.names.text(pod.name).rsplit_once('-')?;
         (suffix.len() == 5).then_some((pod.namespace, prefix))
@@ -288,12 +296,12 @@ pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang
         .iter()
         .filter(|caveat| caveat.is_warning())
         .filter_map(|caveat| {
-            if let (Caveat::About(concern, _), Some(own_pod)) = (caveat, caveat.unready_pod())
-                && let Some(pod) = first_policy_pods.next()
-                && namespace_and_prefix(own_pod)
-                    .is_some_and(|prefix| Some(prefix) == namespace_and_prefix(pod))
+            if let (Caveat::About(concern, _), Some(current_policy_pod)) = (caveat, caveat.unready_pod())
+                && let Some(first_policy_pod) = first_policy_pods.next()
+                && namespace_and_prefix(current_policy_pod)
+                    .is_some_and(|prefix| Some(prefix) == namespace_and_prefix(first_policy_pod))
             {
-                return describe_caveat(impact, &Caveat::About(*concern, pod), lang);
+                return describe_caveat(impact, &Caveat::About(*concern, first_policy_pod), lang);
             }
             describe_caveat(impact, caveat, lang)
         })
@@ -309,11 +317,11 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .iter()
         .map(|verdict| verdict.object.meta.uid)
         .collect();
-    let first_stage =
+    let first_stage_verdicts =
         impact.forecast.verdicts.iter().filter(|verdict| {
             impact.is_relevant(verdict) && !finalized_uids.contains(&verdict.object.meta.uid)
         });
-    let distinct_assumptions: Set<&Assumption> = first_stage
+    let distinct_assumptions: Set<&Assumption> = first_stage_verdicts
         .chain(&impact.if_finalized)
         .flat_map(|verdict| &verdict.assumes)
         .filter(|entry| **entry != Assumption::PodUsesGrace(0))
@@ -351,7 +359,7 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
             object = key_display_name(cluster, key)
         ));
     }
-    if let Some(sentence) = super::gitops::describe(cluster, caveat, lang) {
+    if let Some(sentence) = super::gitops::describe_caveat(cluster, caveat, lang) {
         return Some(sentence);
     }
     Some(match caveat {
@@ -376,16 +384,18 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
                 Concern::WorkloadIncomplete => tr!(lang, forecast_workload_incomplete, object = object),
                 Concern::ClaimUsersUnknown => tr!(lang, forecast_claim_users_unknown, object = object),
                 Concern::DependentsMissing => tr!(lang, forecast_dependents_missing, object = object),
-                Concern::ClaimsNotDumped => tr!(lang, forecast_claims_not_dumped, object = object),
+                Concern::ClaimsNotDumped => tr!(lang, forecast_claims_not_in_input, object = object),
                 Concern::VolumeNotReclaimed => tr!(lang, forecast_volume_not_reclaimed, object = object),
                 Concern::Unschedulable => tr!(lang, forecast_unschedulable, object = object),
                 Concern::NodeUnresponsive => tr!(lang, outage_node_unresponsive, object = object),
                 Concern::VolumeUnreachable => tr!(lang, outage_volume_unreachable, object = object),
                 Concern::ConfigurationMissing => tr!(lang, outage_configuration_missing, object = object),
-                Concern::TemplateUnready => tr!(lang, outage_template_stalled, object = object),
+                Concern::TemplateUnready => tr!(lang, outage_template_unready, object = object),
                 Concern::VolumeMayBeLocal => tr!(lang, outage_volume_may_be_local, object = object),
-                Concern::ClaimInStuckNamespace => tr!(lang, forecast_data_loss_in_namespace, object = object),
-                Concern::VolumeOnDeletedNode => tr!(lang, outage_volume_stranded, object = object),
+                Concern::ClaimInStuckNamespace => {
+                    tr!(lang, forecast_claim_in_stuck_namespace, object = object)
+                }
+                Concern::VolumeOnDeletedNode => tr!(lang, outage_volume_on_deleted_node, object = object),
                 Concern::OperatorMayDeleteClaim => {
                     tr!(lang, outage_operator_may_delete_claim, object = object)
                 }

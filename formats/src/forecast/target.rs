@@ -57,7 +57,7 @@ pub(super) fn resolve(
 ) -> Result<ObjectKey, TargetError> {
     let target = Target::parse(text).ok_or_else(|| TargetError::Malformed(text.to_owned()))?;
     let cluster = world.cluster();
-    let kinds = known_kinds(cluster, short_names, target.kind)?;
+    let kinds = resolve_kinds(cluster, short_names, target.kind)?;
     if let Some(namespace) = target.namespace
         && let Some(&id) = kinds.iter().find(|id| !cluster.kinds.get(**id).is_namespaced())
     {
@@ -98,7 +98,7 @@ pub(super) fn resolve(
 }
 
 /// Like [`kinds_named`], but fails with suggestions if no kind matches.
-pub(super) fn known_kinds(
+pub(super) fn resolve_kinds(
     cluster: &Cluster,
     short_names: &[(Name, KindId)],
     kind_name: &str,
@@ -120,9 +120,9 @@ impl<'t> Target<'t> {
             Some((namespace, name)) => (Some(namespace), name),
             None => (None, path),
         };
-        let is_complete =
+        let is_well_formed =
             !kind.is_empty() && namespace != Some("") && !name.is_empty() && !name.contains('/');
-        is_complete.then_some(Target {
+        is_well_formed.then_some(Target {
             kind,
             namespace,
             name,
@@ -202,7 +202,7 @@ pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
     let join_with_or = |list: &[String]| {
         list.iter()
             .cloned()
-            .reduce(|first, second| tr!(lang, target_or, first = first, second = second))
+            .reduce(|first, second| tr!(lang, target_alternatives, first = first, second = second))
     };
     match error {
         TargetError::Malformed(text) => tr!(lang, target_malformed, text = text),
@@ -212,7 +212,7 @@ pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
         } => match join_with_or(suggestions) {
             Some(suggestions) => tr!(
                 lang,
-                target_similar_kind,
+                target_unknown_kind_with_suggestions,
                 kind = kind_name,
                 suggestions = suggestions
             ),
@@ -227,7 +227,7 @@ pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
         } => match join_with_or(suggestions) {
             Some(suggestions) => tr!(
                 lang,
-                target_similar_object,
+                target_not_found_with_suggestions,
                 object = text,
                 suggestions = suggestions
             ),

@@ -21,7 +21,7 @@ pub(super) struct Row {
     pub(super) outcome_kind: ObjectOutcome,
     pub(super) label: String,
     /// What happens to the object, and when.
-    pub(super) outcome: String,
+    pub(super) outcome_text: String,
     /// The cause of the outcome. Empty if the row's position in the tree already shows the cause.
     pub(super) explanation: String,
 }
@@ -125,10 +125,10 @@ fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> 
     let mut groups: Map<_, Vec<usize>> = Map::new();
     for &index in siblings {
         let verdict = verdicts[index];
-        let replica_of =
+        let pod_controller =
             controller_of(&verdict.object).filter(|_| matches!(verdict.object.facts, Facts::Pod(_)));
         // With very many siblings, the replicas of different controllers share one row.
-        let replica_of = replica_of.map(|owner| {
+        let controller_uid = pod_controller.map(|owner| {
             if siblings.len() > MAX_UNGROUPED_SIBLINGS * MAX_UNGROUPED_SIBLINGS {
                 Name::EMPTY
             } else {
@@ -137,7 +137,7 @@ fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> 
         });
         groups
             .entry((
-                replica_of,
+                controller_uid,
                 verdict.object.kind,
                 verdict.fate,
                 &verdict.waits_for,
@@ -146,8 +146,8 @@ fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> 
             .or_default()
             .push(index);
     }
-    let row_groups = groups.drain().flat_map(|((replica_of, ..), group)| {
-        if replica_of.is_some() || group.len() > MAX_UNGROUPED_SIBLINGS {
+    let row_groups = groups.drain().flat_map(|((controller_uid, ..), group)| {
+        if controller_uid.is_some() || group.len() > MAX_UNGROUPED_SIBLINGS {
             vec![group]
         } else {
             group.into_iter().map(|index| vec![index]).collect()
@@ -170,21 +170,21 @@ fn build_row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) ->
         label = format!("{label}* ×{}", group.len());
     }
     let outcome_label = if first.keeps_an_owner() {
-        tr!(lang, forecast_keeps_an_owner)
+        tr!(lang, forecast_keeps_another_owner)
     } else {
         object_outcome_text(first.fate, lang)
     };
-    let outcome = match group
+    let outcome_text = match group
         .iter()
         .filter_map(|verdict| verdict.at)
         .max()
-        .filter(|at| *at >= Time::from_secs(1))
+        .filter(|time| *time >= Time::from_secs(1))
     {
-        Some(at) => tr!(
+        Some(time) => tr!(
             lang,
-            forecast_outcome_after,
+            forecast_outcome_with_duration,
             outcome = outcome_label,
-            duration = format_rounded_time(at)
+            duration = format_rounded_time(time)
         ),
         None => outcome_label.to_owned(),
     };
@@ -192,22 +192,23 @@ fn build_row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) ->
         depth,
         outcome_kind: first.fate,
         label,
-        outcome,
-        explanation: explain(cluster, first, depth > 0, lang).unwrap_or_default(),
+        outcome_text,
+        explanation: row_explanation(cluster, first, depth > 0, lang).unwrap_or_default(),
     }
 }
 
-fn explain(cluster: &Cluster, verdict: &Verdict, is_nested: bool, lang: Lang) -> Option<String> {
+fn row_explanation(cluster: &Cluster, verdict: &Verdict, is_nested: bool, lang: Lang) -> Option<String> {
     if !verdict.waits_for.is_empty() {
         let blocker_texts = describe_blockers(cluster, verdict, lang);
         return Some(tr!(
             lang,
-            forecast_row_waits,
+            forecast_row_blockers,
             blockers = abbreviated_list(&blocker_texts, lang)
         ));
     }
     let mut own_steps = verdict.why.iter().filter(|step| step.of.is_none());
     let step = if verdict.destroys_data() {
+        // The steps for the reclaim policies Delete (CTL-15) and Recycle (CTL-16).
         own_steps.find(|step| matches!(step.rule.0, "CTL-15" | "CTL-16"))
     } else if verdict.fate == ObjectOutcome::Changed {
         own_steps.next_back()

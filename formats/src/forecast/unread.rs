@@ -10,7 +10,7 @@ use kubeloupe_core::object::KindId;
 
 impl Selection<'_> {
     /// Checks a target that was not found. Fails if its kind could not be listed, because the object may then exist.
-    pub(super) fn check_target_was_read(
+    pub(super) fn check_target_kind_was_listed(
         &self,
         forecaster: &Forecaster,
         target: &str,
@@ -20,12 +20,12 @@ impl Selection<'_> {
             return Ok(());
         };
         let kinds = kinds_named(forecaster.cluster(), forecaster.short_names(), target.kind);
-        self.check_was_read(forecaster, &kinds, target.namespace.or(namespace), false)
+        self.check_kinds_were_listed(forecaster, &kinds, target.namespace.or(namespace), false)
     }
 
     /// Fails if one of `kinds` was not listed in `namespace`. If `namespace` is `None`, each kind must have been listed
     /// in all namespaces, or in at least one if `allows_partial` is true.
-    pub(super) fn check_was_read(
+    pub(super) fn check_kinds_were_listed(
         &self,
         forecaster: &Forecaster,
         kinds: &[KindId],

@@ -83,7 +83,7 @@ impl<'a> Buffer<'a> {
         ready
     }
 
-    /// Unlike `Cow::deref`, this is inlined when optimising for size.
+    /// Returns the buffered bytes. Unlike `Cow::deref`, this is inlined when optimising for size.
     #[inline]
     fn as_slice(&self) -> &[u8] {
         match &self.bytes {

@@ -1,4 +1,5 @@
-//! Readers ([`Seed`]s) for mappings and lists. They record the field path of an error.
+//! Readers for mappings and lists. Each is a [`Seed`], this crate's simplified form of serde's `DeserializeSeed`. They
+//! record the field path of an error.
 
 use super::{Context, MapReader, ReadError, Seed, Segment, SeqReader, Token};
 use crate::error::Expected;
@@ -6,7 +7,7 @@ use crate::limits::Limit;
 use serde::de::{DeserializeSeed, Deserializer, Error};
 
 /// Receives the fields of a mapping. An implementation must read or ignore each value.
-pub(crate) trait Fields {
+pub(crate) trait FieldVisitor {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -16,7 +17,7 @@ pub(crate) trait Fields {
 }
 
 /// Receives the elements of a list.
-pub(crate) trait Element {
+pub(crate) trait ElementVisitor {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -24,63 +25,63 @@ pub(crate) trait Element {
     ) -> Result<(), ReadError>;
 }
 
-/// Reads a mapping into `fields`. `null` counts as an empty mapping.
-pub(crate) struct Mapping<'c, 'n, T> {
+/// Reads a mapping, and passes each field to `visitor`. `null` counts as an empty mapping.
+pub(crate) struct MappingSeed<'c, 'n, T> {
     context: &'c mut Context<'n>,
-    fields: &'c mut T,
+    visitor: &'c mut T,
     /// Ignore a value that is not a mapping, instead of rejecting it.
     lenient: bool,
 }
 
-/// Reads a list into `element`. `null` counts as an empty list.
-pub(crate) struct Elements<'c, 'n, T> {
+/// Reads a list, and passes each element to `visitor`. `null` counts as an empty list.
+pub(crate) struct ListSeed<'c, 'n, T> {
     context: &'c mut Context<'n>,
-    element: &'c mut T,
+    visitor: &'c mut T,
     /// The limit of the list's length.
     limit: Limit,
     /// Ignore a value that is not a list, instead of rejecting it.
     lenient: bool,
 }
 
-impl<'c, 'n, T> Mapping<'c, 'n, T> {
-    pub(crate) fn strict(context: &'c mut Context<'n>, fields: &'c mut T) -> Self {
-        Mapping {
+impl<'c, 'n, T> MappingSeed<'c, 'n, T> {
+    pub(crate) fn strict(context: &'c mut Context<'n>, visitor: &'c mut T) -> Self {
+        MappingSeed {
             context,
-            fields,
+            visitor,
             lenient: false,
         }
     }
 
-    pub(crate) fn lenient(context: &'c mut Context<'n>, fields: &'c mut T) -> Self {
-        Mapping {
+    pub(crate) fn lenient(context: &'c mut Context<'n>, visitor: &'c mut T) -> Self {
+        MappingSeed {
             context,
-            fields,
+            visitor,
             lenient: true,
         }
     }
 }
 
-impl<'c, 'n, T> Elements<'c, 'n, T> {
-    pub(crate) fn strict(context: &'c mut Context<'n>, element: &'c mut T, limit: Limit) -> Self {
-        Elements {
+impl<'c, 'n, T> ListSeed<'c, 'n, T> {
+    pub(crate) fn strict(context: &'c mut Context<'n>, visitor: &'c mut T, limit: Limit) -> Self {
+        ListSeed {
             context,
-            element,
+            visitor,
             limit,
             lenient: false,
         }
     }
 
-    pub(crate) fn lenient(context: &'c mut Context<'n>, element: &'c mut T, limit: Limit) -> Self {
-        Elements {
+    pub(crate) fn lenient(context: &'c mut Context<'n>, visitor: &'c mut T, limit: Limit) -> Self {
+        ListSeed {
             context,
-            element,
+            visitor,
             limit,
             lenient: true,
         }
     }
 }
 
-impl<T: Fields> Seed for Mapping<'_, '_, T> {
+impl<T: FieldVisitor> Seed for MappingSeed<'_, '_, T> {
     type Value = ();
 
     fn token(self, token: Token<'_>) -> Result<(), ReadError> {
@@ -92,7 +93,7 @@ impl<T: Fields> Seed for Mapping<'_, '_, T> {
 
     fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), ReadError> {
         while let Some(key) = map.key()? {
-            if let Err(error) = self.fields.field(self.context, &key, &mut map) {
+            if let Err(error) = self.visitor.field(self.context, &key, &mut map) {
                 self.context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
@@ -101,7 +102,7 @@ impl<T: Fields> Seed for Mapping<'_, '_, T> {
     }
 }
 
-impl<T: Element> Seed for Elements<'_, '_, T> {
+impl<T: ElementVisitor> Seed for ListSeed<'_, '_, T> {
     type Value = ();
 
     fn token(self, token: Token<'_>) -> Result<(), ReadError> {
@@ -128,10 +129,10 @@ impl<T: Element> Seed for Elements<'_, '_, T> {
 }
 
 /// Reads one element.
-impl<'de, T: Element> DeserializeSeed<'de> for &mut Elements<'_, '_, T> {
+impl<'de, T: ElementVisitor> DeserializeSeed<'de> for &mut ListSeed<'_, '_, T> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<(), D::Error> {
-        self.element.element(self.context, input).map_err(Error::custom)
+        self.visitor.element(self.context, input).map_err(Error::custom)
     }
 }

@@ -45,13 +45,13 @@ pub(crate) enum SourceDiagnostic {
     Issue(Issue),
 }
 
-/// How much an implementation of [`Documents`] has read, so that it can return to that state. Except for
-/// `newest_timestamp`, the fields are counts.
+/// How much a [`DocumentSink`] has read, so that it can return to that state. Except for `newest_timestamp`, the
+/// fields are counts.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Checkpoint {
     pub(crate) objects: usize,
-    /// Objects whose kind is not known yet.
-    pub(crate) pending: usize,
+    /// Objects without a `kind`, which the enclosing list may supply later.
+    pub(crate) kindless_objects: usize,
     /// Node objects.
     pub(crate) nodes: usize,
     /// Dumps of the garbage collector's graph.
@@ -61,14 +61,14 @@ pub(crate) struct Checkpoint {
     pub(crate) pages: usize,
     pub(crate) notes: usize,
     pub(crate) skipped: u64,
-    /// Skipped values that have no note of their own.
+    /// Skipped values that have no [`Note`](crate::dump::Note) of their own.
     pub(crate) skipped_without_note: u64,
     /// The newest timestamp, in nanoseconds since 1970.
     pub(crate) newest_timestamp: Option<i64>,
 }
 
 /// Receives the documents of a source in order.
-pub(crate) trait Documents<'n> {
+pub(crate) trait DocumentSink<'n> {
     fn context(&mut self) -> &mut Context<'n>;
 
     /// Reads the next document. Errors other than syntax errors are stored in the context.
@@ -88,8 +88,8 @@ pub(crate) trait Documents<'n> {
         &[]
     }
 
-    /// The current state. A reader whose [`Documents::begin_split_document`] returns `true`, or that reads folders, must
-    /// implement this.
+    /// The current state. A sink must implement this if its [`Self::begin_split_document`] returns `true`, or if it reads
+    /// folders.
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint::default()
     }
@@ -104,7 +104,7 @@ pub(crate) trait Documents<'n> {
         Ok(())
     }
 
-    /// Like [`Documents::end_source`], for an archive.
+    /// Like [`Self::end_source`], for an archive.
     fn end_archive(&mut self, _name: &str, _start: &Checkpoint) -> Result<(), LoadError> {
         Ok(())
     }
@@ -120,15 +120,15 @@ pub(crate) trait Documents<'n> {
 
     /// Announces a document that is a mapping, or an array if `_is_list` is true.
     ///
-    /// Return `true` to receive its fields and elements one at a time, followed by [`Documents::end_split_document`].
-    /// Return `false` to receive all of it in [`Documents::document`].
+    /// Return `true` to receive its fields and elements one at a time, followed by [`Self::end_split_document`].
+    /// Return `false` to receive all of it in [`Self::document`].
     fn begin_split_document(&mut self, _number: u32, _is_list: bool) -> bool {
         false
     }
 
     /// Reads one top-level field of the current document.
     fn field(&mut self, _key: &str, map: &mut SingleValueMap<Input<'_, '_>>) -> Result<(), ReadError> {
-        map.ignore()
+        map.skip_value()
     }
 
     /// Announces the `items` of the current document. Its elements follow.
@@ -144,7 +144,7 @@ pub(crate) trait Documents<'n> {
         Ok(())
     }
 
-    /// Whether any note still lacks its line number.
+    /// Whether any [`Note`](crate::dump::Note) still lacks its line number.
     fn has_notes_without_line(&mut self) -> bool {
         false
     }
@@ -235,7 +235,7 @@ pub(crate) fn excerpt(text: &str) -> String {
     excerpt_with_length(text, 60)
 }
 
-/// The first `length` characters of `text`.
+/// The first `length` characters of `text`, followed by an ellipsis if it is longer.
 pub(crate) fn excerpt_with_length(text: &str, length: usize) -> String {
     match text.char_indices().nth(length) {
         Some((end, _)) => format!("{}…", &text[..end]),

@@ -3,7 +3,7 @@ use super::events::Node;
 use serde::de::{Deserializer, Error, Visitor};
 use serde_json::de::SliceRead;
 
-/// An unread JSON or YAML value. One type for both lets [`Documents`](super::Documents) be a trait object.
+/// An unread JSON or YAML value. One type for both lets [`DocumentSink`](super::DocumentSink) be a trait object.
 pub(crate) enum Input<'i, 'de> {
     Json(&'i mut serde_json::Deserializer<SliceRead<'de>>),
     Yaml(Node<'i, 'de>),

@@ -1,21 +1,23 @@
 //! A serde `Deserializer` over the events of the YAML parser.
 
-use super::{Documents, MapReader, ReadError, SourceDiagnostic, excerpt, parser::parser, source_error};
+use super::{
+    DocumentSink, MapReader, ReadError, SourceDiagnostic, excerpt, parser::yaml_parser, source_error,
+};
 use crate::error::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
 use kubeloupe_yaml::{Bounds, DecodeError, Event, Events, Fault, RejectedNode, Request};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
-/// Parses `text`, which is one YAML document that starts at `place`, and passes its root node to `read`.
-pub(super) fn read(
+/// Parses `text`, which is one YAML document that starts at `place`, and passes its root node to `read_root`.
+pub(super) fn read_document(
     place: Place,
     text: &str,
-    documents: &mut dyn Documents<'_>,
-    read: ReadRoot<'_>,
+    documents: &mut dyn DocumentSink<'_>,
+    read_root: ReadRoot<'_>,
 ) -> Result<(), LoadError> {
-    let bounds = bounds(&documents.context().limits);
-    let Some(parse) = parser() else {
+    let bounds = parser_bounds(&documents.context().limits);
+    let Some(parse) = yaml_parser() else {
         return Err(source_error(&place.source, Problem::YamlNotBuiltIn));
     };
     let mut parse = |rejected_node| {
@@ -23,28 +25,30 @@ pub(super) fn read(
             text,
             Request {
                 bounds,
+                // `refusal` asks the parser to report the position of this node.
                 refusal: rejected_node,
             },
         )
     };
-    read_parsed(place, &mut parse, documents, read)
+    read_parsed(place, &mut parse, documents, read_root)
 }
 
 /// Whether a document defines an anchor.
-pub(super) fn has_anchors(text: &str, documents: &mut dyn Documents<'_>) -> bool {
+pub(super) fn has_anchors(text: &str, documents: &mut dyn DocumentSink<'_>) -> bool {
     let may_begin_anchor = |offset: usize| {
         let before = text.as_bytes()[..offset].trim_ascii_end().last();
         let after = text.as_bytes().get(offset + 1);
         before.is_none_or(|byte| !byte.is_ascii_alphanumeric() || text[..offset].ends_with([' ', '\n']))
             && after.is_some_and(|byte| !byte.is_ascii_whitespace() && *byte != b'&')
     };
-    let Some(parse) = parser().filter(|_| memchr::memchr_iter(b'&', text.as_bytes()).any(may_begin_anchor))
+    let Some(parse) =
+        yaml_parser().filter(|_| memchr::memchr_iter(b'&', text.as_bytes()).any(may_begin_anchor))
     else {
         return false;
     };
     let limits = documents.context().limits;
     let request = Request {
-        bounds: bounds(&limits.with(Limit::Aliases, 0)),
+        bounds: parser_bounds(&limits.with(Limit::Aliases, 0)),
         refusal: None,
     };
     let (.., problem) = final_error(&parse(text, request), &limits);
@@ -58,20 +62,20 @@ pub(super) fn has_anchors(text: &str, documents: &mut dyn Documents<'_>) -> bool
 }
 
 /// A callback that reads the root node of a document.
-type ReadRoot<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Node<'_, '_>) -> Result<(), ReadError>;
+type ReadRoot<'r> = &'r mut dyn FnMut(&mut dyn DocumentSink<'_>, Node<'_, '_>) -> Result<(), ReadError>;
 
 /// Reads the events that `parse` returns. After a rejected node, `parse` is called again to locate that node.
 fn read_parsed(
     place: Place,
     parse: &mut dyn FnMut(Option<RejectedNode>) -> Vec<u8>,
-    documents: &mut dyn Documents<'_>,
-    read: ReadRoot<'_>,
+    documents: &mut dyn DocumentSink<'_>,
+    read_root: ReadRoot<'_>,
 ) -> Result<(), LoadError> {
     let limits = documents.context().limits;
     let events = parse(None);
     let mut reader = Reader::new(&events, limits);
-    let outcome = reader.read_node(|node| read(documents, node));
-    let Err(error) = outcome.and_then(|()| reader.expect_end()) else {
+    let result = reader.read_node(|node| read_root(documents, node));
+    let Err(error) = result.and_then(|()| reader.expect_end()) else {
         let Some((line, key)) = reader.events.duplicate_keys().next() else {
             return Ok(());
         };
@@ -91,7 +95,7 @@ fn read_parsed(
         return Ok(());
     };
     let (line, column, problem) = match reader.stop_reason {
-        Some(StopReason::Fault(fault)) => fault,
+        Some(StopReason::ParserError(located_problem)) => located_problem,
         // Events carry no positions, so the text is parsed again to locate the rejected node.
         Some(StopReason::Rejected(node)) => {
             let (line, column, problem) = final_error(&parse(Some(node)), &limits);
@@ -113,7 +117,7 @@ fn read_parsed(
     Err(documents.context().take_error(place, problem))
 }
 
-fn bounds(limits: &Limits) -> Bounds {
+fn parser_bounds(limits: &Limits) -> Bounds {
     let limit_as_u32 = |limit| u32::try_from(limits.get(limit)).unwrap_or(u32::MAX);
     Bounds {
         depth: limit_as_u32(Limit::Depth),
@@ -169,7 +173,7 @@ fn malformed_events() -> LocatedProblem {
 /// Why reading stopped.
 enum StopReason {
     /// The parser reported an error.
-    Fault(LocatedProblem),
+    ParserError(LocatedProblem),
     /// A visitor rejected a node.
     Rejected(RejectedNode),
     /// The event stream is malformed.
@@ -211,7 +215,7 @@ impl<'e> Reader<'e> {
         match self.events.read() {
             Ok(Event::Fault { line, column, fault }) => {
                 let problem = fault_to_problem(fault, &self.limits);
-                Err(self.fail(StopReason::Fault((line, column, problem))))
+                Err(self.fail(StopReason::ParserError((line, column, problem))))
             }
             Ok(event) => Ok(event),
             Err(DecodeError) => Err(self.fail(StopReason::Malformed)),
@@ -225,11 +229,11 @@ impl<'e> Reader<'e> {
         ReadError::default()
     }
 
-    /// Counts a new node and returns its number, from 0.
+    /// Counts a new node and returns its index, from 0.
     fn begin_node(&mut self) -> u32 {
-        let number = self.node_count;
-        self.node_count = number.saturating_add(1);
-        number
+        let node_index = self.node_count;
+        self.node_count = node_index.saturating_add(1);
+        node_index
     }
 
     /// Passes the next node to `read`. Skips the node if `read` leaves it unread.
@@ -237,16 +241,19 @@ impl<'e> Reader<'e> {
         &mut self,
         read: impl FnOnce(Node<'_, 'e>) -> Result<T, ReadError>,
     ) -> Result<T, ReadError> {
-        let number = self.begin_node();
+        let node_index = self.begin_node();
         self.is_node_unread = true;
-        let outcome = read(Node { reader: self, number });
-        if outcome.is_ok() && self.is_node_unread {
+        let result = read(Node {
+            reader: self,
+            index: node_index,
+        });
+        if result.is_ok() && self.is_node_unread {
             self.skip()?;
         }
-        outcome.inspect_err(|_| {
+        result.inspect_err(|_| {
             // The innermost node fails first, so it is the one that is recorded.
             self.fail(StopReason::Rejected(RejectedNode {
-                node: number,
+                node: node_index,
                 as_text: false,
             }));
         })
@@ -299,7 +306,7 @@ impl<'e> Reader<'e> {
 /// An unread YAML value.
 pub(crate) struct Node<'r, 'e> {
     reader: &'r mut Reader<'e>,
-    number: u32,
+    index: u32,
 }
 
 impl<'e> Node<'_, 'e> {
@@ -370,7 +377,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
                 visitor.visit_borrowed_str(text)
             }
             _ => Err(self.reader.fail(StopReason::Rejected(RejectedNode {
-                node: self.number,
+                node: self.index,
                 as_text: true,
             }))),
         }
@@ -450,7 +457,7 @@ mod tests {
     /// Accepts any document.
     struct AcceptAll<'n>(Context<'n>);
 
-    impl<'n> Documents<'n> for AcceptAll<'n> {
+    impl<'n> DocumentSink<'n> for AcceptAll<'n> {
         fn context(&mut self) -> &mut Context<'n> {
             &mut self.0
         }
@@ -467,7 +474,7 @@ mod tests {
         let mut names = Names::default();
         let mut documents = AcceptAll(Context::new(&mut names, Limits::default()));
         let mut read = |mut parse: F| {
-            let read_root = &mut |documents: &mut dyn Documents<'_>, node: Node<'_, '_>| {
+            let read_root = &mut |documents: &mut dyn DocumentSink<'_>, node: Node<'_, '_>| {
                 documents.document(1, Input::Yaml(node))
             };
             read_parsed(Place::default(), &mut parse, &mut documents, read_root)
@@ -480,7 +487,7 @@ mod tests {
     }
 
     fn events(text: &str, rejected_node: Option<RejectedNode>) -> Vec<u8> {
-        let bounds = bounds(&Limits::default());
+        let bounds = parser_bounds(&Limits::default());
         kubeloupe_yaml::events(
             text,
             Request {
@@ -526,8 +533,8 @@ mod tests {
             }
         });
         let results = read_all(parsers);
-        let rejected = results.iter().filter(|result| result.is_err()).count();
-        assert!(rejected > 1000 && rejected < results.len(), "{rejected}");
+        let error_count = results.iter().filter(|result| result.is_err()).count();
+        assert!(error_count > 1000 && error_count < results.len(), "{error_count}");
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use super::buffer::Buffer;
 use super::stream::Stream;
 use super::unpack::{CHUNK_BYTES, UnpackStep, Unpacker};
-use super::{Checkpoint, Documents, Source, SourceDiagnostic, source_error};
+use super::{Checkpoint, DocumentSink, Source, SourceDiagnostic, source_error};
 use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::limits::Limit;
@@ -16,7 +16,7 @@ const MAX_NESTING: usize = 4;
 /// Reads sources a limited number of bytes at a time. A source is either complete, or supplied in chunks.
 #[derive(Debug, Default)]
 pub(crate) struct Feed<'a> {
-    queued: VecDeque<Queued<'a>>,
+    queued_sources: VecDeque<QueuedSource<'a>>,
     /// The current source, then what is being unpacked from it. Each layer fills the input of the next.
     layers: Vec<Layer<'a>>,
     /// The current source's index among the streamed sources, or `None` if it is not streamed.
@@ -30,14 +30,14 @@ pub(crate) struct Feed<'a> {
     /// The number of files begun so far, including those in archives.
     file_count: u64,
     /// The total size of the finished files, after unpacking.
-    text_bytes: u64,
+    finished_text_bytes: u64,
     /// The sizes of all sources, and of the finished ones.
     total_source_bytes: u64,
     finished_source_bytes: u64,
 }
 
 #[derive(Debug)]
-struct Queued<'a> {
+struct QueuedSource<'a> {
     layer: Layer<'a>,
     streamed_index: Option<usize>,
 }
@@ -51,7 +51,7 @@ struct Layer<'a> {
     /// The size of the input if it is known in advance, or 0.
     size: u64,
     stage: Stage,
-    /// What had been read when the layer began.
+    /// The checkpoint at which the layer began. It is restored if the file is skipped.
     start: Checkpoint,
 }
 
@@ -109,7 +109,7 @@ impl<'a> Feed<'a> {
 
     fn queue(&mut self, layer: Layer<'a>, streamed_index: Option<usize>) {
         self.total_source_bytes = self.total_source_bytes.saturating_add(layer.size);
-        self.queued.push_back(Queued {
+        self.queued_sources.push_back(QueuedSource {
             layer,
             streamed_index,
         });
@@ -155,37 +155,37 @@ impl<'a> Feed<'a> {
     /// Reads about `budget` bytes, or until another chunk is needed. Returns whether all sources are finished.
     pub(crate) fn advance(
         &mut self,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
         budget: usize,
     ) -> Result<bool, LoadError> {
         let mut remaining_budget = budget;
         while remaining_budget > 0 {
             if self.layers.is_empty() {
-                let Some(Queued {
+                let Some(QueuedSource {
                     layer,
                     streamed_index,
-                }) = self.queued.pop_front()
+                }) = self.queued_sources.pop_front()
                 else {
                     break;
                 };
                 (self.streamed_index, self.source_size) = (streamed_index, layer.size);
                 self.begin_file(layer, documents)?;
             }
-            let Some(level) = self.layers.iter().rposition(|layer| !layer.input.is_waiting()) else {
+            let Some(layer_index) = self.layers.iter().rposition(|layer| !layer.input.is_waiting()) else {
                 break;
             };
-            match self.step(level, documents, remaining_budget) {
+            match self.step(layer_index, documents, remaining_budget) {
                 Ok(bytes_processed) => {
                     remaining_budget = remaining_budget.saturating_sub(bytes_processed.max(1))
                 }
-                Err(error) => self.fail(level, error, documents)?,
+                Err(error) => self.handle_layer_error(layer_index, error, documents)?,
             }
         }
-        Ok(self.layers.is_empty() && self.queued.is_empty())
+        Ok(self.layers.is_empty() && self.queued_sources.is_empty())
     }
 
     /// Reads to the end. A source that still needs chunks is an error.
-    pub(crate) fn finish(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
+    pub(crate) fn finish(&mut self, documents: &mut dyn DocumentSink<'_>) -> Result<(), LoadError> {
         while !self.advance(documents, usize::MAX)? {
             if self.awaited_source().is_some() {
                 return Err(source_error(&self.layers[0].name, Problem::Truncated));
@@ -194,22 +194,26 @@ impl<'a> Feed<'a> {
         Ok(())
     }
 
-    fn begin_file(&mut self, layer: Layer<'a>, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
+    fn begin_file(
+        &mut self,
+        layer: Layer<'a>,
+        documents: &mut dyn DocumentSink<'_>,
+    ) -> Result<(), LoadError> {
         self.file_count += 1;
         let limit_check = documents.context().limits.check(Limit::Files, self.file_count);
         limit_check.map_err(|problem| source_error(&layer.name, problem))?;
-        self.push(layer, documents);
+        self.push_layer(layer, documents);
         Ok(())
     }
 
-    fn push(&mut self, mut layer: Layer<'a>, documents: &mut dyn Documents<'_>) {
+    fn push_layer(&mut self, mut layer: Layer<'a>, documents: &mut dyn DocumentSink<'_>) {
         layer.start = documents.checkpoint();
         self.layers.push(layer);
     }
 
-    fn pop(&mut self) {
+    fn pop_layer(&mut self) {
         let bytes = self.layers.pop().map_or(0, |layer| layer.text_bytes());
-        self.text_bytes = self.text_bytes.saturating_add(bytes);
+        self.finished_text_bytes = self.finished_text_bytes.saturating_add(bytes);
         if self.layers.is_empty() {
             self.finished_source_bytes = self.finished_source_bytes.saturating_add(self.source_size);
         }
@@ -218,21 +222,26 @@ impl<'a> Feed<'a> {
     /// Advances one layer, and returns the number of bytes processed.
     fn step(
         &mut self,
-        level: usize,
-        documents: &mut dyn Documents<'_>,
+        layer_index: usize,
+        documents: &mut dyn DocumentSink<'_>,
         budget: usize,
     ) -> Result<usize, LoadError> {
-        let layer = &mut self.layers[level];
+        let layer = &mut self.layers[layer_index];
         let limits = documents.context().limits;
-        let bytes = layer.text_bytes();
+        let layer_text_bytes = layer.text_bytes();
         limits
-            .check(Limit::SourceBytes, bytes)
-            .and_then(|()| limits.check(Limit::InputBytes, self.text_bytes.saturating_add(bytes)))
+            .check(Limit::SourceBytes, layer_text_bytes)
+            .and_then(|()| {
+                limits.check(
+                    Limit::InputBytes,
+                    self.finished_text_bytes.saturating_add(layer_text_bytes),
+                )
+            })
             .map_err(|problem| source_error(&layer.name, problem))?;
         let start_position = layer.input.position();
         match &mut layer.stage {
-            Stage::Detecting => self.detect(documents).map(|()| 0),
-            Stage::Unpacking { .. } => self.unpack(level, documents),
+            Stage::Detecting => self.detect_format(documents).map(|()| 0),
+            Stage::Unpacking { .. } => self.unpack(layer_index, documents),
             Stage::Text(stream) => {
                 let ended = stream.advance(&mut layer.input, documents, budget)?;
                 let bytes_processed = (layer.input.position() - start_position) as usize;
@@ -242,13 +251,13 @@ impl<'a> Feed<'a> {
                     let is_unexpectedly_empty = layer.skip_if_invalid
                         && layer.input.received() == 0
                         && !layer.name.ends_with("-errors.json");
-                    let outcome = if is_unexpectedly_empty {
+                    let result = if is_unexpectedly_empty {
                         Err(Issue::EmptyFile.into())
                     } else {
                         documents.end_source(&layer.start)
                     };
-                    outcome.map_err(|problem| source_error(&layer.name, problem))?;
-                    self.pop();
+                    result.map_err(|problem| source_error(&layer.name, problem))?;
+                    self.pop_layer();
                 }
                 Ok(bytes_processed)
             }
@@ -262,15 +271,15 @@ impl<'a> Feed<'a> {
                 Ok(bytes_processed)
             }
             Stage::Done => {
-                self.pop();
+                self.pop_layer();
                 Ok(0)
             }
         }
     }
 
-    fn detect(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
-        let level = self.layers.len() - 1;
-        let layer = &mut self.layers[level];
+    fn detect_format(&mut self, documents: &mut dyn DocumentSink<'_>) -> Result<(), LoadError> {
+        let layer_index = self.layers.len() - 1;
+        let layer = &mut self.layers[layer_index];
         if !layer.input.ensure_available(Unpacker::DETECTION_BYTES) {
             return Ok(());
         }
@@ -281,8 +290,8 @@ impl<'a> Feed<'a> {
             return Ok(());
         };
         let is_archive = unpacker.is_archive();
-        let max_level = MAX_NESTING + usize::from(matches!(unpacker, Unpacker::Utf16(_)));
-        if level >= max_level || is_archive && self.single_file {
+        let max_layer_index = MAX_NESTING + usize::from(matches!(unpacker, Unpacker::Utf16(_)));
+        if layer_index >= max_layer_index || is_archive && self.single_file {
             return Err(source_error(&layer.name, Problem::Compressed));
         }
         layer.stage = Stage::Unpacking {
@@ -291,14 +300,18 @@ impl<'a> Feed<'a> {
         };
         if !is_archive {
             let inner = Layer::new(layer.name.clone(), layer.skip_if_invalid, Buffer::default(), 0);
-            self.push(inner, documents);
+            self.push_layer(inner, documents);
         }
         Ok(())
     }
 
-    fn unpack(&mut self, level: usize, documents: &mut dyn Documents<'_>) -> Result<usize, LoadError> {
-        let (layers, upper_layers) = self.layers.split_at_mut(level + 1);
-        let layer = &mut layers[level];
+    fn unpack(
+        &mut self,
+        layer_index: usize,
+        documents: &mut dyn DocumentSink<'_>,
+    ) -> Result<usize, LoadError> {
+        let (layers, upper_layers) = self.layers.split_at_mut(layer_index + 1);
+        let layer = &mut layers[layer_index];
         let Stage::Unpacking {
             unpacker,
             unpacked_bytes,
@@ -341,7 +354,7 @@ impl<'a> Feed<'a> {
                 }
                 if matches!(unpacker, Unpacker::Tar(tar) if !tar.has_ended()) {
                     documents.begin_source(&layer.name);
-                    documents.report(0, SourceDiagnostic::Issue(Issue::ArchiveNotEnded));
+                    documents.report(0, SourceDiagnostic::Issue(Issue::ArchiveEndMissing));
                 }
                 layer.stage = Stage::Done;
             }
@@ -349,19 +362,19 @@ impl<'a> Feed<'a> {
         Ok(bytes_read.max(bytes_written).min(CHUNK_BYTES as u64) as usize)
     }
 
-    fn fail(
+    fn handle_layer_error(
         &mut self,
-        level: usize,
+        layer_index: usize,
         error: LoadError,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<(), LoadError> {
-        if self.layers.len() <= level || !concerns_only_the_file(&error.problem) {
+        if self.layers.len() <= layer_index || !concerns_only_the_file(&error.problem) {
             return Err(error);
         }
-        self.layers.truncate(level + 1);
-        let layer = &mut self.layers[level];
+        self.layers.truncate(layer_index + 1);
+        let layer = &mut self.layers[layer_index];
         let is_limit = matches!(error.problem, Problem::Limit { .. });
-        if level == 0 || layer.input.is_closed() || is_limit && !layer.skip_if_invalid {
+        if layer_index == 0 || layer.input.is_closed() || is_limit && !layer.skip_if_invalid {
             return self.skip_file(error, documents);
         }
         // Cancel any wait for more input.
@@ -371,12 +384,12 @@ impl<'a> Feed<'a> {
     }
 
     /// Skips the file of the last layer if it has `skip_if_invalid`, and otherwise returns its error.
-    fn skip_file(&mut self, error: LoadError, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
+    fn skip_file(&mut self, error: LoadError, documents: &mut dyn DocumentSink<'_>) -> Result<(), LoadError> {
         match self.layers.last() {
             Some(layer) if layer.skip_if_invalid => {
                 documents.restore(&layer.start);
                 documents.skip_file(error);
-                self.pop();
+                self.pop_layer();
                 Ok(())
             }
             _ => Err(error),
@@ -398,7 +411,7 @@ fn concerns_only_the_file(problem: &Problem) -> bool {
 }
 
 /// Reads all documents of a source that may be compressed, but is not an archive.
-pub(crate) fn read_source(source: Source<'_>, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
+pub(crate) fn read_source(source: Source<'_>, documents: &mut dyn DocumentSink<'_>) -> Result<(), LoadError> {
     let mut feed = Feed {
         single_file: true,
         ..Feed::default()

@@ -1,8 +1,8 @@
 //! Splits a JSON document into its fields and list items, which serde_json parses one at a time.
 
 use super::lines::count_newlines;
-use super::seed::Key;
-use super::{Documents, Input, Segment, SingleValueMap};
+use super::seed::KeySeed;
+use super::{DocumentSink, Input, Segment, SingleValueMap};
 use crate::error::Issue;
 use crate::error::Problem;
 use crate::limits::Limit;
@@ -24,12 +24,12 @@ pub(super) fn starts_document(bytes: &[u8]) -> bool {
 /// A document that is being read in pieces.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct OpenDocument {
-    level: Level,
-    expects: Expects,
+    container: Container,
+    expected_token: ExpectedToken,
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Level {
+enum Container {
     /// In the document's mapping.
     Fields,
     /// In the document's `items`. Holds the number of items read so far.
@@ -39,7 +39,7 @@ enum Level {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Expects {
+enum ExpectedToken {
     ValueOrEnd,
     CommaOrEnd,
     Value,
@@ -53,7 +53,7 @@ pub(super) struct Cursor<'a> {
     pub(super) is_complete: bool,
 }
 
-/// A problem at an offset of the [`Cursor`]. A more specific one may be stored in the context.
+/// A problem at an offset of the [`Cursor`]. A more specific problem may be stored in the [`Context`](super::Context).
 pub(super) struct ParseError {
     pub(super) offset: usize,
     pub(super) problem: Problem,
@@ -63,12 +63,12 @@ impl OpenDocument {
     /// The document whose first bracket is `bracket`.
     pub(super) fn new(bracket: u8) -> Self {
         OpenDocument {
-            level: if bracket == b'[' {
-                Level::Elements(0)
+            container: if bracket == b'[' {
+                Container::Elements(0)
             } else {
-                Level::Fields
+                Container::Fields
             },
-            expects: Expects::ValueOrEnd,
+            expected_token: ExpectedToken::ValueOrEnd,
         }
     }
 
@@ -78,26 +78,26 @@ impl OpenDocument {
     pub(super) fn step(
         &mut self,
         cursor: &mut Cursor<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<bool, ParseError> {
-        let (closing_bracket, error_message) = match self.level {
-            Level::Fields => (b'}', "expected `,` or `}`"),
-            Level::Items(_) | Level::Elements(_) => (b']', "expected `,` or `]`"),
+        let (closing_bracket, error_message) = match self.container {
+            Container::Fields => (b'}', "expected `,` or `}`"),
+            Container::Items(_) | Container::Elements(_) => (b']', "expected `,` or `]`"),
         };
-        match (self.expects, cursor.peek()?) {
-            (Expects::Value, next) if next == closing_bracket => {
+        match (self.expected_token, cursor.peek()?) {
+            (ExpectedToken::Value, next) if next == closing_bracket => {
                 return Err(cursor.syntax_error("trailing comma"));
             }
             (_, next) if next == closing_bracket => {
                 cursor.offset += 1;
                 return self.close(cursor, documents);
             }
-            (Expects::CommaOrEnd, b',') => {
+            (ExpectedToken::CommaOrEnd, b',') => {
                 cursor.offset += 1;
-                self.expects = Expects::Value;
+                self.expected_token = ExpectedToken::Value;
             }
-            (Expects::CommaOrEnd, _) => return Err(cursor.syntax_error(error_message)),
-            (Expects::Value | Expects::ValueOrEnd, _) => self.read_value(cursor, documents)?,
+            (ExpectedToken::CommaOrEnd, _) => return Err(cursor.syntax_error(error_message)),
+            (ExpectedToken::Value | ExpectedToken::ValueOrEnd, _) => self.read_value(cursor, documents)?,
         }
         Ok(false)
     }
@@ -105,10 +105,10 @@ impl OpenDocument {
     fn read_value(
         &mut self,
         cursor: &mut Cursor<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<(), ParseError> {
-        let in_items = matches!(self.level, Level::Items(_));
-        let (Level::Items(count) | Level::Elements(count)) = &mut self.level else {
+        let in_items = matches!(self.container, Container::Items(_));
+        let (Container::Items(count) | Container::Elements(count)) = &mut self.container else {
             return self.read_field(cursor, documents);
         };
         let index = *count;
@@ -128,19 +128,19 @@ impl OpenDocument {
             return Err(error);
         }
         *count = count.saturating_add(1);
-        self.expects = Expects::CommaOrEnd;
+        self.expected_token = ExpectedToken::CommaOrEnd;
         Ok(())
     }
 
     fn read_field(
         &mut self,
         cursor: &mut Cursor<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<(), ParseError> {
         if cursor.peek()? != b'"' {
             return Err(cursor.syntax_error("key must be a string"));
         }
-        let key = cursor.read_value(|input| Key.deserialize(input))?;
+        let key = cursor.read_value(|input| KeySeed.deserialize(input))?;
         if cursor.peek()? != b':' {
             return Err(cursor.syntax_error("expected `:`"));
         }
@@ -148,20 +148,24 @@ impl OpenDocument {
         if cursor.peek()? == b'[' && key == "items" {
             cursor.offset += 1;
             documents.begin_items();
-            (self.level, self.expects) = (Level::Items(0), Expects::ValueOrEnd);
+            (self.container, self.expected_token) = (Container::Items(0), ExpectedToken::ValueOrEnd);
             return Ok(());
         }
-        cursor.require_value()?;
+        cursor.require_complete_value()?;
         cursor
             .read_value(|input| documents.field(&key, &mut SingleValueMap::new(Input::Json(input))))
             .inspect_err(|_| documents.context().add_to_path(Segment::Field(key.into_owned())))?;
-        self.expects = Expects::CommaOrEnd;
+        self.expected_token = ExpectedToken::CommaOrEnd;
         Ok(())
     }
 
-    fn close(&mut self, cursor: &Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<bool, ParseError> {
-        if let Level::Items(_) = self.level {
-            (self.level, self.expects) = (Level::Fields, Expects::CommaOrEnd);
+    fn close(
+        &mut self,
+        cursor: &Cursor<'_>,
+        documents: &mut dyn DocumentSink<'_>,
+    ) -> Result<bool, ParseError> {
+        if let Container::Items(_) = self.container {
+            (self.container, self.expected_token) = (Container::Fields, ExpectedToken::CommaOrEnd);
             return Ok(false);
         }
         documents
@@ -176,14 +180,14 @@ impl<'a> Cursor<'a> {
     pub(super) fn read_document(
         &mut self,
         number: u32,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<(), ParseError> {
-        self.require_value()?;
+        self.require_complete_value()?;
         self.read_value(|input| documents.document(number, Input::Json(input)))
     }
 
-    /// Fails if the rest of the next value has yet to arrive. This is for readers whose effects cannot be undone.
-    fn require_value(&self) -> Result<(), ParseError> {
+    /// Fails if the rest of the next value has yet to arrive. Call it before a read whose effects cannot be undone.
+    fn require_complete_value(&self) -> Result<(), ParseError> {
         if self.is_complete {
             return Ok(());
         }

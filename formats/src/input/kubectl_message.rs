@@ -13,7 +13,7 @@ pub(crate) enum KubectlMessage {
     Failure {
         message: String,
         /// The resource that the user is forbidden to read, such as `deployments.apps`.
-        forbidden: Option<String>,
+        forbidden_resource: Option<String>,
     },
     /// A `NotFound` or `MethodNotAllowed` error, which means that there is nothing to read.
     NotFound(String),
@@ -26,13 +26,13 @@ impl KubectlMessage {
         let quoted_after = |prefix: &str| Some(message.split_once(prefix)?.1.split_once('"')?.0);
         let resource =
             quoted_after("cannot list resource \"").or_else(|| quoted_after("cannot get resource \""));
-        let forbidden = resource.map(|resource| match quoted_after("in API group \"") {
+        let forbidden_resource = resource.map(|resource| match quoted_after("in API group \"") {
             None | Some("") => resource.to_owned(),
             Some(group) => format!("{resource}.{group}"),
         });
         KubectlMessage::Failure {
             message: message.to_owned(),
-            forbidden: forbidden
+            forbidden_resource: forbidden_resource
                 .as_deref()
                 .map(|name| super::excerpt_with_length(name, 320)),
         }
@@ -100,12 +100,12 @@ pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
         .unwrap_or(0)..];
     let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
     let is_failure = starts_with_any(ERROR_PREFIXES);
-    if !(is_failure || starts_with_any(OTHER_PREFIXES) || is_klog(line)) {
+    if !(is_failure || starts_with_any(OTHER_PREFIXES) || has_klog_header(line)) {
         return line
             .starts_with("No resources found")
             .then_some(KubectlMessage::NoResources);
     }
-    Some(match failing_groups(line) {
+    Some(match failed_group_versions(line) {
         Some(groups) => KubectlMessage::IncompleteDiscovery(groups),
         None if starts_with_any(&[
             "Error from server (NotFound)",
@@ -121,7 +121,7 @@ pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
 
 /// Whether `line` is the end marker that matches `start_marker`. kubectl adds no newline to a log that lacks one, so
 /// the end marker may follow other text.
-pub(super) fn ends_logs(line: &[u8], start_marker: &[u8]) -> bool {
+pub(super) fn is_logs_end_marker(line: &[u8], start_marker: &[u8]) -> bool {
     let container = start_marker
         .trim_ascii_end()
         .get(LOGS_BEGIN.len()..)
@@ -131,15 +131,16 @@ pub(super) fn ends_logs(line: &[u8], start_marker: &[u8]) -> bool {
 }
 
 /// Whether `line` has a klog header, such as `W0719 11:28:47.741188   68771 gcp.go:120] …`.
-fn is_klog(line: &str) -> bool {
+fn has_klog_header(line: &str) -> bool {
     let bytes = line.as_bytes();
     matches!(bytes, [b'I' | b'W' | b'E' | b'F', rest @ ..]
         if rest.len() > 14 && rest[..4].iter().all(u8::is_ascii_digit) && rest[4] == b' ' && rest[7] == b':')
         && line.contains("] ")
 }
 
-/// The group versions of `…: metrics.k8s.io/v1beta1: the server is …, x.io/v1: …`.
-fn failing_groups(line: &str) -> Option<Vec<String>> {
+/// The group versions that a discovery failure names, as in `…: metrics.k8s.io/v1beta1: the server is …, x.io/v1: …`.
+/// Returns `None` if `line` reports no discovery failure.
+fn failed_group_versions(line: &str) -> Option<Vec<String>> {
     let rest = DISCOVERY_FAILURE_PHRASES
         .iter()
         .find_map(|prefix| line.split_once(prefix))?
@@ -216,7 +217,11 @@ mod tests {
             ("says ==== END logs for nothing\n", false),
             ("{}", false),
         ] {
-            assert_eq!(ends_logs(line.as_bytes(), start_marker), expected, "{line}");
+            assert_eq!(
+                is_logs_end_marker(line.as_bytes(), start_marker),
+                expected,
+                "{line}"
+            );
         }
     }
 }

@@ -48,7 +48,7 @@ impl LineCounter {
 }
 
 /// Whether a line begins with a document marker (`---`, `...`), alone or before a space.
-pub(super) fn has_marker(line: &[u8], marker: &[u8; 3]) -> bool {
+pub(super) fn starts_with_marker(line: &[u8], marker: &[u8; 3]) -> bool {
     line.strip_prefix(marker)
         .is_some_and(|rest| rest.first().is_none_or(u8::is_ascii_whitespace))
 }

@@ -27,9 +27,9 @@ mod unpack;
 mod yaml;
 mod zip;
 
-pub(crate) use collections::{Element, Elements, Fields, Mapping};
+pub(crate) use collections::{ElementVisitor, FieldVisitor, ListSeed, MappingSeed};
 pub(crate) use context::{
-    Checkpoint, Context, Documents, PendingError, Segment, SourceDiagnostic, excerpt, excerpt_with_length,
+    Checkpoint, Context, DocumentSink, PendingError, Segment, SourceDiagnostic, excerpt, excerpt_with_length,
 };
 pub(crate) use deserializer::Input;
 pub(crate) use feed::{Feed, read_source};

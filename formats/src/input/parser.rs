@@ -13,7 +13,7 @@ pub fn use_yaml_parser(parser: YamlParser) {
 }
 
 /// The built-in or installed YAML parser, if there is one.
-pub(super) fn parser() -> Option<YamlParser> {
+pub(super) fn yaml_parser() -> Option<YamlParser> {
     #[cfg(feature = "yaml")]
     PARSER.get_or_init(|| kubeloupe_yaml::events);
     PARSER.get().copied()

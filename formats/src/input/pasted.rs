@@ -1,6 +1,6 @@
 //! Recognizes the text that surrounds objects in a terminal, a chat message or Helm's output.
 
-use super::lines::has_marker;
+use super::lines::starts_with_marker;
 use crate::error::Issue;
 
 /// A block of lines that is not YAML, although it may look like it.
@@ -37,11 +37,14 @@ impl NonYamlBlock {
     pub(super) fn ends_before(self, line: &[u8]) -> bool {
         match self {
             NonYamlBlock::Prose => line.starts_with(b"apiVersion: ") || line.starts_with(b"{"),
-            NonYamlBlock::HelmHeader => has_marker(line, b"---"),
-            NonYamlBlock::HelmNotes => line.starts_with(b"NAME: ") || has_prompt_sign(line),
-            NonYamlBlock::DescribeOutput => has_prompt_sign(line),
+            NonYamlBlock::HelmHeader => starts_with_marker(line, b"---"),
+            NonYamlBlock::HelmNotes => line.starts_with(b"NAME: ") || starts_with_prompt(line),
+            NonYamlBlock::DescribeOutput => starts_with_prompt(line),
             NonYamlBlock::Table => {
-                line.trim_ascii().is_empty() || is_prompt(line) || may_be_yaml(line) || line.starts_with(b"{")
+                line.trim_ascii().is_empty()
+                    || is_command_line(line)
+                    || may_be_yaml(line)
+                    || line.starts_with(b"{")
             }
         }
     }
@@ -61,23 +64,25 @@ pub(super) fn is_fence(line: &[u8]) -> bool {
     line.starts_with(b"```") || line.starts_with(b"~~~")
 }
 
-/// The length of the fence that `line` starts with. In a chat message, content can follow it on the same line.
+/// The length of the code fence that `line` starts with. This is the whole line, unless content follows the backticks
+/// or tildes on the same line, as it can in a chat message.
 pub(super) fn fence_length(line: &[u8]) -> usize {
     let marker_count = line.iter().take_while(|byte| **byte == line[0]).count();
-    let is_language = line[marker_count..]
+    let is_language_tag = line[marker_count..]
         .iter()
         .all(|byte| byte.is_ascii_alphanumeric() || byte.is_ascii_whitespace());
     let has_content = may_be_yaml(&line[marker_count..])
         || super::json::starts_document(&line[marker_count..])
         || line[marker_count..].starts_with(b"$");
-    if has_content && !is_language {
+    if has_content && !is_language_tag {
         marker_count
     } else {
         line.len()
     }
 }
 
-/// Whether `line` cannot start or continue the top level of a YAML object, such as a greeting or an `echo` of a script.
+/// Whether `line` cannot start or continue the top level of a YAML object. Examples are a greeting in a chat message,
+/// and a line that a script prints.
 pub(super) fn is_plain_text(line: &[u8]) -> bool {
     let line = line.trim_ascii_end();
     let is_yaml = line
@@ -106,14 +111,14 @@ pub(super) fn without_colours(line: &[u8]) -> Option<Vec<u8>> {
     Some(uncoloured)
 }
 
-/// Whether `line` is a shell prompt, or a command without one.
-pub(super) fn is_prompt(line: &[u8]) -> bool {
+/// Whether `line` starts with a shell prompt, or is a `kubectl`, `oc`, `helm` or `kustomize` command without a prompt.
+pub(super) fn is_command_line(line: &[u8]) -> bool {
     let is_command = |word: &str| matches!(word, "kubectl" | "oc" | "helm" | "kustomize");
-    has_prompt_sign(line) || first_words(line).any(is_command)
+    starts_with_prompt(line) || first_words(line).any(is_command)
 }
 
 /// Whether `line` starts with a shell prompt, as in `$ …`, `user@host:~$ …`, `[root@host ~]# …` or `PS C:\> …`.
-fn has_prompt_sign(line: &[u8]) -> bool {
+fn starts_with_prompt(line: &[u8]) -> bool {
     let mut has_host = line.starts_with(b"PS ");
     first_words(line).enumerate().any(|(index, word)| {
         has_host |= word.contains('@');
@@ -121,13 +126,13 @@ fn has_prompt_sign(line: &[u8]) -> bool {
     })
 }
 
-/// The first words of a line. Yields nothing if the line starts like YAML or is indented.
+/// The first six words of a line. Yields nothing if the line starts like YAML, is indented, or has a key among them.
 fn first_words(line: &[u8]) -> impl Iterator<Item = &str> {
     let is_yaml = line.first().is_none_or(|first| b"#-{\"'|?&*! \t".contains(first));
     let text = line.utf8_chunks().next().filter(|_| !is_yaml);
     let words = text.map_or("", |chunk| chunk.valid()).split_whitespace().take(6);
-    let is_key = words.clone().any(|word| word.ends_with(':'));
-    words.filter(move |_| !is_key)
+    let has_key = words.clone().any(|word| word.ends_with(':'));
+    words.filter(move |_| !has_key)
 }
 
 /// Whether `line` is the header of a kubectl table, such as `NAME   READY   STATUS`.
@@ -138,8 +143,9 @@ fn is_table_header(line: &[u8]) -> bool {
 
 /// Whether `line` looks like the output of `kubectl get -o name`, such as `deployment.apps/web`.
 fn is_resource_name(line: &[u8]) -> bool {
-    let is_name = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"./-".contains(byte);
-    line.first().is_some_and(u8::is_ascii_lowercase) && line.iter().all(is_name) && line.contains(&b'/')
+    let is_name_byte =
+        |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"./-".contains(byte);
+    line.first().is_some_and(u8::is_ascii_lowercase) && line.iter().all(is_name_byte) && line.contains(&b'/')
 }
 
 /// Whether a line may begin a YAML document. Any other text would be a valid YAML scalar, but not a useful one.
@@ -178,7 +184,7 @@ mod tests {
             "kubectl get po -o yaml",
             "sudo k3s kubectl get po -o yaml",
         ] {
-            assert!(is_prompt(line.as_bytes()), "{line}");
+            assert!(is_command_line(line.as_bytes()), "{line}");
         }
         for line in [
             "apiVersion: v1",
@@ -189,7 +195,7 @@ mod tests {
             "%YAML 1.1",
             "just a text",
         ] {
-            assert!(!is_prompt(line.as_bytes()), "{line}");
+            assert!(!is_command_line(line.as_bytes()), "{line}");
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Empties large collections that are never read, before the YAML parser spends time on them.
 
-/// Parts of the names of the pod template fields that controllers read. Within a template, a collection that contains
-/// one of these strings is not pruned.
+/// Substrings of the names of the pod template fields that controllers read. Within a template, a collection that
+/// contains one of these strings is not pruned.
 pub(crate) const TEMPLATE_MARKERS: [&str; 4] = ["configMap", "secret", "hostPort", "privileged"];
 
 /// Replaces the block collection under each of `keys` with `[]` or `{}`, unless it is in a pod template and contains
@@ -32,19 +32,19 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
             .filter(|template_column| *template_column < column)
             .or((key == "template").then_some(column));
         let is_child = |next: &Line<'_>| next.indent > column || next.indent == column && next.is_item();
-        let Some(first) = lines.next.filter(|next| keys.contains(&key) && is_child(next)) else {
+        let Some(first_child) = lines.next.filter(|next| keys.contains(&key) && is_child(next)) else {
             continue;
         };
-        if !first.is_item() && !has_key(first.content) {
+        if !first_child.is_item() && !has_key(first_child.content) {
             continue;
         }
-        let mut last = line;
+        let mut last_line = line;
         while let Some(child) = lines.next_if(is_child) {
-            last = child;
+            last_line = child;
         }
         // Stop pruning if a quote is still open. kubectl lets a quoted string continue at any indentation, so the
         // collection may not have ended.
-        let collection = &text[line.end..last.end];
+        let collection = &text[line.end..last_line.end];
         if may_end_in_string(collection) {
             break;
         }
@@ -52,9 +52,9 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
             continue;
         }
         pruned.push_str(&text[processed_end..line.end]);
-        pruned.push_str(if first.is_item() { " []" } else { " {}" });
-        pruned.extend(std::iter::repeat_n('\n', last.number - line.number));
-        processed_end = last.end;
+        pruned.push_str(if first_child.is_item() { " []" } else { " {}" });
+        pruned.extend(std::iter::repeat_n('\n', last_line.number - line.number));
+        processed_end = last_line.end;
     }
     pruned.push_str(&text[processed_end..]);
     pruned

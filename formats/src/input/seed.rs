@@ -57,18 +57,22 @@ impl Token<'_> {
 pub(crate) trait Seed: Sized {
     type Value;
 
+    /// Handles a scalar, or the start of a collection whose content is not read.
     fn token(self, token: Token<'_>) -> Result<Self::Value, ReadError>;
 
+    /// Reads a list.
     fn list<'de>(self, list: impl SeqReader<'de>) -> Result<Self::Value, ReadError> {
         let value = self.token(Token::List)?;
         list.skip_rest().map(|()| value)
     }
 
+    /// Reads a mapping.
     fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<Self::Value, ReadError> {
         let value = self.token(Token::Mapping)?;
         map.skip_rest().map(|()| value)
     }
 
+    /// Reads one value from `input` with [`Seed::token`], [`Seed::list`] or [`Seed::mapping`], depending on its type.
     fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Self::Value, ReadError> {
         input
             .deserialize_any(SerdeAdapter(self))
@@ -149,9 +153,10 @@ impl<'de, A: SeqAccess<'de>> SeqReader<'de> for A {}
 
 /// Extends [`MapAccess`] to seeds.
 pub(crate) trait MapReader<'de>: MapAccess<'de> + Sized {
+    /// Reads the next key, if there is one.
     #[inline]
     fn key(&mut self) -> Result<Option<Cow<'de, str>>, ReadError> {
-        self.next_key_seed(Key).map_err(ReadError::custom)
+        self.next_key_seed(KeySeed).map_err(ReadError::custom)
     }
 
     /// Reads the value of the current key.
@@ -167,7 +172,7 @@ pub(crate) trait MapReader<'de>: MapAccess<'de> + Sized {
 
     /// Skips the value of the current key without copying it.
     #[inline]
-    fn ignore(&mut self) -> Result<(), ReadError> {
+    fn skip_value(&mut self) -> Result<(), ReadError> {
         self.next_value::<IgnoredAny>()
             .map(drop)
             .map_err(ReadError::custom)
@@ -202,9 +207,9 @@ impl<'de, D: Deserializer<'de>> MapAccess<'de> for SingleValueMap<D> {
 }
 
 /// Reads a key, borrowing it if possible.
-pub(super) struct Key;
+pub(super) struct KeySeed;
 
-impl<'de> DeserializeSeed<'de> for Key {
+impl<'de> DeserializeSeed<'de> for KeySeed {
     type Value = Cow<'de, str>;
 
     fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<Self::Value, D::Error> {
@@ -212,7 +217,7 @@ impl<'de> DeserializeSeed<'de> for Key {
     }
 }
 
-impl<'de> Visitor<'de> for Key {
+impl<'de> Visitor<'de> for KeySeed {
     type Value = Cow<'de, str>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,12 +1,12 @@
 use super::buffer::Buffer;
 use super::json::{self, Cursor, OpenDocument, ParseError};
 use super::kubectl_message::{self, KubectlMessage};
-use super::lines::{LineCounter, has_marker};
+use super::lines::{LineCounter, starts_with_marker};
 use super::pasted::{
-    NonYamlBlock, fence_length, is_fence, is_plain_text, is_prompt, may_be_yaml, without_colours,
+    NonYamlBlock, fence_length, is_command_line, is_fence, is_plain_text, may_be_yaml, without_colours,
 };
 use super::yaml::{LineKind, YamlDocument};
-use super::{Documents, SourceDiagnostic, parser::parser};
+use super::{DocumentSink, SourceDiagnostic, parser::yaml_parser};
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::Limit;
@@ -32,7 +32,8 @@ pub(super) struct Stream {
     indent: usize,
     /// The current line is in a Markdown code block.
     in_fence: bool,
-    /// The previous line was a document marker, so plain text on this line is parsed as YAML instead of being skipped.
+    /// The previous line was a YAML document marker (`---` or `...`), so plain text on this line is parsed as YAML
+    /// instead of being skipped.
     after_marker: bool,
     /// The number of the plain text line that ended the last YAML document. That line may really be part of the
     /// document, wrapped by a terminal, so it is an error if the YAML after it does not begin a new object.
@@ -79,7 +80,7 @@ impl Stream {
     pub(super) fn advance(
         &mut self,
         input: &mut Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
         budget: usize,
     ) -> Result<bool, LoadError> {
         let end_position = input.position().saturating_add(budget as u64);
@@ -120,9 +121,9 @@ impl Stream {
     fn read_between_documents(
         &mut self,
         input: &mut Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<Step, LoadError> {
-        if self.skip_space(input) {
+        if self.skip_whitespace(input) {
             return Ok(Step::Continue);
         }
         let rest = input.unread();
@@ -144,7 +145,7 @@ impl Stream {
         };
         // Only a prompt or a code fence may follow JSON on the same line, as happens when output has no final line
         // break.
-        if self.after_json && !is_fence(line) && !is_prompt(line) {
+        if self.after_json && !is_fence(line) && !is_command_line(line) {
             return Err(self.error(input, Problem::StrayText));
         }
         // A zero byte indicates UTF-16 that was appended to UTF-8.
@@ -158,8 +159,10 @@ impl Stream {
         if let Some(message) = kubectl_message::classify(line) {
             self.handle_kubectl_message(line_number, line, message, documents);
         } else if line.starts_with(b"--- ") && line.len() > 5 && json::starts_document(lookahead) {
+            // Consume only the `---`, so that the JSON after it is read next.
             length = 3;
         } else if is_bare_marker(line) || line.starts_with(b"#") || line.starts_with(b"%YAML") {
+            // Skip a document marker, a comment or a YAML directive.
         } else if line.starts_with(b"strict digraph") || line.starts_with(b"digraph ") {
             (self.state, length) = (State::Graph, 0);
         } else if is_fence(line) {
@@ -176,7 +179,7 @@ impl Stream {
             if let Some(issue) = block.issue() {
                 documents.report(line_number, SourceDiagnostic::Unusable(issue));
             }
-        } else if is_prompt(uncoloured.as_deref().unwrap_or(line)) {
+        } else if is_command_line(uncoloured.as_deref().unwrap_or(line)) {
             self.after_json = false;
             documents.report(line_number, SourceDiagnostic::UnrecognizedLine);
         } else if uncoloured
@@ -193,7 +196,7 @@ impl Stream {
         } else {
             return self.begin_yaml(input, documents);
         }
-        if self.after_marker || is_fence(line) || is_prompt(line) {
+        if self.after_marker || is_fence(line) || is_command_line(line) {
             self.interrupting_line = None;
         }
         self.indent = 0;
@@ -202,7 +205,7 @@ impl Stream {
     }
 
     /// Skips some whitespace, record separators (RFC 7464) and byte order marks. Returns whether there were any.
-    fn skip_space(&mut self, input: &mut Buffer<'_>) -> bool {
+    fn skip_whitespace(&mut self, input: &mut Buffer<'_>) -> bool {
         let rest = input.unread();
         let mut skipped = 0;
         while skipped < 1 << 16 {
@@ -224,7 +227,7 @@ impl Stream {
         line_number: u64,
         line: &[u8],
         message: KubectlMessage,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) {
         if message == KubectlMessage::LogsBegin {
             self.log_start_marker = Some(line.to_vec());
@@ -232,18 +235,19 @@ impl Stream {
         documents.report(line_number, SourceDiagnostic::KubectlMessage(message));
     }
 
-    fn skip_log_line(&mut self, input: &mut Buffer<'_>, documents: &mut dyn Documents<'_>) -> Step {
+    fn skip_log_line(&mut self, input: &mut Buffer<'_>, documents: &mut dyn DocumentSink<'_>) -> Step {
         let Some(line) = next_line(input) else {
             return Step::Wait;
         };
         if line.is_empty() {
             documents.report(
                 self.lines.line(input),
-                SourceDiagnostic::Issue(Issue::LogsNotEnded),
+                SourceDiagnostic::Issue(Issue::LogsEndMissing),
             );
         }
-        self.log_start_marker
-            .take_if(|start_marker| line.is_empty() || kubectl_message::ends_logs(line, start_marker));
+        self.log_start_marker.take_if(|start_marker| {
+            line.is_empty() || kubectl_message::is_logs_end_marker(line, start_marker)
+        });
         input.consume(line.len());
         Step::Continue
     }
@@ -252,7 +256,7 @@ impl Stream {
         &mut self,
         block: NonYamlBlock,
         input: &mut Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Step {
         let Some(line) = next_line(input) else {
             return Step::Wait;
@@ -272,7 +276,7 @@ impl Stream {
     fn begin_document(
         &mut self,
         input: &Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<(), LoadError> {
         self.document_count = self.document_count.saturating_add(1);
         let limits = documents.context().limits;
@@ -283,12 +287,13 @@ impl Stream {
     fn begin_json(
         &mut self,
         input: &mut Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<Step, LoadError> {
         self.begin_document(input, documents)?;
         (self.after_json, self.json_seen) = (true, true);
         let bracket = input.unread()[0];
         self.state = State::WholeJson;
+        // Parse the document one field or element at a time, if `documents` supports that.
         if documents.begin_split_document(self.document_count, bracket == b'[') {
             self.state = State::Json(OpenDocument::new(bracket), self.lines.line(input));
             input.consume(1);
@@ -299,7 +304,7 @@ impl Stream {
     fn read_json(
         &mut self,
         input: &mut Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<Step, LoadError> {
         input.consume(json::leading_whitespace_len(input.unread()));
         let bytes = self.complete_tokens(input);
@@ -317,6 +322,7 @@ impl Stream {
         match outcome {
             Ok(true) => {
                 if let State::Json(_, line) = std::mem::take(&mut self.state) {
+                    // Diagnostics that were added during parsing have no line number yet. Use the document's first line.
                     documents.set_missing_note_lines(line);
                 }
             }
@@ -353,7 +359,7 @@ impl Stream {
         &mut self,
         input: &Buffer<'_>,
         error: ParseError,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> LoadError {
         let mut place = self.place(input);
         (place.line, place.column) = error.position(input.unread(), (place.line, place.column));
@@ -365,9 +371,9 @@ impl Stream {
     fn begin_yaml(
         &mut self,
         input: &Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
     ) -> Result<Step, LoadError> {
-        if parser().is_none() {
+        if yaml_parser().is_none() {
             return Err(source_error(&self.name, Problem::YamlNotBuiltIn));
         }
         let starts_object = [&b"apiVersion:"[..], b"kind:"]
@@ -391,7 +397,7 @@ impl Stream {
     fn read_yaml(
         &mut self,
         input: &mut Buffer<'_>,
-        documents: &mut dyn Documents<'_>,
+        documents: &mut dyn DocumentSink<'_>,
         end_position: u64,
     ) -> Result<Step, LoadError> {
         while let State::Yaml(document) = &mut self.state
@@ -441,8 +447,9 @@ impl Stream {
         Ok(Step::Continue)
     }
 
-    fn end_yaml(&mut self, at_fence: bool, documents: &mut dyn Documents<'_>) -> Result<Step, LoadError> {
+    fn end_yaml(&mut self, at_fence: bool, documents: &mut dyn DocumentSink<'_>) -> Result<Step, LoadError> {
         if let State::Yaml(document) = std::mem::take(&mut self.state) {
+            // Ordinary text before a Markdown code block is skipped, and does not count as a document.
             if at_fence && !self.in_fence && document.is_prose() {
                 self.document_count -= 1;
                 document
@@ -495,7 +502,7 @@ fn next_line<'b>(input: &'b Buffer<'_>) -> Option<&'b [u8]> {
 
 /// `---` or `...` with nothing but a comment after it.
 fn is_bare_marker(line: &[u8]) -> bool {
-    (has_marker(line, b"---") || has_marker(line, b"..."))
+    (starts_with_marker(line, b"---") || starts_with_marker(line, b"..."))
         && line[3..]
             .trim_ascii_start()
             .first()

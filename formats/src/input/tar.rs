@@ -6,8 +6,8 @@ use super::unpack::{CHUNK_BYTES, UnpackStep, should_read_entry};
 use crate::error::Problem;
 use tar::EntryType;
 
-/// The size limit of a long name or of pax records.
-const MAX_RECORD_BYTES: u64 = 1 << 16;
+/// The size limit of a metadata entry, which holds a long name or pax records for the entry after it.
+const MAX_METADATA_BYTES: u64 = 1 << 16;
 
 /// Extracts the files of a tar archive in order.
 #[derive(Debug, Default)]
@@ -15,9 +15,9 @@ pub(super) struct Tar {
     /// How many bytes of the current entry remain to be copied, and how many to skip after them.
     bytes_to_copy: Option<u64>,
     bytes_to_skip: u64,
-    /// The header of a long name or of pax records, whose content is next.
-    pending_record: Option<Header>,
-    /// The name and size that such a record gives to the next entry.
+    /// The header of a metadata entry whose content is read next.
+    pending_metadata: Option<Header>,
+    /// The name and size that a metadata entry gives to the next entry.
     next_name: Option<String>,
     next_size: Option<u64>,
     ended: bool,
@@ -35,7 +35,7 @@ impl Tar {
         output: &mut Buffer<'_>,
     ) -> Result<UnpackStep, Problem> {
         let in_content = self.bytes_to_copy.is_some() || self.bytes_to_skip > 0;
-        let needed = match &self.pending_record {
+        let needed_bytes = match &self.pending_metadata {
             _ if in_content || self.ended => 1,
             Some(header) => header.size as usize,
             None => BLOCK_BYTES,
@@ -45,14 +45,14 @@ impl Tar {
             self.bytes_to_copy = None;
             return Ok(UnpackStep::More);
         }
-        if !input.ensure_available(needed) {
+        if !input.ensure_available(needed_bytes) {
             return Ok(UnpackStep::More);
         }
         let bytes = input.unread();
-        if bytes.is_empty() && !in_content && self.pending_record.is_none() {
+        if bytes.is_empty() && !in_content && self.pending_metadata.is_none() {
             return Ok(UnpackStep::End);
         }
-        if bytes.len() < needed {
+        if bytes.len() < needed_bytes {
             return Err(Problem::Damaged);
         }
         let available = bytes.len().min(CHUNK_BYTES) as u64;
@@ -68,10 +68,10 @@ impl Tar {
         } else if self.ended {
             // Consume the bytes after the end marker, so that the checksum of an enclosing gzip file is verified.
             available
-        } else if let Some(header) = self.pending_record.take() {
+        } else if let Some(header) = self.pending_metadata.take() {
             let (name, size) = match header.kind {
-                Kind::LongName => (Some(nul_terminated_string(&bytes[..needed])), None),
-                _ => parse_pax_records(&bytes[..needed]),
+                EntryKind::LongName => (Some(nul_terminated_string(&bytes[..needed_bytes])), None),
+                _ => parse_pax_records(&bytes[..needed_bytes]),
             };
             (self.next_name, self.next_size) = (name.or(self.next_name.take()), size.or(self.next_size));
             self.bytes_to_skip = padding(header.size);
@@ -91,33 +91,36 @@ impl Tar {
             return Ok(UnpackStep::More);
         }
         let mut header = parse_header(block).ok_or(Problem::Damaged)?;
-        let is_record = matches!(header.kind, Kind::LongName | Kind::PaxRecords | Kind::Ignored);
-        if !is_record {
+        let is_metadata_entry = matches!(
+            header.kind,
+            EntryKind::LongName | EntryKind::PaxRecords | EntryKind::Ignored
+        );
+        if !is_metadata_entry {
             header.name = self.next_name.take().unwrap_or(header.name);
             header.size = self.next_size.take().unwrap_or(header.size);
         }
         let size = header.size;
         // Limiting the size to 2^60 keeps the sums below from overflowing.
-        if size > 1 << 60 || is_record && size > MAX_RECORD_BYTES {
+        if size > 1 << 60 || is_metadata_entry && size > MAX_METADATA_BYTES {
             return Err(Problem::Damaged);
         }
         let skip_reason = match header.kind {
-            Kind::LongName | Kind::PaxRecords => {
-                self.pending_record = Some(header);
+            EntryKind::LongName | EntryKind::PaxRecords => {
+                self.pending_metadata = Some(header);
                 return Ok(UnpackStep::More);
             }
-            Kind::File if should_read_entry(&header.name) => {
+            EntryKind::File if should_read_entry(&header.name) => {
                 (self.bytes_to_copy, self.bytes_to_skip) = (Some(size), padding(size));
                 let name = header.name;
                 return Ok(UnpackStep::File { name, size });
             }
-            Kind::File => Some(FileSkipReason::Name),
-            Kind::Link => Some(FileSkipReason::Link),
-            Kind::Special => Some(FileSkipReason::Special),
-            Kind::Folder | Kind::Ignored => None,
+            EntryKind::File => Some(FileSkipReason::Name),
+            EntryKind::Link => Some(FileSkipReason::Link),
+            EntryKind::Special => Some(FileSkipReason::Special),
+            EntryKind::Folder | EntryKind::Ignored => None,
         };
         // A link has a size in some archives, but no content.
-        if header.kind != Kind::Link {
+        if header.kind != EntryKind::Link {
             self.bytes_to_skip = size + padding(size);
         }
         let name = header.name;
@@ -137,11 +140,11 @@ pub(super) const BLOCK_BYTES: usize = 512;
 struct Header {
     name: String,
     size: u64,
-    kind: Kind,
+    kind: EntryKind,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Kind {
+enum EntryKind {
     File,
     Folder,
     Link,
@@ -177,13 +180,13 @@ fn parse_header(block: &[u8; BLOCK_BYTES]) -> Option<Header> {
         name: nul_terminated_string(&header.path_bytes()),
         size: if blank_size { 0 } else { header.entry_size().ok()? },
         kind: match header.entry_type() {
-            EntryType::Regular | EntryType::Continuous => Kind::File,
-            EntryType::Directory => Kind::Folder,
-            EntryType::Link | EntryType::Symlink => Kind::Link,
-            EntryType::GNULongName => Kind::LongName,
-            EntryType::XHeader => Kind::PaxRecords,
-            EntryType::XGlobalHeader | EntryType::GNULongLink => Kind::Ignored,
-            _ => Kind::Special,
+            EntryType::Regular | EntryType::Continuous => EntryKind::File,
+            EntryType::Directory => EntryKind::Folder,
+            EntryType::Link | EntryType::Symlink => EntryKind::Link,
+            EntryType::GNULongName => EntryKind::LongName,
+            EntryType::XHeader => EntryKind::PaxRecords,
+            EntryType::XGlobalHeader | EntryType::GNULongLink => EntryKind::Ignored,
+            _ => EntryKind::Special,
         },
     })
 }

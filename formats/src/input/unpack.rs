@@ -12,7 +12,7 @@ use crate::limits::Limits;
 /// About how many bytes one step unpacks.
 pub(super) const CHUNK_BYTES: usize = 256 << 10;
 
-/// Converts the bytes of a file to those of the files in it.
+/// Decompresses a file, converts it to UTF-8, or extracts the files of an archive.
 #[derive(Debug)]
 pub(super) enum Unpacker {
     Gzip(Gzip),
@@ -60,6 +60,7 @@ impl Unpacker {
         } else if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06") {
             Some(Unpacker::Zip(Box::default()))
         } else if UNSUPPORTED.iter().any(|magic| bytes.starts_with(magic)) {
+            // The compression format is not supported.
             return Err(Problem::Compressed);
         } else {
             Utf16::detect(bytes)?.map(Unpacker::Utf16)

@@ -1,9 +1,9 @@
 //! Finds the end of a YAML document line by line, and parses a long list one item at a time.
 
-use super::lines::{count_newlines, has_marker};
-use super::pasted::{NonYamlBlock, is_fence, is_plain_text, is_prompt, may_be_yaml};
+use super::lines::{count_newlines, starts_with_marker};
+use super::pasted::{NonYamlBlock, is_command_line, is_fence, is_plain_text, may_be_yaml};
 use super::prune::prune;
-use super::{Documents, Input, Segment, SingleValueMap, events, json};
+use super::{DocumentSink, Input, Segment, SingleValueMap, events, json};
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use std::collections::VecDeque;
@@ -95,7 +95,7 @@ impl YamlDocument {
 
     /// Appends a line, unless it is not part of this document. `content` is the line after its indentation.
     #[inline]
-    pub(super) fn push(&mut self, number: u64, indent: usize, content: &[u8]) -> LineKind {
+    pub(super) fn push(&mut self, line_number: u64, indent: usize, content: &[u8]) -> LineKind {
         let is_blank = content
             .trim_ascii_start()
             .first()
@@ -107,14 +107,14 @@ impl YamlDocument {
             }
         }
         // Skipped lines, such as kubectl's warnings, become empty so that the others keep their numbers.
-        let skipped_lines = (number - self.next_line) as usize;
+        let skipped_lines = (line_number - self.next_line) as usize;
         self.text.resize(self.text.len() + skipped_lines, b'\n');
         if !is_blank {
-            self.track_structure(number, indent, content);
+            self.track_structure(line_number, indent, content);
         }
         self.text.resize(self.text.len() + indent, b' ');
         self.text.extend_from_slice(content);
-        self.next_line = number + 1;
+        self.next_line = line_number + 1;
         LineKind::Inside
     }
 
@@ -142,14 +142,15 @@ impl YamlDocument {
         let ends_block = || {
             repeats_key
                 || indent == 0 && json::starts_document(content)
+                // Helm prints this heading after the manifests.
                 || content.trim_ascii_end() == b"NOTES:"
                 || self.seen_keys[API_VERSION]
                     && (is_plain_text(content)
                         || NonYamlBlock::starting_at(content) == Some(NonYamlBlock::DescribeOutput))
-                || is_prompt(content)
+                || is_command_line(content)
         };
-        let ends_document = has_marker(content, b"---")
-            || has_marker(content, b"...")
+        let ends_document = starts_with_marker(content, b"---")
+            || starts_with_marker(content, b"...")
             || is_fence(content)
             || self.top_level_indent.is_some() && ends_block();
         if ends_document {
@@ -161,13 +162,13 @@ impl YamlDocument {
 
     /// Updates the document's indentation, top-level keys and list position for a new line.
     #[inline]
-    fn track_structure(&mut self, number: u64, indent: usize, content: &[u8]) {
+    fn track_structure(&mut self, line_number: u64, indent: usize, content: &[u8]) {
         if self.first_content_line.is_none() {
-            let is_marker = has_marker(content, b"---");
+            let is_marker = starts_with_marker(content, b"---");
             if content.starts_with(b"%") || is_marker && content[3..].trim_ascii().is_empty() {
                 return;
             }
-            self.first_content_line = Some(number);
+            self.first_content_line = Some(line_number);
             let is_block = !is_marker && !b"{[|>\"'".contains(&content[0]);
             self.top_level_indent = is_block.then_some(indent);
         }
@@ -186,7 +187,7 @@ impl YamlDocument {
                 if (position == ListPosition::BeforeFirstItem || position == ListPosition::Items(indent))
                     && is_item() =>
             {
-                self.items.push_back((self.text.len(), number));
+                self.items.push_back((self.text.len(), line_number));
                 ListPosition::Items(indent)
             }
             ListPosition::BeforeFirstItem | ListPosition::Items(_) | ListPosition::Unsplit => {
@@ -196,7 +197,7 @@ impl YamlDocument {
     }
 
     /// Parses the items that are complete, if the document is a long list.
-    pub(super) fn read_items(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
+    pub(super) fn read_items(&mut self, documents: &mut dyn DocumentSink<'_>) -> Result<(), LoadError> {
         if self.items.len() < 2 || self.parsed_item_count.is_none() && self.text.len() < SPLIT_THRESHOLD_BYTES
         {
             return Ok(());
@@ -217,6 +218,7 @@ impl YamlDocument {
                 self.items.clear();
                 break;
             }
+            // Empty the collections that are never read, so that the YAML parser does less work.
             let piece = prune(&piece, documents.unused_keys(&piece));
             self.parsed_item_count = Some(self.read_piece(&piece, documents)?);
             if next_item_index == 0 {
@@ -233,23 +235,23 @@ impl YamlDocument {
     }
 
     /// Parses what is left at the end of the document.
-    pub(super) fn finish(self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
+    pub(super) fn finish(self, documents: &mut dyn DocumentSink<'_>) -> Result<(), LoadError> {
         // kubectl prints `kind` after `items`, so a list that has `apiVersion` and `items` but no `kind` may be truncated.
         let lacks_kind = matches!(self.seen_keys, [true, false, true, _]);
         let last_line = self.next_line - 1;
         self.read_rest(documents).map_err(|mut error| {
-            let is_limit = matches!(error.problem, Problem::Limit { .. });
-            if error.problem == Issue::ListCutOff.into()
-                || lacks_kind && !is_limit && error.place.line >= last_line
+            let is_limit_error = matches!(error.problem, Problem::Limit { .. });
+            if error.problem == Issue::ListTruncated.into()
+                || lacks_kind && !is_limit_error && error.place.line >= last_line
             {
                 (error.place.line, error.place.column) = (last_line, 0);
-                return LoadError::for_document(*error.place, Issue::ListCutOff.into());
+                return LoadError::for_document(*error.place, Issue::ListTruncated.into());
             }
             error
         })
     }
 
-    fn read_rest(self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
+    fn read_rest(self, documents: &mut dyn DocumentSink<'_>) -> Result<(), LoadError> {
         let Some(first_line) = self.first_content_line else {
             return Ok(());
         };
@@ -266,9 +268,9 @@ impl YamlDocument {
                 documents.context().take_error(place, problem)
             })?;
         } else {
-            let number = self.place.document;
-            events::read(self.place, &piece, documents, &mut |documents, input| {
-                documents.document(number, Input::Yaml(input))
+            let document_number = self.place.document;
+            events::read_document(self.place, &piece, documents, &mut |documents, input| {
+                documents.document(document_number, Input::Yaml(input))
             })?;
         }
         documents.set_missing_note_lines(first_line);
@@ -290,13 +292,13 @@ impl YamlDocument {
     }
 
     /// Reads the fields and items of a piece, and returns the total number of items parsed.
-    fn read_piece(&self, piece: &str, documents: &mut dyn Documents<'_>) -> Result<u32, LoadError> {
+    fn read_piece(&self, piece: &str, documents: &mut dyn DocumentSink<'_>) -> Result<u32, LoadError> {
         let mut index = self.parsed_item_count.unwrap_or(0);
         let place = Place {
             line: self.place.line - u64::from(self.parsed_item_count.is_some()),
             ..self.place.clone()
         };
-        events::read(place, piece, documents, &mut |documents, input| {
+        events::read_document(place, piece, documents, &mut |documents, input| {
             input.for_each_field(|key, value| {
                 let outcome = if key != "items" {
                     documents.field(key, &mut SingleValueMap::new(Input::Yaml(value)))

@@ -139,6 +139,7 @@ fn read_directory(bytes: &[u8], limits: &Limits) -> Result<VecDeque<Entry>, Prob
         } else if !should_read_entry(&name) {
             Entry::Skipped(name, FileSkipReason::Name)
         } else if record.flags().is_encrypted() || !deflated && method != CompressionMethod::STORE {
+            // Encryption and other compression methods are not supported.
             return Err(Problem::Compressed);
         } else {
             let entry = archive.get_entry(record.wayfinder());

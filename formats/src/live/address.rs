@@ -32,11 +32,11 @@ impl Namespace {
     pub fn parse(text: &str) -> Result<Option<Namespace>, InvalidNamespace> {
         let text = text.trim();
         let is_label_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-        let is_label = text.len() <= 63
+        let is_dns_label = text.len() <= 63
             && text.chars().all(is_label_char)
             && !text.starts_with('-')
             && !text.ends_with('-');
-        match (text, is_label) {
+        match (text, is_dns_label) {
             ("", _) => Ok(None),
             (_, true) => Ok(Some(Namespace(text.to_owned()))),
             (_, false) => Err(InvalidNamespace),
@@ -142,13 +142,13 @@ mod tests {
 
     #[test]
     fn base_must_be_a_same_origin_path() {
-        for (text, version) in [
+        for (text, version_path) in [
             ("", "/version"),
             ("/", "/version"),
             (" /k8s/clusters/c-m-1/ ", "/k8s/clusters/c-m-1/version"),
             ("proxy", "/proxy/version"),
         ] {
-            assert_eq!(Base::parse(text).unwrap().version_path(), version, "{text}");
+            assert_eq!(Base::parse(text).unwrap().version_path(), version_path, "{text}");
         }
         for text in [
             "//other.example",

@@ -36,7 +36,7 @@ pub(super) struct ApiResource {
 
 /// The response of `/api` or `/apis`.
 #[derive(PartialEq, Eq, Debug)]
-pub(super) enum RootDiscovery {
+pub(super) enum DiscoveryResponse {
     /// Aggregated discovery, which includes the resources.
     Aggregated(Vec<GroupVersion>),
     /// Legacy discovery, which only names the group versions. Each must be requested separately.
@@ -51,46 +51,46 @@ pub(super) const ACCEPT: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=
 /// The union of the documents that `/api` and `/apis` can return.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Root {
+struct RawDiscoveryResponse {
     #[serde(default)]
     kind: String,
     /// Set in an `APIGroupDiscoveryList`.
     #[serde(default)]
-    items: Vec<GroupItem>,
+    items: Vec<ApiGroupDiscovery>,
     /// Set in `APIVersions`.
     #[serde(default)]
     versions: Vec<String>,
     /// Set in an `APIGroupList`.
     #[serde(default)]
-    groups: Vec<Group>,
+    groups: Vec<ApiGroup>,
 }
 
 #[derive(Deserialize)]
-struct GroupItem {
+struct ApiGroupDiscovery {
     #[serde(default)]
-    metadata: GroupName,
+    metadata: GroupMetadata,
     #[serde(default)]
-    versions: Vec<VersionItem>,
+    versions: Vec<ApiVersionDiscovery>,
 }
 
 #[derive(Deserialize, Default)]
-struct GroupName {
+struct GroupMetadata {
     #[serde(default)]
     name: String,
 }
 
 #[derive(Deserialize)]
-struct VersionItem {
+struct ApiVersionDiscovery {
     version: String,
     #[serde(default)]
     freshness: String,
     #[serde(default)]
-    resources: Vec<ResourceItem>,
+    resources: Vec<ApiResourceDiscovery>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct ResourceItem {
+struct ApiResourceDiscovery {
     resource: String,
     #[serde(default)]
     response_kind: Option<ResponseKind>,
@@ -109,7 +109,7 @@ struct ResponseKind {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Group {
+struct ApiGroup {
     #[serde(default)]
     versions: Vec<GroupVersionName>,
     #[serde(default)]
@@ -145,28 +145,32 @@ struct LegacyResource {
 }
 
 /// Parses the response of `/api` or `/apis`. Returns `None` if it is not a discovery document.
-pub(super) fn read_root(body: &[u8]) -> Option<RootDiscovery> {
-    let root: Root = serde_json::from_slice(body).ok()?;
-    match root.kind.as_str() {
+pub(super) fn parse_discovery_response(body: &[u8]) -> Option<DiscoveryResponse> {
+    let response: RawDiscoveryResponse = serde_json::from_slice(body).ok()?;
+    match response.kind.as_str() {
         "APIGroupDiscoveryList" => {
-            let group_versions = root.items.into_iter().flat_map(|item| {
+            let group_versions = response.items.into_iter().flat_map(|item| {
                 let group = item.metadata.name;
                 item.versions
                     .into_iter()
                     .map(move |version| convert_aggregated_version(&group, version))
             });
-            Some(RootDiscovery::Aggregated(group_versions.collect()))
+            Some(DiscoveryResponse::Aggregated(group_versions.collect()))
         }
-        "APIVersions" => Some(RootDiscovery::Legacy(root.versions)),
-        "APIGroupList" => Some(RootDiscovery::Legacy(
-            root.groups.into_iter().flat_map(group_version_names).collect(),
+        "APIVersions" => Some(DiscoveryResponse::Legacy(response.versions)),
+        "APIGroupList" => Some(DiscoveryResponse::Legacy(
+            response
+                .groups
+                .into_iter()
+                .flat_map(group_version_names)
+                .collect(),
         )),
         _ => None,
     }
 }
 
 /// Parses the `APIResourceList` of one group version.
-pub(super) fn read_group_version(body: &[u8]) -> Option<GroupVersion> {
+pub(super) fn parse_resource_list(body: &[u8]) -> Option<GroupVersion> {
     let list: ResourceList = serde_json::from_slice(body).ok()?;
     let resources = list
         .resources
@@ -209,7 +213,7 @@ impl ApiResource {
     }
 }
 
-fn convert_aggregated_version(group: &str, version: VersionItem) -> GroupVersion {
+fn convert_aggregated_version(group: &str, version: ApiVersionDiscovery) -> GroupVersion {
     let name = if group.is_empty() {
         version.version
     } else {
@@ -237,7 +241,7 @@ fn convert_aggregated_version(group: &str, version: VersionItem) -> GroupVersion
 }
 
 /// The group versions of a group, the preferred one first.
-fn group_version_names(group: Group) -> Vec<String> {
+fn group_version_names(group: ApiGroup) -> Vec<String> {
     let mut names: Vec<String> = group
         .versions
         .into_iter()
@@ -261,7 +265,7 @@ mod tests {
                  "singularResource":"deployment","shortNames":["deploy"],"verbs":["create","delete","list","watch"],
                  "subresources":[{"subresource":"scale","verbs":["get"]}]}]}]},
             {"metadata":{"name":"metrics.k8s.io"},"versions":[{"version":"v1beta1","freshness":"Stale"}]}]}"#;
-        let Some(RootDiscovery::Aggregated(group_versions)) = read_root(body) else {
+        let Some(DiscoveryResponse::Aggregated(group_versions)) = parse_discovery_response(body) else {
             panic!("expected aggregated discovery");
         };
         assert_eq!(group_versions[0].name, "apps/v1");
@@ -284,21 +288,21 @@ mod tests {
     #[test]
     fn legacy_discovery_lists_group_versions() {
         assert_eq!(
-            read_root(br#"{"kind":"APIVersions","versions":["v1"]}"#),
-            Some(RootDiscovery::Legacy(vec!["v1".into()]))
+            parse_discovery_response(br#"{"kind":"APIVersions","versions":["v1"]}"#),
+            Some(DiscoveryResponse::Legacy(vec!["v1".into()]))
         );
         let body = br#"{"kind":"APIGroupList","groups":[{"name":"batch","versions":[
             {"groupVersion":"batch/v1beta1","version":"v1beta1"},{"groupVersion":"batch/v1","version":"v1"}],
             "preferredVersion":{"groupVersion":"batch/v1","version":"v1"}}]}"#;
         assert_eq!(
-            read_root(body),
-            Some(RootDiscovery::Legacy(vec![
+            parse_discovery_response(body),
+            Some(DiscoveryResponse::Legacy(vec![
                 "batch/v1".into(),
                 "batch/v1beta1".into()
             ]))
         );
-        assert_eq!(read_root(b"<!doctype html>"), None);
-        assert_eq!(read_root(br#"{"kind":"Status","code":403}"#), None);
+        assert_eq!(parse_discovery_response(b"<!doctype html>"), None);
+        assert_eq!(parse_discovery_response(br#"{"kind":"Status","code":403}"#), None);
     }
 
     #[test]
@@ -307,7 +311,7 @@ mod tests {
             {"name":"pods","singularName":"pod","namespaced":true,"kind":"Pod","verbs":["delete","get","list","watch"]},
             {"name":"pods/log","singularName":"","namespaced":true,"kind":"Pod","verbs":["get"]},
             {"name":"bindings","singularName":"binding","namespaced":true,"kind":"Binding","verbs":["create"]}]}"#;
-        let group_version = read_group_version(body).unwrap();
+        let group_version = parse_resource_list(body).unwrap();
         let readable: Vec<(&str, bool)> = group_version
             .resources
             .iter()

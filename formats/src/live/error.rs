@@ -21,7 +21,7 @@ impl LiveError {
             LiveError::NoApi => tr!(lang, live_no_api).to_owned(),
             LiveError::Unreachable => tr!(lang, live_unreachable).to_owned(),
             LiveError::Refused(429) => tr!(lang, live_throttled).to_owned(),
-            LiveError::Refused(status) => tr!(lang, live_refused, status = status),
+            LiveError::Refused(status) => tr!(lang, live_discovery_rejected, status = status),
             LiveError::Limit(Limit::Objects, max) => tr!(lang, live_too_many_objects, max = max),
             LiveError::Limit(_, max) => tr!(lang, live_too_many_bytes, max = max),
         }

@@ -6,7 +6,7 @@ use serde::Deserialize;
 /// The state of the paginated list of one resource.
 #[derive(Default)]
 pub(super) struct Listing {
-    /// The objects read so far. A restart clears them.
+    /// The objects parsed so far. Restarting the list clears them.
     pub(super) drafts: Vec<Draft>,
     pub(super) continue_token: Option<String>,
     /// The last page's `remainingItemCount`.

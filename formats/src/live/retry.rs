@@ -2,7 +2,7 @@
 
 use super::reply::Reply;
 
-/// The default of `Request.MaxRetries`.
+/// client-go's default for `Request.MaxRetries`.
 const MAX_RETRIES: u32 = 10;
 /// The longest delay before a retry. client-go has no such limit, but here a user is waiting for the result.
 const MAX_DELAY_S: u32 = 10;

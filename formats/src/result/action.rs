@@ -28,6 +28,7 @@ pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
     }
 }
 
+/// Describes an action that [`describe_action`] does not treat specially.
 fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
     let text = |name: Name| cluster.names.text(name);
     match action {
@@ -39,6 +40,7 @@ fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
         }
         Action::Deliver(informer) => format!("deliver {}", informer_text(cluster, *informer)),
         Action::Drop(informer) => format!("drop {}", informer_text(cluster, *informer)),
+        // The garbage collector processes one event from its `graphChanges` queue.
         Action::Graph => "graph".to_owned(),
         Action::Discover => "discover".to_owned(),
         // `Attempt` processes a worker's next item. `Take` only dequeues it, and `Call` then sends one request at a time.
@@ -56,6 +58,7 @@ fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
             )
         }
         Action::Advance => "advance".to_owned(),
+        // `Wake` runs a simulated component (an `Agent`), such as a kubelet, whose timer for one object has expired.
         Action::Wake(Agent::Kubelet(key)) => format!("kubelet {}", ObjectRef::of_key(cluster, key)),
         Action::Wake(Agent::Finalizer { key, finalizer }) => {
             format!(
@@ -83,6 +86,7 @@ fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
             Some(pods) => format!("quota of {pods} pods in {}", text(*namespace)),
             None => format!("no quota in {}", text(*namespace)),
         },
+        // Turns the ReplicaSet controller's expectations (its counts of pending creations and deletions) on or off.
         Action::Fault(Fault::Expectations(true)) => "expectations count".to_owned(),
         Action::Fault(Fault::Expectations(false)) => "expectations do not count".to_owned(),
         Action::Nodes(action) => describe_node_action(cluster, *action),
@@ -110,8 +114,8 @@ fn describe_node_action(cluster: &Cluster, action: NodeAction) -> String {
         NodeAction::TaintTick => "taint loop".to_owned(),
         NodeAction::Pass => "monitor nodes".to_owned(),
         // A single unit of work of a node controller or a kubelet.
-        NodeAction::One(choice) => {
-            let label = match choice {
+        NodeAction::One(work_unit) => {
+            let label = match work_unit {
                 NodeChoice::Beat(_) => "heartbeat",
                 NodeChoice::Node(_) => "node changed",
                 NodeChoice::Pod(_) => "pod bound",
@@ -126,7 +130,7 @@ fn describe_node_action(cluster: &Cluster, action: NodeAction) -> String {
                 NodeChoice::EvaluateBriefly(_) => "monitor nodes: evaluate with six tries",
                 NodeChoice::EndPass(_) => "monitor nodes: end",
             };
-            format!("{label} {}", choice_subject(cluster, choice))
+            format!("{label} {}", choice_subject(cluster, work_unit))
                 .trim_end()
                 .to_owned()
         }
@@ -177,11 +181,11 @@ fn describe_node_fault(cluster: &Cluster, fault: NodeFault) -> String {
         NodeFault::Ready { node, ready } => format!("{} reports Ready {}", text(node), ready.text()),
         NodeFault::Cache { kind, stalls: true } => format!("cache of {} stalls", resource(kind)),
         NodeFault::Cache { kind, stalls: false } => format!("cache of {} goes on", resource(kind)),
-        NodeFault::Refuse(calls) => format!(
+        NodeFault::Refuse(failing_calls) => format!(
             "{} calls on {} answered {}",
-            calls.times,
-            resource(calls.kind),
-            crate::wire::reason(calls.reason)
+            failing_calls.times,
+            resource(failing_calls.kind),
+            crate::wire::reason(failing_calls.reason)
         ),
     }
 }

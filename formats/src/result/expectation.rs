@@ -21,8 +21,8 @@ pub struct ExpectationResult {
     pub actual: String,
 }
 
-/// Checks an expectation against the simulated outcomes. If several objects have the name, because one was deleted and
-/// re-created, it is enough that one of them matches.
+/// Checks an expectation against `verdicts`, the simulated outcome of each object. If several objects have the same
+/// name, because one was deleted and re-created, it is enough that one of them matches.
 pub(super) fn check_expectation(
     cluster: &Cluster,
     observer: &Observer,

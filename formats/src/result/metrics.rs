@@ -112,7 +112,7 @@ impl MetricsResult {
         };
         MetricsResult {
             node_collector: zone_metrics(nodes, &world.cluster().names),
-            pod_deletions: nodes.eviction().map(|eviction| eviction.deletions()),
+            pod_deletions: nodes.eviction().map(|eviction| eviction.deletion_count()),
             ..metrics
         }
     }

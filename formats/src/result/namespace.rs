@@ -150,8 +150,8 @@ impl NamespaceSyncRecorder {
             })
             .collect();
         let kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
-        let terminating = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
-        let terminating = terminating.filter(|object| object.meta.is_deleting());
+        let namespaces = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
+        let terminating = namespaces.filter(|object| object.meta.is_deleting());
         for object in
             terminating.filter(|object| self.0.iter().all(|(namespace, _)| *namespace != object.meta.name))
         {
@@ -193,6 +193,7 @@ fn namespace_result(
                 condition: names.text(condition.kind).to_owned(),
                 status: names.text(condition.status).to_owned(),
                 reason: names.text(condition.reason).to_owned(),
+                // Format the message as the namespace controller writes it.
                 message: message(names, names.text(name), condition),
             })
             .collect(),

@@ -25,7 +25,7 @@ pub struct ScenarioResult {
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour was simulated, such as `1.37`.
     pub kubernetes: String,
-    /// The switches that differ from the simulated version's defaults.
+    /// The switches (behaviours that depend on the Kubernetes version) that differ from the simulated version's defaults.
     #[serde(
         default,
         skip_serializing_if = "SortedMap::is_empty",
@@ -41,7 +41,7 @@ pub struct ScenarioResult {
     pub time: String,
     /// The number of steps.
     pub steps: u64,
-    /// Digest of the final state.
+    /// A hash of the final state.
     pub digest: String,
     /// The affected objects.
     pub objects: Vec<ObjectResult>,

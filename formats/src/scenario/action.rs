@@ -1,6 +1,6 @@
 //! The entries of `actions`.
 
-use super::derive::{Record, Variants, fail, readers, record, with_context, wrong_type};
+use super::derive::{Record, Variants, deserialize_record, fail, readers, with_context, wrong_type};
 use super::fault::{DraftFault, OneFault};
 use super::fields::{
     GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, first_empty_field,
@@ -48,7 +48,8 @@ pub(super) struct DraftPatch {
     pub(super) form: PatchForm,
     /// Whether the `status` subresource is patched.
     pub(super) is_status: bool,
-    /// `metadata`, `spec` and `status`. Other fields are `null`.
+    /// The patch's `metadata`, `spec` and `status`. `data` and `stringData` can hold secrets, so their values are
+    /// replaced with `null`.
     pub(super) body: Map<String, Value>,
 }
 
@@ -59,18 +60,18 @@ enum ActionField {
     At(#[serde(with = "GoDuration")] Duration),
     Create(#[serde(with = "Manifest")] Box<Draft>),
     Update(#[serde(with = "Manifest")] Box<Draft>),
-    Delete(#[serde(deserialize_with = "record")] Delete),
-    Patch(#[serde(deserialize_with = "record")] Patch),
-    Scale(#[serde(deserialize_with = "record")] Scale),
-    Finalize(#[serde(deserialize_with = "record")] Finalize),
+    Delete(#[serde(deserialize_with = "deserialize_record")] Delete),
+    Patch(#[serde(deserialize_with = "deserialize_record")] Patch),
+    Scale(#[serde(deserialize_with = "deserialize_record")] Scale),
+    Finalize(#[serde(deserialize_with = "deserialize_record")] Finalize),
     Fault(#[serde(with = "OneFault")] DraftFault),
 }
 
-/// Returns the only element of `verbs`. Fails if there is none, or more than one.
-pub(super) fn only_verb<T>(mut verbs: Vec<T>) -> Result<T, ReadError> {
-    verbs
+/// Returns the only element of `items`. Fails if there is none, or more than one.
+pub(super) fn require_exactly_one<T>(mut items: Vec<T>) -> Result<T, ReadError> {
+    items
         .pop()
-        .filter(|_| verbs.is_empty())
+        .filter(|_| items.is_empty())
         .ok_or_else(|| fail(Problem::OneVerb))
 }
 
@@ -92,7 +93,7 @@ readers! {
         };
         // Read each key of the mapping as an `ActionField`.
         Variants(None, &mut add).read(input)?;
-        Ok(DraftAction { at, verb: only_verb(verbs)? })
+        Ok(DraftAction { at, verb: require_exactly_one(verbs)? })
     }
     Manifest(input) -> Draft {
         let mut accumulator = Accumulator::default();
@@ -134,7 +135,7 @@ pub(super) struct Delete {
     grace_period_seconds: Option<i64>,
     #[serde(with = "OptionalBool")]
     orphan_dependents: Option<bool>,
-    #[serde(deserialize_with = "record")]
+    #[serde(deserialize_with = "deserialize_record")]
     preconditions: Preconditions,
     #[serde(with = "InternedList")]
     dry_run: Vec<Name>,
@@ -337,7 +338,7 @@ impl Seed for PatchMetadataSeed {
         while let Some(key) = map.key()? {
             let value = match &*key {
                 "annotations" => map.read(KeysOnlySeed)?,
-                "managedFields" => map.ignore().map(|()| Value::Null)?,
+                "managedFields" => map.skip_value().map(|()| Value::Null)?,
                 _ => map.read_json_value()?,
             };
             metadata.insert(key.into(), value);
@@ -360,7 +361,7 @@ impl Seed for KeysOnlySeed {
         let mut keys = Map::new();
         while let Some(key) = map.key()? {
             keys.insert(key.into(), Value::Null);
-            map.ignore()?;
+            map.skip_value()?;
         }
         Ok(Value::Object(keys))
     }

@@ -8,8 +8,8 @@
 use crate::dump::Accumulator;
 use crate::error::{Expected, Issue, LoadError, Place, Problem, Vocabulary, closest_match};
 use crate::input::{
-    Context, Documents, Input, MapReader, PendingError, ReadError, Seed, Segment, SeqReader, Source, Token,
-    excerpt, read_source,
+    Context, DocumentSink, Input, MapReader, PendingError, ReadError, Seed, Segment, SeqReader, Source,
+    Token, excerpt, read_source,
 };
 use crate::limits::{Limit, Limits};
 use kubeloupe_core::object::Names;
@@ -79,13 +79,13 @@ fn add_to_path(segment: Segment) {
     with_context(|context| context.add_to_path(segment));
 }
 
-type ReadInput<'r> = &'r mut dyn FnMut(Input<'_, '_>) -> Result<(), ReadError>;
+type ReadCallback<'r> = &'r mut dyn FnMut(Input<'_, '_>) -> Result<(), ReadError>;
 
 /// Passes the only document of `source` to `read`, and returns the objects that it lists.
 pub(super) fn read_document(
     source: Source<'_>,
     context: &mut Context<'_>,
-    read: ReadInput<'_>,
+    read: ReadCallback<'_>,
 ) -> Result<Accumulator, LoadError> {
     let mut objects = ParsedObjects::default();
     objects.accumulator.begin_source(source.name);
@@ -129,10 +129,10 @@ fn no_break_space_after_key(source: Source<'_>, error: Option<&LoadError>) -> Op
 struct SingleDocumentReader<'c, 'n> {
     context: &'c mut Context<'n>,
     objects: ParsedObjects,
-    read: ReadInput<'c>,
+    read: ReadCallback<'c>,
 }
 
-impl<'n> Documents<'n> for SingleDocumentReader<'_, 'n> {
+impl<'n> DocumentSink<'n> for SingleDocumentReader<'_, 'n> {
     fn context(&mut self) -> &mut Context<'n> {
         self.context
     }
@@ -349,7 +349,7 @@ pub(super) fn read_record<'de, T: Record>(input: impl Deserializer<'de>) -> Resu
 }
 
 /// [`read_record`] for `#[serde(deserialize_with)]`.
-pub(super) fn record<'de, D: Deserializer<'de>, T: Record>(input: D) -> Result<T, D::Error> {
+pub(super) fn deserialize_record<'de, D: Deserializer<'de>, T: Record>(input: D) -> Result<T, D::Error> {
     read_record(input).map_err(Error::custom)
 }
 
@@ -405,7 +405,7 @@ impl<K, V, S: Copy + for<'de> DeserializeSeed<'de, Value = V>> Seed for Entries<
     }
 }
 
-/// Reads a list of limited length.
+/// Reads a list. The first field is the reader of the elements, and the second limits their number.
 pub(super) struct ListOf<S>(pub(super) S, pub(super) Limit);
 
 impl<T, S: Copy + for<'de> DeserializeSeed<'de, Value = T>> Seed for ListOf<S> {

@@ -12,7 +12,7 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
     if rest.is_empty() {
         return None;
     }
-    let mut total: i64 = 0;
+    let mut total_ns: i64 = 0;
     while !rest.is_empty() {
         let number_len = rest.find(|c: char| c != '.' && !c.is_ascii_digit())?;
         let (digits, after) = rest.split_at(number_len);
@@ -20,10 +20,10 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
             .find(|c: char| c == '.' || c.is_ascii_digit())
             .unwrap_or(after.len());
         let (unit, after) = after.split_at(unit_len);
-        total = total.checked_add(multiply_decimal(digits, unit_ns(unit)?)?)?;
+        total_ns = total_ns.checked_add(multiply_decimal(digits, unit_ns(unit)?)?)?;
         rest = after;
     }
-    Some(Duration(total * sign))
+    Some(Duration(total_ns * sign))
 }
 
 fn unit_ns(unit: &str) -> Option<i64> {

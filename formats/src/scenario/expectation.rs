@@ -136,6 +136,7 @@ impl ExpectedWait {
     pub fn matches(&self, blocker: &WaitsFor, names: &Names) -> bool {
         match (self, blocker) {
             (ExpectedWait::Finalizer(expected), WaitsFor::Finalizer(name)) => names.text(*name) == expected,
+            // `SilentNode` is a node whose kubelet is unresponsive.
             (ExpectedWait::Kubelet, WaitsFor::Kubelet | WaitsFor::SilentNode(_)) => true,
             (ExpectedWait::NamespaceContent, WaitsFor::NamespaceContent) => true,
             (ExpectedWait::Kind(expected), WaitsFor::UnmappedKind { api_version, kind }) => expected
@@ -194,7 +195,7 @@ pub(super) struct DraftExpectation {
     fate: Option<ObjectOutcome>,
     #[serde(with = "TimeBound")]
     at: Option<Comparison>,
-    #[serde(with = "Waits")]
+    #[serde(with = "WaitsForList")]
     waits_for: Vec<ExpectedWait>,
 }
 
@@ -225,13 +226,13 @@ readers! {
     Reference(input) -> ObjectRef { read_with_parser(input, Expected::Reference, ObjectRef::parse) }
     OutcomeName(input) -> ObjectOutcome { read_variant(input, Vocabulary::Fate, |name| OutcomeDef::deserialize(name)) }
     TimeBound(input) -> Comparison { read_with_parser(input, Expected::Comparison, Comparison::parse) }
-    Waits(input) -> Vec<ExpectedWait> { WaitsSeed.read(input) }
+    WaitsForList(input) -> Vec<ExpectedWait> { WaitsForSeed.read(input) }
 }
 
 /// Reads `waitsFor`, which is a string or a list.
-struct WaitsSeed;
+struct WaitsForSeed;
 
-impl Seed for WaitsSeed {
+impl Seed for WaitsForSeed {
     type Value = Vec<ExpectedWait>;
 
     fn token(self, token: Token<'_>) -> Result<Self::Value, ReadError> {
@@ -243,6 +244,6 @@ impl Seed for WaitsSeed {
     }
 
     fn list<'de>(self, list: impl SeqReader<'de>) -> Result<Self::Value, ReadError> {
-        Ok(ListOf(&Waits, Limit::Expectations).list(list)?.concat())
+        Ok(ListOf(&WaitsForList, Limit::Expectations).list(list)?.concat())
     }
 }

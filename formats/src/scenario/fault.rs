@@ -1,7 +1,7 @@
 //! The `fault` action.
 
-use super::action::only_verb;
-use super::derive::{Record, Variants, accepted_names, readers, record};
+use super::action::require_exactly_one;
+use super::derive::{Record, Variants, accepted_names, deserialize_record, readers};
 use super::fields::{GoDuration, Interned, InternedList, OptionalInteger, first_empty_field};
 use super::node_fault::DraftNodeFault;
 use crate::error::Vocabulary;
@@ -19,21 +19,21 @@ pub(super) enum DraftFault {
     #[serde(alias = "statusStops", alias = "statusResumes")]
     #[serde(alias = "cacheStalls", alias = "cacheResumes")]
     #[serde(alias = "clockBack", alias = "kubeletReports", alias = "apiErrors")]
-    Node(#[serde(deserialize_with = "record")] DraftNodeFault),
-    RestartControllers(#[serde(deserialize_with = "record")] NoFields),
-    DiscoveryFails(#[serde(deserialize_with = "record")] DiscoveryFault),
-    DiscoveryRecovers(#[serde(deserialize_with = "record")] NoFields),
-    MonitorFails(#[serde(deserialize_with = "record")] Monitor),
-    MonitorRecovers(#[serde(deserialize_with = "record")] Monitor),
-    LagEvents(#[serde(deserialize_with = "record")] EventLag),
-    LoseEvents(#[serde(deserialize_with = "record")] LostEvents),
-    LoseNextAdd(#[serde(deserialize_with = "record")] WatchTarget),
-    LoseNextDeletion(#[serde(deserialize_with = "record")] WatchTarget),
-    Relist(#[serde(deserialize_with = "record")] WatchTarget),
-    Quota(#[serde(deserialize_with = "record")] Quota),
-    IgnoreExpectations(#[serde(deserialize_with = "record")] NoFields),
+    Node(#[serde(deserialize_with = "deserialize_record")] DraftNodeFault),
+    RestartControllers(#[serde(deserialize_with = "deserialize_record")] NoFields),
+    DiscoveryFails(#[serde(deserialize_with = "deserialize_record")] DiscoveryFault),
+    DiscoveryRecovers(#[serde(deserialize_with = "deserialize_record")] NoFields),
+    MonitorFails(#[serde(deserialize_with = "deserialize_record")] Monitor),
+    MonitorRecovers(#[serde(deserialize_with = "deserialize_record")] Monitor),
+    LagEvents(#[serde(deserialize_with = "deserialize_record")] EventLag),
+    LoseEvents(#[serde(deserialize_with = "deserialize_record")] LostEvents),
+    LoseNextAdd(#[serde(deserialize_with = "deserialize_record")] WatchTarget),
+    LoseNextDeletion(#[serde(deserialize_with = "deserialize_record")] WatchTarget),
+    Relist(#[serde(deserialize_with = "deserialize_record")] WatchTarget),
+    Quota(#[serde(deserialize_with = "deserialize_record")] Quota),
+    IgnoreExpectations(#[serde(deserialize_with = "deserialize_record")] NoFields),
     /// Undoes `IgnoreExpectations`, so that the workload controllers use their expectations again.
-    HeedExpectations(#[serde(deserialize_with = "record")] NoFields),
+    HeedExpectations(#[serde(deserialize_with = "deserialize_record")] NoFields),
 }
 
 readers! {
@@ -49,7 +49,7 @@ readers! {
         };
         // Read each key of the mapping as a `DraftFault`.
         Variants(Some(Vocabulary::Fault), &mut add).read(input)?;
-        only_verb(faults)
+        require_exactly_one(faults)
     }
     /// An integer, clamped to the range of `u32`.
     Count(input) -> Option<u32> {
@@ -98,8 +98,8 @@ pub(super) struct EventLag {
     #[serde(with = "Interned")]
     pub(super) kind: Name,
     /// How long the events are delayed.
-    #[serde(with = "GoDuration")]
-    pub(super) by: Duration,
+    #[serde(rename = "by", with = "GoDuration")]
+    pub(super) delay: Duration,
 }
 
 impl Record for EventLag {

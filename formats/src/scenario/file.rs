@@ -4,7 +4,7 @@ use super::action::{DraftAction, OneAction};
 use super::derive::{Variants, check_limit, read_document};
 use super::fault::Monitor;
 use super::flags::{Flags, set_if_some};
-use super::resolve::{resolve, resolve_action};
+use super::resolve::{resolve, resolve_draft_action};
 use super::schema::{DeclaredKind, ScenarioField};
 use super::{Expectation, Loader, Scenario, Until};
 use crate::dump::{Accumulator, read_listed_file};
@@ -23,18 +23,19 @@ use std::sync::Arc;
 pub(super) struct ScenarioFile {
     pub(super) title: String,
     pub(super) config: Config,
-    /// The Kubernetes version, switches and feature gates.
+    /// The Kubernetes version, and overrides of its version-dependent behaviours (switches) and feature gates.
     pub(super) version_choice: VersionChoice,
     pub(super) seed: Option<u64>,
     pub(super) schedule: Option<Schedule>,
     pub(super) kinds: Vec<DeclaredKind>,
     pub(super) unsynced_monitors: Vec<Monitor>,
     files: Vec<String>,
-    pub(super) generate: Option<super::Topology>,
+    pub(super) generated_topology: Option<super::Topology>,
     pub(super) actions: Vec<DraftAction>,
     pub(super) until: Option<Until>,
     pub(super) max_steps: Option<u64>,
     pub(super) expectations: Vec<Expectation>,
+    /// The objects parsed from `objects` and from the dumps under `files`.
     pub(super) accumulator: Accumulator,
     has_format_version: bool,
     controllers: Option<Vec<&'static str>>,
@@ -45,6 +46,8 @@ pub(super) struct ScenarioFile {
     pub(super) flags: Vec<Flags>,
 }
 
+/// Reads a scenario. Unless `allow_reconcilers` is set, the reconcilers are disabled. These are all controllers except
+/// the garbage collector, the kubelet, and the namespace, node, ReplicaSet and Deployment controllers.
 pub(super) fn read(
     source: Source<'_>,
     loader: Loader<'_>,
@@ -117,7 +120,8 @@ pub(super) fn read_action(
         ..Place::default()
     };
     match action {
-        Some(action) => resolve_action(action, world, epoch, place),
+        Some(action) => resolve_draft_action(action, world, epoch, place),
+        // `OneVerb` is the error that an action must have exactly one verb.
         None => Err(LoadError::for_document(place, Problem::OneVerb)),
     }
 }
@@ -168,18 +172,21 @@ fn read_files(
 impl ScenarioFile {
     /// Parses a scenario file. If a JSON file repeats a key, the file is parsed again without the overridden entries.
     fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
-        Self::read_once(source, context).or_else(|error| {
+        Self::read_rejecting_duplicate_keys(source, context).or_else(|error| {
             let has_duplicate_key =
                 matches!(&error.problem, Problem::Syntax(text) if text.starts_with("duplicate field"));
             let bytes = &has_duplicate_key
                 .then(|| super::repeated_keys::blank_overridden_entries(source.bytes))
                 .flatten()
                 .ok_or(error)?;
-            Self::read_once(Source { bytes, ..source }, context)
+            Self::read_rejecting_duplicate_keys(Source { bytes, ..source }, context)
         })
     }
 
-    fn read_once(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
+    fn read_rejecting_duplicate_keys(
+        source: Source<'_>,
+        context: &mut Context<'_>,
+    ) -> Result<Self, LoadError> {
         let mut file = ScenarioFile::default();
         file.accumulator = read_document(source, context, &mut |input| {
             // Read each top-level key as a `ScenarioField`.
@@ -219,7 +226,7 @@ impl ScenarioFile {
             ScenarioField::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
             // `read_document` collects the objects.
             ScenarioField::Objects(()) => {}
-            ScenarioField::Generate(topology) => self.generate = Some(topology),
+            ScenarioField::Generate(topology) => self.generated_topology = Some(topology),
             ScenarioField::Nodes(settings) => settings.apply(&mut self.config),
             ScenarioField::Files(names) => self.files.extend(names),
             ScenarioField::Actions(actions) => self.actions.extend(actions),

@@ -99,11 +99,20 @@ impl Topology {
 
     /// Creates the Nodes, the ReplicaSets and then the pods, lazily, so that the caller can pause between them.
     pub fn objects(self, names: &mut Names, kinds: &Kinds) -> impl Iterator<Item = Object> {
-        let [default_namespace, app_label, apps, apps_v1, replica_set, pod] =
-            ["default", "app", "apps", "apps/v1", "ReplicaSet", "Pod"].map(|text| names.intern(text));
-        let [node_kind, replica_set_kind, pod_kind] =
-            [(Name::EMPTY, Name::NODE), (apps, replica_set), (Name::EMPTY, pod)]
-                .map(|(group, kind)| kinds.find_by_group(group, kind));
+        let [
+            default_namespace,
+            app_label,
+            apps_group,
+            apps_v1,
+            replica_set_kind_name,
+            pod_kind_name,
+        ] = ["default", "app", "apps", "apps/v1", "ReplicaSet", "Pod"].map(|text| names.intern(text));
+        let [node_kind, replica_set_kind, pod_kind] = [
+            (Name::EMPTY, Name::NODE),
+            (apps_group, replica_set_kind_name),
+            (Name::EMPTY, pod_kind_name),
+        ]
+        .map(|(group, kind)| kinds.find_by_group(group, kind));
         let (node_facts, pod_facts) = (
             ready_node_facts(),
             ready_pod_facts(names, self.toleration_seconds),
@@ -138,7 +147,7 @@ impl Topology {
                 meta.labels = vec![(app_label, meta.name)].into();
                 let owner = OwnerReference {
                     api_version: apps_v1,
-                    kind: replica_set,
+                    kind: replica_set_kind_name,
                     name: meta.name,
                     uid: meta.name,
                     controller: Some(true),

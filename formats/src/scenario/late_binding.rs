@@ -29,9 +29,9 @@ pub fn active_pods<'w>(world: &'w World, owner: &Object) -> Vec<&'w Arc<Object>>
 /// Resolves `scale` and references to Pods in one of a scenario's actions. [`next_step`](super::next_step) calls this.
 ///
 /// A reference that matches nothing is left unchanged, so that the API server rejects the request.
-pub fn bind_action(world: &World, action: &Action) -> Action {
-    let mut bound_action = action.clone();
-    if let Action::Client(request) = &mut bound_action {
+pub fn resolve_action(world: &World, action: &Action) -> Action {
+    let mut resolved_action = action.clone();
+    if let Action::Client(request) = &mut resolved_action {
         match action.kind(&world.cluster().names) {
             ActionKind::Extended {
                 action: ExtendedAction::Scale(replicas),
@@ -39,16 +39,16 @@ pub fn bind_action(world: &World, action: &Action) -> Action {
                 ..
             } => {
                 request.target = target;
-                bind_scale(world, request, replicas)
+                resolve_scale(world, request, replicas)
             }
-            _ => bind_pod(world, request),
+            _ => resolve_pod_reference(world, request),
         };
     }
-    bound_action
+    resolved_action
 }
 
 /// Turns `request` into an update that sets the target's replicas. Returns `None` if the target does not exist.
-fn bind_scale(world: &World, request: &mut Request, replicas: i32) -> Option<()> {
+fn resolve_scale(world: &World, request: &mut Request, replicas: i32) -> Option<()> {
     let mut object = Object::clone(world.api().get(&request.target.key())?);
     if let Facts::ReplicaSet(facts) = &mut object.facts {
         Arc::make_mut(facts).spec.replicas = replicas;
@@ -61,7 +61,7 @@ fn bind_scale(world: &World, request: &mut Request, replicas: i32) -> Option<()>
 
 /// Replaces a `replicaset/NAME/…` reference in `request` with the Pod's name. Returns `None` if there is no such
 /// reference, or if it matches no Pod.
-fn bind_pod(world: &World, request: &mut Request) -> Option<()> {
+fn resolve_pod_reference(world: &World, request: &mut Request) -> Option<()> {
     let cluster = world.cluster();
     let Target { kind, namespace, .. } = request.target;
     let name: &mut Name = match &mut request.verb {

@@ -29,7 +29,7 @@ pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use generate::Topology;
 pub use keywords::keywords;
-pub use late_binding::{active_pods, bind_action};
+pub use late_binding::{active_pods, resolve_action};
 pub use step::{NextStep, ScenarioProgress, next_step};
 pub use tree::{locate, read_tree};
 
@@ -76,7 +76,7 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// Creates the initial world.
+    /// Creates the simulated cluster in its initial state.
     pub fn world(&self, seed: u64) -> World {
         self.world_with_config(self.config.clone(), seed)
     }
@@ -86,6 +86,7 @@ impl Scenario {
     pub fn world_with_schedule(&self, schedule: Option<Schedule>, seed: u64) -> World {
         let mut config = self.config.clone();
         if let Some(schedule) = schedule {
+            // A random schedule also lets the seed decide whether a node is tainted just before its zone's evictions stop.
             config.set_random_taint_order(schedule == Schedule::Random);
         }
         self.world_with_config(config, seed)
@@ -148,8 +149,10 @@ pub fn read_scenario_as(
     file::read(source, loader, limits, version, true)
 }
 
-/// Like [`read_scenario_as`], with [`Config::disable_reconcilers`] applied first. Objects then keep only the fields
-/// that release 0.1.0 kept, so a run takes the same steps and reaches the same state as in that release.
+/// Like [`read_scenario_as`], but disables the reconcilers (see [`Config::disable_reconcilers`]): all controllers except
+/// the garbage collector, the kubelet, and the namespace, node, ReplicaSet and Deployment controllers. Objects then
+/// keep only the fields that release 0.1.0 kept, so a run takes the same steps and reaches the same state as in that
+/// release.
 pub fn read_scenario_without_reconcilers(
     source: Source<'_>,
     loader: Loader<'_>,
@@ -167,11 +170,11 @@ pub fn read_action(
     epoch: Epoch,
     limits: Limits,
 ) -> Result<Action, LoadError> {
-    read_unbound_action(source, world, epoch, limits).map(|action| bind_action(world, &action))
+    read_unresolved_action(source, world, epoch, limits).map(|action| resolve_action(world, &action))
 }
 
-/// Like [`read_action`] without [`bind_action`], for an action that is added to a scenario and runs later.
-pub fn read_unbound_action(
+/// Like [`read_action`] without [`resolve_action`], for an action that is added to a scenario and runs later.
+pub fn read_unresolved_action(
     source: Source<'_>,
     world: &mut World,
     epoch: Epoch,

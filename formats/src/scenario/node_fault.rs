@@ -15,14 +15,14 @@ use serde::Deserialize;
 pub(super) struct DraftNodeFault {
     /// The fault's key, such as `zoneOutage`.
     #[serde(skip)]
-    pub(super) fault: &'static str,
+    pub(super) key: &'static str,
     #[serde(with = "PlainString")]
     pub(super) zone: Option<String>,
     #[serde(with = "Interned")]
     pub(super) node: Name,
     /// For `clockBack`: how far the node's clock is set back.
-    #[serde(with = "GoDuration")]
-    pub(super) by: Option<Duration>,
+    #[serde(rename = "by", with = "GoDuration")]
+    pub(super) clock_offset: Option<Duration>,
     /// For `cacheStalls`, `cacheResumes` and `apiErrors`: the affected kind.
     #[serde(with = "KindName")]
     pub(super) kind: Option<Keyword>,
@@ -36,8 +36,8 @@ pub(super) struct DraftNodeFault {
     #[serde(with = "Interned")]
     pub(super) name: Name,
     /// For `apiErrors`: the number of requests that fail.
-    #[serde(with = "PositiveCount")]
-    pub(super) times: Option<u32>,
+    #[serde(rename = "times", with = "PositiveCount")]
+    pub(super) failure_count: Option<u32>,
     /// For `apiErrors`: the status reason of the failures.
     #[serde(with = "ReasonName")]
     pub(super) reason: Option<Reason>,
@@ -51,7 +51,7 @@ impl Record for DraftNodeFault {}
 impl DraftNodeFault {
     /// The zone, if this fault expands to one fault per node of that zone.
     pub(super) fn zone_to_expand(&self) -> Option<&str> {
-        let expands = match self.fault {
+        let expands = match self.key {
             "zoneOutage" | "zoneRecovers" => self.count.is_some(),
             "apiErrors" | "cacheStalls" | "cacheResumes" => false,
             _ => self.node == Name::EMPTY,
@@ -61,13 +61,13 @@ impl DraftNodeFault {
 
     /// Sets the fault's key and checks that its required fields are present.
     pub(super) fn set_key_and_validate(&mut self, key: &'static str) -> Result<(), ReadError> {
-        self.fault = key;
+        self.key = key;
         let missing_field = match key {
             "zoneOutage" | "zoneRecovers" => self.zone.is_none().then_some("zone"),
             "apiErrors" if self.verb.is_none() => Some("verb"),
             "apiErrors" | "cacheStalls" | "cacheResumes" => self.kind.is_none().then_some("kind"),
             _ if self.node == Name::EMPTY && self.zone.is_none() => Some("node"),
-            "clockBack" if self.by.is_none() => Some("by"),
+            "clockBack" if self.clock_offset.is_none() => Some("by"),
             "kubeletReports" if self.ready.is_none() => Some("ready"),
             _ => None,
         };

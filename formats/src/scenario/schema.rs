@@ -3,8 +3,8 @@
 use super::Until;
 use super::action::{DraftAction, OneAction};
 use super::derive::{
-    Entries, ListOf, Record, check_limit, fail, read_record, readers, record, with_context, with_state,
-    wrong_type,
+    Entries, ListOf, Record, check_limit, deserialize_record, fail, read_record, readers, with_context,
+    with_state, wrong_type,
 };
 use super::expectation::Expect;
 use super::fault::Monitor;
@@ -31,9 +31,11 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum ScenarioField {
+    /// The version of the file format.
     Kubeloupe(#[serde(with = "FormatVersion")] ()),
     Title(#[serde(with = "PlainString")] String),
     Kubernetes(#[serde(with = "Minor")] u32),
+    /// Overrides of behaviours that depend on the Kubernetes version.
     Switches(#[serde(with = "Switches")] Vec<(Switch, Option<bool>)>),
     FeatureGates(#[serde(with = "Gates")] Vec<(Gate, Option<bool>)>),
     Seed(#[serde(with = "RandomSeed")] Option<u64>),
@@ -45,20 +47,22 @@ pub(super) enum ScenarioField {
     Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
     /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
     Settle(#[serde(with = "OptionalBool")] Option<bool>),
-    Flags(#[serde(deserialize_with = "record")] Flags),
-    Latency(#[serde(deserialize_with = "record")] Latency),
+    Flags(#[serde(deserialize_with = "deserialize_record")] Flags),
+    Latency(#[serde(deserialize_with = "deserialize_record")] Latency),
+    /// Finalizers that a simulated controller removes, each with its delay.
     Finalizers(#[serde(with = "Finalizers")] Vec<(Name, Duration)>),
     Kinds(#[serde(with = "Kinds")] Vec<DeclaredKind>),
     /// The kinds that the garbage collector cannot list from the start, so that their monitors do not sync.
     UnsyncedMonitors(#[serde(with = "Monitors")] Vec<Monitor>),
     Objects(#[serde(with = "Objects")] ()),
+    /// The size of a cluster to generate.
     Generate(#[serde(with = "Generate")] Topology),
-    Nodes(#[serde(deserialize_with = "record")] NodeSettings),
+    Nodes(#[serde(deserialize_with = "deserialize_record")] NodeSettings),
     Files(#[serde(with = "FileNames")] Vec<String>),
     Actions(#[serde(with = "Actions")] Vec<DraftAction>),
-    Until(#[serde(with = "End")] Until),
+    Until(#[serde(with = "EndCondition")] Until),
     MaxSteps(#[serde(with = "Steps")] Option<u64>),
-    Expect(#[serde(deserialize_with = "record")] Expect),
+    Expect(#[serde(deserialize_with = "deserialize_record")] Expect),
     /// Read by `kubeloupe_engine::lesson`.
     Lesson(serde::de::IgnoredAny),
     /// Read by `kubeloupe_puzzle`.
@@ -91,8 +95,8 @@ impl Record for Latency {}
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct FinalizerController {
     /// The delay before the finalizer is removed.
-    #[serde(with = "GoDuration")]
-    after: Duration,
+    #[serde(rename = "after", with = "GoDuration")]
+    delay: Duration,
 }
 
 impl Record for FinalizerController {}
@@ -135,7 +139,7 @@ readers! {
     Controllers(input) -> Vec<Keyword> { ListOf(&OneController, Limit::Actions).read(input) }
     OneController(input) -> Keyword { read_one_of(input, Vocabulary::Controller, ControllerSet::known_names()) }
     Finalizers(input) -> Vec<(Name, Duration)> { Entries { key: intern_finalizer, value: &Delay }.read(input) }
-    Delay(input) -> Duration { Ok(read_record::<FinalizerController>(input)?.after) }
+    Delay(input) -> Duration { Ok(read_record::<FinalizerController>(input)?.delay) }
     Kinds(input) -> Vec<DeclaredKind> { ListOf(&OneKind, Limit::Actions).read(input) }
     OneKind(input) -> DeclaredKind { read_record(input) }
     Monitors(input) -> Vec<Monitor> { ListOf(&OneMonitor, Limit::Actions).read(input) }
@@ -149,7 +153,7 @@ readers! {
     }
     FileNames(input) -> Vec<String> { ListOf(&PlainString, Limit::Actions).read(input) }
     Actions(input) -> Vec<DraftAction> { ListOf(&OneAction, Limit::Actions).read(input) }
-    End(input) -> Until { Scalar(&until_from_token).read(input) }
+    EndCondition(input) -> Until { Scalar(&until_from_token).read(input) }
     Steps(input) -> Option<u64> { read_bounded_integer(input, 0, with_context(|context| context.limits.get(Limit::Steps))) }
 }
 

@@ -51,7 +51,7 @@ pub fn next_step(
         next_action.filter(|timed_action| timed_action.at <= world.now())
     {
         progress.acted += 1;
-        return NextStep::Asked(super::bind_action(world, action));
+        return NextStep::Asked(super::resolve_action(world, action));
     }
     let next_action_time = next_action.map(|timed_action| timed_action.at);
     let until = match until {

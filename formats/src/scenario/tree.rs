@@ -57,7 +57,7 @@ impl Seed for FailAt<'_> {
         {
             match path.strip_prefix(&*key) {
                 Some(rest) if rest.is_empty() || rest.starts_with(['.', '[']) => map.read(FailAt(rest))?,
-                _ => map.ignore()?,
+                _ => map.skip_value()?,
             }
         }
         Err(ReadError::default())

@@ -15,7 +15,7 @@ use std::sync::Arc;
 ///
 /// Only a dump with APIServices can show that a kind is not served. It does so if the kind's group version has no
 /// APIService, or if the dump has CRDs of the kind's group and none of them defines the kind.
-pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) {
+pub(super) fn assume_owner_kinds_are_served(cluster: &mut Cluster, objects: &[Arc<Object>]) {
     let crd_groups = objects.iter().filter_map(|object| match object.facts {
         Facts::Crd(facts) => Some(cluster.kinds.get(facts.defines?).group),
         _ => None,
@@ -92,7 +92,8 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
     }
 }
 
-/// Adds an active Namespace to `placeholders` for each namespace that `objects` use but that has no Namespace object.
+/// Adds an active Namespace to `placeholders`, the objects that are assumed to exist, for each namespace that `objects`
+/// use but that has no Namespace object.
 pub(super) fn add_namespaces(
     cluster: &mut Cluster,
     objects: &[Arc<Object>],
@@ -163,6 +164,7 @@ pub(super) fn link_replica_sets(
         .filter(|object| cluster.is_kind(object.kind, ("apps", "ReplicaSet")))
     {
         if let Some((name, hash)) = cluster.names.text(replica_set.meta.name).rsplit_once('-')
+            // Check that the suffix is a valid `pod-template-hash`.
             && safe_decode(hash).is_some()
             && let Some(owner) = deployments.get(&(replica_set.meta.namespace, name))
         {

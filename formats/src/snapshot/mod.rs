@@ -68,9 +68,10 @@ impl Snapshot {
     ) -> Self {
         let is_snapshot = config.is_snapshot();
         if is_snapshot && listed_kinds.is_empty() {
-            implied::serve_owner_kinds(&mut cluster, &objects);
+            implied::assume_owner_kinds_are_served(&mut cluster, &objects);
         }
         work_budget.record_work(objects.len()).await;
+        // Causes outside the simulation that block deletions, such as an unreachable webhook.
         let mut obstacles = Vec::new();
         if is_snapshot {
             let view = view::SnapshotView::new(&cluster, objects.iter(), listed_kinds);

@@ -8,7 +8,8 @@ use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::FailingRequest;
 use kubeloupe_core::controllers::kinds::{JOB, NAMESPACE, POD, VOLUME, VOLUME_ATTACHMENT};
 use kubeloupe_core::object::{
-    ConditionFact, ConditionMessage, Duration, Facts, KindId, KindSource, Name, Object, ResourceCount, Time,
+    ConditionMessage, Duration, Facts, KindId, KindSource, Name, NamespaceCondition, Object, ResourceCount,
+    Time,
 };
 use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
@@ -69,11 +70,13 @@ pub(crate) fn find_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
         .iter()
         .map(|kind| group_resource(*kind))
         .collect();
-    let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
-    let terminating: Set<Name> = terminating.map(|object| object.meta.name).collect();
+    let terminating_namespaces = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
+    let terminating_namespaces: Set<Name> = terminating_namespaces.map(|object| object.meta.name).collect();
     let dumped_resources: Set<_> = view
         .objects()
-        .filter(|object| !terminating.is_empty() && terminating.contains(&object.meta.namespace))
+        .filter(|object| {
+            !terminating_namespaces.is_empty() && terminating_namespaces.contains(&object.meta.namespace)
+        })
         .map(|object| (object.meta.namespace, group_resource(object.kind)))
         .collect();
     let dumped_finalizers: Set<_> = view
@@ -103,12 +106,12 @@ pub(crate) fn find_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
             listed_resources.contains(&resource)
                 || dumped_resources.contains(&(namespace.meta.name, resource))
         };
-        let is_dumped = |count: &&ResourceCount| {
-            has_resource((count.group, Some(count.resource)))
-                || all_finalizers_dumped && has_resource((count.group, None))
+        let is_dumped = |resource_count: &&ResourceCount| {
+            has_resource((resource_count.group, Some(resource_count.resource)))
+                || all_finalizers_dumped && has_resource((resource_count.group, None))
         };
         let undumped_resources: Vec<_> = remaining_resources(namespace)
-            .filter(|count| !is_dumped(count))
+            .filter(|resource_count| !is_dumped(resource_count))
             .copied()
             .collect();
         if !undumped_resources.is_empty() {
@@ -178,7 +181,7 @@ pub(crate) fn deletion_age(object: &Object) -> Duration {
 }
 
 /// The conditions of a Namespace that are true.
-pub(crate) fn true_conditions(namespace: &Object) -> impl Iterator<Item = &ConditionFact> {
+pub(crate) fn true_conditions(namespace: &Object) -> impl Iterator<Item = &NamespaceCondition> {
     let conditions = match &namespace.facts {
         Facts::Namespace(facts) => &facts.conditions[..],
         _ => &[],

@@ -36,9 +36,9 @@ impl SimulatedGraph {
     }
 
     /// Compares a real graph with this one.
-    pub fn compare(&self, real: &DotGraph) -> GraphDiff {
+    pub fn compare(&self, real_graph: &DotGraph) -> GraphDiff {
         diff(
-            real,
+            real_graph,
             &DotGraph::from_nodes(&self.world.cluster().names, &self.nodes),
         )
     }

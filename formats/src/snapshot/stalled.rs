@@ -19,7 +19,7 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
         }))
     };
     let mut failed_nodes: Option<Set<Name>> = None;
-    let mut stalled: Map<Name, Vec<Arc<Object>>> = Map::default();
+    let mut stalled_by_controller: Map<Name, Vec<Arc<Object>>> = Map::default();
     for pod in objects {
         let Facts::Pod(facts) = &pod.facts else { continue };
         if is_healthy(pod) || facts.phase.is_finished() || pod.meta.is_deleting() {
@@ -35,8 +35,8 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
         let Some(owner) = controller_of(pod).filter(|_| !failed_nodes.contains(&facts.node)) else {
             continue;
         };
-        let template_pods = stalled.entry(owner.name).or_default();
-        if !template_pods
+        let sample_pods = stalled_by_controller.entry(owner.name).or_default();
+        if !sample_pods
             .iter()
             .any(|other| have_same_template(cluster, pod, other))
         {
@@ -44,15 +44,17 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
             let has_reason = array_items(&status["conditions"])
                 .iter()
                 .any(|condition| condition["reason"].is_string());
-            template_pods.extend((has_reason || status["containerStatuses"].is_array()).then(|| pod.clone()));
+            sample_pods.extend((has_reason || status["containerStatuses"].is_array()).then(|| pod.clone()));
         }
     }
-    if !stalled.is_empty() {
+    if !stalled_by_controller.is_empty() {
         for pod in objects.iter().filter(|pod| is_healthy(pod)) {
-            if let Some(template_pods) = controller_of(pod).and_then(|owner| stalled.get_mut(&owner.name)) {
-                template_pods.retain(|other| !have_same_template(cluster, pod, other));
+            if let Some(sample_pods) =
+                controller_of(pod).and_then(|owner| stalled_by_controller.get_mut(&owner.name))
+            {
+                sample_pods.retain(|other| !have_same_template(cluster, pod, other));
             }
         }
     }
-    stalled
+    stalled_by_controller
 }

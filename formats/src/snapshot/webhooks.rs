@@ -69,17 +69,21 @@ pub(super) fn webhook_names_in_error(error: &str) -> impl Iterator<Item = &str> 
 }
 
 pub(super) fn find_webhook_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
-    let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
-    let terminating: Map<Name, _> = terminating.map(|object| (object.meta.name, object)).collect();
+    let terminating_namespaces = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
+    let terminating_namespaces: Map<Name, _> = terminating_namespaces
+        .map(|object| (object.meta.name, object))
+        .collect();
     let affected_objects: Vec<_> = view
         .objects()
-        .filter(|object| object.meta.is_deleting() || terminating.contains_key(&object.meta.namespace))
+        .filter(|object| {
+            object.meta.is_deleting() || terminating_namespaces.contains_key(&object.meta.namespace)
+        })
         .collect();
     if affected_objects.is_empty() {
         return Vec::new();
     }
     let mut namespaces_by_webhook: Map<&str, Set<Name>> = Map::default();
-    for namespace in terminating.values() {
+    for namespace in terminating_namespaces.values() {
         for name in content_error(view, namespace)
             .into_iter()
             .flat_map(webhook_names_in_error)
@@ -91,9 +95,12 @@ pub(super) fn find_webhook_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
         }
     }
     let blocked_content_deletions = |namespaces: Set<Name>| {
-        namespaces
-            .into_iter()
-            .map(|name| (Arc::clone(terminating[&name]), FailingRequest::ContentDeletion))
+        namespaces.into_iter().map(|name| {
+            (
+                Arc::clone(terminating_namespaces[&name]),
+                FailingRequest::ContentDeletion,
+            )
+        })
     };
     let mut obstacles = Vec::new();
     for configuration in view
@@ -108,8 +115,10 @@ pub(super) fn find_webhook_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
             let service = service["namespace"].as_str().zip(service["name"].as_str());
             let backend_failure =
                 service.and_then(|(namespace, name)| BackendFailure::detect(view, namespace, name));
-            let mut namespaces = namespaces_by_webhook.remove(name).unwrap_or_default();
-            if webhook["failurePolicy"] == "Ignore" || backend_failure.is_none() && namespaces.is_empty() {
+            let mut blocked_namespaces = namespaces_by_webhook.remove(name).unwrap_or_default();
+            if webhook["failurePolicy"] == "Ignore"
+                || backend_failure.is_none() && blocked_namespaces.is_empty()
+            {
                 continue;
             }
             let mut blocked_requests = Vec::new();
@@ -119,13 +128,13 @@ pub(super) fn find_webhook_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
                 }
                 if intercepts(view, webhook, "DELETE", object) {
                     if !object.meta.is_deleting() {
-                        namespaces.insert(object.meta.namespace);
+                        blocked_namespaces.insert(object.meta.namespace);
                     } else if !object.meta.grace_period_is_zero() {
                         blocked_requests.push((object.clone(), FailingRequest::Delete));
                     }
                 }
             }
-            blocked_requests.extend(blocked_content_deletions(namespaces));
+            blocked_requests.extend(blocked_content_deletions(blocked_namespaces));
             let webhook = Webhook {
                 name: name.to_owned(),
                 configuration: Some(configuration.clone()),

@@ -64,18 +64,20 @@ pub(super) async fn prepare_workloads(
         work_budget.record_work(2 * FIELD_PARSING_COST).await;
         let (uid, fields) = (object.meta.uid, manifest_fields(names, object));
         let (spec, status) = (&fields["spec"], &fields["status"]);
-        let dumped_count = pod_counts.get(&uid).copied().unwrap_or(0);
-        let status_count = ["replicas", "currentNumberScheduled", "active"]
+        let dumped_pod_count = pod_counts.get(&uid).copied().unwrap_or(0);
+        let status_pod_count = ["replicas", "currentNumberScheduled", "active"]
             .iter()
             .find_map(|field| status[field].as_u64());
-        let desired_count = spec["replicas"].as_u64();
-        let pods_are_missing = dumped_count
-            < status_count
-                .or(desired_count)
+        let desired_pod_count = spec["replicas"].as_u64();
+        // If neither the status nor the spec has a count, expect one pod, unless the status has conditions.
+        let pods_are_missing = dumped_pod_count
+            < status_pod_count
+                .or(desired_pod_count)
                 .unwrap_or(u64::from(status["conditions"].is_null()));
         // A ReplicaSet with fewer pods than replicas is assumed to be blocked by something that is not simulated, such
         // as a quota.
-        let is_blocked = Some(object.kind) != stateful_set_kind && dumped_count < desired_count.unwrap_or(0);
+        let is_blocked =
+            Some(object.kind) != stateful_set_kind && dumped_pod_count < desired_pod_count.unwrap_or(0);
         let mut is_complete = !pods_are_missing && !is_blocked && spec["template"].is_object();
         let mut volumes = array_items(&spec["template"]["spec"]["volumes"]).iter();
         let is_claim =

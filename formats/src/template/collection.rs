@@ -39,11 +39,11 @@ impl Templates {
 
     /// The version that the Nodes and ReplicaSets of the input indicate.
     pub fn infer_version(&self) -> Option<InferredVersion> {
-        let mut order: Vec<usize> = (0..self.objects.len()).collect();
-        sort_by_key(&mut order, |&index| {
+        let mut indices_oldest_first: Vec<usize> = (0..self.objects.len()).collect();
+        sort_by_key(&mut indices_oldest_first, |&index| {
             self.lineages[index].creation_timestamp.as_str()
         });
-        let replica_sets = order.into_iter().rev().filter_map(|index| {
+        let replica_sets = indices_oldest_first.into_iter().rev().filter_map(|index| {
             let object = &self.objects[index];
             let label = object.hash_label.as_deref()?;
             Some((object.template.clone().ok()?, label))
@@ -107,8 +107,12 @@ impl Templates {
             .objects
             .iter()
             .map(|object| (object.reference(), &object.uid));
-        let remains = keep_flags_after_events(&keys.collect::<Vec<_>>(), events);
-        let entries = self.objects.drain(..).zip(self.lineages.drain(..)).zip(remains);
+        let keep_flags = keep_flags_after_events(&keys.collect::<Vec<_>>(), events);
+        let entries = self
+            .objects
+            .drain(..)
+            .zip(self.lineages.drain(..))
+            .zip(keep_flags);
         (self.objects, self.lineages) = entries
             .filter_map(|(entry, remains)| remains.then_some(entry))
             .unzip();

@@ -5,7 +5,8 @@ use super::report::format_version;
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{COLLISION_ANNOTATION, CollisionSearch, SearchState};
 use kubeloupe_core::hash::{
-    HashError, Integers, Template, Value, go_json, prepare, replica_set_name, truncates_replica_set_names,
+    HashError, IntegerFormat, Template, Value, go_json, prepare, replica_set_name,
+    truncates_replica_set_names,
 };
 use serde::Serialize;
 
@@ -16,6 +17,7 @@ use serde::Serialize;
 pub struct CollisionReport {
     /// The version of the report format.
     pub(super) kubeloupe: &'static str,
+    /// The Kubernetes version, such as `1.37`.
     pub(super) kubernetes: String,
     #[serde(rename = "ref")]
     pub(super) reference: String,
@@ -48,6 +50,7 @@ impl CollisionReport {
     ) -> Result<Option<CollisionReport>, HashError> {
         let template = object.template.clone()?.without_hash_label();
         let new_template = with_image(&template, image)?;
+        // `object.form` says whether the API server has already applied its defaults to the template.
         let mut search = CollisionSearch::new(&template, &new_template, object.form, minor)?;
         let collision = match search.run(u32::MAX)? {
             SearchState::Found(collision) => collision,
@@ -56,7 +59,7 @@ impl CollisionReport {
         let name_for_hash =
             |hash: &str| replica_set_name(object.deployment(), hash, truncates_replica_set_names(minor));
         let second_hash = prepare(&collision.template, object.form, minor)?.hash(Some(1));
-        let json = go_json(collision.template.value(), Integers::Exact);
+        let json = go_json(collision.template.value(), IntegerFormat::Exact);
         Ok(Some(CollisionReport {
             kubeloupe: "v1",
             kubernetes: format_version(minor),

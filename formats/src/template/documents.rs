@@ -5,7 +5,7 @@ use crate::dump::{Accumulator, FileSkipReason, WatchEvent, is_truncated_list, re
 use crate::error::Issue;
 use crate::error::{self, Expected, LoadError, Problem};
 use crate::input::{
-    Checkpoint, Context, Documents, Input, MapReader, ReadError, Seed, Segment, SeqReader, SerdeAdapter,
+    Checkpoint, Context, DocumentSink, Input, MapReader, ReadError, Seed, Segment, SeqReader, SerdeAdapter,
     SingleValueMap, SourceDiagnostic, Token,
 };
 use crate::limits::Limit;
@@ -14,8 +14,8 @@ use kubeloupe_core::hash::Value;
 use serde::Deserializer;
 use serde::de::Error;
 
-/// The top-level fields that are read: those that can hold a template, its owner or its label, and those of watch
-/// events and errors. All others are skipped, including the contents of Secrets.
+/// The top-level fields that are read: those that can hold a template, its owner or its `pod-template-hash` label, and
+/// those of watch events and `Status` errors. All others are skipped, including the contents of Secrets.
 const READ_FIELDS: [&str; 8] = [
     "apiVersion",
     "kind",
@@ -27,7 +27,7 @@ const READ_FIELDS: [&str; 8] = [
     "message",
 ];
 
-/// The kinds that are recognised from the file paths of a support bundle.
+/// The kinds that are recognised from the file paths of a support bundle (an archive of cluster resources).
 const BUNDLE_KINDS: [&str; 8] = [
     "Deployment",
     "ReplicaSet",
@@ -45,7 +45,7 @@ type Fields = Vec<(Box<str>, Value)>;
 #[derive(Default)]
 pub(super) struct ReaderState {
     pub(super) templates: Templates,
-    /// The dump reader's accumulator, used here only for its notes and watch events.
+    /// The dump reader's accumulator, used here only for its [`Note`](crate::dump::Note)s and watch events.
     pub(super) accumulator: Accumulator,
     /// The document that is being streamed field by field.
     partial_document: Option<PartialDocument>,
@@ -59,7 +59,7 @@ pub(super) struct TemplateSink<'c, 'n> {
     pub(super) state: &'c mut ReaderState,
 }
 
-impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
+impl<'n> DocumentSink<'n> for TemplateSink<'_, 'n> {
     fn context(&mut self) -> &mut Context<'n> {
         self.context
     }
@@ -77,7 +77,7 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
 
     fn field(&mut self, key: &str, map: &mut SingleValueMap<Input<'_, '_>>) -> Result<(), ReadError> {
         let Some(mut document) = self.state.partial_document.take() else {
-            return map.ignore();
+            return map.skip_value();
         };
         let result = document.read_field(self.context, self.state, key, map);
         self.state.partial_document = Some(document);
@@ -106,7 +106,7 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint {
             objects: self.state.templates.objects().len(),
-            pending: self.state.kindless_items.len(),
+            kindless_objects: self.state.kindless_items.len(),
             ..self.state.accumulator.checkpoint()
         }
     }
@@ -114,7 +114,7 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
     fn restore(&mut self, checkpoint: &Checkpoint) {
         self.state.accumulator.restore(checkpoint);
         self.state.templates.truncate(checkpoint.objects);
-        self.state.kindless_items.truncate(checkpoint.pending);
+        self.state.kindless_items.truncate(checkpoint.kindless_objects);
     }
 
     fn begin_source(&mut self, name: &str) {
@@ -170,13 +170,13 @@ impl PartialDocument {
         field.map(|(_, value)| value)
     }
 
-    fn text(&self, name: &str) -> &str {
+    fn text_field(&self, name: &str) -> &str {
         self.get(name).and_then(Value::as_text).unwrap_or_default()
     }
 
     /// The kind to assume for list items without a `kind` field, such as `Deployment` in a `DeploymentList`.
     fn item_kind(&self) -> &str {
-        self.text("kind").strip_suffix("List").unwrap_or_default()
+        self.text_field("kind").strip_suffix("List").unwrap_or_default()
     }
 
     fn read_field<'de>(
@@ -202,7 +202,7 @@ impl PartialDocument {
                 })?,
             ));
         } else {
-            map.ignore()?;
+            map.skip_value()?;
         }
         Ok(())
     }
@@ -214,21 +214,21 @@ impl PartialDocument {
         state: &mut ReaderState,
         assumed_kind: Option<String>,
     ) -> Result<(), ReadError> {
-        if let Some(event) = WatchEvent::from_type(self.text("type")).filter(|_| self.has_object) {
+        if let Some(event) = WatchEvent::from_type(self.text_field("type")).filter(|_| self.has_object) {
             let has_template = state.templates.objects().len() == self.templates_start + 1;
             state
                 .accumulator
                 .record_watch_event(has_template.then_some(self.templates_start), event);
             return Ok(());
         }
-        let (api_version, kind) = (self.text("apiVersion"), self.text("kind"));
+        let (api_version, kind) = (self.text_field("apiVersion"), self.text_field("kind"));
         if let Some(item_count) = self.item_count {
             if context.is_yaml && assumed_kind.is_none() && is_truncated_list(api_version, kind) {
-                return Err(context.fail(Issue::ListCutOff.into()));
+                return Err(context.fail(Issue::ListTruncated.into()));
             }
             self.finish_list(state, item_count);
-        } else if kind == "Status" && self.text("status") == "Failure" {
-            state.accumulator.record_status(self.text("message"));
+        } else if kind == "Status" && self.text_field("status") == "Failure" {
+            state.accumulator.record_status(self.text_field("message"));
             return Ok(());
         }
         match assumed_kind.filter(|_| self.get("kind").is_none()) {
@@ -246,17 +246,20 @@ impl PartialDocument {
     }
 
     fn finish_list(&self, state: &mut ReaderState, item_count: u64) {
-        let metadata = |name| self.get("metadata").and_then(|metadata| metadata.get(name));
-        let text = |name| metadata(name).and_then(Value::as_text).unwrap_or_default();
-        let remaining = match metadata("remainingItemCount") {
+        let metadata_field = |name| self.get("metadata").and_then(|metadata| metadata.get(name));
+        let metadata_text = |name| metadata_field(name).and_then(Value::as_text).unwrap_or_default();
+        let remaining_item_count = match metadata_field("remainingItemCount") {
             Some(Value::Int(count)) => count.unsigned_abs(),
             _ => 0,
         };
-        let list_key = (self.text("kind"), text("resourceVersion").parse().unwrap_or(0));
+        let list_key = (
+            self.text_field("kind"),
+            metadata_text("resourceVersion").parse().unwrap_or(0),
+        );
         state.accumulator.record_page(
             list_key,
             item_count,
-            (!text("continue").is_empty()).then_some(remaining),
+            (!metadata_text("continue").is_empty()).then_some(remaining_item_count),
         );
         state.assign_kind(self.kindless_items_start, self.item_kind());
     }

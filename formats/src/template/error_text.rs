@@ -63,6 +63,7 @@ pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
         HashError::Quantity { field, text, error } => {
             let text = truncate_value(text);
             let cause = match error {
+                // The exponent exceeds the limit.
                 QuantityError::Absurd => tr!(
                     lang,
                     hash_quantity_too_large,
@@ -75,14 +76,14 @@ pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
                     text = text,
                     max = MAX_QUANTITY_BYTES
                 ),
-                QuantityError::Suffix => tr!(lang, hash_quantity_suffix, text = text),
+                QuantityError::Suffix => tr!(lang, hash_quantity_invalid_suffix, text = text),
                 QuantityError::Format | QuantityError::Numeric => {
                     tr!(lang, hash_quantity_invalid, text = text)
                 }
             };
             field_error(field, cause, ExpectedType::Quantity, Shape::Text)
         }
-        HashError::Unsupported(field) => tr!(lang, hash_managed_fields, field = field),
+        HashError::Unsupported(field) => tr!(lang, hash_managed_fields_unsupported, field = field),
         HashError::UnknownFields(fields) => tr!(
             lang,
             hash_unknown_fields,

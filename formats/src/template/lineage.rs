@@ -97,24 +97,25 @@ pub(super) struct OwnerGroup<'a> {
     pub(super) replica_sets: Vec<usize>,
 }
 
-/// One group for each controller that has a ReplicaSet in `objects`, sorted by reference.
+/// One group for each controller that has a ReplicaSet in `objects`, sorted by the controller's kind, namespace and name.
 pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Vec<OwnerGroup<'a>> {
     // Each entry is an object's owner, its name and its index in `objects`.
-    let owners = objects.iter().enumerate();
-    let mut entries: Vec<(&Owner, &str, usize)> = owners
+    let indexed_objects = objects.iter().enumerate();
+    let mut entries: Vec<(&Owner, &str, usize)> = indexed_objects
         .filter_map(|(index, (object, lineage))| Some((lineage.owner.as_ref()?, object.name.as_str(), index)))
         .collect();
     sort_by(&mut entries, Ord::cmp);
     let mut groups = Vec::new();
-    for same_reference_entries in entries.chunk_by(|a, b| a.0.reference == b.0.reference) {
-        let (deployments, replica_set_entries): (Vec<_>, Vec<(&Owner, &str, usize)>) = same_reference_entries
-            .iter()
-            .partition(|(.., index)| objects[*index].0.kind == "Deployment");
-        for same_uid_entries in replica_set_entries.chunk_by(|a, b| a.0 == b.0) {
-            let owner = same_uid_entries[0].0;
+    for entries_with_same_owner_name in entries.chunk_by(|a, b| a.0.reference == b.0.reference) {
+        let (deployments, replica_set_entries): (Vec<_>, Vec<(&Owner, &str, usize)>) =
+            entries_with_same_owner_name
+                .iter()
+                .partition(|(.., index)| objects[*index].0.kind == "Deployment");
+        for entries_with_same_owner_uid in replica_set_entries.chunk_by(|a, b| a.0 == b.0) {
+            let owner = entries_with_same_owner_uid[0].0;
             // Overlapping files list a ReplicaSet more than once. Keep the copy with the highest revision, which is the
             // newest because a rollback raises the revision.
-            let mut replica_sets: Vec<usize> = same_uid_entries
+            let mut replica_sets: Vec<usize> = entries_with_same_owner_uid
                 .chunk_by(|a, b| a.1 == b.1)
                 .filter_map(|copies| {
                     copies

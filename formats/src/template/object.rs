@@ -41,7 +41,7 @@ impl TemplateObject {
             }
             _ => return None,
         };
-        let metadata = |name: &str| match kind {
+        let metadata_text = |name: &str| match kind {
             "" => String::new(),
             _ => {
                 let text = object.at(&["metadata", name]).and_then(Value::as_text);
@@ -49,8 +49,8 @@ impl TemplateObject {
             }
         };
         let template = Template::new(template);
-        let uid = metadata("uid");
-        let was_stored = !uid.is_empty() || !metadata("resourceVersion").is_empty();
+        let uid = metadata_text("uid");
+        let was_stored = !uid.is_empty() || !metadata_text("resourceVersion").is_empty();
         let form = match &template {
             _ if was_stored => Form::Stored,
             Ok(template) => form_of(template),
@@ -66,8 +66,8 @@ impl TemplateObject {
         Some(TemplateObject {
             source: source.to_owned(),
             kind: kind.to_owned(),
-            namespace: metadata("namespace"),
-            name: metadata("name"),
+            namespace: metadata_text("namespace"),
+            name: metadata_text("name"),
             uid,
             template,
             form,

@@ -71,7 +71,7 @@ impl<'a> TemplateReader<'a> {
         self.feed.add(name, bytes.into(), false);
     }
 
-    /// Adds a source from a folder. If it is invalid, it is skipped with a note.
+    /// Adds a source from a folder. If it is invalid, it is skipped and a [`Note`] reports that.
     pub fn add_from_folder(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
         let name = self.remember_first_name(name.into());
         self.feed.add(name, bytes.into(), true);
@@ -132,7 +132,7 @@ impl<'a> TemplateReader<'a> {
         let (mut new_templates, mut accumulator) = (self.state.templates, self.state.accumulator);
         new_templates.apply_watch_events(&accumulator.watch_events);
         let is_empty = new_templates.objects().is_empty();
-        let skip_error = accumulator.first_damaged_file_error(0);
+        let skipped_file_error = accumulator.first_damaged_file_error(0);
         accumulator.note_missing_pages();
         accumulator.add_summary_notes();
         // A folder may contain unrelated files, so report a skipped file only if it may have had templates.
@@ -142,7 +142,7 @@ impl<'a> TemplateReader<'a> {
         templates.append(new_templates, accumulator.notes);
         if is_empty {
             let name = self.name.unwrap_or_default();
-            return Err(skip_error.unwrap_or_else(|| source_error(&name, Problem::NoTemplate)));
+            return Err(skipped_file_error.unwrap_or_else(|| source_error(&name, Problem::NoTemplate)));
         }
         Ok(())
     }

@@ -2,14 +2,14 @@
 
 use super::collection::Templates;
 use super::object::TemplateObject;
-use super::revisions::{RevisionHistory, histories};
+use super::revisions::{RevisionHistory, revision_histories};
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{
     AnnotatedDump, Difference, DumpedTexts, HashSource, Origin, compare, explain, find_hash_sources,
 };
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
-    Certainty, Form, HashError, Integers, PreparedTemplate, controller_revision_name, prepare,
+    Certainty, Form, HashError, IntegerFormat, PreparedTemplate, controller_revision_name, prepare,
     replica_set_name, revision_data, revision_hash, truncates_replica_set_names, unknown_fields,
 };
 use kubeloupe_core::versions::DEFAULT_MINOR;
@@ -228,14 +228,16 @@ impl HashReport {
         describe: impl Fn(&HashError) -> String,
     ) -> HashReport {
         let mut report = Self::new(templates.objects(), options, describe);
-        for (template, current) in report.templates.iter_mut().zip(templates.current_replica_sets()) {
-            template.current_replica_set = current.map(str::to_owned);
+        for (template, current_replica_set) in
+            report.templates.iter_mut().zip(templates.current_replica_sets())
+        {
+            template.current_replica_set = current_replica_set.map(str::to_owned);
             if let Some(label) = template.label.as_mut().filter(|label| label.made_by.is_empty()) {
                 label.newer_cluster = templates.unsupported_kubelet_minor().map(format_version);
             }
         }
         if options.explain {
-            report.histories = histories(&templates.with_lineages());
+            report.histories = revision_histories(&templates.with_lineages());
         }
         report
     }
@@ -292,6 +294,7 @@ impl TemplateReport {
         if !unknown_paths.is_empty() {
             return Err(HashError::UnknownFields(unknown_paths));
         }
+        // For each version, the hashed text, annotated with the field that produced each part of it.
         let mut explanations: Vec<(u32, AnnotatedDump)> = Vec::new();
         for &minor in &options.minors {
             let prepared = prepare(&template, object.form, minor)?;
@@ -343,9 +346,9 @@ fn hash_row(object: &TemplateObject, prepared: &PreparedTemplate, collision_coun
             truncates_replica_set_names(prepared.minor),
         )),
         "DaemonSet" => Some(format!("{}-{encoded_hash}", object.name)),
-        // The ControllerRevision's name hashes its data. The collisionCount defaults to 0 (HS-17, HS-18, HS-22).
+        // A ControllerRevision's name contains the hash of its data. The collisionCount defaults to 0 (HS-17, HS-18, HS-22).
         "StatefulSet" => {
-            let data = revision_data(prepared, Integers::Float64);
+            let data = revision_data(prepared, IntegerFormat::Float64);
             let hash = revision_hash(&data, Some(collision_count.unwrap_or(0)));
             Some(controller_revision_name(&object.name, &hash))
         }

@@ -60,7 +60,7 @@ impl HashReport {
                 ));
             }
             if template.hashes.iter().any(|row| row.depends_on_zone) {
-                add(tr!(lang, hash_time_zone, object = reference));
+                add(tr!(lang, hash_depends_on_time_zone, object = reference));
             }
             for row in &template.hashes {
                 if template.hashes.len() > 1 {
@@ -119,7 +119,7 @@ impl TemplateReport {
         }
         let mut rows = self.hashes.iter().peekable();
         while let Some(row) = rows.next() {
-            // Versions that agree share a line.
+            // Consecutive versions with the same hash, label and name share a line.
             let mut oldest = row.minor;
             while let Some(next) =
                 rows.next_if(|next| next.hash == row.hash && next.label == row.label && next.name == row.name)
@@ -137,7 +137,7 @@ impl TemplateReport {
         for comparison in &self.versions_differ {
             comparison.push_lines(lang, output);
         }
-        if let Some(dump) = &self.dump
+        if let Some(hash_input) = &self.dump
             && list_fields
             && self.versions_differ.is_empty()
         {
@@ -145,17 +145,17 @@ impl TemplateReport {
                 "  {}",
                 tr!(
                     lang,
-                    hash_input,
-                    version = dump.kubernetes,
-                    bytes = dump.text.len().to_string()
+                    hash_input_heading,
+                    version = hash_input.kubernetes,
+                    bytes = hash_input.text.len().to_string()
                 )
             ));
-            for part in dump
+            for part in hash_input
                 .parts
                 .iter()
                 .filter(|part| part.is_leaf && part.origin != "zero")
             {
-                let text = truncate_value(&dump.text[part.start..part.end]);
+                let text = truncate_value(&hash_input.text[part.start..part.end]);
                 output.push(format!(
                     "    {:<9} {}  {text}",
                     origin_label(part.origin, lang),
@@ -167,8 +167,8 @@ impl TemplateReport {
 
     fn heading(&self, lang: Lang) -> String {
         let form = match self.form {
-            "manifest" => tr!(lang, hash_manifest),
-            _ => tr!(lang, hash_stored),
+            "manifest" => tr!(lang, hash_form_manifest),
+            _ => tr!(lang, hash_form_stored),
         };
         match self.collision_count {
             None => tr!(lang, hash_heading, object = self.reference, form = form),
@@ -209,6 +209,7 @@ impl LabelReport {
             );
             return output.push(format!("  {text}"));
         }
+        // `made_by` lists the versions and collision counts that reproduce the label.
         if self.made_by.is_empty() {
             output.push(format!(
                 "  {}",
@@ -234,10 +235,10 @@ impl LabelReport {
             output.push(format!(
                 "  {}",
                 match count {
-                    None => tr!(lang, hash_label, label = label, versions = versions),
+                    None => tr!(lang, hash_label_matched, label = label, versions = versions),
                     Some(count) => tr!(
                         lang,
-                        hash_label_with_count,
+                        hash_label_matched_with_count,
                         label = label,
                         versions = versions,
                         count = count.to_string()
@@ -252,15 +253,17 @@ impl LabelReport {
 impl Comparison {
     fn push_lines(&self, lang: Lang, output: &mut Vec<String>) {
         let (first, second) = (&self.first, &self.second);
+        // `equal_for_api`: whether the Deployment controller treats the templates as equal.
         let verdict = match self.same_hash.zip(self.equal_for_api) {
             Some((true, true)) => tr!(lang, hash_pair_equal, first = first, second = second),
             Some((true, false)) => tr!(lang, hash_pair_collision, first = first, second = second),
             Some((false, true)) => tr!(lang, hash_pair_equivalent, first = first, second = second),
             Some((false, false)) => tr!(lang, hash_pair_different, first = first, second = second),
-            None => tr!(lang, hash_pair, first = first, second = second),
+            None => tr!(lang, hash_pair_heading, first = first, second = second),
         };
         output.push(format!("  {verdict}"));
         for row in &self.differences {
+            // Fall back to the field's path in the Go types.
             let field = if row.field.is_empty() { &row.go } else { &row.field };
             match (&row.first, &row.second) {
                 (Some(first), Some(second)) => {

@@ -33,7 +33,11 @@ pub(super) fn push_history_lines(histories: &[RevisionHistory], lang: Lang, line
     }
     if single_revision_count > 0 {
         lines.push(String::new());
-        lines.push(tr!(lang, revision_no_earlier, count = single_revision_count));
+        lines.push(tr!(
+            lang,
+            revision_no_earlier_revision,
+            count = single_revision_count
+        ));
     }
 }
 
@@ -42,11 +46,11 @@ impl RevisionComparison {
     pub fn summary(&self, lang: Lang) -> String {
         let (from, to) = (self.from.title(lang), self.to.title(lang));
         match self.changes.as_deref() {
-            None => tr!(lang, revision_invalid, to = to, from = from),
-            Some([]) => tr!(lang, revision_same, to = to, from = from),
+            None => tr!(lang, revision_not_comparable, to = to, from = from),
+            Some([]) => tr!(lang, revision_same_template, to = to, from = from),
             Some([change]) if change.change == "reordered" => tr!(
                 lang,
-                revision_order_only,
+                revision_differs_only_in_order,
                 to = to,
                 from = from,
                 field = change.field
@@ -67,7 +71,7 @@ impl TemplateRevision {
     pub fn title(&self, lang: Lang) -> String {
         let name = &self.name;
         match (self.kind.as_str(), self.revision) {
-            ("Deployment", _) => tr!(lang, revision_no_replica_set, name = name),
+            ("Deployment", _) => tr!(lang, revision_title_without_replica_set, name = name),
             (_, Some(revision)) => tr!(lang, revision_title, name = name, revision = revision.to_string()),
             (_, None) => name.clone(),
         }

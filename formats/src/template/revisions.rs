@@ -4,7 +4,7 @@ use super::TemplateObject;
 use super::lineage::{Lineage, owner_groups};
 use kubeloupe_core::hash::analyse::{FieldChange, field_changes};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{Integers, Value, go_json, prepare};
+use kubeloupe_core::hash::{IntegerFormat, Value, go_json, prepare};
 use serde::Serialize;
 
 /// The revisions of one Deployment, or of another controller of ReplicaSets.
@@ -68,7 +68,7 @@ pub struct TemplateChange {
 }
 
 /// Builds the history of each controller. A [`Lineage`] has an object's controller and revision number.
-pub(super) fn histories(objects: &[(&TemplateObject, &Lineage)]) -> Vec<RevisionHistory> {
+pub(super) fn revision_histories(objects: &[(&TemplateObject, &Lineage)]) -> Vec<RevisionHistory> {
     let mut histories = Vec::new();
     for group in owner_groups(objects) {
         let replica_sets = &group.replica_sets;
@@ -77,7 +77,7 @@ pub(super) fn histories(objects: &[(&TemplateObject, &Lineage)]) -> Vec<Revision
         for &deployment in &group.deployments {
             if !replica_sets
                 .iter()
-                .any(|&set| same_template(objects[set].0, objects[deployment].0))
+                .any(|&replica_set| same_template(objects[replica_set].0, objects[deployment].0))
             {
                 comparisons.push(compare(replica_sets[0], deployment));
             }
@@ -102,10 +102,12 @@ impl RevisionComparison {
         let replica_sets = groups
             .find(|group| group.owner == owner || group.deployments.contains(&index))?
             .replica_sets;
-        let position = replica_sets.iter().position(|&set| match object.kind.as_str() {
-            "Deployment" => same_template(objects[set].0, object),
-            _ => objects[set].0.name == object.name,
-        });
+        let position = replica_sets
+            .iter()
+            .position(|&replica_set| match object.kind.as_str() {
+                "Deployment" => same_template(objects[replica_set].0, object),
+                _ => objects[replica_set].0.name == object.name,
+            });
         let (from, to) = match position {
             Some(position) => (*replica_sets.get(position + 1)?, replica_sets[position]),
             None => (replica_sets[0], index),
@@ -114,14 +116,14 @@ impl RevisionComparison {
     }
 
     fn new(from: (&TemplateObject, &Lineage), to: (&TemplateObject, &Lineage)) -> Self {
-        let to_revision = |(object, lineage): (&TemplateObject, &Lineage)| TemplateRevision {
+        let template_revision = |(object, lineage): (&TemplateObject, &Lineage)| TemplateRevision {
             kind: object.kind.clone(),
             name: object.name.clone(),
             revision: lineage.revision,
         };
         RevisionComparison {
-            from: to_revision(from),
-            to: to_revision(to),
+            from: template_revision(from),
+            to: template_revision(to),
             changes: compare_fields(from.0, to.0)
                 .map(|changes| changes.into_iter().map(template_change).collect()),
         }
@@ -150,7 +152,7 @@ fn compare_fields(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<Fiel
 fn template_change(change: FieldChange) -> TemplateChange {
     // Parse and encode the JSON again to remove Go's escapes for `&`, `<` and `>`, which are common in commands.
     let to_json_text = |value: Value| {
-        let text = go_json(&value, Integers::Exact);
+        let text = go_json(&value, IntegerFormat::Exact);
         serde_json::from_str::<serde_json::Value>(&text).map_or(text, |value| crate::json::to_json(&value))
     };
     TemplateChange {

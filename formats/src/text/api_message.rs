@@ -11,7 +11,8 @@ use kubeloupe_core::apiserver::{
 use kubeloupe_core::object::{Kind, Name, OwnerReference};
 use kubeloupe_core::versions::Switch;
 
-/// The API server's message for a failed request. Values that only the stored object has are omitted.
+/// The API server's message for a failed request. Where the real message quotes a value of the stored object, such as its
+/// UID, that part is omitted.
 pub fn status_message(cluster: &Cluster, request: &Request, status: &Status) -> String {
     if status.message != Name::EMPTY {
         return cluster.names.text(status.message).to_owned();
@@ -117,7 +118,7 @@ impl StatusFormatter<'_> {
 
     /// For example, `widgets.example.com "x"`.
     fn object_description(&self) -> String {
-        let resource = self.group_qualified(self.kind.resource);
+        let resource = self.qualify_with_group(self.kind.resource);
         format!("{resource} \"{}\"", self.text(self.object_name()))
     }
 
@@ -128,7 +129,7 @@ impl StatusFormatter<'_> {
         }
     }
 
-    fn group_qualified(&self, name: Name) -> String {
+    fn qualify_with_group(&self, name: Name) -> String {
         match self.text(self.kind.group) {
             "" => self.text(name).to_owned(),
             group => format!("{}.{group}", self.text(name)),
@@ -150,7 +151,7 @@ impl StatusFormatter<'_> {
             Verb::Delete(_) | Verb::DeleteCollection(_) => "DeleteOptions.meta.k8s.io \"\"".to_owned(),
             _ => format!(
                 "{} \"{}\"",
-                self.group_qualified(self.kind.kind),
+                self.qualify_with_group(self.kind.kind),
                 self.text(self.object_name())
             ),
         };
@@ -158,7 +159,7 @@ impl StatusFormatter<'_> {
         for cause in &status.causes {
             // A repeated cause (API-8) is listed once.
             for error in self.cause_messages(cause) {
-                let message = format!("{}: {error}", wire::field(cause.field));
+                let message = format!("{}: {error}", wire::field_path(cause.field));
                 if !messages.contains(&message) {
                     messages.push(message);
                 }
@@ -383,14 +384,14 @@ impl StatusFormatter<'_> {
         let flag_field = |name: &str, flag: Option<bool>| {
             flag.map_or_else(String::new, |flag| format!(",\"{name}\":{flag}"))
         };
-        let text = |name: Name| self.quoted(name);
+        let quoted = |name: Name| self.quoted(name);
         // Formatted manually to keep the API server's field order.
         format!(
             "{{\"apiVersion\":{},\"kind\":{},\"name\":{},\"uid\":{}{}{}}}",
-            text(reference.api_version),
-            text(reference.kind),
-            text(reference.name),
-            text(reference.uid),
+            quoted(reference.api_version),
+            quoted(reference.kind),
+            quoted(reference.name),
+            quoted(reference.uid),
             flag_field("controller", reference.controller),
             flag_field("blockOwnerDeletion", reference.block_owner_deletion),
         )

@@ -1,4 +1,4 @@
-//! Describes how an object or a garbage collector node changed.
+//! Describes how an object, or a node of the garbage collector's graph, changed.
 
 use super::Lang;
 use super::part::{Part, identifier, join_parts, owner_part, parts};
@@ -37,7 +37,7 @@ pub(super) fn object_changes(names: &Names, before: &Object, after: &Object, lan
 }
 
 /// Describes the changes to a node of the garbage collector's graph.
-pub(super) fn node_changes(
+pub(super) fn graph_node_changes(
     names: &Names,
     namespace: Name,
     added: &[OwnerReference],
@@ -96,16 +96,16 @@ impl Changes<'_> {
             if grace_period_s > 0 {
                 self.descriptions.push(parts!(
                     self.lang,
-                    step_change_deletion_began_with_grace,
+                    step_change_deletion_timestamp_with_grace_period,
                     [seconds = seconds]
                 ));
             } else {
                 self.descriptions
-                    .push(parts!(self.lang, step_change_deletion_began, []));
+                    .push(parts!(self.lang, step_change_deletion_timestamp, []));
             }
         } else if before.meta.deletion_grace_period_s != after.meta.deletion_grace_period_s {
             self.descriptions
-                .push(parts!(self.lang, step_change_grace, [seconds = seconds]));
+                .push(parts!(self.lang, step_change_grace_period, [seconds = seconds]));
         }
     }
 
@@ -155,21 +155,21 @@ impl Changes<'_> {
             })
         };
         self.add_references(
-            |list| parts!(lang, step_change_owners_block, [owners = list]),
+            |list| parts!(lang, step_change_owners_blocking, [owners = list]),
             changed_references(|before, after| {
                 !before.blocks_owner_deletion() && after.blocks_owner_deletion()
             }),
             namespace,
         );
         self.add_references(
-            |list| parts!(lang, step_change_owners_unblocked, [owners = list]),
+            |list| parts!(lang, step_change_owners_non_blocking, [owners = list]),
             changed_references(|before, after| {
                 before.blocks_owner_deletion() && !after.blocks_owner_deletion()
             }),
             namespace,
         );
         self.add_references(
-            |list| parts!(lang, step_change_owners_other, [owners = list]),
+            |list| parts!(lang, step_change_owners_modified, [owners = list]),
             changed_references(|before, after| {
                 before.blocks_owner_deletion() == after.blocks_owner_deletion()
             }),
@@ -186,7 +186,7 @@ impl Changes<'_> {
                 let renew_time = new.renew_time.map_or("-".to_owned(), |time| time.to_string());
                 self.descriptions.push(parts!(
                     self.lang,
-                    step_change_renewed,
+                    step_change_renew_time,
                     [time = [identifier(renew_time)]]
                 ));
             }
@@ -266,7 +266,7 @@ impl Changes<'_> {
         if old.spec_finalizers != new.spec_finalizers {
             if new.spec_finalizers.is_empty() {
                 self.descriptions
-                    .push(parts!(lang, step_change_no_spec_finalizers, []));
+                    .push(parts!(lang, step_change_spec_finalizers_cleared, []));
             } else {
                 self.add_identifiers(
                     |list| parts!(lang, step_change_spec_finalizers, [finalizers = list]),

@@ -15,7 +15,7 @@ impl Formatter<'_> {
             Decision::StripReferences { uids } => {
                 parts!(
                     self.lang,
-                    step_decided_strip,
+                    step_decided_remove_references,
                     [object = object],
                     count = uids.len()
                 )
@@ -28,7 +28,7 @@ impl Formatter<'_> {
                     policy = [identifier(wire::policy(self.names, *policy))]
                 ]
             ),
-            Decision::Unblock => parts!(self.lang, step_decided_unblock, [object = object]),
+            Decision::Unblock => parts!(self.lang, step_decided_unblock_owners, [object = object]),
             Decision::RemoveFinalizer(finalizer) => parts!(
                 self.lang,
                 step_decided_remove_finalizer,
@@ -38,7 +38,12 @@ impl Formatter<'_> {
                 ]
             ),
             Decision::WaitForDependents { blocking } => {
-                parts!(self.lang, step_decided_wait, [object = object], count = blocking)
+                parts!(
+                    self.lang,
+                    step_decided_wait_for_dependents,
+                    [object = object],
+                    count = blocking
+                )
             }
             Decision::NoOwners => parts!(self.lang, step_decided_no_owners, [object = object]),
             Decision::OrphanDependents { dependents } => {
@@ -58,16 +63,22 @@ impl Formatter<'_> {
                 let owner = [owner_part(self.names, reference, item.namespace)];
                 parts!(
                     self.lang,
-                    step_decided_unmapped,
+                    step_decided_unmapped_kind,
                     [object = object, kind = [identifier(kind)], owner = owner]
                 )
             }
             Decision::ScopeMismatch { reference } => {
                 let owner = [owner_part(self.names, reference, item.namespace)];
-                parts!(self.lang, step_decided_scope, [object = object, owner = owner])
+                parts!(
+                    self.lang,
+                    step_decided_scope_mismatch,
+                    [object = object, owner = owner]
+                )
             }
-            Decision::Unreadable => parts!(self.lang, step_decided_unreadable, [object = object]),
-            Decision::RetryWithUidOnly => parts!(self.lang, step_decided_retry, [object = object]),
+            Decision::Unreadable => parts!(self.lang, step_decided_lookup_failed, [object = object]),
+            Decision::RetryWithUidOnly => {
+                parts!(self.lang, step_decided_retry_with_uid_only, [object = object])
+            }
             Decision::Namespace(decision) => {
                 let namespace = Part::Object {
                     text: self.names.text(item.name).to_owned(),
@@ -78,7 +89,7 @@ impl Formatter<'_> {
                     NamespaceDecision::PodsFirst { pods } => {
                         parts!(
                             self.lang,
-                            step_decided_pods_first,
+                            step_decided_delete_pods_first,
                             [namespace = namespace],
                             count = pods
                         )
@@ -93,13 +104,17 @@ impl Formatter<'_> {
                     NamespaceDecision::ContentFails { resources } => {
                         parts!(
                             self.lang,
-                            step_decided_content_fails,
+                            step_decided_content_deletion_failed,
                             [namespace = namespace],
                             count = resources
                         )
                     }
                     NamespaceDecision::DiscoveryIncomplete => {
-                        parts!(self.lang, step_decided_discovery, [namespace = namespace])
+                        parts!(
+                            self.lang,
+                            step_decided_discovery_incomplete,
+                            [namespace = namespace]
+                        )
                     }
                     NamespaceDecision::Finalize => {
                         parts!(self.lang, step_decided_finalize, [namespace = namespace])

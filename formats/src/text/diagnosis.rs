@@ -47,18 +47,24 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
                 )
             }
         }
-        // `Follows`: the object is deleted in a cascade, for example from its owner, namespace or CRD.
-        Problem::Follows(Reason::NamespaceDeleted) => tr!(lang, finding_problem_follows_namespace).to_owned(),
-        Problem::Follows(Reason::DefinitionDeleted) => tr!(lang, finding_problem_follows_crd).to_owned(),
+        // `Follows`: the object is deleted in a cascade, for example after its owner, namespace or CRD.
+        Problem::Follows(Reason::NamespaceDeleted) => tr!(lang, finding_problem_namespace_deleted).to_owned(),
+        Problem::Follows(Reason::DefinitionDeleted) => tr!(lang, finding_problem_crd_deleted).to_owned(),
         Problem::Follows(Reason::ServiceRemoved) if finding.rule.is_reconciler_rule() => {
-            tr!(lang, finding_problem_follows_controller).to_owned()
+            tr!(lang, finding_problem_deleted_by_controller).to_owned()
         }
-        Problem::Follows(Reason::ServiceRemoved) => tr!(lang, finding_problem_follows_service).to_owned(),
+        Problem::Follows(Reason::ServiceRemoved) => tr!(lang, finding_problem_service_deleted).to_owned(),
         Problem::Follows(Reason::OwnerWaits) => {
-            tr!(lang, finding_problem_follows_waiting, owner = related_objects)
+            tr!(
+                lang,
+                finding_problem_owner_deleted_in_foreground,
+                owner = related_objects
+            )
         }
-        Problem::Follows(Reason::Evicted) => tr!(lang, finding_problem_stranded, node = related_objects),
-        Problem::Follows(_) => tr!(lang, finding_problem_follows_owner, owner = related_objects),
+        Problem::Follows(Reason::Evicted) => {
+            tr!(lang, finding_problem_node_not_ready, node = related_objects)
+        }
+        Problem::Follows(_) => tr!(lang, finding_problem_owner_deleted, owner = related_objects),
         Problem::Reference { reference, fault } => {
             let names = &cluster.names;
             let referenced_owner = format!("{} {}", names.text(reference.kind), names.text(reference.name));
@@ -75,9 +81,14 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
         Problem::UidNamedTwice(reference) => {
             let names = &cluster.names;
             let referenced_owner = format!("{} {}", names.text(reference.kind), names.text(reference.name));
-            tr!(lang, finding_problem_uid_named_twice, owner = referenced_owner)
+            tr!(
+                lang,
+                finding_problem_duplicate_reference_uid,
+                owner = referenced_owner
+            )
         }
         Problem::SharedUid => tr!(lang, finding_problem_shared_uid, objects = related_objects),
+        // An ownership cycle. It is `blocking` if every object in it blocks the deletion of its owner.
         Problem::Circle { blocking } => {
             let owns_itself = finding.others.is_empty();
             match (owns_itself, blocking) {
@@ -147,6 +158,7 @@ fn fault_text(fault: ReferenceFault, owner: &str, related_objects: &str, kind: &
 pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     match &link.blocker {
+        // `link.of` is the object that waits. A claim or a volume waits for the object that uses it, not for a dependent.
         Blocker::Dependent(dependent)
             if matches!(
                 (names.text(link.of.kind), names.text(dependent.kind)),
@@ -155,16 +167,16 @@ pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
         {
             tr!(
                 lang,
-                finding_blocker_user,
+                finding_blocker_used_by,
                 object = object_part(names, *dependent).text()
             )
         }
-        other => blocker(other, cluster, lang),
+        other => finding_blocker_text(other, cluster, lang),
     }
 }
 
 /// Describes what blocks a deletion.
-pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
+pub fn finding_blocker_text(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     let name_of = |identity: &Identity| join(&[object_part(names, *identity)]);
     match blocker {
@@ -194,12 +206,14 @@ pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
             let causes: Vec<&str> = causes.iter().map(|cause| cause_text(cause, lang)).collect();
             tr!(
                 lang,
-                finding_blocker_refusal,
+                finding_blocker_orphaning_rejected,
                 object = name_of(dependent),
                 reason = causes.join(lang.comma())
             )
         }
-        Blocker::Instance(instance) => tr!(lang, finding_blocker_instance, object = name_of(instance)),
+        // A custom resource of the CRD that is being deleted.
+        Blocker::Instance(instance) => tr!(lang, finding_blocker_custom_resource, object = name_of(instance)),
+        // An object in the namespace that is being deleted. With `after_pods`, it is deleted only once the pods are gone.
         Blocker::Content {
             object,
             after_pods: false,
@@ -223,7 +237,11 @@ pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
             )
         }
         Blocker::WholeDiscovery(error) => {
-            tr!(lang, finding_blocker_whole_discovery, error = names.text(*error))
+            tr!(
+                lang,
+                finding_blocker_discovery_of_all_groups,
+                error = names.text(*error)
+            )
         }
         Blocker::Condition(condition) => {
             let message = condition::message(names, "", condition);
@@ -239,9 +257,13 @@ pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
             finding_blocker_spec_finalizer,
             finalizer = names.text(*finalizer)
         ),
-        Blocker::Grace { node } => tr!(lang, finding_blocker_grace, node = names.text(*node)),
+        Blocker::Grace { node } => tr!(lang, finding_blocker_grace_period, node = names.text(*node)),
         Blocker::SilentNode(node) => tr!(lang, verdict_waits_unreachable_node, node = names.text(*node)),
-        Blocker::Unconfirmed(node) => tr!(lang, finding_blocker_unconfirmed, node = names.text(*node)),
+        Blocker::Unconfirmed(node) => tr!(
+            lang,
+            finding_blocker_termination_unconfirmed,
+            node = names.text(*node)
+        ),
         Blocker::NoNode => tr!(lang, verdict_waits_no_node).to_owned(),
         Blocker::NoKubelet => tr!(lang, finding_blocker_no_kubelet).to_owned(),
         Blocker::Controller(Name::KUBERNETES) => tr!(lang, finding_blocker_namespace_controller).to_owned(),
@@ -250,7 +272,7 @@ pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
             finding_blocker_controller,
             finalizer = names.text(*finalizer)
         ),
-        Blocker::Nothing => tr!(lang, finding_blocker_nothing).to_owned(),
+        Blocker::Nothing => tr!(lang, finding_blocker_next_update).to_owned(),
     }
 }
 
@@ -293,16 +315,17 @@ pub fn missing_data_text(missing_data: &Missing, cluster: &Cluster, lang: Lang) 
             tr!(lang, fix_missing_content, resources = resources.join(","))
         }
         // The run reached its time limit or step limit before the outcome was known.
-        Missing::Later => tr!(lang, fix_missing_later).to_owned(),
+        Missing::Later => tr!(lang, fix_missing_simulation_stopped).to_owned(),
     }
 }
 
 /// Describes the purpose of a fix.
 pub fn fix_goal_text(goal: FixGoal, lang: Lang) -> &'static str {
     match goal {
-        FixGoal::Frees => tr!(lang, fix_aim_frees),
-        FixGoal::Keeps => tr!(lang, fix_aim_keeps),
-        FixGoal::Repairs => tr!(lang, fix_aim_repairs),
+        // The fix lets a deletion finish (`Frees`), prevents one (`Keeps`) or corrects owner references (`Repairs`).
+        FixGoal::Frees => tr!(lang, fix_goal_complete_deletion),
+        FixGoal::Keeps => tr!(lang, fix_goal_keep_object),
+        FixGoal::Repairs => tr!(lang, fix_goal_repair_references),
     }
 }
 
@@ -310,7 +333,7 @@ pub fn fix_goal_text(goal: FixGoal, lang: Lang) -> &'static str {
 pub fn edit_without_command(edit: &Edit, lang: Lang) -> Option<&'static str> {
     match edit {
         Edit::RepairWholeDiscovery => Some(tr!(lang, advice_fix_discovery)),
-        Edit::Recreate(_) => Some(tr!(lang, advice_cause_uids)),
+        Edit::Recreate(_) => Some(tr!(lang, advice_cause_overwritten_uids)),
         _ => None,
     }
 }

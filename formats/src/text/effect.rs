@@ -1,13 +1,13 @@
 //! Describes the effects of a simulation step.
 
 use super::Lang;
-use super::changes::{node_changes, object_changes};
+use super::changes::{graph_node_changes, object_changes};
 use super::event_message::event_message;
 use super::node_effect::node_effect_parts;
 use super::part::{Part, identifier, join, object_part, owner_part, parts, text, time_part};
 use super::request::{request_parts, response_parts};
 use kubeloupe_core::apiserver::Change;
-use kubeloupe_core::gc::{GraphChangeKind, Identity, Round};
+use kubeloupe_core::gc::{GraphChangeKind, Identity, ResyncOutcome};
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
 use kubeloupe_core::sim::{
     Actor, ClassReason, Effect, Item, QueueName, QueueReason, ReferenceClass, Watcher,
@@ -56,7 +56,7 @@ impl Formatter<'_> {
                     Change::Modified if changes.is_empty() => {
                         parts!(
                             self.lang,
-                            step_object_rewritten,
+                            step_object_updated,
                             [actor = actor_part, object = object]
                         )
                     }
@@ -74,13 +74,13 @@ impl Formatter<'_> {
                 if call.injected {
                     parts!(
                         self.lang,
-                        step_call_injected,
+                        step_request_fault_injected,
                         [actor = actor, request = request, response = response]
                     )
                 } else {
                     parts!(
                         self.lang,
-                        step_call_made,
+                        step_request_sent,
                         [actor = actor, request = request, response = response]
                     )
                 }
@@ -148,7 +148,7 @@ impl Formatter<'_> {
                     }
                     (Some(due), _) => parts!(
                         self.lang,
-                        step_queued_until,
+                        step_queued_with_delay,
                         [item = item, queue = queue, time = due],
                         reason = reason
                     ),
@@ -156,7 +156,7 @@ impl Formatter<'_> {
             }
             Effect::Due { queue, item } => parts!(
                 self.lang,
-                step_due,
+                step_queue_delay_elapsed,
                 [item = self.item_parts(item), queue = self.queue_part(*queue)]
             ),
             Effect::Dequeued {
@@ -166,7 +166,7 @@ impl Formatter<'_> {
                 self.lang,
                 step_graph_event_handled,
                 [object = self.identity_part(*identity)],
-                event = event_text(*change, self.lang)
+                event = graph_event_text(*change, self.lang)
             ),
             Effect::Dequeued { queue, item } => {
                 parts!(
@@ -184,7 +184,7 @@ impl Formatter<'_> {
                 let reason = queue_reason_text(*reason, self.lang);
                 parts!(
                     self.lang,
-                    step_forgotten,
+                    step_queue_item_forgotten,
                     [item = self.item_parts(item), queue = self.queue_part(*queue)],
                     reason = reason
                 )
@@ -192,6 +192,7 @@ impl Formatter<'_> {
             Effect::NodeAdded { node, .. } => {
                 parts!(self.lang, step_graph_added, [object = self.identity_part(*node)])
             }
+            // A virtual node stands for an owner that is referenced but has not been observed.
             Effect::VirtualAdded { node, dependent, .. } => parts!(
                 self.lang,
                 step_graph_virtual_added,
@@ -213,7 +214,7 @@ impl Formatter<'_> {
                 ..
             } => parts!(
                 self.lang,
-                step_graph_corrected,
+                step_graph_observed_with_other_identity,
                 [
                     object = self.identity_part(*node),
                     previous = self.identity_part(*previous)
@@ -238,7 +239,8 @@ impl Formatter<'_> {
                 ..
             } => {
                 let flags = (*being_deleted, *deleting_dependents);
-                let changes = node_changes(self.names, node.namespace, added, removed, flags, self.lang);
+                let changes =
+                    graph_node_changes(self.names, node.namespace, added, removed, flags, self.lang);
                 let node = self.identity_part(*node);
                 if changes.is_empty() {
                     parts!(self.lang, step_graph_unchanged, [object = node])
@@ -254,15 +256,23 @@ impl Formatter<'_> {
                 )
             }
             Effect::CacheAdded { owner, .. } => {
-                parts!(self.lang, step_cache_added, [owner = self.identity_part(*owner)])
+                parts!(
+                    self.lang,
+                    step_absent_owner_cache_added,
+                    [owner = self.identity_part(*owner)]
+                )
             }
             Effect::CacheHit { owner, .. } => {
-                parts!(self.lang, step_cache_hit, [owner = self.identity_part(*owner)])
+                parts!(
+                    self.lang,
+                    step_absent_owner_cache_hit,
+                    [owner = self.identity_part(*owner)]
+                )
             }
             Effect::CacheEvicted { owner } => {
                 parts!(
                     self.lang,
-                    step_cache_evicted,
+                    step_absent_owner_cache_evicted,
                     [owner = self.identity_part(*owner)]
                 )
             }
@@ -278,7 +288,7 @@ impl Formatter<'_> {
                 let reason = class_reason_text(*reason, self.lang);
                 parts!(
                     self.lang,
-                    step_classified,
+                    step_reference_classified,
                     [object = self.identity_part(*item), owner = owner],
                     class = class,
                     reason = reason
@@ -297,7 +307,7 @@ impl Formatter<'_> {
             Effect::Waits { by: actor, delay, .. } => {
                 parts!(
                     self.lang,
-                    step_waits,
+                    step_actor_waits,
                     [actor = self.actor_part(*actor), duration = time_part(delay.0)]
                 )
             }
@@ -324,7 +334,7 @@ impl Formatter<'_> {
             }
             Effect::WorkersStarted {
                 all_synced: false, ..
-            } => parts!(self.lang, step_workers_start_anyway, []),
+            } => parts!(self.lang, step_workers_start_unsynced, []),
             Effect::Throttled { by: actor, delay, .. } => {
                 parts!(
                     self.lang,
@@ -353,7 +363,7 @@ impl Formatter<'_> {
         [text(match watcher {
             Watcher::GarbageCollector => tr!(self.lang, step_garbage_collector),
             Watcher::NamespaceController => tr!(self.lang, step_namespace_controller),
-            Watcher::Workloads => tr!(self.lang, step_workloads),
+            Watcher::Workloads => tr!(self.lang, step_workload_informer),
             Watcher::NodeLifecycle => tr!(self.lang, step_node_lifecycle),
             Watcher::TaintEviction => tr!(self.lang, step_taint_eviction),
         })]
@@ -388,7 +398,7 @@ impl Formatter<'_> {
                 self.lang,
                 step_item_event,
                 [object = self.identity_part(*identity)],
-                event = event_text(*change, self.lang)
+                event = graph_event_text(*change, self.lang)
             ),
             Item::Namespace { name } => {
                 let identity = Identity {
@@ -408,7 +418,7 @@ impl Formatter<'_> {
     }
 }
 
-fn event_text(change: GraphChangeKind, lang: Lang) -> &'static str {
+fn graph_event_text(change: GraphChangeKind, lang: Lang) -> &'static str {
     match change {
         GraphChangeKind::Add => tr!(lang, step_event_add),
         GraphChangeKind::Update => tr!(lang, step_event_update),
@@ -417,15 +427,15 @@ fn event_text(change: GraphChangeKind, lang: Lang) -> &'static str {
     }
 }
 
-fn discovery_round_text(round: Round, lang: Lang) -> &'static str {
+fn discovery_round_text(round: ResyncOutcome, lang: Lang) -> &'static str {
     match round {
-        Round::NothingFound => tr!(lang, step_discovery_finds_nothing),
+        ResyncOutcome::NothingFound => tr!(lang, step_discovery_empty),
         // `Resting` means that no discovery round was due.
-        Round::Unchanged | Round::Resting => tr!(lang, step_discovery_unchanged),
-        Round::MonitorsFailed => tr!(lang, step_discovery_monitors_fail),
-        Round::Waiting => tr!(lang, step_discovery_waits),
-        Round::TimedOut => tr!(lang, step_discovery_timed_out),
-        Round::Accepted => tr!(lang, step_discovery_accepted),
+        ResyncOutcome::Unchanged | ResyncOutcome::Resting => tr!(lang, step_discovery_unchanged),
+        ResyncOutcome::MonitorsFailed => tr!(lang, step_discovery_monitors_fail),
+        ResyncOutcome::Waiting => tr!(lang, step_discovery_waits_for_informers),
+        ResyncOutcome::TimedOut => tr!(lang, step_discovery_timed_out),
+        ResyncOutcome::Accepted => tr!(lang, step_discovery_accepted),
     }
 }
 
@@ -449,31 +459,33 @@ pub(super) fn actor_text(actor: Actor, lang: Lang) -> &'static str {
 
 fn queue_reason_text(reason: QueueReason, lang: Lang) -> &'static str {
     match reason {
-        QueueReason::VirtualOwner => tr!(lang, step_why_virtual_owner),
-        QueueReason::BadCoordinates => tr!(lang, step_why_bad_coordinates),
-        QueueReason::OwnerRemoved => tr!(lang, step_why_owner_removed),
-        QueueReason::OwnerWaits => tr!(lang, step_why_owner_waits),
-        QueueReason::StartsWaiting => tr!(lang, step_why_starts_waiting),
-        QueueReason::StartsOrphaning => tr!(lang, step_why_starts_orphaning),
-        QueueReason::Unblocked => tr!(lang, step_why_unblocked),
-        QueueReason::DependentRemoved => tr!(lang, step_why_dependent_removed),
-        QueueReason::Reidentified => tr!(lang, step_why_reidentified),
-        QueueReason::StillVirtual => tr!(lang, step_why_still_virtual),
-        QueueReason::Failed => tr!(lang, step_why_failed),
-        QueueReason::UnmappedKind => tr!(lang, step_why_unmapped_kind),
-        QueueReason::Done => tr!(lang, step_why_done),
-        QueueReason::StaleVirtual => tr!(lang, step_why_stale_virtual),
-        QueueReason::AlreadyDeleting => tr!(lang, step_why_already_deleting),
-        QueueReason::Gone => tr!(lang, step_why_gone),
-        QueueReason::ScopeMismatch => tr!(lang, step_why_scope_mismatch),
-        QueueReason::Remaining => tr!(lang, step_why_remaining),
-        QueueReason::NamespaceDeleting => tr!(lang, step_why_namespace_deleting),
-        QueueReason::Observed => tr!(lang, step_why_observed),
-        QueueReason::Availability => tr!(lang, step_why_availability),
-        QueueReason::ProgressDeadline => tr!(lang, step_why_progress_deadline),
+        QueueReason::VirtualOwner => tr!(lang, step_queue_reason_virtual_owner),
+        // An owner reference has the UID of an object with another kind, name or namespace.
+        QueueReason::BadCoordinates => tr!(lang, step_queue_reason_reference_mismatch),
+        QueueReason::OwnerRemoved => tr!(lang, step_queue_reason_owner_removed),
+        QueueReason::OwnerWaits => tr!(lang, step_queue_reason_owner_deleted_in_foreground),
+        QueueReason::StartsWaiting => tr!(lang, step_queue_reason_foreground_deletion_started),
+        QueueReason::StartsOrphaning => tr!(lang, step_queue_reason_orphaning_started),
+        QueueReason::Unblocked => tr!(lang, step_queue_reason_deletion_unblocked),
+        QueueReason::DependentRemoved => tr!(lang, step_queue_reason_dependent_removed),
+        QueueReason::Reidentified => tr!(lang, step_queue_reason_identity_changed),
+        QueueReason::StillVirtual => tr!(lang, step_queue_reason_still_virtual),
+        QueueReason::Failed => tr!(lang, step_queue_reason_attempt_failed),
+        QueueReason::UnmappedKind => tr!(lang, step_queue_reason_unmapped_kind),
+        QueueReason::Done => tr!(lang, step_queue_reason_processed),
+        QueueReason::StaleVirtual => tr!(lang, step_queue_reason_stale_virtual_node),
+        QueueReason::AlreadyDeleting => tr!(lang, step_queue_reason_already_deleting),
+        QueueReason::Gone => tr!(lang, step_queue_reason_object_gone),
+        QueueReason::ScopeMismatch => tr!(lang, step_queue_reason_scope_mismatch),
+        QueueReason::Remaining => tr!(lang, step_queue_reason_content_remaining),
+        QueueReason::NamespaceDeleting => tr!(lang, step_queue_reason_namespace_deleting),
+        QueueReason::Observed => tr!(lang, step_queue_reason_watch_event),
+        QueueReason::Availability => tr!(lang, step_queue_reason_pod_becomes_available),
+        QueueReason::ProgressDeadline => tr!(lang, step_queue_reason_progress_deadline),
     }
 }
 
+/// The name of an owner reference's class, as in upstream's `classifyReferences`.
 fn class_text(class: ReferenceClass, lang: Lang) -> &'static str {
     match class {
         ReferenceClass::Solid => tr!(lang, step_class_solid),
@@ -484,11 +496,11 @@ fn class_text(class: ReferenceClass, lang: Lang) -> &'static str {
 
 fn class_reason_text(reason: ClassReason, lang: Lang) -> &'static str {
     match reason {
-        ClassReason::CachedAbsent => tr!(lang, step_because_cached_absent),
-        ClassReason::NotFound => tr!(lang, step_because_not_found),
-        ClassReason::OtherUid => tr!(lang, step_because_other_uid),
-        ClassReason::Lives => tr!(lang, step_because_exists),
-        ClassReason::DeletingWithoutForeground => tr!(lang, step_because_deleting_without_foreground),
-        ClassReason::DeletingInForeground => tr!(lang, step_because_deleting_in_foreground),
+        ClassReason::CachedAbsent => tr!(lang, step_owner_cached_as_absent),
+        ClassReason::NotFound => tr!(lang, step_owner_not_found),
+        ClassReason::OtherUid => tr!(lang, step_owner_uid_mismatch),
+        ClassReason::Lives => tr!(lang, step_owner_exists),
+        ClassReason::DeletingWithoutForeground => tr!(lang, step_owner_deleting_without_foreground),
+        ClassReason::DeletingInForeground => tr!(lang, step_owner_deleting_in_foreground),
     }
 }

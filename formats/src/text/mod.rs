@@ -1,5 +1,5 @@
-//! Formats effects, reasons, notes and errors in English and Simplified Chinese. The messages are in `locales`.
-//! Text that Kubernetes itself emits, such as API errors and Events, is not translated.
+//! Formats effects, reasons, [`Note`](crate::dump::Note)s and errors in English and Simplified Chinese. The messages are
+//! in `locales`. Text that Kubernetes itself emits, such as API errors and Events, is not translated.
 
 mod api_message;
 mod changes;
@@ -25,7 +25,7 @@ pub use crate::wire::workload_message::{MessageContext, condition_message, sync_
 pub use api_message::status_message;
 pub use changes::taint_text;
 pub use diagnosis::{
-    blocker, edit_without_command, fix_goal_text, link_text, missing_data_text, outcome, problem,
+    edit_without_command, finding_blocker_text, fix_goal_text, link_text, missing_data_text, outcome, problem,
 };
 pub use effect::{sentence, sentence_parts};
 pub use event_message::{event_message, workload_event};

@@ -19,9 +19,17 @@ pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) 
     };
     match effect {
         // A monitor pass, the periodic health check of all nodes, ended.
-        NodeEffect::Passed { nodes, skipped: 0 } => parts!(lang, node_checked, [], count = nodes),
+        NodeEffect::Passed { nodes, skipped: 0 } => {
+            parts!(lang, node_monitor_pass_finished, [], count = nodes)
+        }
         NodeEffect::Passed { nodes, skipped } => {
-            parts!(lang, node_checked_some, [], count = nodes, skipped = skipped)
+            parts!(
+                lang,
+                node_monitor_pass_finished_with_skips,
+                [],
+                count = nodes,
+                skipped = skipped
+            )
         }
         // The node sent no heartbeat within the grace period.
         NodeEffect::Silent {
@@ -72,11 +80,15 @@ pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) 
             tainted,
         } => {
             if *tainted {
-                parts!(lang, node_token, [zone = zone_part(key), node = node_part(name)])
+                parts!(
+                    lang,
+                    node_tainted,
+                    [zone = zone_part(key), node = node_part(name)]
+                )
             } else {
                 parts!(
                     lang,
-                    node_token_wasted,
+                    node_token_spent_without_taint,
                     [zone = zone_part(key), node = node_part(name)]
                 )
             }
@@ -112,12 +124,12 @@ pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) 
         NodeEffect::MasterDisruptionEntered => parts!(lang, node_master_disruption_entered, []),
         NodeEffect::MasterDisruptionLeft => parts!(lang, node_master_disruption_left, []),
         NodeEffect::ReadyWritten { node: name, .. } => {
-            parts!(lang, node_ready_written, [node = node_part(name)])
+            parts!(lang, node_ready_set_to_unknown, [node = node_part(name)])
         }
         NodeEffect::EvictionSet { namespace, name, at } => {
             parts!(
                 lang,
-                node_eviction_set,
+                node_pod_eviction_scheduled,
                 [pod = pod_part(namespace, name), time = time_part(at.0)]
             )
         }
@@ -136,7 +148,9 @@ pub(super) fn node_effect_parts(effect: &NodeEffect, names: &Names, lang: Lang) 
             node_kubelet_unreachable,
             [node = node_part(node_name), pod = pod_part(namespace, name)]
         ),
-        NodeEffect::WouldCrash { node: name } => parts!(lang, node_would_crash, [node = node_part(name)]),
+        NodeEffect::WouldCrash { node: name } => {
+            parts!(lang, node_controller_would_crash, [node = node_part(name)])
+        }
     }
 }
 
@@ -154,26 +168,26 @@ fn zone_state_text(state: ZoneState, lang: Lang) -> &'static str {
     match state {
         ZoneState::Initial => tr!(lang, node_zone_initial),
         ZoneState::Normal => tr!(lang, node_zone_normal),
-        ZoneState::PartialDisruption => tr!(lang, node_zone_partial),
-        ZoneState::FullDisruption => tr!(lang, node_zone_full),
-        ZoneState::Empty => tr!(lang, node_zone_empty),
+        ZoneState::PartialDisruption => tr!(lang, node_zone_partial_disruption),
+        ZoneState::FullDisruption => tr!(lang, node_zone_full_disruption),
+        ZoneState::Empty => tr!(lang, node_zone_state_unknown),
     }
 }
 
 fn rate_text(qps: Rate, limiter_replaced: bool, lang: Lang) -> String {
     match (qps.get() > 0.0, limiter_replaced) {
         (true, true) => tr!(lang, node_zone_rate, rate = qps.get().to_string()),
-        (true, false) => tr!(lang, node_zone_rate_same, rate = qps.get().to_string()),
+        (true, false) => tr!(lang, node_zone_rate_unchanged, rate = qps.get().to_string()),
         (false, _) => tr!(lang, node_zone_paused).to_owned(),
     }
 }
 
 fn skip_reason_text(reason: SkipReason, lang: Lang) -> &'static str {
     match reason {
-        SkipReason::Stale => tr!(lang, node_skip_stale),
-        SkipReason::Lookup => tr!(lang, node_skip_lookup),
-        SkipReason::RetriesExhausted => tr!(lang, node_skip_retries),
-        SkipReason::Other => tr!(lang, node_skip_other),
+        SkipReason::Stale => tr!(lang, node_skip_lease_cache_stale),
+        SkipReason::Lookup => tr!(lang, node_skip_lease_lookup_failed),
+        SkipReason::RetriesExhausted => tr!(lang, node_skip_retries_exhausted),
+        SkipReason::Other => tr!(lang, node_skip_node_lookup_failed),
     }
 }
 

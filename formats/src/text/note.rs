@@ -28,7 +28,7 @@ pub fn rejection_note(
     let message = message.trim_end_matches('.');
     tr!(
         lang,
-        note_action_refused,
+        note_action_rejected,
         time = time,
         request = request,
         status = code,
@@ -99,7 +99,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             } else {
                 tr!(lang, note_cluster_scoped)
             };
-            let text = format!(
+            let kind_text = format!(
                 "{} {}",
                 names.text(kind.preferred_api_version()),
                 names.text(kind.kind)
@@ -107,7 +107,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             tr!(
                 lang,
                 note_kind_assumed,
-                kind = text,
+                kind = kind_text,
                 resource = names.text(kind.resource),
                 scope = scope
             )
@@ -118,6 +118,8 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             version = names.text(*api_version),
             kind = names.text(kinds.get(*kind).kind)
         ),
+        // Objects were read from a DOT dump of the garbage collector's graph. `unobserved` counts its virtual or missing
+        // nodes, and `doubtful_edges` the owner references that may be wrong.
         Note::FromGraph {
             place: location,
             objects,
@@ -163,7 +165,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
         Note::FileSkipped(error) => tr!(lang, note_file_skipped, error = describe_error(error, lang)),
         Note::FilesPassedOver {
             why: reason,
-            first,
+            first: first_file,
             count,
         } => {
             let reason = match reason {
@@ -175,7 +177,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             tr!(
                 lang,
                 note_files_skipped,
-                first = first,
+                first = first_file,
                 reason = reason,
                 count = count
             )
@@ -186,7 +188,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
         } => {
             tr!(
                 lang,
-                note_stray_text,
+                note_unrecognized_text_skipped,
                 place = describe_place(location, lang),
                 count = count
             )
@@ -222,7 +224,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             why: reason,
         } => tr!(
             lang,
-            note_not_read,
+            note_resource_not_listed,
             resource = resource,
             reason = not_listed_reason_text(*reason, lang)
         ),
@@ -242,7 +244,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
         Note::OtherVersion { server, simulated } => {
             tr!(
                 lang,
-                note_other_version,
+                note_simulated_version_differs,
                 version = server,
                 minor = simulated.to_string()
             )
@@ -255,7 +257,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
         } => {
             tr!(
                 lang,
-                note_omitted,
+                note_result_truncated,
                 requests = calls,
                 events = events,
                 steps = steps,
@@ -270,12 +272,14 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
                 namespace = object_text(cluster, namespace)
             )
         }
-        Note::ControllerWithoutPods(controller) => tr!(lang, note_controller, name = controller),
-        _ if matches!(note.kind(), NoteKind::PatchedSpecIgnored) => tr!(lang, note_patched_spec).to_owned(),
-        Note::FlagWithoutEffect(flag) => tr!(lang, note_flag, name = flag),
+        Note::ControllerWithoutPods(controller) => tr!(lang, note_controller_without_pods, name = controller),
+        _ if matches!(note.kind(), NoteKind::PatchedSpecIgnored) => {
+            tr!(lang, note_patched_spec_ignored).to_owned()
+        }
+        Note::FlagWithoutEffect(flag) => tr!(lang, note_flag_without_effect, name = flag),
         Note::OlderMinor(minor) => older_minor_text(*minor, lang),
-        Note::SwitchWithoutEffect(switch) => tr!(lang, note_switch, name = switch.name()),
-        Note::GateWithoutEffect(gate) => tr!(lang, note_gate, name = gate.name()),
+        Note::SwitchWithoutEffect(switch) => tr!(lang, note_switch_without_effect, name = switch.name()),
+        Note::GateWithoutEffect(gate) => tr!(lang, note_gate_without_effect, name = gate.name()),
     }
 }
 
@@ -284,8 +288,8 @@ fn not_listed_reason_text(reason: NotListed, lang: Lang) -> String {
         NotListed::Unauthorized => tr!(lang, note_not_listed_unauthorized),
         NotListed::Forbidden => tr!(lang, note_not_listed_forbidden),
         NotListed::NotFound => tr!(lang, note_not_listed_not_found),
-        NotListed::WholeObjectsOnly => tr!(lang, note_not_listed_whole_objects_only),
-        NotListed::ChangesTooFast => tr!(lang, note_not_listed_changes_too_fast),
+        NotListed::WholeObjectsOnly => tr!(lang, note_not_listed_metadata_only_unsupported),
+        NotListed::ChangesTooFast => tr!(lang, note_not_listed_continue_token_expired),
         NotListed::Unreachable => tr!(lang, note_not_listed_unreachable),
         NotListed::Unreadable => tr!(lang, note_not_listed_unreadable),
         NotListed::Status(status) => {
@@ -305,7 +309,7 @@ fn older_minor_text(minor: u32, lang: Lang) -> String {
         .reduce(|first, second| tr!(lang, common_sentences, first = first, second = second));
     match differences {
         Some(differences) => tr!(lang, note_older_minor, minor = minor, differences = differences),
-        None => tr!(lang, note_older_minor_same, minor = minor),
+        None => tr!(lang, note_older_minor_without_differences, minor = minor),
     }
 }
 

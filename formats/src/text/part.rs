@@ -76,7 +76,7 @@ pub(super) fn join_parts(parts: impl IntoIterator<Item = Vec<Part>>, separator: 
 /// a placeholder that is filled with a list of parts instead of a string.
 macro_rules! parts {
     ($lang:expr, $id:ident, [$($slot:ident = $content:expr),*] $(, $name:ident = $value:expr)*) => {
-        $crate::text::part::flatten(
+        $crate::text::part::fill_slots(
             tr_parts!($lang, $id, [$($slot = stringify!($slot)),*] $(, $name = $value)*),
             &[$((stringify!($slot), &$content[..])),*],
         )
@@ -84,8 +84,8 @@ macro_rules! parts {
 }
 pub(super) use parts;
 
-/// Replaces the name of each slot with its content.
-pub(super) fn flatten(pieces: Vec<Piece<&str>>, slots: &[(&str, &[Part])]) -> Vec<Part> {
+/// Converts the pieces of a translated message to parts. Each slot is replaced by its entry in `slots`.
+pub(super) fn fill_slots(pieces: Vec<Piece<&str>>, slots: &[(&str, &[Part])]) -> Vec<Part> {
     let mut parts = Vec::with_capacity(pieces.len());
     for piece in pieces {
         match piece {

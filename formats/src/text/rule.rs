@@ -1,4 +1,5 @@
-//! Lookups in the rule table, which the build script compiles from `rules.json`.
+//! Lookups in the table of rules, the documented behaviours with ids such as `GC-12`. The build script compiles the table
+//! from `rules.json`.
 
 use super::Lang;
 
@@ -9,6 +10,7 @@ pub const RULES: &[(&str, [&str; 2])] = include!(concat!(env!("OUT_DIR"), "/rule
 /// Each rule's title in both languages, and its location in the Kubernetes source.
 static DETAILS: Table<([&str; 2], Option<UpstreamSource>)> =
     include!(concat!(env!("OUT_DIR"), "/rule_details.rs"));
+/// For some rules, the reason that a forecast prints for a change made under that rule, in both languages.
 static FORECAST_REASONS: Table<[&str; 2]> = include!(concat!(env!("OUT_DIR"), "/rule_reasons.rs"));
 
 /// A rule's entry in one language.

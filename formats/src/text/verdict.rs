@@ -8,15 +8,15 @@ use kubeloupe_core::object::{Kinds, Name, Names};
 /// The display name of an object's outcome.
 pub fn object_outcome_text(outcome: ObjectOutcome, lang: Lang) -> &'static str {
     match outcome {
-        ObjectOutcome::Deleted => tr!(lang, verdict_fate_deleted),
-        ObjectOutcome::Orphaned => tr!(lang, verdict_fate_orphaned),
-        ObjectOutcome::Kept => tr!(lang, verdict_fate_kept),
-        ObjectOutcome::Stuck => tr!(lang, verdict_fate_stuck),
-        ObjectOutcome::Uncollectable => tr!(lang, verdict_fate_uncollectable),
-        ObjectOutcome::Deleting => tr!(lang, verdict_fate_deleting),
-        ObjectOutcome::Created => tr!(lang, verdict_fate_created),
-        ObjectOutcome::Changed => tr!(lang, verdict_fate_changed),
-        ObjectOutcome::Untouched => tr!(lang, verdict_fate_untouched),
+        ObjectOutcome::Deleted => tr!(lang, verdict_outcome_deleted),
+        ObjectOutcome::Orphaned => tr!(lang, verdict_outcome_orphaned),
+        ObjectOutcome::Kept => tr!(lang, verdict_outcome_kept),
+        ObjectOutcome::Stuck => tr!(lang, verdict_outcome_stuck),
+        ObjectOutcome::Uncollectable => tr!(lang, verdict_outcome_uncollectable),
+        ObjectOutcome::Deleting => tr!(lang, verdict_outcome_deleting),
+        ObjectOutcome::Created => tr!(lang, verdict_outcome_created),
+        ObjectOutcome::Changed => tr!(lang, verdict_outcome_changed),
+        ObjectOutcome::Untouched => tr!(lang, verdict_outcome_untouched),
     }
 }
 
@@ -25,15 +25,15 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
     match reason {
         Reason::Requested => tr!(lang, verdict_reason_requested),
         Reason::OwnersAbsent => tr!(lang, verdict_reason_owners_absent),
-        Reason::OwnerWaits => tr!(lang, verdict_reason_owner_waits),
-        Reason::SolidOwner => tr!(lang, verdict_reason_solid_owner),
+        Reason::OwnerWaits => tr!(lang, verdict_reason_owner_deleted_in_foreground),
+        Reason::SolidOwner => tr!(lang, verdict_reason_owner_exists),
         Reason::OrphanedByOwner => tr!(lang, verdict_reason_orphaned_by_owner),
         Reason::ReferencesStripped => tr!(lang, verdict_reason_references_stripped),
         Reason::LastFinalizerRemoved => tr!(lang, verdict_reason_last_finalizer_removed),
         Reason::WaitsForDependents => tr!(lang, verdict_reason_waits_for_dependents),
         Reason::HeldByFinalizer => tr!(lang, verdict_reason_held_by_finalizer),
         Reason::GracePeriod => tr!(lang, verdict_reason_grace_period),
-        Reason::GraceOver => tr!(lang, verdict_reason_grace_over),
+        Reason::GraceOver => tr!(lang, verdict_reason_grace_period_ended),
         Reason::NamespaceDeleted => tr!(lang, verdict_reason_namespace_deleted),
         Reason::DefinitionDeleted => tr!(lang, verdict_reason_crd_deleted),
         Reason::ServiceRemoved => tr!(lang, verdict_reason_service_removed),
@@ -44,7 +44,7 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
         Reason::ScopeMismatch => tr!(lang, verdict_reason_scope_mismatch),
         Reason::CycleBroken => tr!(lang, verdict_reason_cycle_broken),
         Reason::Deadlock => tr!(lang, verdict_reason_deadlock),
-        Reason::Refused => tr!(lang, verdict_reason_refused),
+        Reason::Refused => tr!(lang, verdict_reason_request_rejected),
     }
 }
 
@@ -76,6 +76,7 @@ pub fn blocker_text(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
         WaitsFor::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
         }
+        // An `Instance` is a custom resource of the CRD that is being deleted.
         WaitsFor::Dependent(identity) | WaitsFor::Instance(identity) => {
             join(&[object_part(names, *identity)])
         }
@@ -83,7 +84,7 @@ pub fn blocker_text(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
         WaitsFor::Refusal(dependent) => {
             tr!(
                 lang,
-                verdict_waits_refusal,
+                verdict_waits_orphaning_rejected,
                 object = object_part(names, *dependent).text()
             )
         }
@@ -106,7 +107,7 @@ pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: L
         Assumption::KindFromObjects(kind) => {
             let kind = kinds.get(*kind);
             let kind = kind_text(names, kind.preferred_api_version(), kind.kind);
-            tr!(lang, verdict_assumes_kind_from_objects, kind = kind)
+            tr!(lang, verdict_assumes_kind_inferred_from_objects, kind = kind)
         }
         Assumption::KindNotServed { api_version, kind } => tr!(
             lang,
@@ -116,7 +117,7 @@ pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: L
         Assumption::OwnerOutside { kind, name, .. } => {
             tr!(
                 lang,
-                verdict_assumes_owner_outside,
+                verdict_assumes_owner_absent,
                 owner = owner_text(*kind, *name)
             )
         }
@@ -130,7 +131,7 @@ pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: L
         Assumption::OwnerGuessed { kind, name, .. } => {
             tr!(
                 lang,
-                verdict_assumes_owner_guessed,
+                verdict_assumes_owner_matched_by_name,
                 owner = owner_text(*kind, *name)
             )
         }
@@ -141,7 +142,11 @@ pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: L
                 finalizer = names.text(*finalizer)
             )
         }
-        Assumption::PodUsesGrace(seconds) => tr!(lang, verdict_assumes_pod_uses_grace, seconds = seconds),
+        Assumption::PodUsesGrace(seconds) => tr!(
+            lang,
+            verdict_assumes_pod_uses_full_grace_period,
+            seconds = seconds
+        ),
         Assumption::NoKubelet => tr!(lang, verdict_assumes_no_kubelet).to_owned(),
     }
 }

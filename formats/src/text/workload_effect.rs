@@ -33,8 +33,11 @@ impl Formatter<'_> {
         let error_part = |error| [text(sync_error_message(self.context(), Epoch::DEFAULT, error))];
         match &effect.what {
             // The expectations check at the start of a sync.
-            WorkloadEffectKind::Gate { verdict, expected } => {
-                let pending = self.counters_text(expected.as_ref());
+            WorkloadEffectKind::Gate {
+                verdict,
+                expected: expectations,
+            } => {
+                let pending = self.expectations_text(expectations.as_ref());
                 // Show the expectation counters only for `Waiting`. In the other cases, the sync may already have
                 // replaced them.
                 match verdict {
@@ -93,7 +96,7 @@ impl Formatter<'_> {
                     self.lang,
                     workload_creation_observed,
                     [object = key],
-                    pending = self.counters_text(pending.as_ref())
+                    pending = self.expectations_text(pending.as_ref())
                 )
             }
             WorkloadEffectKind::DeletionObserved {
@@ -101,7 +104,7 @@ impl Formatter<'_> {
                 tracked: is_tracked,
                 left: pending,
             } => {
-                let (pod, pending) = (self.pod_part(*pod), self.counters_text(pending.as_ref()));
+                let (pod, pending) = (self.pod_part(*pod), self.expectations_text(pending.as_ref()));
                 if *is_tracked {
                     parts!(
                         self.lang,
@@ -138,13 +141,13 @@ impl Formatter<'_> {
                 workload_creations_skipped,
                 [object = key],
                 count = count,
-                pending = self.counters_text(pending.as_ref())
+                pending = self.expectations_text(pending.as_ref())
             ),
             WorkloadEffectKind::DeletionFailed { pod, left: pending } => parts!(
                 self.lang,
                 workload_deletion_failed,
                 [object = key, pod = self.pod_part(*pod)],
-                pending = self.counters_text(pending.as_ref())
+                pending = self.expectations_text(pending.as_ref())
             ),
             // The sync computed the name of the new ReplicaSet.
             WorkloadEffectKind::Named {
@@ -153,7 +156,7 @@ impl Formatter<'_> {
             } => {
                 let count = match collision_count {
                     Some(count) => number_part(count),
-                    None => [text(tr!(self.lang, workload_no_count))],
+                    None => [text(tr!(self.lang, workload_collision_count_unset))],
                 };
                 parts!(
                     self.lang,
@@ -199,14 +202,14 @@ impl Formatter<'_> {
             WorkloadEffectKind::Reported(cause) => {
                 parts!(
                     self.lang,
-                    workload_reported,
+                    workload_error_logged,
                     [actor = self.actor_part(effect.by), error = error_part(cause)]
                 )
             }
             WorkloadEffectKind::Failed(cause) => {
                 parts!(
                     self.lang,
-                    workload_failed,
+                    workload_sync_failed,
                     [object = key, error = error_part(cause)]
                 )
             }
@@ -220,15 +223,15 @@ impl Formatter<'_> {
         }
     }
 
-    fn counters_text(&self, expectations: Option<&ControlleeExpectations>) -> String {
+    fn expectations_text(&self, expectations: Option<&ControlleeExpectations>) -> String {
         match expectations {
             Some(expectations) => tr!(
                 self.lang,
-                workload_counters,
+                workload_expectation_counts,
                 creations = expectations.add,
                 deletions = expectations.del
             ),
-            None => tr!(self.lang, workload_no_counters).to_owned(),
+            None => tr!(self.lang, workload_no_expectations).to_owned(),
         }
     }
 

@@ -1,4 +1,5 @@
-//! Collects ts-rs declarations into one TypeScript module. The engine's tests include this file too.
+//! Collects ts-rs declarations into one TypeScript module. The tests of the `engine` and `puzzle` crates include this
+//! file too.
 
 use std::collections::BTreeMap;
 use ts_rs::{Config, TS, TypeVisitor};

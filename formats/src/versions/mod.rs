@@ -13,7 +13,7 @@ use crate::text::{Lang, describe_switch};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::SortedMap;
 use kubeloupe_core::versions::{
-    Evidence, FIXED_SWITCHES, FixedSwitch, OnIn, Part, RELEASE_CANDIDATE, Switch,
+    EnabledVersions, Evidence, FIXED_SWITCHES, FixedSwitch, Part, RELEASE_CANDIDATE, Switch,
 };
 use serde::Serialize;
 
@@ -49,8 +49,8 @@ pub fn version_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
     let mut changes = Vec::new();
     for priority in [1, 2] {
         for (range, row) in switch_rows(lang) {
-            let on = is_on(range, to);
-            if row.priority == priority && on != is_on(range, from) {
+            let on = is_on_in_version(range, to);
+            if row.priority == priority && on != is_on_in_version(range, from) {
                 changes.push(VersionChange {
                     switch: row.switch,
                     on,
@@ -69,11 +69,11 @@ pub fn version_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
     changes
 }
 
-fn is_on(range: OnIn, minor: u32) -> bool {
+fn is_on_in_version(range: EnabledVersions, minor: u32) -> bool {
     match range {
-        OnIn::Since(first) => minor >= first,
-        OnIn::Until(last) => minor <= last,
-        OnIn::None => false,
+        EnabledVersions::Since(first) => minor >= first,
+        EnabledVersions::Until(last) => minor <= last,
+        EnabledVersions::None => false,
     }
 }
 
@@ -84,7 +84,7 @@ pub fn release_candidate_note(minor: u32, lang: Lang) -> Option<String> {
     let (_, candidate) = RELEASE_CANDIDATE.filter(|(candidate_minor, _)| *candidate_minor == minor)?;
     Some(tr!(
         lang,
-        versions_candidate,
+        versions_release_candidate_note,
         minor = minor,
         candidate = candidate
     ))
@@ -114,7 +114,7 @@ pub struct SwitchReport {
     pub patch: Option<&'static str>,
     /// Whether the behaviour is simulated.
     pub simulated: bool,
-    /// Whether the only evidence for the switch comes from releases older than 1.29.
+    /// Whether the change in behaviour predates 1.29, the oldest version that was compared with the upstream source.
     pub older: bool,
     /// The behaviour while the switch is off.
     pub off: &'static str,
@@ -128,14 +128,14 @@ pub fn switch_table(lang: Lang) -> Vec<SwitchReport> {
 }
 
 /// Every [`Switch`] and [`FixedSwitch`] (which users cannot override), with the versions in which it is on.
-fn switch_rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
+fn switch_rows(lang: Lang) -> Vec<(EnabledVersions, SwitchReport)> {
     let version_text = |minor: u32| Some(format!("1.{minor}"));
     let mut rows = Vec::new();
     for &switch in Switch::ALL {
-        let (since, until) = match switch.on_in() {
-            OnIn::Since(first) => (version_text(first), None),
-            OnIn::Until(last) => (None, version_text(last)),
-            OnIn::None => (None, None),
+        let (since, until) = match switch.enabled_versions() {
+            EnabledVersions::Since(first) => (version_text(first), None),
+            EnabledVersions::Until(last) => (None, version_text(last)),
+            EnabledVersions::None => (None, None),
         };
         let row = SwitchReport {
             switch: switch.name(),
@@ -151,7 +151,7 @@ fn switch_rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
             off: describe_switch(switch, false, lang),
             on: describe_switch(switch, true, lang),
         };
-        rows.push((switch.on_in(), row));
+        rows.push((switch.enabled_versions(), row));
     }
     for fixed in FIXED_SWITCHES {
         let (off, on) = describe_fixed_switch(fixed.switch, lang);
@@ -169,7 +169,7 @@ fn switch_rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
             off,
             on,
         };
-        rows.push((OnIn::Since(fixed.since), row));
+        rows.push((EnabledVersions::Since(fixed.since), row));
     }
     rows
 }

@@ -4,7 +4,8 @@ use kubeloupe_core::apiserver::{DeleteOptions, OwnerDirective, OwnerPatch, Patch
 use kubeloupe_core::object::{Name, Names, PodPhase};
 use serde_json::{Map, Value, json};
 
-/// The body of a request in the format of the recordings of real clusters, with only the fields that the client sets.
+/// The body of a request, with only the fields that the client sets. The format is that of the traffic recorded from real
+/// clusters (see `docs/recordings.md`).
 ///
 /// Returns `None` for a request without a body, for updates, and for the subresources of namespaces, whose bodies
 /// contain the namespace controller's messages.
@@ -99,13 +100,16 @@ fn patch_body(names: &Names, patch: &Patch) -> Value {
         }
     }
     if !patch.labels.is_empty() {
-        let label = |&(key, value): &(Name, Option<Name>)| {
+        let label_entry = |&(key, value): &(Name, Option<Name>)| {
             (
                 names.text(key).to_owned(),
                 value.map_or(Value::Null, |value| names.text(value).into()),
             )
         };
-        set("labels", Value::Object(patch.labels.iter().map(label).collect()));
+        set(
+            "labels",
+            Value::Object(patch.labels.iter().map(label_entry).collect()),
+        );
     }
     if patch.deletion_timestamp.is_some() {
         set("deletionTimestamp", true.into());

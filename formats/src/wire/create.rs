@@ -1,5 +1,5 @@
 use super::json_field::JsonField;
-use super::metadata::{read_labels, read_metadata, read_names};
+use super::metadata::{read_interned_strings, read_labels, read_metadata};
 use super::{WireError, WireProblem};
 use kubeloupe_core::apiserver::Create;
 use kubeloupe_core::object::{Facts, KindId, Names, NamespaceFacts, Object, PodFacts, PodPhase};
@@ -24,7 +24,7 @@ pub fn read_create(
     let spec = body.get("spec");
     let facts = match kind_name {
         "Pod" => Facts::Pod(PodFacts {
-            node: spec.get("nodeName").name(names)?,
+            node: spec.get("nodeName").interned_text(names)?,
             phase: PodPhase::Pending,
             termination_grace_period_s: spec
                 .get("terminationGracePeriodSeconds")
@@ -33,7 +33,7 @@ pub fn read_create(
             detail: None,
         }),
         "Namespace" => Facts::Namespace(Arc::new(NamespaceFacts {
-            spec_finalizers: read_names(names, &spec.get("finalizers"))?,
+            spec_finalizers: read_interned_strings(names, &spec.get("finalizers"))?,
             ..NamespaceFacts::default()
         })),
         _ => Facts::None,
@@ -42,7 +42,7 @@ pub fn read_create(
     Ok(Create {
         object: Object { kind, meta, facts },
         template_labels: read_labels(names, &template_labels)?,
-        generate_name: body.get("metadata").get("generateName").name(names)?,
+        generate_name: body.get("metadata").get("generateName").interned_text(names)?,
         dry_run: false,
     })
 }

@@ -4,7 +4,7 @@ use kubeloupe_core::apiserver::{CauseReason, Field, Policy, Reason, Verb};
 use kubeloupe_core::object::Names;
 use std::borrow::Cow;
 
-/// `status.reason`.
+/// The string in the `reason` field of a `Status`.
 pub fn reason(reason: Reason) -> &'static str {
     match reason {
         Reason::NotFound => "NotFound",
@@ -21,7 +21,7 @@ pub fn reason(reason: Reason) -> &'static str {
     }
 }
 
-/// `reason` of a cause.
+/// The string in the `reason` field of a `StatusCause`.
 pub fn cause_reason(reason: CauseReason) -> &'static str {
     match reason {
         CauseReason::FieldValueRequired => "FieldValueRequired",
@@ -32,9 +32,9 @@ pub fn cause_reason(reason: CauseReason) -> &'static str {
     }
 }
 
-/// `field` of a cause.
-pub fn field(field: Field) -> Cow<'static, str> {
-    let owner = |index: u32, suffix: &str| format!("metadata.ownerReferences[{index}]{suffix}").into();
+/// The field path in a `StatusCause`, such as `metadata.name`.
+pub fn field_path(field: Field) -> Cow<'static, str> {
+    let owner_path = |index: u32, suffix: &str| format!("metadata.ownerReferences[{index}]{suffix}").into();
     match field {
         Field::Name | Field::NameLength => "metadata.name".into(),
         Field::LabelKey(_) | Field::LabelValue(_) => "metadata.labels".into(),
@@ -44,11 +44,11 @@ pub fn field(field: Field) -> Cow<'static, str> {
         Field::Finalizers => "metadata.finalizers".into(),
         Field::Finalizer(index) => format!("metadata.finalizers[{index}]").into(),
         Field::OwnerReferences => "metadata.ownerReferences".into(),
-        Field::OwnerReference(index) => owner(index, ""),
-        Field::OwnerApiVersion(index) => owner(index, ".apiVersion"),
-        Field::OwnerKind(index) => owner(index, ".kind"),
-        Field::OwnerName(index) => owner(index, ".name"),
-        Field::OwnerUid(index) => owner(index, ".uid"),
+        Field::OwnerReference(index) => owner_path(index, ""),
+        Field::OwnerApiVersion(index) => owner_path(index, ".apiVersion"),
+        Field::OwnerKind(index) => owner_path(index, ".kind"),
+        Field::OwnerName(index) => owner_path(index, ".name"),
+        Field::OwnerUid(index) => owner_path(index, ".uid"),
         // The `AnyOwner*` fields are the same paths without the list index.
         Field::AnyOwnerApiVersion => "metadata.ownerReferences.apiVersion".into(),
         Field::AnyOwnerKind => "metadata.ownerReferences.kind".into(),
@@ -69,7 +69,7 @@ pub fn policy(names: &Names, policy: Policy) -> &str {
     }
 }
 
-/// The name of a verb in the recordings of real clusters.
+/// The name of a verb in the traffic recorded from real clusters (see `docs/recordings.md`).
 pub fn verb(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get => "get",

@@ -31,7 +31,7 @@ impl<'a> JsonField<'a> {
     }
 
     /// A field of this object, or `None` if it is absent. An explicit `null` is `Some`.
-    pub(super) fn find(&self, name: &str) -> Option<JsonField<'a>> {
+    pub(super) fn get_if_present(&self, name: &str) -> Option<JsonField<'a>> {
         self.value.get(name).map(|_| self.get(name))
     }
 
@@ -60,7 +60,7 @@ impl<'a> JsonField<'a> {
     }
 
     /// An interned string. `null` is the empty string.
-    pub(super) fn name(&self, names: &mut Names) -> Result<Name, WireError> {
+    pub(super) fn interned_text(&self, names: &mut Names) -> Result<Name, WireError> {
         Ok(self.text()?.map_or(Name::EMPTY, |text| names.intern(text)))
     }
 

@@ -87,18 +87,23 @@ pub(super) fn read_owner_reference(
         return Err(entry.error(WireProblem::Expected("a mapping")));
     }
     Ok(OwnerReference {
-        api_version: entry.get("apiVersion").name(names)?,
-        kind: entry.get("kind").name(names)?,
-        name: entry.get("name").name(names)?,
-        uid: entry.get("uid").name(names)?,
+        api_version: entry.get("apiVersion").interned_text(names)?,
+        kind: entry.get("kind").interned_text(names)?,
+        name: entry.get("name").interned_text(names)?,
+        uid: entry.get("uid").interned_text(names)?,
         controller: entry.get("controller").boolean()?,
         block_owner_deletion: entry.get("blockOwnerDeletion").boolean()?,
     })
 }
 
 /// Reads a list of strings and interns them.
-pub(super) fn read_names(names: &mut Names, list: &JsonField<'_>) -> Result<List<Name>, WireError> {
-    list.elements()?.map(|element| element.name(names)).collect()
+pub(super) fn read_interned_strings(
+    names: &mut Names,
+    list: &JsonField<'_>,
+) -> Result<List<Name>, WireError> {
+    list.elements()?
+        .map(|element| element.interned_text(names))
+        .collect()
 }
 
 /// Reads labels, sorted by key.
@@ -108,7 +113,7 @@ pub(super) fn read_labels(
 ) -> Result<List<(Name, Name)>, WireError> {
     let mut pairs = Vec::new();
     for (key, value) in labels.entries()? {
-        let value = value.name(names)?;
+        let value = value.interned_text(names)?;
         pairs.push((names.intern(key), value));
     }
     sort_by(&mut pairs, |left, right| names.compare(left.0, right.0));
@@ -119,9 +124,9 @@ pub(super) fn read_labels(
 pub(super) fn read_metadata(names: &mut Names, meta: &JsonField<'_>) -> Result<ObjectMeta, WireError> {
     let references = meta.get("ownerReferences").elements()?;
     Ok(ObjectMeta {
-        name: meta.get("name").name(names)?,
-        namespace: meta.get("namespace").name(names)?,
-        finalizers: read_names(names, &meta.get("finalizers"))?,
+        name: meta.get("name").interned_text(names)?,
+        namespace: meta.get("namespace").interned_text(names)?,
+        finalizers: read_interned_strings(names, &meta.get("finalizers"))?,
         owner_references: references
             .map(|entry| read_owner_reference(names, &entry))
             .collect::<Result<List<_>, _>>()?,

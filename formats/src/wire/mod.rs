@@ -21,7 +21,7 @@ pub(crate) mod workload_message;
 pub use crate::compat::renamed::wire::*;
 pub use body::body;
 pub use create::read_create;
-pub use enum_strings::{cause_reason, field, policy, reason, verb};
+pub use enum_strings::{cause_reason, field_path, policy, reason, verb};
 pub use error::{WireError, WireProblem};
 pub use metadata::{metadata, owner_reference};
 pub use object_json::{kind_declaration, object_json, object_metadata_json};

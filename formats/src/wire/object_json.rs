@@ -79,10 +79,11 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name],
         | Facts::Lease(_)
         | Facts::ReplicaSet(_)
         | Facts::Deployment(_)
+        // A StatefulSet or DaemonSet.
         | Facts::RevisedSet(_)
         | Facts::Revision(_) => {}
     }
-    // Add the manifest fields that were kept when the object was loaded.
+    // Add the manifest fields that were kept as JSON when the object was loaded (see `fields_read`).
     if let Some(fields) = names
         .fields(object.meta.uid)
         .and_then(|json| serde_json::from_str(json).ok())

@@ -1,6 +1,6 @@
 use super::create::read_phase;
 use super::json_field::JsonField;
-use super::metadata::{read_names, read_owner_reference};
+use super::metadata::{read_interned_strings, read_owner_reference};
 use super::{WireError, WireProblem};
 use kubeloupe_core::apiserver::{OwnerDirective, OwnerPatch, Patch, PatchForm};
 use kubeloupe_core::object::{List, Name, Names, Taint, Time};
@@ -42,17 +42,20 @@ fn read_node_spec(names: &mut Names, spec: &JsonField<'_>, patch: &mut Patch) ->
     if taints.value.is_array() {
         let taints = taints.elements()?.map(|taint| {
             Ok(Taint {
-                key: taint.get("key").name(names)?,
-                value: taint.get("value").name(names)?,
-                effect: taint.get("effect").name(names)?,
+                key: taint.get("key").interned_text(names)?,
+                value: taint.get("value").interned_text(names)?,
+                effect: taint.get("effect").interned_text(names)?,
                 time_added: None,
             })
         });
         patch.taints = Some(taints.collect::<Result<List<_>, _>>()?);
-    } else if spec.find("taints").is_some_and(|taints| taints.is_null()) {
+    } else if spec
+        .get_if_present("taints")
+        .is_some_and(|taints| taints.is_null())
+    {
         patch.taints = Some(List::EMPTY);
     }
-    let unschedulable = spec.find("unschedulable");
+    let unschedulable = spec.get_if_present("unschedulable");
     patch.unschedulable =
         unschedulable.and_then(|field| field.value.as_bool().or(field.is_null().then_some(false)));
     Ok(())
@@ -65,13 +68,13 @@ fn read_metadata(names: &mut Names, meta: &JsonField<'_>, patch: &mut Patch) -> 
             "resourceVersion" => patch.resource_version = field.resource_version()?,
             // In a strategic merge patch, an empty list leaves the finalizers unchanged, and `null` removes them all.
             "finalizers" if patch.form == PatchForm::Strategic && is_empty_list(&field) => {}
-            "finalizers" => patch.finalizers = Some(read_names(names, &field)?),
-            "ownerReferences" => patch.owner_references = Some(read_references(names, &field, patch.form)?),
+            "finalizers" => patch.finalizers = Some(read_interned_strings(names, &field)?),
+            "ownerReferences" => patch.owner_references = Some(read_owner_patch(names, &field, patch.form)?),
             "labels" => patch.labels = read_label_changes(names, &field)?,
             // The value is irrelevant: the server rejects it or replaces it with the stored one (API-4).
             "deletionTimestamp" => patch.deletion_timestamp = (!field.is_null()).then_some(Time::START),
-            "name" => patch.name = Some(name_or_empty(names, &field)?),
-            "namespace" => patch.namespace = Some(name_or_empty(names, &field)?),
+            "name" => patch.name = Some(interned_or_empty(names, &field)?),
+            "namespace" => patch.namespace = Some(interned_or_empty(names, &field)?),
             "creationTimestamp" | "managedFields" | "generation" => {}
             _ => patch.touches = true,
         }
@@ -79,7 +82,7 @@ fn read_metadata(names: &mut Names, meta: &JsonField<'_>, patch: &mut Patch) -> 
     Ok(())
 }
 
-fn name_or_empty(names: &mut Names, field: &JsonField<'_>) -> Result<Name, WireError> {
+fn interned_or_empty(names: &mut Names, field: &JsonField<'_>) -> Result<Name, WireError> {
     Ok(field.text()?.map_or(Name::EMPTY, |text| names.intern(text)))
 }
 
@@ -87,7 +90,7 @@ fn is_empty_list(field: &JsonField<'_>) -> bool {
     field.value.as_array().is_some_and(Vec::is_empty)
 }
 
-fn read_references(
+fn read_owner_patch(
     names: &mut Names,
     list: &JsonField<'_>,
     form: PatchForm,

@@ -1,13 +1,13 @@
 use super::json_field::JsonField;
-use super::metadata::read_names;
+use super::metadata::read_interned_strings;
 use super::{WireError, WireProblem, read_create, read_patch};
 use kubeloupe_core::apiserver::{Cluster, DeleteOptions, PatchForm, Policy, Request, Target, Verb};
 use kubeloupe_core::object::{KindId, Name, Names};
 use serde_json::Value;
 use std::sync::Arc;
 
-/// Reads a request in the format of the recordings of real clusters. Its fields are `verb`, `kind` or `resource`,
-/// `apiVersion` (optional), `namespace`, `name`, `subresource`, `patchType` and `body`.
+/// Reads a request in the format of the traffic recorded from real clusters (see `docs/recordings.md`). Its fields are
+/// `verb`, `kind` or `resource`, `apiVersion` (optional), `namespace`, `name`, `subresource`, `patchType` and `body`.
 pub fn read_request(cluster: &mut Cluster, request: &Value) -> Result<Request, WireError> {
     let request = JsonField::new(request, "");
     let body = request.get("body");
@@ -20,16 +20,16 @@ pub fn read_request(cluster: &mut Cluster, request: &Value) -> Result<Request, W
         Some("list") => Verb::List,
         Some("create") => {
             let kind = cluster.kinds.get(target.kind).kind;
-            let kind = names.text(kind).to_owned();
-            Verb::Create(Box::new(read_create(names, target.kind, &kind, body.value)?))
+            let kind_name = names.text(kind).to_owned();
+            Verb::Create(Box::new(read_create(names, target.kind, &kind_name, body.value)?))
         }
         Some("patch") => {
-            let form = request.get("patchType");
-            let form = match form.text()? {
+            let patch_type = request.get("patchType");
+            let form = match patch_type.text()? {
                 Some("merge") => PatchForm::Merge,
                 Some("strategic") => PatchForm::Strategic,
-                None => return Err(form.error(WireProblem::Missing)),
-                Some(_) => return Err(form.error(WireProblem::UnknownWord)),
+                None => return Err(patch_type.error(WireProblem::Missing)),
+                Some(_) => return Err(patch_type.error(WireProblem::UnknownWord)),
             };
             let subresource = request.get("subresource");
             let is_status = match subresource.text()? {
@@ -57,25 +57,25 @@ fn read_target(cluster: &mut Cluster, request: &JsonField<'_>) -> Result<Target,
     let (kind, api_version) = match (request.get("kind"), request.get("resource")) {
         (kind, resource) if kind.is_null() => {
             let name = resource.text()?.ok_or_else(|| kind.error(WireProblem::Missing))?;
-            let found = resolve_kind(cluster, requested_version, |names, candidate| {
+            let resolved_kind = resolve_kind(cluster, requested_version, |names, candidate| {
                 names.text(candidate.resource) == name
             });
-            found.ok_or_else(|| resource.error(WireProblem::UnknownKind))?
+            resolved_kind.ok_or_else(|| resource.error(WireProblem::UnknownKind))?
         }
         (kind, _) => {
             let name = kind.text()?.unwrap_or_default();
-            let found = resolve_kind(cluster, requested_version, |names, candidate| {
+            let resolved_kind = resolve_kind(cluster, requested_version, |names, candidate| {
                 names.text(candidate.kind) == name
             });
-            found.ok_or_else(|| kind.error(WireProblem::UnknownKind))?
+            resolved_kind.ok_or_else(|| kind.error(WireProblem::UnknownKind))?
         }
     };
     let names = Arc::make_mut(&mut cluster.names);
-    let namespace = request.get("namespace").name(names)?;
+    let namespace = request.get("namespace").interned_text(names)?;
     let name = if is_create {
         Name::EMPTY
     } else {
-        request.get("name").name(names)?
+        request.get("name").interned_text(names)?
     };
     Ok(Target {
         kind,
@@ -132,11 +132,11 @@ pub fn read_delete_options(names: &mut Names, body: &Value) -> Result<DeleteOpti
         policy,
         uid: preconditions.get("uid").text()?.map(|uid| names.intern(uid)),
         resource_version: preconditions
-            .find("resourceVersion")
+            .get_if_present("resourceVersion")
             .map_or(Ok(None), |version| {
                 Ok(version.text()?.map(|text| text.parse().unwrap_or(u64::MAX)))
             })?,
-        dry_run: read_names(names, &body.get("dryRun"))?,
+        dry_run: read_interned_strings(names, &body.get("dryRun"))?,
         malformed: false,
     })
 }

@@ -6,7 +6,7 @@ use super::template::to_hashable_value;
 use super::workload::{read_i32, read_selector};
 use super::{WireError, WireProblem};
 use kubeloupe_core::hash::{
-    Form, Integers, PreparedTemplate, Template, form_of, go_json, prepare, revision_data,
+    Form, IntegerFormat, PreparedTemplate, Template, form_of, go_json, prepare, revision_data,
 };
 use kubeloupe_core::object::{
     Names, RevisionFacts, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus,
@@ -29,17 +29,17 @@ pub(super) fn read_revision_owner(
     let template = spec.get("template");
     let prepared = prepare_template(template.value, minor, None)
         .ok_or_else(|| template.error(WireProblem::Expected("a pod template")))?;
-    let integer_encoding = if is_daemon_set {
-        Integers::Exact
+    let integer_format = if is_daemon_set {
+        IntegerFormat::Exact
     } else {
-        Integers::Float64
+        IntegerFormat::Float64
     };
     Ok(RevisionOwnerFacts {
         spec: RevisionOwnerSpec {
             replicas: read_i32(&spec.get("replicas"))?.unwrap_or(1),
             selector: Arc::new(read_selector(names, &spec.get("selector"))?),
             template_labels: read_labels(names, &template.get("metadata").get("labels"))?,
-            data: revision_data(&prepared, integer_encoding).into(),
+            data: revision_data(&prepared, integer_format).into(),
             // The FNV state after hashing the template, before any collision count is added.
             hash_state: prepared.dump_state().0,
             history_limit: read_i32(&spec.get("revisionHistoryLimit"))?.unwrap_or(DEFAULT_HISTORY_LIMIT),
@@ -47,8 +47,8 @@ pub(super) fn read_revision_owner(
         },
         status: RevisionOwnerStatus {
             observed_generation: status.get("observedGeneration").integer()?.unwrap_or(0),
-            current_revision: status.get("currentRevision").name(names)?,
-            update_revision: status.get("updateRevision").name(names)?,
+            current_revision: status.get("currentRevision").interned_text(names)?,
+            update_revision: status.get("updateRevision").interned_text(names)?,
             collision_count: read_i32(&status.get("collisionCount"))?,
         },
     })
@@ -60,7 +60,8 @@ pub(super) fn read_revision(minor: u32, object: &Value) -> Result<RevisionFacts,
     let number = JsonField::new(object, "").get("revision").integer()?.unwrap_or(0);
     let data = &object["data"];
     Ok(RevisionFacts {
-        data: go_json(&to_hashable_value(data), Integers::Exact).into(),
+        data: go_json(&to_hashable_value(data), IntegerFormat::Exact).into(),
+        // `data` with the API server's defaults applied.
         rebuilt: reencoded_template(data, minor),
         number,
     })
@@ -74,7 +75,7 @@ fn reencoded_template(data: &Value, minor: u32) -> Option<Arc<str>> {
         return None;
     }
     let prepared = prepare_template(&Value::Object(template), minor, Some(Form::Manifest))?;
-    Some(revision_data(&prepared, Integers::Float64).into())
+    Some(revision_data(&prepared, IntegerFormat::Float64).into())
 }
 
 fn prepare_template(template: &Value, minor: u32, form: Option<Form>) -> Option<PreparedTemplate> {

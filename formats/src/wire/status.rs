@@ -1,9 +1,9 @@
-use super::enum_strings::{cause_reason, field, reason};
+use super::enum_strings::{cause_reason, field_path, reason};
 use kubeloupe_core::apiserver::{Cause, Status};
 use serde_json::{Value, json};
 
-/// Serializes an error `Status` in the format of the recordings of real clusters: its reason and any causes, without
-/// the message.
+/// Serializes an error `Status`: its reason and any causes, without the message. The format is that of the traffic
+/// recorded from real clusters (see `docs/recordings.md`).
 pub fn status(status: &Status) -> Value {
     let mut output = serde_json::Map::new();
     if let Some(status_reason) = status.reason {
@@ -19,5 +19,5 @@ pub fn status(status: &Status) -> Value {
 }
 
 fn cause_json(cause: &Cause) -> Value {
-    json!({ "reason": cause_reason(cause.reason), "field": field(cause.field) })
+    json!({ "reason": cause_reason(cause.reason), "field": field_path(cause.field) })
 }

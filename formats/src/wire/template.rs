@@ -1,5 +1,5 @@
 use super::json_field::JsonField;
-use super::metadata::{read_labels, read_names};
+use super::metadata::{read_interned_strings, read_labels};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
 use crate::wire::number::go_float;
@@ -82,13 +82,13 @@ pub fn read_template(
         .hash(&without_hash_label(template))
         .ok_or_else(|| field.error(WireProblem::Expected("a pod template")))?;
     let annotation = meta.get("annotations").get(POD_DELETION_COST);
-    let deletion_cost = annotation.text()?.map_or(0, deletion_cost);
+    let deletion_cost = annotation.text()?.map_or(0, parse_deletion_cost);
     let tolerations = read_tolerations(names, &spec.get("tolerations"))?;
     Ok(PodTemplate {
         labels: read_labels(names, &meta.get("labels"))?,
-        finalizers: read_names(names, &meta.get("finalizers"))?,
+        finalizers: read_interned_strings(names, &meta.get("finalizers"))?,
         pod: PodFacts {
-            node: spec.get("nodeName").name(names)?,
+            node: spec.get("nodeName").interned_text(names)?,
             phase: PodPhase::Pending,
             termination_grace_period_s: spec
                 .get("terminationGracePeriodSeconds")
@@ -119,9 +119,9 @@ fn without_hash_label(template: &Value) -> Value {
 }
 
 /// Parses the deletion cost annotation. Returns 0 if the value is not a 32-bit integer, or starts with `+` or `0`.
-pub(super) fn deletion_cost(text: &str) -> i32 {
-    let first = text.bytes().next().unwrap_or_default();
-    let has_valid_start = text == "0" || first == b'-' || (b'1'..=b'9').contains(&first);
+pub(super) fn parse_deletion_cost(text: &str) -> i32 {
+    let first_byte = text.bytes().next().unwrap_or_default();
+    let has_valid_start = text == "0" || first_byte == b'-' || (b'1'..=b'9').contains(&first_byte);
     if has_valid_start {
         text.parse().unwrap_or(0)
     } else {
@@ -138,7 +138,7 @@ pub(super) fn read_annotations(
     let mut pairs = Vec::new();
     for (key, value) in annotations.entries()? {
         if keep(key) {
-            let value = value.name(names)?;
+            let value = value.interned_text(names)?;
             pairs.push((names.intern(key), value));
         }
     }

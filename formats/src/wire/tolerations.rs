@@ -10,10 +10,10 @@ pub(super) fn read_tolerations(
     let mut parsed_tolerations = Vec::new();
     for toleration in tolerations.elements()? {
         parsed_tolerations.push(Toleration {
-            key: toleration.get("key").name(names)?,
+            key: toleration.get("key").interned_text(names)?,
             operator: TolerationOperator::parse(toleration.get("operator").text()?.unwrap_or_default()),
-            value: toleration.get("value").name(names)?,
-            effect: toleration.get("effect").name(names)?,
+            value: toleration.get("value").interned_text(names)?,
+            effect: toleration.get("effect").interned_text(names)?,
             seconds: toleration.get("tolerationSeconds").integer()?,
         });
     }

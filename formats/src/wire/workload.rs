@@ -4,7 +4,9 @@
 use super::json_field::JsonField;
 use super::metadata::string_array;
 use super::revision_history::{read_revision, read_revision_owner};
-use super::template::{POD_DELETION_COST, TemplateHasher, deletion_cost, read_annotations, read_template};
+use super::template::{
+    POD_DELETION_COST, TemplateHasher, parse_deletion_cost, read_annotations, read_template,
+};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
 use crate::epoch::Epoch;
@@ -25,7 +27,7 @@ pub struct WorkloadReader<'a, T> {
     pub names: &'a mut Names,
     /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
-    /// The [`TemplateHasher`].
+    /// The [`TemplateHasher`] that hashes the workload's pod template.
     pub template: T,
     /// Selects the annotations to keep, by key.
     pub keep_annotation: fn(&str) -> bool,
@@ -143,16 +145,16 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
     let mut conditions = Vec::new();
     for condition in status.get("conditions").elements()? {
         conditions.push(PodCondition {
-            kind: condition.get("type").name(reader.names)?,
+            kind: condition.get("type").interned_text(reader.names)?,
             status: ConditionStatus::parse(condition.get("status").text()?.unwrap_or_default()),
-            reason: condition.get("reason").name(reader.names)?,
-            message: condition.get("message").name(reader.names)?,
+            reason: condition.get("reason").interned_text(reader.names)?,
+            message: condition.get("message").interned_text(reader.names)?,
             last_transition: read_time(reader.epoch, &condition.get("lastTransitionTime"))?,
             observed_generation: 0,
         });
     }
     Ok(PodFacts {
-        node: spec.get("nodeName").name(reader.names)?,
+        node: spec.get("nodeName").interned_text(reader.names)?,
         // An unknown phase is treated as an absent one.
         phase: super::create::read_phase(&status.get("phase"))
             .ok()
@@ -161,7 +163,7 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
         termination_grace_period_s: spec.get("terminationGracePeriodSeconds").integer()?.unwrap_or(30),
         detail: Some(Arc::new(PodDetail {
             conditions: conditions.into(),
-            deletion_cost: cost_annotation.text()?.map_or(0, deletion_cost),
+            deletion_cost: cost_annotation.text()?.map_or(0, parse_deletion_cost),
             restarts: max_restarts(&status.get("containerStatuses"), &|_| true)?,
             sidecar_restarts: max_restarts(&status.get("initContainerStatuses"), &|name| {
                 sidecars.contains(&name)
@@ -213,9 +215,9 @@ pub(super) fn read_selector(names: &mut Names, selector: &JsonField<'_>) -> Resu
     let mut expressions = Vec::new();
     for expression in selector.get("matchExpressions").elements()? {
         expressions.push(Expression {
-            key: expression.get("key").name(names)?,
+            key: expression.get("key").interned_text(names)?,
             operator: Operator::parse(names, expression.get("operator").text()?.unwrap_or_default()),
-            values: super::metadata::read_names(names, &expression.get("values"))?,
+            values: super::metadata::read_interned_strings(names, &expression.get("values"))?,
         });
     }
     Ok(LabelSelector {
@@ -231,10 +233,10 @@ fn read_conditions<T>(
     let mut conditions = Vec::new();
     for condition in list.elements()? {
         conditions.push(WorkloadCondition {
-            kind: condition.get("type").name(reader.names)?,
+            kind: condition.get("type").interned_text(reader.names)?,
             status: ConditionStatus::parse(condition.get("status").text()?.unwrap_or_default()),
-            reason: condition.get("reason").name(reader.names)?,
-            message: Message::Text(condition.get("message").name(reader.names)?),
+            reason: condition.get("reason").interned_text(reader.names)?,
+            message: Message::Text(condition.get("message").interned_text(reader.names)?),
             last_update: read_time(reader.epoch, &condition.get("lastUpdateTime"))?,
             last_transition: read_time(reader.epoch, &condition.get("lastTransitionTime"))?,
         });
@@ -348,6 +350,7 @@ fn read_facts(
     let mut reader = WorkloadReader {
         names,
         epoch,
+        // The template hasher.
         template: |template: &Value| super::template::hash_template(template, minor, None),
         keep_annotation: is_workload_annotation,
     };
@@ -367,6 +370,7 @@ fn read_facts(
         ("apps", "StatefulSet" | "DaemonSet") => {
             let names = &mut *reader.names;
             let facts = read_revision_owner(names, minor, kind_name == "DaemonSet", object)?;
+            // `RevisedSet` is a workload whose history is stored in ControllerRevisions.
             Some(Facts::RevisedSet(Arc::new(facts)))
         }
         ("apps", "ControllerRevision") => Some(Facts::Revision(Arc::new(read_revision(minor, object)?))),

@@ -128,6 +128,7 @@ pub fn sync_error_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, e
                 text(*name)
             )
         }
+        // Several controllers select the same pod.
         SyncError::ManySelect { kind, labels } => {
             let labels: Vec<String> = labels
                 .iter()
@@ -177,6 +178,7 @@ pub fn sync_error_message<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, e
             "found a stale collision count of DaemonSet {:?} while processing; will retry until it is updated",
             text(*name)
         ),
+        // An event handler received an object of the wrong type.
         SyncError::NotAnObject { kind, tombstone } => {
             if *tombstone {
                 let kind = match kind_name(cx, *kind) {

@@ -1,7 +1,7 @@
 ## Marks on objects
 
 deletion_will_be_deleted = will be deleted
-deletion_deleted_anyway = deleted anyway
+deletion_deleted_regardless = deleted anyway
 deletion_will_be_stuck = will be stuck
 deletion_will_be_orphaned = will be orphaned
 deletion_loses_owner = loses an owner
@@ -45,13 +45,13 @@ deletion_sender =
 ## The garbage collector
 
 deletion_collector = Garbage collector
-deletion_builder = graph builder
+deletion_graph_builder = graph builder
 deletion_worker = Worker
 deletion_idle = idle
 deletion_worker_label =
     { $count ->
         [0] The worker is idle
-       *[other] Worker: { $checks }
+       *[other] Worker: { $operations }
     }
 deletion_event_added = added
 deletion_event_updated = updated

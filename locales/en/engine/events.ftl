@@ -1,12 +1,12 @@
 event_start = This is the cluster before anything changes.
 event_sentences = { $first } { $second }
-event_objects =
+event_object_and_others =
     { $count ->
         [one] { $object } and 1 other object
        *[other] { $object } and { $count } other objects
     }
 
-## Requests and writes. $object can be event_objects.
+## Requests and writes. $object can be event_object_and_others.
 
 event_delete =
     { $policy ->
@@ -22,9 +22,9 @@ event_request =
         [finalize] You replace spec.finalizers of { $object }.
        *[other] You update { $object }.
     }
-event_refused = The API server rejects your request for { $object } with status { $code }.
+event_rejected = The API server rejects your request for { $object } with status { $code }.
 event_created = The cluster now contains a new { $object }.
-event_stopped = The kubelet confirms that { $object } has stopped, and the API server removes it.
+event_removed_by_kubelet = The kubelet confirms that { $object } has stopped, and the API server removes it.
 event_removed = The API server removes { $object }.
 event_deleted_by =
     { $actor ->
@@ -129,9 +129,9 @@ event_fault =
 
 event_dependent = dependent
 event_then_unchanged = Nothing changes.
-event_then_gone = The { $kind } is gone.
-event_then_owner_gone = The owner then loses its orphan finalizer and is gone.
-event_then_held = It is Terminating, held by the finalizer { $finalizer }.
+event_then_removed = The { $kind } is gone.
+event_then_owner_removed = The owner then loses its orphan finalizer and is gone.
+event_then_blocked_by_finalizer = It is Terminating, held by the finalizer { $finalizer }.
 event_then_grace_period = It is Terminating, with a grace period of { $seconds } s.
 event_then_collected =
     { $foreground ->
@@ -139,7 +139,7 @@ event_then_collected =
        *[no] A worker deletes the { $kind }.
     }
 event_then_kept = The { $kind } stays.
-event_then_stripped = The { $kind } stays, and keeps only its solid references.
+event_then_references_removed = The { $kind } stays, and keeps only its solid references.
 
 ## The closing caption
 
@@ -169,7 +169,7 @@ event_end_terminating =
         [yes] { $object } is stuck in Terminating.
        *[no] The run ends while { $object } is still Terminating.
     }
-event_end_switched_off = { $blocker } waits for the controller { $controller }, which is switched off. To run it, add it to the setting "controllers".
+event_end_controller_disabled = { $blocker } waits for the controller { $controller }, which is switched off. To run it, add it to the setting "controllers".
 event_end_blocker =
     { $reason ->
         [remains] Nothing has removed { $blocker }.

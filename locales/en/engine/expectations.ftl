@@ -13,18 +13,18 @@ expectations_event_fault = { $fault ->
     [ignoreExpectations] The controller now ignores its expectations, which a real controller never does.
    *[restartControllers] The controller restarts. It loses its expectations and lists all Pods again.
     }
-expectations_event_creates = { $count ->
+expectations_event_expects_creations = { $count ->
     [1] A sync of { $name } counts { $cached } of { $desired } Pods in the cache. It expects 1 creation, and then sends the request.
    *[other] A sync of { $name } counts { $cached } of { $desired } Pods in the cache. It expects { $count } creations, and then sends the requests in batches.
     }
-expectations_event_deletes = The cached Pod count of { $name } is { $cached } instead of { $desired }. The sync picks { $count } to delete, and expects each deletion by name.
-expectations_event_creates_unchecked = A sync of { $name } counts { $cached } of { $desired } Pods in the cache, and creates { $count } more.
-expectations_event_deletes_unchecked = The cached Pod count of { $name } is { $cached } instead of { $desired }, so the sync deletes { $count }.
-expectations_event_waits = A sync counts the Pods: { $cached } cached, { $desired } desired. Its expectations are not satisfied, so it creates and deletes nothing.
-expectations_event_stale = The sync is requeued, because the cache is behind the controller's own writes.
+expectations_event_expects_deletions = The cached Pod count of { $name } is { $cached } instead of { $desired }. The sync picks { $count } to delete, and expects each deletion by name.
+expectations_event_creates_without_expectations = A sync of { $name } counts { $cached } of { $desired } Pods in the cache, and creates { $count } more.
+expectations_event_deletes_without_expectations = The cached Pod count of { $name } is { $cached } instead of { $desired }, so the sync deletes { $count }.
+expectations_event_sync_waits = A sync counts the Pods: { $cached } cached, { $desired } desired. Its expectations are not satisfied, so it creates and deletes nothing.
+expectations_event_stale_cache = The sync is requeued, because the cache is behind the controller's own writes.
 expectations_event_expired = The previous expectations were over 5 minutes old, so this sync trusts the cache again.
-expectations_event_lost = A watch event for { $name } is lost, so the cache misses this change.
-expectations_event_lost_add = A watch event is lost, so the cache lacks { $name }. If a MODIFIED event follows, it adds the Pod and counts as its creation.
+expectations_event_watch_event_lost = A watch event for { $name } is lost, so the cache misses this change.
+expectations_event_add_event_lost = A watch event is lost, so the cache lacks { $name }. If a MODIFIED event follows, it adds the Pod and counts as its creation.
 expectations_event_observed = { $change ->
     [creation] The watch events arrive, and the controller handles them one by one. Unobserved creations drop to { $count }.
    *[deletion] The watch events arrive, and the controller handles them one by one. Unobserved deletions drop to { $count }.
@@ -37,11 +37,11 @@ expectations_event_request = { $verb ->
     [delete] A user deletes { $object }.
    *[update] A user updates { $object }.
     }
-expectations_event_pods = { $count ->
+expectations_pod_name_or_count = { $count ->
     [1] Pod { $name }
    *[other] { $count } Pods
     }
-expectations_event_pod = { $change ->
+expectations_event_pod_change = { $change ->
     [created] The API server has stored { $pods }.
     [removed] The API server has removed { $pods }.
     [terminating] The API server has marked { $pods } for deletion. Terminating Pods do not count as active.
@@ -56,13 +56,13 @@ expectations_event_batch_failed = In a batch of { $size }, the API server reject
 
 ## Status and outcome
 
-expectations_event_without = Without expectations: { $event }
+expectations_event_in_comparison_run = Without expectations: { $event }
 expectations_status_absent = The ReplicaSet does not exist at this step.
 expectations_status_waiting = { $count ->
     [one] The controller will not scale until it observes { $count } more Pod change. The next watch event arrives in { $delay }.
    *[other] The controller will not scale until it observes { $count } more Pod changes. The next watch event arrives in { $delay }.
     }
-expectations_status_stalled = { $count ->
+expectations_status_no_pending_event = { $count ->
     [one] The controller expects { $count } more Pod change, but no watch event is pending. The expectations expire in { $delay }.
    *[other] The controller expects { $count } more Pod changes, but no watch event is pending. The expectations expire in { $delay }.
     }
@@ -75,7 +75,7 @@ expectations_status_retry = { $count ->
     [one] After { $count } failure, the sync is retried in { $delay }.
    *[other] After { $count } failures, the sync is retried in { $delay }.
     }
-expectations_status_stale = { $count ->
+expectations_status_stale_cache = { $count ->
     [one] The API server has { $count } active Pod, but the cache has { $cached }.
    *[other] The API server has { $count } active Pods, but the cache has { $cached }.
     }
@@ -89,25 +89,25 @@ expectations_outcome = { $count ->
    *[other] Outcome: { $count } Pods created, { $deleted } deleted, { $rejected } rejected
     }
 expectations_outcome_compared = { $count ->
-    [one] Outcome: { $count } Pod created with expectations, { $other } without
-   *[other] Outcome: { $count } Pods created with expectations, { $other } without
+    [one] Outcome: { $count } Pod created with expectations, { $count_without_expectations } without
+   *[other] Outcome: { $count } Pods created with expectations, { $count_without_expectations } without
     }
 
 ## Picture
 
-expectations_figure_with = With expectations
-expectations_figure_real = Real Kubernetes
-expectations_figure_without = Without expectations
+expectations_figure_with_expectations = With expectations
+expectations_figure_real_kubernetes = Real Kubernetes
+expectations_figure_without_expectations = Without expectations
 expectations_figure_hypothetical = Hypothetical
-expectations_figure_set = ReplicaSet { $name }: { $desired } desired, { $stored } in the API server, { $cached } in the cache
+expectations_figure_replica_set_summary = ReplicaSet { $name }: { $desired } desired, { $stored } in the API server, { $cached } in the cache
 expectations_figure_replicas = replicas: { $count }
 expectations_figure_scale = Scale { $name } to { $count }
 expectations_figure_quota = Quota: { $count }
-expectations_figure_active = { $count ->
+expectations_figure_active_pods = { $count ->
     [one] { $count } Pod
    *[other] { $count } Pods
     }
-expectations_figure_others = { $state ->
+expectations_figure_pods_in_state = { $state ->
     [extra] { $count } too many
     [terminating] +{ $count } terminating
    *[unowned] +{ $count } unowned
@@ -117,15 +117,15 @@ expectations_figure_requests = Requests
 expectations_figure_rejected = { $count } rejected
 expectations_figure_watch = Watch
 expectations_figure_delay = delayed by { $time }
-expectations_figure_arrival = { $kind } in { $time }
-expectations_figure_drops = { $count ->
+expectations_figure_arrival = { $event_type } in { $time }
+expectations_figure_drops_events = { $count ->
     [1] drops next event
    *[other] drops next { $count } events
     }
 expectations_figure_drops_add = drops next add
 expectations_figure_drops_deletion = drops next deletion
 expectations_figure_lost = lost
-expectations_figure_event = Watch event for { $name }: { $kind }
+expectations_figure_event = Watch event for { $name }: { $event_type }
 expectations_figure_controller = ReplicaSet controller
 expectations_figure_cache = Cache
 expectations_figure_expectations = Expectations
@@ -135,7 +135,7 @@ expectations_figure_expiry = until expiry
 expectations_figure_sync = Last sync
 expectations_figure_no_sync = None yet
 expectations_figure_retry = retry in { $time }
-expectations_figure_check = { $verdict ->
+expectations_figure_check_result = { $verdict ->
     [fulfilled] Expectations satisfied
     [expired] Expectations expired
     [waiting] Expectations not satisfied
@@ -143,7 +143,7 @@ expectations_figure_check = { $verdict ->
     [stale] Stale cache
    *[unset] No expectations
     }
-expectations_figure_counted = { $cached } cached, { $desired } desired
+expectations_figure_pod_counts = { $cached } cached, { $desired } desired
 expectations_figure_decision = { $decision ->
     [create] Create { $count }
     [delete] Delete { $count }
@@ -151,9 +151,9 @@ expectations_figure_decision = { $decision ->
     [requeue] Requeue
    *[nothing] Nothing to do
     }
-expectations_figure_batches = Slow start
-expectations_figure_created = { $created } of { $count } created
-expectations_figure_deleted = { $count ->
+expectations_figure_slow_start = Slow start
+expectations_figure_created = { $created } of { $planned } created
+expectations_figure_delete_requests = { $count ->
     [one] { $count } delete request sent
    *[other] { $count } delete requests sent
     }
@@ -161,9 +161,9 @@ expectations_figure_totals = { $created } created, { $rejected } rejected, { $un
 
 ## Labels
 
-expectations_lane_api = API server
-expectations_lane_watch = Watch events
-expectations_lane_cache = Informer cache
+expectations_label_api_server = API server
+expectations_label_watch_events = Watch events
+expectations_label_informer_cache = Informer cache
 expectations_state = { $state ->
     [pending] Not ready
     [ready] Ready

@@ -11,7 +11,7 @@ hash_event_template = { $changed ->
    *[no] The Deployment needs a ReplicaSet for its pod template.
     }
 hash_event_serialized = The controller prints the template's Go struct as text, including defaults and empty fields.
-hash_event_hashed = { $counted ->
+hash_event_hashed = { $has_collision_count ->
     [yes] FNV-1a reduces the text and collisionCount to a 32-bit sum: { $sum }.
    *[no] FNV-1a reduces the template's text to a 32-bit sum: { $sum }.
     }
@@ -27,19 +27,19 @@ hash_event_rolled_out = { $name } now has all the replicas.
 hash_figure_template = Pod template
 hash_figure_text = Hashed text
 hash_figure_bytes = { $count } bytes
-hash_figure_go = Every field is printed, even an empty one.
-hash_figure_json = The template is written as JSON.
+hash_figure_go_format = Every field is printed, even an empty one.
+hash_figure_json_format = The template is written as JSON.
 hash_figure_sum = 32-bit sum
 hash_figure_unset = unset
-hash_figure_uncounted = { $function } hashes the text.
-hash_figure_counted = { $function } hashes the text and this count.
-hash_figure_retry = The next attempt hashes this count too.
+hash_figure_hashes_text = { $function } hashes the text.
+hash_figure_hashes_text_and_count = { $function } hashes the text and this count.
+hash_figure_retry_hashes_count = The next attempt hashes this count too.
 hash_figure_hash = Hash
 hash_figure_mapping = Digit to character
 hash_figure_name = { $kind } name
-hash_figure_name_only = Name
+hash_figure_name_without_kind = Name
 hash_figure_result = Result
-hash_figure_taken = already taken
+hash_figure_name_taken = already taken
 hash_figure_current = equal template
 hash_figure_same_name = same name
 hash_figure_replicas = { $count ->

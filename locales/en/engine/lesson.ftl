@@ -1,61 +1,61 @@
 ## Errors in lesson files
 
 lesson_file_too_large = The file is larger than { $max } KiB. Use fewer objects, or `generate`.
-lesson_no_files = A lesson cannot load other files. Put their content under `objects`.
+lesson_files_not_allowed = A lesson cannot load other files. Put their content under `objects`.
 lesson_invalid_field = { $detail }.
-lesson_unquoted = { $detail }. Put the value in quotes.
+lesson_unquoted_value = { $detail }. Put the value in quotes.
 lesson_unquoted_comma = Unknown field `{ $name }`. If it is part of a text that contains a comma, put the text in quotes.
 lesson_invalid_value = Invalid value `{ $value }`. Examples: { $examples }.
 lesson_list_length = Expected { $min } to { $max } entries, found { $count }.
 lesson_duplicate = `{ $name }` appears twice. Rename or remove one.
 lesson_one_of = Set exactly one of: { $fields }.
-lesson_requires = This field requires `{ $other }`.
-lesson_unknown_name = Unknown name `{ $name }`. Use one of: { $known }.
+lesson_requires = This field requires `{ $required_field }`.
+lesson_unknown_name = Unknown name `{ $name }`. Use one of: { $known_names }.
 lesson_no_such_object = `{ $name }` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped.
 lesson_event_missing = The event `{ $event }` never happens.
-lesson_event_passed = The event `{ $event }` has already happened. Move this step up, or omit `at` to keep the picture.
-lesson_event_too_rare = The event `{ $event }` does not happen that often. Set `nth` to at most { $count }.
+lesson_event_already_happened = The event `{ $event }` has already happened. Move this step up, or omit `at` to keep the picture.
+lesson_event_too_few_matches = The event `{ $event }` does not happen that often. Set `nth` to at most { $count }.
 lesson_later_events =
     { $count ->
         [0] No events follow. `kubeloupe run --events FILE` lists all events.
        *[other] These events follow (`kubeloupe run --events FILE` lists all):
     }
-lesson_answer_missing = The simulation's answer is `{ $answer }`. Add it to the choices.
-lesson_not_allowed = This field has no meaning here. Remove it.
+lesson_answer_not_in_choices = The simulation's answer is `{ $answer }`. Add it to the choices.
+lesson_field_not_allowed = This field has no meaning here. Remove it.
 lesson_option_needs_steps = This option needs its own `steps`. Only one option of a choice can continue with the next step, and there must be one.
 lesson_too_many_steps = A lesson can have { $max } steps in all branches together. Split it into several files.
-lesson_too_deep = Choices can be nested { $max } deep. Move this one to the main line.
-lesson_time_passed = The picture is already at { $now }. Use a later time, or move this step up.
+lesson_choices_nested_too_deep = Choices can be nested { $max } deep. Move this one to the main line.
+lesson_time_already_passed = The picture is already at { $now }. Use a later time, or move this step up.
 lesson_did_you_mean = Did you mean `{ $name }`?
 
 ## Warnings
 
-lesson_warning_unknown = `{ $name }` matches nothing in any run of this lesson.
-lesson_warning_target = `{ $name }` never exists, so the API server refuses this action with 404.
-lesson_warning_metadata = `{ $name }` is not a field of `metadata`, and is ignored.
-lesson_warning_finalizer = No object has the finalizer `{ $name }`.
+lesson_warning_unknown_name = `{ $name }` matches nothing in any run of this lesson.
+lesson_warning_missing_target = `{ $name }` never exists, so the API server refuses this action with 404.
+lesson_warning_unknown_metadata_field = `{ $name }` is not a field of `metadata`, and is ignored.
+lesson_warning_unused_finalizer = No object has the finalizer `{ $name }`.
 lesson_warning_idle_workload = { $name } creates no Pods, because the controller { $controller } is switched off. To run it, add it to the setting "controllers".
-lesson_warning_string = The player has no string `{ $name }`.
-lesson_warning_placeholder = This string has no placeholder `{ $name }`.
-lesson_known_placeholders = Its placeholders are: { $known }.
+lesson_warning_unknown_string = The player has no string `{ $name }`.
+lesson_warning_unknown_placeholder = This string has no placeholder `{ $name }`.
+lesson_known_placeholders = Its placeholders are: { $placeholders }.
 lesson_possible_cause = Possible cause: { $cause }
-lesson_warning_far_answer = The event happens at { $actual }, but the nearest choice, which counts as correct, is { $nearest }. Add a choice near { $actual }.
+lesson_warning_no_close_choice = The event happens at { $actual }, but the nearest choice, which counts as correct, is { $nearest }. Add a choice near { $actual }.
 
 ## Moves and their results
 
 lesson_move_delete = Delete
-lesson_move_foreground = Delete in the foreground
-lesson_move_orphan = Delete and orphan its dependents
-lesson_move_force = Force delete
+lesson_move_delete_foreground = Delete in the foreground
+lesson_move_delete_orphan = Delete and orphan its dependents
+lesson_move_force_delete = Force delete
 lesson_move_remove_finalizer = Remove a finalizer
 lesson_move_remove_owner = Remove an owner
 lesson_move_add_owner = Add an owner
 lesson_no_such_move = This challenge has no such move.
 lesson_solution_wait = Wait { $time }
-lesson_turn_solved = Every goal is met.
-lesson_turn_failed = A goal can no longer be met. Undo, and try something else.
-lesson_turn_unsettled = The goals are met for now, but that does not last.
-lesson_turn_unchanged = Nothing has changed.
+lesson_feedback_solved = Every goal is met.
+lesson_feedback_goal_failed = A goal can no longer be met. Undo, and try something else.
+lesson_feedback_goals_met_for_now = The goals are met for now, but that does not last.
+lesson_feedback_unchanged = Nothing has changed.
 
 ## Predictions and challenges
 
@@ -63,8 +63,8 @@ lesson_choice_never = Never
 lesson_reason_event = At { $time }: { $caption }
 lesson_reason_answer = The simulation's answer: { $answer }.
 lesson_reason_unaffected = This does not happen to { $subject }.
-lesson_setting_value = { $setting }: { $option }
-lesson_command_undone = The command was not applied. { $cause }
+lesson_labelled_value = { $label }: { $value }
+lesson_command_not_applied = The command was not applied. { $cause }
 
 ## kubeloupe run
 

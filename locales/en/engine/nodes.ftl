@@ -1,17 +1,17 @@
 ## Key events
 
 node_event_start = Each kubelet sends heartbeats by renewing a Lease. The node controller watches these Leases.
-node_event_end = { $pods ->
-    [0] { $taints ->
+node_event_end = { $evicted_count ->
+    [0] { $tainted_count ->
         [0] No node was tainted, so no Pod was evicted.
        *[other] No Pod was evicted, because no taint lasted longer than a Pod's toleration.
         }
     [1] 1 Pod was evicted. The rate limiter decides when a node is tainted, and a Pod's toleration decides how long it then stays.
-   *[other] { $pods } Pods were evicted. The rate limiter decides when a node is tainted, and a Pod's toleration decides how long it then stays.
+   *[other] { $evicted_count } Pods were evicted. The rate limiter decides when a node is tainted, and a Pod's toleration decides how long it then stays.
     }
-node_event_end_eviction_off = No Pod was evicted, because the controller tainteviction is switched off. To run it, add it to the setting "controllers".
+node_event_end_eviction_disabled = No Pod was evicted, because the controller tainteviction is switched off. To run it, add it to the setting "controllers".
 node_event_heartbeat = The kubelet on { $name } renews its Lease, as it does every { $time }.
-node_event_missed = { $name } misses a heartbeat. The node controller allows a grace period of { $time }.
+node_event_heartbeat_missed = { $name } misses a heartbeat. The node controller allows a grace period of { $time }.
 node_event_down = { $count ->
     [1] { $name } goes down, and its heartbeats stop.
    *[other] { $count } nodes go down, and their heartbeats stop.
@@ -20,7 +20,7 @@ node_event_up = { $count ->
     [1] { $name } is running again.
    *[other] { $count } nodes are running again.
     }
-node_event_nodes = { $count ->
+node_name_or_count = { $count ->
     [1] { $name }
    *[other] { $count } nodes
     }
@@ -33,14 +33,14 @@ node_event_fault = { $fault ->
     [kubeletReports] The readiness that the kubelet reports changes on { $nodes }.
    *[apiErrors] Some of the node controller's next API requests will fail.
     }
-node_event_cache = { $stalls ->
+node_event_cache_fault = { $stalls ->
     [yes] The node controller's { $kind } cache stops receiving watch events.
    *[no] The node controller's { $kind } cache receives watch events again.
     }
 node_event_cache_behind = Kubelets still renew their Leases, but the cached Leases only get older. They look expired after { $time }.
 node_event_restart = The controllers restart and lose their queues and timers.
 node_event_request = A user sends a request: { $request }.
-node_event_unknown = { $count ->
+node_event_ready_unknown = { $count ->
     [1] The controller saw no heartbeat from { $name } within the grace period, and sets its Ready condition to Unknown.
    *[other] The controller has now marked { $count } nodes Unknown, because it saw no heartbeat from them within the grace period.
     }
@@ -65,36 +65,36 @@ node_event_untainted = { $count ->
    *[other] The controller has removed the NoExecute taint from { $count } nodes, which cancels any pending evictions.
     }
 node_event_zone = { $state ->
-    [PartialDisruption] { $name } is partially disrupted: { $count } of { $size } nodes are not ready. { $rate }
-    [FullDisruption] { $name } is fully disrupted. { $rate }
-   *[Normal] { $name } is back to normal. { $rate }
+    [PartialDisruption] { $name } is partially disrupted: { $count } of { $size } nodes are not ready. { $rate_explanation }
+    [FullDisruption] { $name } is fully disrupted. { $rate_explanation }
+   *[Normal] { $name } is back to normal. { $rate_explanation }
     }
 node_event_rate = { $cause ->
-    [small] It has at most { $limit } nodes, so tainting stops.
-    [large] It has more than { $limit } nodes, so tainting slows to { $rate }.
+    [small] It has at most { $threshold } nodes, so tainting stops.
+    [large] It has more than { $threshold } nodes, so tainting slows to { $rate }.
     [full] Another zone has ready nodes, so the normal rate applies: { $rate }.
     [all] No other zone has a ready node, so tainting stops.
     [stopped] Its rate limiter is stopped, so no nodes are tainted.
    *[normal] The normal rate applies: { $rate }.
     }
-node_event_all_down = No zone has a ready node. The controller assumes that it has lost connectivity, and stops all evictions.
+node_event_all_zones_down = No zone has a ready node. The controller assumes that it has lost connectivity, and stops all evictions.
 node_event_breaker_opened = The cached Lease of { $name } has expired, but the API server has a newer one. The circuit breaker pauses health checks.
 node_event_breaker_closed = The Lease cache has caught up, so health checks resume.
 node_event_pod_not_ready = The node controller marks Pod { $name } as not ready.
-node_event_scheduled = Eviction timers start. Pod { $name } will be evicted in { $time } unless the taint is removed.
-node_event_cancelled = { $count ->
+node_event_eviction_scheduled = Eviction timers start. Pod { $name } will be evicted in { $time } unless the taint is removed.
+node_event_eviction_cancelled = { $count ->
     [1] The eviction of Pod { $name } is cancelled.
    *[other] The evictions of { $count } Pods have been cancelled.
     }
-node_event_evicted = { $count ->
+node_event_pod_evicted = { $count ->
     [1] Pod { $name } no longer tolerates the taint and is evicted.
    *[other] { $count } Pods have now been evicted, because they no longer tolerate the taint.
     }
-node_event_removed = { $count ->
+node_event_pod_removed = { $count ->
     [1] Pod { $name } is removed from the API server.
    *[other] { $count } Pods have been removed from the API server.
     }
-node_event_created = { $count ->
+node_event_pod_created = { $count ->
     [1] Pod { $name } is created.
    *[other] { $count } new Pods have been created.
     }
@@ -102,7 +102,7 @@ node_event_created = { $count ->
 ## Captions between key events
 
 node_caption_pair = { $first } { $second }
-node_caption_earlier = At { $time }: { $event }
+node_caption_earlier_event = At { $time }: { $event }
 node_caption_next_taint = Each token taints one node: { $name } is next, in { $time }.
 node_caption_avoided_taint = Real clusters may taint a node first.
 
@@ -124,9 +124,9 @@ node_zone_fail = Fail zone
 node_zone_recover = Recover
 node_zone_menu = Faults in { $name }
 node_zone_paused = Checks paused
-node_zone_share = { $count } of { $size } not ready
+node_zone_not_ready_count = { $count } of { $total } not ready
 node_zone_evicted = { $count } evicted
-node_zone_pending = { $count } evicted, { $pending } Pending
+node_zone_evicted_and_pending = { $count } evicted, { $pending } Pending
 node_tile_lease = Lease age
 node_tile_cached = In cache
 node_tile_age = { $age } / { $grace } s
@@ -140,12 +140,12 @@ node_count_draining = NoExecute taint, Pods evicted
 node_pod_not_ready = Not ready
 node_queue_title = Waiting for a NoExecute taint
 node_queue_short_title = Taint queue
-node_queue_described = Nodes waiting for a NoExecute taint: { $count }
-node_gate_token = token
-node_gate_closed = closed
-node_gate_described = Rate limiter: { $state }
-node_rate_slow = 1 node every { $seconds } s
-node_rate_fast = { $rate } nodes per second
+node_queue_description = Nodes waiting for a NoExecute taint: { $count }
+node_limiter_token = token
+node_limiter_closed = closed
+node_limiter_description = Rate limiter: { $state }
+node_rate_as_interval = 1 node every { $seconds } s
+node_rate_per_second = { $rate } nodes per second
 node_rate_stopped = Stopped
 node_rate_reason = { $cause ->
     [all] No zone has a ready node.
@@ -165,7 +165,7 @@ nodes_no_zone = (no zone)
 ## Labels
 
 nodes_mark_evicted = Pods evicted
-nodes_described = { $name }: { $detail }
+nodes_name_with_detail = { $name }: { $detail }
 nodes_mark_excluded = Excluded from zone health
 nodes_mark_silent = No heartbeats
 nodes_mark_skipped = Health check skipped

@@ -1,18 +1,18 @@
 ### The diagnosis report.
 
-diagnosis_title = Diagnosis for Kubernetes 1.{ $minor } (objects: { $objects }, terminating: { $terminating })
-diagnosis_nothing_read = No object could be read, so nothing was checked. Check that the input is the output of kubectl get -o json or -o yaml, and that you have permission to list the resources.
+diagnosis_title = Diagnosis for Kubernetes 1.{ $minor } (objects: { $object_count }, terminating: { $terminating_count })
+diagnosis_no_objects_read = No object could be read, so nothing was checked. Check that the input is the output of kubectl get -o json or -o yaml, and that you have permission to list the resources.
 diagnosis_no_such_namespace = The input has no namespace "{ $namespace }". Check the name, or diagnose all namespaces (-A).
 diagnosis_no_problems = No problems were found in the objects that were checked.
-diagnosis_no_problems_verified = No problems were found, but some objects could not be checked.
+diagnosis_no_problems_some_unchecked = No problems were found, but some objects could not be checked.
 diagnosis_nothing_stuck = Deletions are in progress, and none is blocked.
-diagnosis_causes_found = Findings: { $findings }. Root causes: { $causes }. Try the steps of a cause in order, and diagnose again after each change.
+diagnosis_causes_found = Findings: { $finding_count }. Root causes: { $cause_count }. Try the steps of a cause in order, and diagnose again after each change.
 diagnosis_findings_elsewhere = Findings outside the namespace { $namespace } are not shown ({ $count }). Use --all-namespaces to see them.
 diagnosis_time_unknown = Warning: the input does not show when it was taken, so blocked deletions can appear to be in progress. Include Nodes and Leases in the input, or pass --now.
-diagnosis_time_too_early = Warning: the input has timestamps after the given time, so blocked deletions can appear to be in progress.
+diagnosis_future_timestamps = Warning: the input has timestamps after the given time, so blocked deletions can appear to be in progress.
 diagnosis_collector_not_started = The garbage collector has not started, because it cannot list { $resources } (GC-73).
-diagnosis_assumes_time = The input shows the cluster at { $time }.
-diagnosis_affected = Findings ({ $count }):
+diagnosis_snapshot_time = The input shows the cluster at { $time }.
+diagnosis_findings_heading = Findings ({ $count }):
 diagnosis_terminating_for = terminating for { $duration }
 diagnosis_expected_in = expected within { $duration }
 diagnosis_if_collector_works = if the garbage collector is working
@@ -24,11 +24,11 @@ diagnosis_step_risk = Risk: { $risk }
 
 ## The simulated effects of a fix
 
-diagnosis_effect_frees = This completes the deletion of { $objects }.
+diagnosis_effect_completes_deletion = This completes the deletion of { $objects }.
 diagnosis_effect_deletes = It deletes { $objects }.
-diagnosis_effect_nothing = On its own, this removes no object in the input.
-diagnosis_effect_nothing_else = On its own, it deletes nothing else in the input.
+diagnosis_effect_deletes_nothing = On its own, this removes no object in the input.
+diagnosis_effect_deletes_nothing_else = On its own, it deletes nothing else in the input.
 diagnosis_effect_deletes_later = Once nothing else blocks these deletions, they also delete { $objects }.
-diagnosis_effect_destroys = DATA LOSS: Completing these deletions destroys the data in { $objects }. To keep it, first set persistentVolumeReclaimPolicy to Retain.
-diagnosis_effect_may_destroy = POSSIBLE DATA LOSS: The reclaim policy is not known for { $objects }. Unless it is Retain, completing these deletions destroys the data.
+diagnosis_effect_data_loss = DATA LOSS: Completing these deletions destroys the data in { $objects }. To keep it, first set persistentVolumeReclaimPolicy to Retain.
+diagnosis_effect_possible_data_loss = POSSIBLE DATA LOSS: The reclaim policy is not known for { $objects }. Unless it is Retain, completing these deletions destroys the data.
 diagnosis_effect_no_uid_check = kubectl delete cannot test the uid, so it would also delete a newer object with the same name.

@@ -61,7 +61,7 @@ note_files_skipped_more =
         [one] { $count } more file was skipped. Use --json for the full list.
        *[other] { $count } more files were skipped. Use --json for the full list.
     }
-note_stray_text =
+note_unrecognized_text_skipped =
     { $count ->
         [one] { $place }: skipped { $count } line of unrecognized text.
        *[other] { $place }: skipped { $count } lines of unrecognized text.
@@ -82,17 +82,17 @@ note_objects_missing =
         [one] { $count } more object is missing, because this is one page of a longer list. Run `kubectl get KIND -o json`, which reads all pages.
        *[other] { $count } more objects are missing, because this is one page of a longer list. Run `kubectl get KIND -o json`, which reads all pages.
     }
-note_archive_not_ended = the tar archive has no end marker, so files may be missing. Copy or download it again.
-note_logs_not_ended = the file ends inside container logs, so later objects may be missing. Export it again.
+note_archive_end_missing = the tar archive has no end marker, so files may be missing. Copy or download it again.
+note_logs_end_missing = the file ends inside container logs, so later objects may be missing. Export it again.
 note_incomplete_discovery = { $place }: kubectl could not list { $groups }, so objects may be missing and namespace deletions cannot finish.
 note_api_service_unavailable = APIService { $name } is not available ({ $reason }), so API discovery fails and namespace deletions cannot finish.
 note_discovery_failure_reported = A condition of { $namespace } reports that API discovery fails. Add APIServices to the input to confirm this.
-note_not_read = Could not list { $resource }: { $reason }. The result omits these objects.
+note_resource_not_listed = Could not list { $resource }: { $reason }. The result omits these objects.
 note_not_listed_unauthorized = authentication failed (401)
 note_not_listed_forbidden = access is forbidden (403)
 note_not_listed_not_found = the resource was not found (404)
-note_not_listed_whole_objects_only = the server does not support metadata-only requests (406)
-note_not_listed_changes_too_fast = the continue token expired (410)
+note_not_listed_metadata_only_unsupported = the server does not support metadata-only requests (406)
+note_not_listed_continue_token_expired = the continue token expired (410)
 note_not_listed_status = the server returned status { $status }
 note_not_listed_unreachable = the server did not respond
 note_not_listed_unreadable = the response is not a list of objects
@@ -110,16 +110,16 @@ note_pods_assumed_running =
 
 ## Limits of the simulation
 
-note_other_version = The cluster reports version { $version } and is simulated as 1.{ $minor }.
-note_action_refused = At { $time }, the API server rejected { $request } ({ $status }, { $rule }): { $message }.
-note_omitted = The result is truncated. Omitted requests: { $requests }; Events: { $events }; trace steps: { $steps }; node and zone changes: { $changes }.
-note_controller = The simulated { $name } controller manages only ControllerRevisions and does not create pods.
-note_patched_spec = A patch action sets spec fields that it does not apply. To change replicas, use the scale action; for other fields, use update.
-note_not_applied = this action does not apply { $field }. See "Actions" in docs/scenario.md for the fields that each action changes.
-note_not_scaled = this action does not scale the StatefulSet. Add statefulset to controllers.
+note_simulated_version_differs = The cluster reports version { $version } and is simulated as 1.{ $minor }.
+note_action_rejected = At { $time }, the API server rejected { $request } ({ $status }, { $rule }): { $message }.
+note_result_truncated = The result is truncated. Omitted requests: { $requests }; Events: { $events }; trace steps: { $steps }; node and zone changes: { $changes }.
+note_controller_without_pods = The simulated { $name } controller manages only ControllerRevisions and does not create pods.
+note_patched_spec_ignored = A patch action sets spec fields that it does not apply. To change replicas, use the scale action; for other fields, use update.
+note_field_not_applied = this action does not apply { $field }. See "Actions" in docs/scenario.md for the fields that each action changes.
+note_replicas_not_applied = this action does not scale the StatefulSet. Add statefulset to controllers.
 note_avoided_taint = At { $time }, evictions stop in zone { $zone } just before a queued node is tainted. In a real cluster, one node usually gets the NoExecute taint first, and its pods are evicted (ND-4). Set nodes.taintDuringPass to true for that order.
-note_flag = The flag { $name } has no effect, because its controller is not simulated.
+note_flag_without_effect = The flag { $name } has no effect, because its controller is not simulated.
 note_older_minor = Kubernetes 1.{ $minor } is older than the verified versions (1.29 and later), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29, except for these known differences: { $differences }
-note_older_minor_same = Kubernetes 1.{ $minor } is older than the verified versions (1.29 and later), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29.
-note_switch = The switch { $name } has no effect, because that behaviour is not simulated.
-note_gate = The feature gate { $name } has no effect on the simulation.
+note_older_minor_without_differences = Kubernetes 1.{ $minor } is older than the verified versions (1.29 and later), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29.
+note_switch_without_effect = The switch { $name } has no effect, because that behaviour is not simulated.
+note_gate_without_effect = The feature gate { $name } has no effect on the simulation.

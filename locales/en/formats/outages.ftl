@@ -2,14 +2,14 @@
 
 outage_title = What stops working
 outage_headline = Stops working
-outage_of_workload = { $reason ->
+outage_workload_fails = { $reason ->
     [job-fails] { $object } fails, because the loss of its pod counts as a failure.
    *[no-ready-pod] { $object } is left without a ready pod.
 }
-outage_of_reference = { $objects } still { $count ->
+outage_missing_reference = { $objects } still { $count ->
     [one] refers
    *[other] refer
-} to { $missing }, which { $deleted ->
+} to { $missing_object }, which { $is_deleted ->
     [yes] is deleted
    *[no] is not in the input
 }. { $reason ->
@@ -23,18 +23,18 @@ outage_of_reference = { $objects } still { $count ->
 
 ## New pods that do not become ready
 
-outage_created_not_ready = { $count } ({ $pods ->
-    [one] { $pods } pod does
-   *[other] { $pods } pods do
+outage_created_count_with_unready = { $count } ({ $unready_count ->
+    [one] { $unready_count } pod does
+   *[other] { $unready_count } pods do
 } not become ready)
 outage_node_unresponsive = The new { $object } stays Pending: it is assigned to a node whose kubelet does not respond.
 outage_volume_unreachable = The new { $object } stays Pending: no remaining node that fits it matches the node affinity of its volume.
 outage_configuration_missing = The new { $object } does not start: a ConfigMap or Secret that it needs is deleted or missing.
 outage_configuration_assumed = A new pod needs { $object }, which is not in the input. It is assumed to exist; otherwise the pod does not start.
-outage_template_stalled = The new { $object } is assumed not to become ready, because no existing pod of the same template is ready.
+outage_template_unready = The new { $object } is assumed not to become ready, because no existing pod of the same template is ready.
 
 ## Data at risk
 
-outage_volume_stranded = The data of { $object } is stored on a deleted Node. It is unreachable unless that Node returns, and lost if the machine is removed.
+outage_volume_on_deleted_node = The data of { $object } is stored on a deleted Node. It is unreachable unless that Node returns, and lost if the machine is removed.
 outage_volume_may_be_local = A pod on a deleted Node uses { $object }, whose volume is not in the input. If the volume is local, its data is on that Node.
 outage_operator_may_delete_claim = An operator may delete { $object } and its data: a deleted object has a finalizer whose name mentions claims.

@@ -1,20 +1,20 @@
 ### Comparisons of a workload's revisions.
 
 revision_heading = Revisions of { $object }, newest first
-revision_no_earlier =
+revision_no_earlier_revision =
     { $count ->
         [one] { $count } workload has no earlier ReplicaSet in the input to compare with.
        *[other] { $count } workloads have no earlier ReplicaSet in the input to compare with.
     }
-revision_invalid = { $to } cannot be compared with { $from }: a template has invalid or unknown fields.
-revision_same = { $to } has the same template as { $from }.
-revision_order_only = { $to } differs from { $from } only in the order of { $field }.
+revision_not_comparable = { $to } cannot be compared with { $from }: a template has invalid or unknown fields.
+revision_same_template = { $to } has the same template as { $from }.
+revision_differs_only_in_order = { $to } differs from { $from } only in the order of { $field }.
 revision_differs =
     { $count ->
         [one] { $to } differs from { $from } in { $count } field.
        *[other] { $to } differs from { $from } in { $count } fields.
     }
-revision_no_replica_set = Deployment { $name } (no matching ReplicaSet)
+revision_title_without_replica_set = Deployment { $name } (no matching ReplicaSet)
 revision_title = { $name } (revision { $revision })
 revision_added = added
 revision_removed = removed

@@ -2,13 +2,13 @@
 
 target_malformed = invalid object name `{ $text }`: use KIND/NAME or KIND/NAMESPACE/NAME, such as deploy/shop/web
 target_unknown_kind = unknown resource type `{ $kind }`; check the spelling, and that the input has its CRD
-target_similar_kind = unknown resource type `{ $kind }`; did you mean { $suggestions }?
+target_unknown_kind_with_suggestions = unknown resource type `{ $kind }`; did you mean { $suggestions }?
 target_cluster_scoped = { $kind } is cluster-scoped: remove `{ $namespace }/`
 target_not_found = { $object } was not found, and no object of that kind was read
 target_may_lack_kind = { $error } (objects without `kind` were skipped; add `kind` and `apiVersion` to them)
-target_similar_object = { $object } was not found; did you mean { $suggestions }?
+target_not_found_with_suggestions = { $object } was not found; did you mean { $suggestions }?
 target_ambiguous = { $object } matches several objects: specify one of { $candidates }
-target_or = { $first } or { $second }
+target_alternatives = { $first } or { $second }
 target_selector_invalid = the label selector `{ $selector }` is invalid at column { $column }: use key=value, key!=value, key in (a,b), key notin (a,b), key or !key, separated by commas
 target_selector_with_name = `{ $text }` names an object, but a label selector takes only kinds, such as deploy,svc
 target_selection_empty = no objects match: check the kinds, the selector, the manifests and the namespace

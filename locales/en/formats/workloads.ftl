@@ -4,8 +4,8 @@ workload_expectations_absent = { $object } has no recorded expectations (pod cre
 workload_expectations_satisfied = { $object } has observed all the pod changes that it expected, so it may create or delete pods.
 workload_expectations_expired = The expectations of { $object } expired after five minutes, so it may create or delete pods again.
 workload_expectations_pending = { $object } does not create or delete pods until it observes its earlier changes ({ $pending }).
-workload_counters = pending creations: { $creations }, pending deletions: { $deletions }
-workload_no_counters = no expectations recorded
+workload_expectation_counts = pending creations: { $creations }, pending deletions: { $deletions }
+workload_no_expectations = no expectations recorded
 workload_pods_counted =
     { $active ->
         [one] { $object } counts { $active } active pod in its cache ({ $desired } desired, { $terminating } terminating).
@@ -37,9 +37,9 @@ workload_creations_skipped =
     }
 workload_deletion_failed = { $object } fails to delete { $pod } and stops expecting that deletion ({ $pending }).
 workload_name_computed = { $object } hashes its pod template and names the new ReplicaSet { $name } (collisionCount { $count }).
-workload_no_count = not set
+workload_collision_count_unset = not set
 workload_revision_chosen = { $object } uses ControllerRevision { $name } (revision { $revision }).
 workload_name_collided = The name { $name } is already in use, so { $object } increases collisionCount to { $count }.
 workload_event = An Event is recorded for { $object }: { $message }.
-workload_reported = { $actor } logs an error: { $error }.
-workload_failed = The sync of { $object } fails: { $error }.
+workload_error_logged = { $actor } logs an error: { $error }.
+workload_sync_failed = The sync of { $object } fails: { $error }.

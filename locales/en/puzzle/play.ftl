@@ -14,34 +14,34 @@ failure_no_child = The { $kind } never gets its { $child }.
 failure_no_bucket_or_child = The { $kind } never gets both its bucket and its { $child }.
 failure_stuck = The deletion of the { $kind } never finishes.
 failure_never_settles = The operator never settles: it keeps making changes, or keeps reconciling after the { $kind } is gone.
-puzzle_holds = No order breaks this reconciler within the bounds of the search. States searched: { $states }.
-puzzle_too_many_states = The search stopped without a result at its limit of { $max } states. Remove lines that repeat work.
+search_no_failure = No order breaks this reconciler within the bounds of the search. States searched: { $states }.
+search_limit_reached = The search stopped without a result at its limit of { $max } states. Remove lines that repeat work.
 bound_no_actions = Nobody else changes the objects.
 bound_actions = Others do only this, in this order and at any pace: { $actions }.
 bound_crash = The operator crashes at most once, and no call fails at random.
 bound_cloud_error = At most one call to the cloud fails, and the operator does not crash.
 bound_no_fault = The operator does not crash, and no call fails at random.
 bound_watch =
-    { $shared ->
+    { $single_watch ->
         [yes] At most { $max } watch events are in transit, and they arrive in the order of their writes. In a real cluster, events for different kinds can overtake each other.
        *[no] At most { $max } watch events are in transit. Those for one kind arrive in the order of their writes.
     }
 bound_worker = One reconcile runs at a time, and the garbage collector's caches are up to date.
 move_run = Run line { $line }
 move_deliver = Deliver the watch event
-move_collect = Let the garbage collector work
+move_collect_garbage = Let the garbage collector work
 move_crash = Crash the operator
-move_fail = Make line { $line } fail
+move_fail_cloud_call = Make line { $line } fail
 move_reuse_name = Create another { $child } { $name }
 move_add_finalizer = Add the backup finalizer
 move_remove_finalizer = Finish the backup
-move_overtake = Deliver the { $kind } event first
+move_deliver_out_of_order = Deliver the { $kind } event first
 turn_start = The operator has started, and { $name } is in its work queue. You decide what happens next.
-turn_ended = Try another order.
-turn_too_long = An order can have at most { $max } moves. Try a shorter one.
-turn_impossible = Move { $number } is not possible with this program. Start the puzzle again.
-turn_lag = The cache cannot lag by more than { $max } events, so the next one arrives now.
-turn_not_final = This is not a failure yet: if nothing goes wrong, the cleanup still happens.
+turn_no_moves_left = Try another order.
+turn_too_many_moves = An order can have at most { $max } moves. Try a shorter one.
+turn_impossible_move = Move { $number } is not possible with this program. Start the puzzle again.
+turn_pending_event_limit = The cache cannot lag by more than { $max } events, so the next one arrives now.
+turn_leak_not_certain = This is not a failure yet: if nothing goes wrong, the cleanup still happens.
 reconcile_ends =
     { $queued ->
         [yes] The reconcile ends, and { $name } is in the queue again.
@@ -50,138 +50,138 @@ reconcile_ends =
 delivered_added = The cache learns that { $object } exists.
 delivered_modified = The cache receives the next version of { $object }.
 delivered_deleted = The cache learns that { $object } is gone.
-delivered_queued = The event puts { $name } in the work queue.
-collected_child = The garbage collector deletes { $object }, because its owner is being deleted or is gone.
-collected_finalizer = No dependent blocks the { $kind }, so the garbage collector removes foregroundDeletion.
-acted_refused = The API server refuses the request with { $status }.
-acted_delete =
-    { $waits ->
+delivered_queues_reconcile = The event puts { $name } in the work queue.
+collector_deletes_child = The garbage collector deletes { $object }, because its owner is being deleted or is gone.
+collector_removes_finalizer = No dependent blocks the { $kind }, so the garbage collector removes foregroundDeletion.
+action_rejected = The API server refuses the request with { $status }.
+action_delete =
+    { $still_exists ->
         [yes] A user deletes the { $kind }. It has a finalizer, so it becomes Terminating. The cache does not know yet.
        *[no] A user deletes the { $kind }. It has no finalizer, so it is gone at once.
     }
-acted_edit = A user edits the { $kind }. The watch event for that is on its way.
-acted_reuse_name = A user creates a new { $child } with the same name. It has another UID.
-acted_add_finalizer = A backup controller adds its own finalizer. The cache does not know yet.
-acted_remove_finalizer = The backup controller is done, and removes its finalizer.
-acted_delete_foreground = A user deletes the { $kind } in the foreground. The API server adds the finalizer foregroundDeletion, and it becomes Terminating.
-crashed =
+action_edit = A user edits the { $kind }. The watch event for that is on its way.
+action_reuse_name = A user creates a new { $child } with the same name. It has another UID.
+action_add_finalizer = A backup controller adds its own finalizer. The cache does not know yet.
+action_remove_finalizer = The backup controller is done, and removes its finalizer.
+action_delete_foreground = A user deletes the { $kind } in the foreground. The API server adds the finalizer foregroundDeletion, and it becomes Terminating.
+operator_crashed =
     { $queued ->
         [yes] The operator restarts with a fresh cache. It has lost its variables, and queues { $name } again.
        *[no] The operator restarts with a fresh cache. That has no { $name }, so nothing is queued.
     }
-ran_read_cache =
+line_read_cache =
     { $stale ->
         [yes] Line { $line } reads the { $kind } from the cache, whose copy is stale.
        *[no] Line { $line } reads the { $kind } from the cache.
     }
-ran_read_api = Line { $line } reads the { $kind } from the API server.
-ran_read_nothing =
+line_read_api = Line { $line } reads the { $kind } from the API server.
+line_read_not_found =
     { $cached ->
         [yes] Line { $line } finds no { $kind } in the cache.
        *[no] Line { $line } finds no { $kind } on the API server.
     }
-ran_refused =
+line_request_rejected =
     { $conflict ->
         [yes] The API server refuses line { $line } with { $status }, because its copy is stale.
        *[no] The API server refuses line { $line } with { $status }.
     }
-ran_cloud_error = The cloud returns an error to line { $line }.
-ran_condition =
-    { $holds ->
+line_cloud_error = The cloud returns an error to line { $line }.
+line_condition =
+    { $is_true ->
         [yes] The condition on line { $line } is true.
        *[no] The condition on line { $line } is false.
     }
-ran_add_finalizer =
-    { $done ->
+line_add_finalizer =
+    { $had_effect ->
         [yes] Line { $line } adds the finalizer.
        *[no] Line { $line } sends nothing, because its copy already has the finalizer.
     }
-ran_remove_finalizer =
-    { $done ->
+line_remove_finalizer =
+    { $had_effect ->
         [yes] Line { $line } removes the finalizer.
        *[no] Line { $line } sends nothing, because its copy lacks the finalizer.
     }
-ran_remove_last_finalizer = Line { $line } removes the last finalizer, so the { $kind } is gone.
-ran_create_child =
-    { $done ->
+line_remove_last_finalizer = Line { $line } removes the last finalizer, so the { $kind } is gone.
+line_create_child =
+    { $had_effect ->
         [yes] Line { $line } creates a { $child }.
        *[no] The { $child } already exists. Line { $line } ignores that error.
     }
-ran_delete_child =
-    { $done ->
+line_delete_child =
+    { $had_effect ->
         [yes] Line { $line } deletes the { $child }.
        *[no] Line { $line } has no { $child } to delete.
     }
-ran_update_status =
-    { $done ->
+line_update_status =
+    { $had_effect ->
         [yes] Line { $line } records the bucket's ID in the status.
        *[no] Line { $line } sends nothing, because this reconcile has no bucket ID.
     }
-ran_create_bucket =
-    { $done ->
+line_create_bucket =
+    { $had_effect ->
         [yes] Line { $line } creates a bucket.
        *[no] Line { $line } finds that the bucket already exists.
     }
-ran_delete_bucket =
-    { $done ->
+line_delete_bucket =
+    { $had_effect ->
         [yes] Line { $line } deletes the bucket.
        *[no] Line { $line } knows of no bucket to delete.
     }
-ran_expect = Line { $line } notes that the watch event for a new { $child } is expected.
-ran_create_late_child = Line { $line } creates a { $child } although the { $kind } is Terminating. That is the first time.
-ran_delete_no_child = Line { $line } sends nothing: the variable child is empty, so there is no UID. A Find line sets it.
-about_get =
+line_expect_child = Line { $line } notes that the watch event for a new { $child } is expected.
+line_create_child_while_terminating = Line { $line } creates a { $child } although the { $kind } is Terminating. That is the first time.
+line_delete_child_without_uid = Line { $line } sends nothing: the variable child is empty, so there is no UID. A Find line sets it.
+statement_get =
     { $cached ->
         [yes] Reads the { $kind } from the operator's cache, which can lag.
        *[no] Reads the { $kind } from the API server, as it is now.
     }
-about_find =
+statement_find_child =
     { $cached ->
         [yes] Looks for this operator's { $child } by its label in the cache, which can lag.
        *[no] Looks for this operator's { $child } by its label on the API server.
     }
-about_if = Runs the indented lines below it only if the condition is true.
-about_exit_if =
+statement_if = Runs the indented lines below it only if the condition is true.
+statement_exit_if =
     { $requeue ->
         [yes] If the condition is true, ends this reconcile and queues another.
        *[no] If the condition is true, ends this reconcile.
     }
-about_exit =
+statement_exit =
     { $requeue ->
         [yes] Ends this reconcile, and queues another.
        *[no] Ends this reconcile. The next one needs a watch event.
     }
-about_finalizer =
-    { $add ->
+statement_change_finalizer =
+    { $is_add ->
         [yes] Adds the operator's finalizer.
        *[no] Removes the operator's finalizer.
     }
-about_update = An update from a stale copy is refused, and the reconcile is requeued.
-about_patch = A merge patch replaces the whole list with that of the copy, even a stale one.
-about_patch_with_lock = The patch includes the resourceVersion, so one from a stale copy is refused, and the reconcile is requeued.
-about_create_child =
-    { $generated ->
+statement_update = An update from a stale copy is refused, and the reconcile is requeued.
+statement_patch = A merge patch replaces the whole list with that of the copy, even a stale one.
+statement_patch_with_lock = The patch includes the resourceVersion, so one from a stale copy is refused, and the reconcile is requeued.
+statement_create_child =
+    { $generate_name ->
         [yes] Creates a { $child } with a new name each time.
        *[no] Creates the { $child } with a fixed name, unless it exists.
     }
-about_owner =
+statement_owner_reference =
     { $owned ->
         [yes] It has an owner reference to the { $kind }.
        *[no] It has no owner reference.
     }
-about_delete_child =
-    { $uid ->
+statement_delete_child =
+    { $by_uid ->
         [yes] Deletes the { $child } in the variable child, with its UID as a precondition.
        *[no] Deletes whichever { $child } has the fixed name.
     }
-about_update_status = Records the ID that the cloud returned in this reconcile. An update from a stale copy is refused, and the reconcile is requeued.
-about_create_bucket =
-    { $ensure ->
+statement_update_status = Records the ID that the cloud returned in this reconcile. An update from a stale copy is refused, and the reconcile is requeued.
+statement_create_bucket =
+    { $idempotent ->
         [yes] Creates the bucket that is named after the { $kind }, unless it exists.
        *[no] Creates a bucket with a new ID each time.
     }
-about_delete_bucket = Deletes the bucket in the status, or else the one that Ensure creates.
-about_expect = Makes expectations pending until the cache sees a new { $child }.
+statement_delete_bucket = Deletes the bucket in the status, or else the one that Ensure creates.
+statement_expect_child = Makes expectations pending until the cache sees a new { $child }.
 cause_unresolvable_owner = The garbage collector skips the { $child }: it has no namespace, so its reference to a namespaced { $kind } is invalid.
 cause_leak =
     { $cached ->

@@ -1,7 +1,7 @@
 ## Marks on objects
 
 deletion_will_be_deleted = 将被删除
-deletion_deleted_anyway = 本就会被删除
+deletion_deleted_regardless = 本就会被删除
 deletion_will_be_stuck = 将会卡住
 deletion_will_be_orphaned = 将被孤立
 deletion_loses_owner = 失去一个属主
@@ -45,13 +45,13 @@ deletion_sender =
 ## The garbage collector
 
 deletion_collector = 垃圾收集器
-deletion_builder = 图构建器
+deletion_graph_builder = 图构建器
 deletion_worker = 工作线程
 deletion_idle = 空闲
 deletion_worker_label =
     { $count ->
         [0] 工作线程空闲
-       *[other] 工作线程：{ $checks }
+       *[other] 工作线程：{ $operations }
     }
 deletion_event_added = 已添加
 deletion_event_updated = 已更新

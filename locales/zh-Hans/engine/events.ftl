@@ -1,6 +1,6 @@
 event_start = 这是发生任何变化之前的集群。
 event_sentences = { $first }{ $second }
-event_objects = { $object }（及另外 { $count } 个对象）
+event_object_and_others = { $object }（及另外 { $count } 个对象）
 
 event_delete =
     { $policy ->
@@ -16,9 +16,9 @@ event_request =
         [finalize] 你替换 { $object } 的 spec.finalizers。
        *[other] 你更新 { $object }。
     }
-event_refused = API 服务器拒绝了你对 { $object } 的请求，状态码为 { $code }。
+event_rejected = API 服务器拒绝了你对 { $object } 的请求，状态码为 { $code }。
 event_created = 集群中新建了 { $object }。
-event_stopped = kubelet 确认 { $object } 已停止，API 服务器随即将其移除。
+event_removed_by_kubelet = kubelet 确认 { $object } 已停止，API 服务器随即将其移除。
 event_removed = API 服务器移除 { $object }。
 event_deleted_by =
     { $actor ->
@@ -113,9 +113,9 @@ event_fault =
 
 event_dependent = 依赖对象
 event_then_unchanged = 没有任何变化。
-event_then_gone = 该 { $kind } 已被移除。
-event_then_owner_gone = 随后属主的 orphan finalizer 被移除，属主随之消失。
-event_then_held = 它处于 Terminating 状态，被 finalizer { $finalizer } 阻塞。
+event_then_removed = 该 { $kind } 已被移除。
+event_then_owner_removed = 随后属主的 orphan finalizer 被移除，属主随之消失。
+event_then_blocked_by_finalizer = 它处于 Terminating 状态，被 finalizer { $finalizer } 阻塞。
 event_then_grace_period = 它处于 Terminating 状态，宽限期为 { $seconds } 秒。
 event_then_collected =
     { $foreground ->
@@ -123,7 +123,7 @@ event_then_collected =
        *[no] 工作线程删除该 { $kind }。
     }
 event_then_kept = 该 { $kind } 得以保留。
-event_then_stripped = 该 { $kind } 得以保留，且只留下有效的引用。
+event_then_references_removed = 该 { $kind } 得以保留，且只留下有效的引用。
 
 event_end_removed =
     { $count ->
@@ -138,7 +138,7 @@ event_end_terminating =
         [yes] { $object } 卡在 Terminating 状态。
        *[no] 运行结束时，{ $object } 仍处于 Terminating 状态。
     }
-event_end_switched_off = { $blocker } 在等待控制器 { $controller }，而它已被关闭。要运行它，请把它加入 "controllers" 设置。
+event_end_controller_disabled = { $blocker } 在等待控制器 { $controller }，而它已被关闭。要运行它，请把它加入 "controllers" 设置。
 event_end_blocker =
     { $reason ->
         [remains] { $blocker } 尚未被移除。

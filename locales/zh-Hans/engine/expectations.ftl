@@ -13,18 +13,18 @@ expectations_event_fault = { $fault ->
     [ignoreExpectations] 控制器开始忽略预期。真实的控制器不会这样做。
    *[restartControllers] 控制器重启，丢失预期，并重新列举所有 Pod。
     }
-expectations_event_creates = { $count ->
+expectations_event_expects_creations = { $count ->
     [1] 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个。控制器先记下预期 1 次创建，再发送请求。
    *[other] 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个。控制器先记下预期 { $count } 次创建，再分批发送请求。
     }
-expectations_event_deletes = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个。同步选出 { $count } 个删除，并按名称记下预期。
-expectations_event_creates_unchecked = 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个，于是再创建 { $count } 个。
-expectations_event_deletes_unchecked = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个，于是同步删除 { $count } 个。
-expectations_event_waits = 同步时缓存中有 { $cached } 个 Pod，期望 { $desired } 个。预期尚未满足，因此不创建也不删除 Pod。
-expectations_event_stale = 缓存落后于控制器自身的写入，同步重新入队。
+expectations_event_expects_deletions = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个。同步选出 { $count } 个删除，并按名称记下预期。
+expectations_event_creates_without_expectations = 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个，于是再创建 { $count } 个。
+expectations_event_deletes_without_expectations = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个，于是同步删除 { $count } 个。
+expectations_event_sync_waits = 同步时缓存中有 { $cached } 个 Pod，期望 { $desired } 个。预期尚未满足，因此不创建也不删除 Pod。
+expectations_event_stale_cache = 缓存落后于控制器自身的写入，同步重新入队。
 expectations_event_expired = 之前的预期已超过 5 分钟，因此本次同步重新信任缓存。
-expectations_event_lost = { $name } 的一个监视事件丢失，缓存错过了这次变更。
-expectations_event_lost_add = 一个监视事件丢失，缓存中缺少 { $name }。如果随后有 MODIFIED 事件，它会把该 Pod 加入缓存，并算作观察到其创建。
+expectations_event_watch_event_lost = { $name } 的一个监视事件丢失，缓存错过了这次变更。
+expectations_event_add_event_lost = 一个监视事件丢失，缓存中缺少 { $name }。如果随后有 MODIFIED 事件，它会把该 Pod 加入缓存，并算作观察到其创建。
 expectations_event_observed = { $change ->
     [creation] 监视事件到达，控制器逐个处理。未观察到的创建数降为 { $count }。
    *[deletion] 监视事件到达，控制器逐个处理。未观察到的删除数降为 { $count }。
@@ -37,11 +37,11 @@ expectations_event_request = { $verb ->
     [delete] 用户删除 { $object }。
    *[update] 用户更新 { $object }。
     }
-expectations_event_pods = { $count ->
+expectations_pod_name_or_count = { $count ->
     [1] Pod { $name }
    *[other] { $count } 个 Pod
     }
-expectations_event_pod = { $change ->
+expectations_event_pod_change = { $change ->
     [created] API 服务器已存储 { $pods }。
     [removed] API 服务器已移除 { $pods }。
     [terminating] API 服务器已将 { $pods } 标记为待删除。终止中的 Pod 不算活跃 Pod。
@@ -56,31 +56,31 @@ expectations_event_batch_failed = 本批 { $size } 个请求中有 { $count } �
 
 ## Status and outcome
 
-expectations_event_without = 停用预期时：{ $event }
+expectations_event_in_comparison_run = 停用预期时：{ $event }
 expectations_status_absent = 在这一步，该 ReplicaSet 不存在。
 expectations_status_waiting = 控制器还需观察到 { $count } 次 Pod 变更才会扩缩容。下一个监视事件将在 { $delay }后到达。
-expectations_status_stalled = 控制器还在等待 { $count } 次 Pod 变更，但没有待送达的监视事件。预期将在 { $delay }后过期。
+expectations_status_no_pending_event = 控制器还在等待 { $count } 次 Pod 变更，但没有待送达的监视事件。预期将在 { $delay }后过期。
 expectations_status_expired = 预期已过期，下一次同步可以扩缩容。过期本身不会触发同步。
 expectations_status_mismatch = ReplicaSet 有 { $count } 个活跃 Pod，期望值为 { $desired }。
 expectations_status_retry = 同步已失败 { $count } 次，将在 { $delay }后重试。
-expectations_status_stale = API 服务器中有 { $count } 个活跃 Pod，而缓存中有 { $cached } 个。
+expectations_status_stale_cache = API 服务器中有 { $count } 个活跃 Pod，而缓存中有 { $cached } 个。
 expectations_status_steady = API 服务器和缓存中的 Pod 数都与期望值一致。
 expectations_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
 expectations_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
-expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $other } 个
+expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $count_without_expectations } 个
 
 ## Picture
 
-expectations_figure_with = 启用预期
-expectations_figure_real = 真实的 Kubernetes
-expectations_figure_without = 停用预期
+expectations_figure_with_expectations = 启用预期
+expectations_figure_real_kubernetes = 真实的 Kubernetes
+expectations_figure_without_expectations = 停用预期
 expectations_figure_hypothetical = 假设
-expectations_figure_set = ReplicaSet { $name }：期望 { $desired } 个，API 服务器中 { $stored } 个，缓存中 { $cached } 个
+expectations_figure_replica_set_summary = ReplicaSet { $name }：期望 { $desired } 个，API 服务器中 { $stored } 个，缓存中 { $cached } 个
 expectations_figure_replicas = 副本数：{ $count }
 expectations_figure_scale = 将 { $name } 扩缩到 { $count }
 expectations_figure_quota = 配额：{ $count }
-expectations_figure_active = { $count } 个 Pod
-expectations_figure_others = { $state ->
+expectations_figure_active_pods = { $count } 个 Pod
+expectations_figure_pods_in_state = { $state ->
     [extra] 多出 { $count } 个
     [terminating] 另有 { $count } 个终止中
    *[unowned] 另有 { $count } 个无属主
@@ -90,12 +90,12 @@ expectations_figure_requests = 请求
 expectations_figure_rejected = { $count } 个被拒绝
 expectations_figure_watch = 监视
 expectations_figure_delay = 延迟 { $time }
-expectations_figure_arrival = { $kind } 还有 { $time }
-expectations_figure_drops = 将丢弃 { $count } 个事件
+expectations_figure_arrival = { $event_type } 还有 { $time }
+expectations_figure_drops_events = 将丢弃 { $count } 个事件
 expectations_figure_drops_add = 将丢弃下一次添加
 expectations_figure_drops_deletion = 将丢弃下一次删除
 expectations_figure_lost = 丢失
-expectations_figure_event = { $name } 的监视事件：{ $kind }
+expectations_figure_event = { $name } 的监视事件：{ $event_type }
 expectations_figure_controller = ReplicaSet 控制器
 expectations_figure_cache = 缓存
 expectations_figure_expectations = 预期
@@ -105,7 +105,7 @@ expectations_figure_expiry = 后过期
 expectations_figure_sync = 最近一次同步
 expectations_figure_no_sync = 暂无
 expectations_figure_retry = { $time }后重试
-expectations_figure_check = { $verdict ->
+expectations_figure_check_result = { $verdict ->
     [fulfilled] 预期已满足
     [expired] 预期已过期
     [waiting] 预期未满足
@@ -113,7 +113,7 @@ expectations_figure_check = { $verdict ->
     [stale] 缓存已过时
    *[unset] 没有预期
     }
-expectations_figure_counted = 缓存中 { $cached } 个，期望 { $desired } 个
+expectations_figure_pod_counts = 缓存中 { $cached } 个，期望 { $desired } 个
 expectations_figure_decision = { $decision ->
     [create] 创建 { $count } 个
     [delete] 删除 { $count } 个
@@ -121,16 +121,16 @@ expectations_figure_decision = { $decision ->
     [requeue] 重新入队
    *[nothing] 无需操作
     }
-expectations_figure_batches = 慢启动
-expectations_figure_created = 已创建 { $created } 个，共 { $count } 个
-expectations_figure_deleted = 已发送 { $count } 个删除请求
+expectations_figure_slow_start = 慢启动
+expectations_figure_created = 已创建 { $created } 个，共 { $planned } 个
+expectations_figure_delete_requests = 已发送 { $count } 个删除请求
 expectations_figure_totals = 已创建 { $created }，被拒绝 { $rejected }，未发送 { $unsent }
 
 ## Labels
 
-expectations_lane_api = API 服务器
-expectations_lane_watch = 监视事件
-expectations_lane_cache = Informer 缓存
+expectations_label_api_server = API 服务器
+expectations_label_watch_events = 监视事件
+expectations_label_informer_cache = Informer 缓存
 expectations_state = { $state ->
     [pending] 未就绪
     [ready] 就绪

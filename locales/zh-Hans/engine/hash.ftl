@@ -11,7 +11,7 @@ hash_event_template = { $changed ->
    *[no] Deployment 需要为其 Pod 模板准备一个 ReplicaSet。
     }
 hash_event_serialized = 控制器把模板的 Go 结构体输出为文本，包括默认值和空字段。
-hash_event_hashed = { $counted ->
+hash_event_hashed = { $has_collision_count ->
     [yes] FNV-1a 根据文本和 collisionCount 算出 32 位校验和：{ $sum }。
    *[no] FNV-1a 根据模板的文本算出 32 位校验和：{ $sum }。
     }
@@ -27,19 +27,19 @@ hash_event_rolled_out = 现在所有副本都属于 { $name }。
 hash_figure_template = Pod 模板
 hash_figure_text = 哈希输入文本
 hash_figure_bytes = { $count } 字节
-hash_figure_go = 每个字段都会输出，包括空字段。
-hash_figure_json = 模板被写成 JSON。
+hash_figure_go_format = 每个字段都会输出，包括空字段。
+hash_figure_json_format = 模板被写成 JSON。
 hash_figure_sum = 32 位校验和
 hash_figure_unset = 未设置
-hash_figure_uncounted = { $function } 对文本计算哈希。
-hash_figure_counted = { $function } 对文本和此计数计算哈希。
-hash_figure_retry = 下一次尝试会把此计数一并计入哈希。
+hash_figure_hashes_text = { $function } 对文本计算哈希。
+hash_figure_hashes_text_and_count = { $function } 对文本和此计数计算哈希。
+hash_figure_retry_hashes_count = 下一次尝试会把此计数一并计入哈希。
 hash_figure_hash = 哈希
 hash_figure_mapping = 数字映射为字符
 hash_figure_name = { $kind } 名称
-hash_figure_name_only = 名称
+hash_figure_name_without_kind = 名称
 hash_figure_result = 结果
-hash_figure_taken = 已被占用
+hash_figure_name_taken = 已被占用
 hash_figure_current = 模板相等
 hash_figure_same_name = 同名
 hash_figure_replicas = { $count } 个副本

@@ -1,61 +1,61 @@
 ## Errors in lesson files
 
 lesson_file_too_large = 文件超过 { $max } KiB。请减少对象，或使用 `generate`。
-lesson_no_files = 课程不能加载其他文件。请将其内容写在 `objects` 下。
+lesson_files_not_allowed = 课程不能加载其他文件。请将其内容写在 `objects` 下。
 lesson_invalid_field = 字段无效：{ $detail }。
-lesson_unquoted = 字段无效：{ $detail }。请给该值加上引号。
+lesson_unquoted_value = 字段无效：{ $detail }。请给该值加上引号。
 lesson_unquoted_comma = 未知字段 `{ $name }`。如果它是含有逗号的文本的一部分，请给该文本加上引号。
 lesson_invalid_value = 值 `{ $value }` 无效。示例：{ $examples }。
 lesson_list_length = 应有 { $min } 到 { $max } 项，实际为 { $count } 项。
 lesson_duplicate = `{ $name }` 出现了两次。请重命名或删除其中一个。
 lesson_one_of = 必须且只能设置以下字段之一：{ $fields }。
-lesson_requires = 此字段需要与 `{ $other }` 一起使用。
-lesson_unknown_name = 未知名称 `{ $name }`。可用的名称：{ $known }。
+lesson_requires = 此字段需要与 `{ $required_field }` 一起使用。
+lesson_unknown_name = 未知名称 `{ $name }`。可用的名称：{ $known_names }。
 lesson_no_such_object = 挑战的对象中没有 `{ $name }`。请写成 `Kind namespace/name`，集群作用域的对象写成 `Kind name`。
 lesson_event_missing = 事件 `{ $event }` 不会发生。
-lesson_event_passed = 事件 `{ $event }` 已经发生过。请将此步骤前移，或省略 `at` 以保持画面不变。
-lesson_event_too_rare = 事件 `{ $event }` 不会发生这么多次。`nth` 最大为 { $count }。
+lesson_event_already_happened = 事件 `{ $event }` 已经发生过。请将此步骤前移，或省略 `at` 以保持画面不变。
+lesson_event_too_few_matches = 事件 `{ $event }` 不会发生这么多次。`nth` 最大为 { $count }。
 lesson_later_events =
     { $count ->
         [0] 之后没有事件。`kubeloupe run --events FILE` 可列出全部事件。
        *[other] 之后会发生以下事件（`kubeloupe run --events FILE` 可列出全部）：
     }
-lesson_answer_missing = 模拟得到的答案是 `{ $answer }`。请将其加入选项。
-lesson_not_allowed = 此字段在这里没有意义。请删除它。
+lesson_answer_not_in_choices = 模拟得到的答案是 `{ $answer }`。请将其加入选项。
+lesson_field_not_allowed = 此字段在这里没有意义。请删除它。
 lesson_option_needs_steps = 此选项需要自己的 `steps`。一组选项中只能有一个继续执行下一步，而且必须存在下一步。
 lesson_too_many_steps = 一节课的所有分支合计最多 { $max } 步。请拆分为多个文件。
-lesson_too_deep = 选项最多嵌套 { $max } 层。请把这一组移到主线。
-lesson_time_passed = 画面已经到了 { $now }。请使用更晚的时间，或把此步骤前移。
+lesson_choices_nested_too_deep = 选项最多嵌套 { $max } 层。请把这一组移到主线。
+lesson_time_already_passed = 画面已经到了 { $now }。请使用更晚的时间，或把此步骤前移。
 lesson_did_you_mean = 是不是想写 `{ $name }`？
 
 ## Warnings
 
-lesson_warning_unknown = `{ $name }` 在本课的任何一次运行中都没有匹配项。
-lesson_warning_target = `{ $name }` 从未存在，因此 API 服务器以 404 拒绝此操作。
-lesson_warning_metadata = `{ $name }` 不是 `metadata` 的字段，已被忽略。
-lesson_warning_finalizer = 没有对象带有 Finalizer `{ $name }`。
+lesson_warning_unknown_name = `{ $name }` 在本课的任何一次运行中都没有匹配项。
+lesson_warning_missing_target = `{ $name }` 从未存在，因此 API 服务器以 404 拒绝此操作。
+lesson_warning_unknown_metadata_field = `{ $name }` 不是 `metadata` 的字段，已被忽略。
+lesson_warning_unused_finalizer = 没有对象带有 Finalizer `{ $name }`。
 lesson_warning_idle_workload = 控制器 { $controller } 已被关闭，因此 { $name } 不会创建 Pod。要运行它，请把它加入 "controllers" 设置。
-lesson_warning_string = 播放器没有字符串 `{ $name }`。
-lesson_warning_placeholder = 此字符串没有占位符 `{ $name }`。
-lesson_known_placeholders = 可用的占位符：{ $known }。
+lesson_warning_unknown_string = 播放器没有字符串 `{ $name }`。
+lesson_warning_unknown_placeholder = 此字符串没有占位符 `{ $name }`。
+lesson_known_placeholders = 可用的占位符：{ $placeholders }。
 lesson_possible_cause = 可能的原因：{ $cause }
-lesson_warning_far_answer = 该事件发生在 { $actual }，但被判为正确的最接近选项是 { $nearest }。请添加一个接近 { $actual } 的选项。
+lesson_warning_no_close_choice = 该事件发生在 { $actual }，但被判为正确的最接近选项是 { $nearest }。请添加一个接近 { $actual } 的选项。
 
 ## Moves and their results
 
 lesson_move_delete = 删除
-lesson_move_foreground = 前台删除
-lesson_move_orphan = 删除并孤立其依赖对象
-lesson_move_force = 强制删除
+lesson_move_delete_foreground = 前台删除
+lesson_move_delete_orphan = 删除并孤立其依赖对象
+lesson_move_force_delete = 强制删除
 lesson_move_remove_finalizer = 移除 Finalizer
 lesson_move_remove_owner = 移除属主
 lesson_move_add_owner = 添加属主
 lesson_no_such_move = 本挑战中没有这个操作。
 lesson_solution_wait = 等待 { $time }
-lesson_turn_solved = 所有目标均已达成。
-lesson_turn_failed = 有一个目标已无法达成。请撤销后换一种做法。
-lesson_turn_unsettled = 目标暂时都已达成，但不会一直保持。
-lesson_turn_unchanged = 没有任何变化。
+lesson_feedback_solved = 所有目标均已达成。
+lesson_feedback_goal_failed = 有一个目标已无法达成。请撤销后换一种做法。
+lesson_feedback_goals_met_for_now = 目标暂时都已达成，但不会一直保持。
+lesson_feedback_unchanged = 没有任何变化。
 
 ## Predictions and challenges
 
@@ -63,8 +63,8 @@ lesson_choice_never = 永远不会
 lesson_reason_event = { $time }时：{ $caption }
 lesson_reason_answer = 模拟得到的答案：{ $answer }。
 lesson_reason_unaffected = { $subject } 不会发生这种情况。
-lesson_setting_value = { $setting }：{ $option }
-lesson_command_undone = 命令未生效。{ $cause }
+lesson_labelled_value = { $label }：{ $value }
+lesson_command_not_applied = 命令未生效。{ $cause }
 
 ## kubeloupe run
 

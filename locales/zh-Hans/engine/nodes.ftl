@@ -1,16 +1,16 @@
 ## Key events
 
 node_event_start = 每个 kubelet 通过续约 Lease 发送心跳，节点控制器监视这些 Lease。
-node_event_end = { $pods ->
-    [0] { $taints ->
+node_event_end = { $evicted_count ->
+    [0] { $tainted_count ->
         [0] 没有节点被添加污点，因此没有 Pod 被驱逐。
        *[other] 污点的持续时间都没有超过 Pod 的容忍时间，因此没有 Pod 被驱逐。
         }
-   *[other] 共有 { $pods } 个 Pod 被驱逐。限速器决定节点何时被添加污点，Pod 的容忍度决定它此后还能停留多久。
+   *[other] 共有 { $evicted_count } 个 Pod 被驱逐。限速器决定节点何时被添加污点，Pod 的容忍度决定它此后还能停留多久。
     }
-node_event_end_eviction_off = 控制器 tainteviction 已被关闭，因此没有 Pod 被驱逐。要运行它，请把它加入 "controllers" 设置。
+node_event_end_eviction_disabled = 控制器 tainteviction 已被关闭，因此没有 Pod 被驱逐。要运行它，请把它加入 "controllers" 设置。
 node_event_heartbeat = { $name } 上的 kubelet 续约 Lease，每 { $time }一次。
-node_event_missed = { $name } 错过了一次心跳。节点控制器的宽限期为 { $time }。
+node_event_heartbeat_missed = { $name } 错过了一次心跳。节点控制器的宽限期为 { $time }。
 node_event_down = { $count ->
     [1] { $name } 宕机，心跳停止。
    *[other] { $count } 个节点宕机，心跳停止。
@@ -19,7 +19,7 @@ node_event_up = { $count ->
     [1] { $name } 恢复运行。
    *[other] { $count } 个节点恢复运行。
     }
-node_event_nodes = { $count ->
+node_name_or_count = { $count ->
     [1] 节点 { $name }
    *[other] { $count } 个节点
     }
@@ -32,14 +32,14 @@ node_event_fault = { $fault ->
     [kubeletReports] { $nodes }：kubelet 上报的就绪状态发生变化。
    *[apiErrors] 节点控制器接下来的部分 API 请求将会失败。
     }
-node_event_cache = { $stalls ->
+node_event_cache_fault = { $stalls ->
     [yes] 节点控制器的 { $kind } 缓存不再收到监视事件。
    *[no] 节点控制器的 { $kind } 缓存重新收到监视事件。
     }
 node_event_cache_behind = kubelet 仍在续约，但缓存中的 Lease 越来越旧，超过 { $time }后就会显得已过期。
 node_event_restart = 控制器重启，队列和计时器全部丢失。
 node_event_request = 用户发送请求：{ $request }。
-node_event_unknown = { $count ->
+node_event_ready_unknown = { $count ->
     [1] 控制器在宽限期内没有看到 { $name } 的心跳，将其 Ready 状况设为 Unknown。
    *[other] 由于宽限期内没有看到心跳，控制器至此已将 { $count } 个节点标记为 Unknown。
     }
@@ -64,36 +64,36 @@ node_event_untainted = { $count ->
    *[other] 控制器已移除 { $count } 个节点的 NoExecute 污点，尚未执行的驱逐随之取消。
     }
 node_event_zone = { $state ->
-    [PartialDisruption] { $name } 部分中断：{ $size } 个节点中有 { $count } 个未就绪。{ $rate }
-    [FullDisruption] { $name } 完全中断。{ $rate }
-   *[Normal] { $name } 恢复正常。{ $rate }
+    [PartialDisruption] { $name } 部分中断：{ $size } 个节点中有 { $count } 个未就绪。{ $rate_explanation }
+    [FullDisruption] { $name } 完全中断。{ $rate_explanation }
+   *[Normal] { $name } 恢复正常。{ $rate_explanation }
     }
 node_event_rate = { $cause ->
-    [small] 它的节点不超过 { $limit } 个，因此停止添加污点。
-    [large] 它的节点超过 { $limit } 个，因此速率降为{ $rate }。
+    [small] 它的节点不超过 { $threshold } 个，因此停止添加污点。
+    [large] 它的节点超过 { $threshold } 个，因此速率降为{ $rate }。
     [full] 其他可用区仍有就绪节点，因此使用正常速率：{ $rate }。
     [all] 其他可用区也没有就绪节点，因此停止添加污点。
     [stopped] 它的限速器已停止，因此不会添加污点。
    *[normal] 使用正常速率：{ $rate }。
     }
-node_event_all_down = 所有可用区都没有就绪节点。控制器认为是自身的连接出了问题，停止所有驱逐。
+node_event_all_zones_down = 所有可用区都没有就绪节点。控制器认为是自身的连接出了问题，停止所有驱逐。
 node_event_breaker_opened = 缓存中 { $name } 的 Lease 已过期，但 API 服务器上有更新的版本。断路器暂停健康检查。
 node_event_breaker_closed = Lease 缓存已追上，健康检查恢复。
 node_event_pod_not_ready = 节点控制器将 Pod { $name } 标记为未就绪。
-node_event_scheduled = 驱逐计时开始。除非污点被移除，Pod { $name } 将在 { $time }后被驱逐。
-node_event_cancelled = { $count ->
+node_event_eviction_scheduled = 驱逐计时开始。除非污点被移除，Pod { $name } 将在 { $time }后被驱逐。
+node_event_eviction_cancelled = { $count ->
     [1] Pod { $name } 的驱逐被取消。
    *[other] 已取消 { $count } 个 Pod 的驱逐。
     }
-node_event_evicted = { $count ->
+node_event_pod_evicted = { $count ->
     [1] Pod { $name } 不再容忍该污点，被驱逐。
    *[other] 至此已有 { $count } 个 Pod 因不再容忍该污点而被驱逐。
     }
-node_event_removed = { $count ->
+node_event_pod_removed = { $count ->
     [1] Pod { $name } 从 API 服务器中移除。
    *[other] 已有 { $count } 个 Pod 从 API 服务器中移除。
     }
-node_event_created = { $count ->
+node_event_pod_created = { $count ->
     [1] Pod { $name } 被创建。
    *[other] 已创建 { $count } 个新 Pod。
     }
@@ -101,7 +101,7 @@ node_event_created = { $count ->
 ## Captions between key events
 
 node_caption_pair = { $first }{ $second }
-node_caption_earlier = { $time }时：{ $event }
+node_caption_earlier_event = { $time }时：{ $event }
 node_caption_next_taint = 每个令牌可为一个节点添加污点。{ $time }后轮到 { $name }。
 node_caption_avoided_taint = 真实集群可能会先给一个节点添加污点。
 
@@ -123,9 +123,9 @@ node_zone_fail = 全区宕机
 node_zone_recover = 恢复
 node_zone_menu = { $name } 的故障
 node_zone_paused = 检查已暂停
-node_zone_share = { $count } / { $size } 未就绪
+node_zone_not_ready_count = { $count } / { $total } 未就绪
 node_zone_evicted = 已驱逐 { $count } 个
-node_zone_pending = 已驱逐 { $count } 个，{ $pending } 个 Pending
+node_zone_evicted_and_pending = 已驱逐 { $count } 个，{ $pending } 个 Pending
 node_tile_lease = 距上次续约
 node_tile_cached = 缓存中
 node_tile_age = { $age } / { $grace } 秒
@@ -139,12 +139,12 @@ node_count_draining = NoExecute 污点，Pod 已驱逐
 node_pod_not_ready = 未就绪
 node_queue_title = 等待添加 NoExecute 污点
 node_queue_short_title = 污点队列
-node_queue_described = 等待添加 NoExecute 污点的节点：{ $count } 个
-node_gate_token = 令牌
-node_gate_closed = 关闭
-node_gate_described = 限速器：{ $state }
-node_rate_slow = 每 { $seconds } 秒 1 个节点
-node_rate_fast = 每秒 { $rate } 个节点
+node_queue_description = 等待添加 NoExecute 污点的节点：{ $count } 个
+node_limiter_token = 令牌
+node_limiter_closed = 关闭
+node_limiter_description = 限速器：{ $state }
+node_rate_as_interval = 每 { $seconds } 秒 1 个节点
+node_rate_per_second = 每秒 { $rate } 个节点
 node_rate_stopped = 已停止
 node_rate_reason = { $cause ->
     [all] 所有可用区都没有就绪节点。
@@ -164,7 +164,7 @@ nodes_no_zone = （无可用区）
 ## Labels
 
 nodes_mark_evicted = Pod 已驱逐
-nodes_described = { $name }：{ $detail }
+nodes_name_with_detail = { $name }：{ $detail }
 nodes_mark_excluded = 不计入可用区健康状况
 nodes_mark_silent = 没有心跳
 nodes_mark_skipped = 已跳过健康检查

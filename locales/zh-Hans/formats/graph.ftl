@@ -1,10 +1,10 @@
 graph_extra_node = { $object }（uid { $uid }）仅存在于集群的图中。
 graph_missing_node = { $object }（uid { $uid }）仅存在于模拟的图中。
-graph_coordinates = uid { $uid } 在集群的图中属于 { $real }，在模拟的图中属于 { $simulated }。
+graph_identity_differs = uid { $uid } 在集群的图中属于 { $real }，在模拟的图中属于 { $simulated }。
 graph_flag_set = { $object } 仅在集群的图中带有 { $flag } 标记。
 graph_flag_not_set = { $object } 仅在模拟的图中带有 { $flag } 标记。
 graph_extra_edge = 仅在集群的图中，{ $owner } 是 { $dependent } 的属主。
 graph_missing_edge = 仅在模拟的图中，{ $owner } 是 { $dependent } 的属主。
-graph_same = 两图相同：{ $nodes } 个节点，{ $edges } 条边。
-graph_differs = 共 { $count } 处差异。集群的图有 { $nodes } 个节点、{ $edges } 条边。
+graph_same = 两图相同：{ $node_count } 个节点，{ $edge_count } 条边。
+graph_differs = 共 { $count } 处差异。集群的图有 { $node_count } 个节点、{ $edge_count } 条边。
 graph_edges_corrected = 已更正 { $count } 条被调试端点误连到缺失属主的边。

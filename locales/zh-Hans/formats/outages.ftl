@@ -1,10 +1,10 @@
 outage_title = 哪些会停止工作
 outage_headline = 停止工作
-outage_of_workload = { $reason ->
+outage_workload_fails = { $reason ->
     [job-fails] { $object } 将失败，因为失去 Pod 会被计为一次失败。
    *[no-ready-pod] { $object } 将没有任何就绪的 Pod。
 }
-outage_of_reference = { $objects } 仍引用 { $missing }，{ $deleted ->
+outage_missing_reference = { $objects } 仍引用 { $missing_object }，{ $is_deleted ->
     [yes] 而它将被删除
    *[no] 而输入中没有该对象
 }。{ $reason ->
@@ -16,13 +16,13 @@ outage_of_reference = { $objects } 仍引用 { $missing }，{ $deleted ->
    *[pods-cannot-start] 运行中的 Pod 不受影响，但新建的 Pod 无法启动。
 }
 
-outage_created_not_ready = { $count }（{ $pods } 个 Pod 无法就绪）
+outage_created_count_with_unready = { $count }（{ $unready_count } 个 Pod 无法就绪）
 outage_node_unresponsive = 新建的 { $object } 将保持 Pending：它被分配到的节点上 kubelet 没有响应。
 outage_volume_unreachable = 新建的 { $object } 将保持 Pending：剩余的合适节点都不满足其卷的节点亲和性。
 outage_configuration_missing = 新建的 { $object } 无法启动：它需要的 ConfigMap 或 Secret 将被删除或不存在。
 outage_configuration_assumed = 新建的 Pod 需要 { $object }，而输入中没有该对象。假定它存在；否则该 Pod 无法启动。
-outage_template_stalled = 同一模板的现有 Pod 均未就绪，因此假设新建的 { $object } 也无法就绪。
+outage_template_unready = 同一模板的现有 Pod 均未就绪，因此假设新建的 { $object } 也无法就绪。
 
-outage_volume_stranded = { $object } 的数据存放在被删除的节点上。除非该节点恢复，否则数据无法访问；若机器被移除，数据将丢失。
+outage_volume_on_deleted_node = { $object } 的数据存放在被删除的节点上。除非该节点恢复，否则数据无法访问；若机器被移除，数据将丢失。
 outage_volume_may_be_local = 被删除节点上的 Pod 使用了 { $object }，而输入中没有它的卷。若该卷是本地卷，其数据就在该节点上。
 outage_operator_may_delete_claim = Operator 可能删除 { $object } 及其数据：某个被删除的对象带有名称涉及申领的 finalizer。

@@ -14,34 +14,34 @@ failure_no_child = { $kind } 永远得不到它的 { $child }。
 failure_no_bucket_or_child = { $kind } 永远无法同时拥有存储桶和 { $child }。
 failure_stuck = { $kind } 的删除永远无法完成。
 failure_never_settles = Operator 永远停不下来：它不断做出改动，或在 { $kind } 消失后仍不断调谐。
-puzzle_holds = 在搜索范围内，没有任何顺序能让这个调谐器出错。已搜索的状态数：{ $states }。
-puzzle_too_many_states = 搜索达到 { $max } 个状态的上限，未得出结果。请删除重复做事的行。
+search_no_failure = 在搜索范围内，没有任何顺序能让这个调谐器出错。已搜索的状态数：{ $states }。
+search_limit_reached = 搜索达到 { $max } 个状态的上限，未得出结果。请删除重复做事的行。
 bound_no_actions = 没有其他人修改这些对象。
 bound_actions = 其他人只按此顺序做这些操作，快慢任意：{ $actions }。
 bound_crash = Operator 最多崩溃一次，调用不会随机失败。
 bound_cloud_error = 对云的调用最多失败一次，Operator 不会崩溃。
 bound_no_fault = Operator 不会崩溃，调用不会随机失败。
 bound_watch =
-    { $shared ->
+    { $single_watch ->
         [yes] 在途的 Watch 事件最多 { $max } 个，并按写入顺序到达。在真实集群中，不同种类对象的事件可能互相超越。
        *[no] 在途的 Watch 事件最多 { $max } 个。同一种类对象的事件按写入顺序到达。
     }
 bound_worker = 同一时间只运行一次调谐，垃圾收集器的缓存总是最新的。
 move_run = 运行第 { $line } 行
 move_deliver = 投递 Watch 事件
-move_collect = 让垃圾收集器工作
+move_collect_garbage = 让垃圾收集器工作
 move_crash = 让 Operator 崩溃
-move_fail = 让第 { $line } 行失败
+move_fail_cloud_call = 让第 { $line } 行失败
 move_reuse_name = 另建一个 { $child } { $name }
 move_add_finalizer = 添加备份 Finalizer
 move_remove_finalizer = 完成备份
-move_overtake = 先投递 { $kind } 的事件
+move_deliver_out_of_order = 先投递 { $kind } 的事件
 turn_start = Operator 已启动，{ $name } 在它的工作队列中。接下来发生什么由你决定。
-turn_ended = 请换一种顺序。
-turn_too_long = 一种顺序最多有 { $max } 步。请尝试更短的顺序。
-turn_impossible = 在此程序下无法执行第 { $number } 步。请重新开始谜题。
-turn_lag = 缓存最多落后 { $max } 个事件，所以下一个事件现在必须到达。
-turn_not_final = 这还不算出错：只要不出意外，清理仍会进行。
+turn_no_moves_left = 请换一种顺序。
+turn_too_many_moves = 一种顺序最多有 { $max } 步。请尝试更短的顺序。
+turn_impossible_move = 在此程序下无法执行第 { $number } 步。请重新开始谜题。
+turn_pending_event_limit = 缓存最多落后 { $max } 个事件，所以下一个事件现在必须到达。
+turn_leak_not_certain = 这还不算出错：只要不出意外，清理仍会进行。
 reconcile_ends =
     { $queued ->
         [yes] 本次调谐结束，{ $name } 再次进入队列。
@@ -50,138 +50,138 @@ reconcile_ends =
 delivered_added = 缓存得知 { $object } 已存在。
 delivered_modified = 缓存收到了 { $object } 的下一个版本。
 delivered_deleted = 缓存得知 { $object } 已消失。
-delivered_queued = 该事件把 { $name } 放入工作队列。
-collected_child = 垃圾收集器删除了 { $object }，因为它的属主正在删除或已消失。
-collected_finalizer = 没有依赖对象阻塞 { $kind }，于是垃圾收集器移除了 foregroundDeletion。
-acted_refused = API 服务器以 { $status } 拒绝了请求。
-acted_delete =
-    { $waits ->
+delivered_queues_reconcile = 该事件把 { $name } 放入工作队列。
+collector_deletes_child = 垃圾收集器删除了 { $object }，因为它的属主正在删除或已消失。
+collector_removes_finalizer = 没有依赖对象阻塞 { $kind }，于是垃圾收集器移除了 foregroundDeletion。
+action_rejected = API 服务器以 { $status } 拒绝了请求。
+action_delete =
+    { $still_exists ->
         [yes] 用户删除了 { $kind }。它有 Finalizer，因此进入 Terminating 状态。缓存还不知道。
        *[no] 用户删除了 { $kind }。它没有 Finalizer，因此立即消失。
     }
-acted_edit = 用户编辑了 { $kind }。对应的 Watch 事件已在途中。
-acted_reuse_name = 用户创建了一个同名的新 { $child }。它的 UID 不同。
-acted_add_finalizer = 备份控制器添加了自己的 Finalizer。缓存还不知道。
-acted_remove_finalizer = 备份控制器完成工作，移除了自己的 Finalizer。
-acted_delete_foreground = 用户以前台方式删除 { $kind }。API 服务器添加了 Finalizer foregroundDeletion，它进入 Terminating 状态。
-crashed =
+action_edit = 用户编辑了 { $kind }。对应的 Watch 事件已在途中。
+action_reuse_name = 用户创建了一个同名的新 { $child }。它的 UID 不同。
+action_add_finalizer = 备份控制器添加了自己的 Finalizer。缓存还不知道。
+action_remove_finalizer = 备份控制器完成工作，移除了自己的 Finalizer。
+action_delete_foreground = 用户以前台方式删除 { $kind }。API 服务器添加了 Finalizer foregroundDeletion，它进入 Terminating 状态。
+operator_crashed =
     { $queued ->
         [yes] Operator 重启并重建缓存。它丢失了变量，并再次把 { $name } 入队。
        *[no] Operator 重启并重建缓存。缓存中没有 { $name }，所以没有任何对象入队。
     }
-ran_read_cache =
+line_read_cache =
     { $stale ->
         [yes] 第 { $line } 行从缓存读取 { $kind }，而缓存中的副本已过时。
        *[no] 第 { $line } 行从缓存读取 { $kind }。
     }
-ran_read_api = 第 { $line } 行从 API 服务器读取 { $kind }。
-ran_read_nothing =
+line_read_api = 第 { $line } 行从 API 服务器读取 { $kind }。
+line_read_not_found =
     { $cached ->
         [yes] 第 { $line } 行在缓存中没有找到 { $kind }。
        *[no] 第 { $line } 行在 API 服务器上没有找到 { $kind }。
     }
-ran_refused =
+line_request_rejected =
     { $conflict ->
         [yes] API 服务器以 { $status } 拒绝了第 { $line } 行，因为它的副本已过时。
        *[no] API 服务器以 { $status } 拒绝了第 { $line } 行。
     }
-ran_cloud_error = 云向第 { $line } 行返回了错误。
-ran_condition =
-    { $holds ->
+line_cloud_error = 云向第 { $line } 行返回了错误。
+line_condition =
+    { $is_true ->
         [yes] 第 { $line } 行的条件成立。
        *[no] 第 { $line } 行的条件不成立。
     }
-ran_add_finalizer =
-    { $done ->
+line_add_finalizer =
+    { $had_effect ->
         [yes] 第 { $line } 行添加了 Finalizer。
        *[no] 第 { $line } 行没有发送请求，因为它的副本已有该 Finalizer。
     }
-ran_remove_finalizer =
-    { $done ->
+line_remove_finalizer =
+    { $had_effect ->
         [yes] 第 { $line } 行移除了 Finalizer。
        *[no] 第 { $line } 行没有发送请求，因为它的副本没有该 Finalizer。
     }
-ran_remove_last_finalizer = 第 { $line } 行移除了最后一个 Finalizer，{ $kind } 随之消失。
-ran_create_child =
-    { $done ->
+line_remove_last_finalizer = 第 { $line } 行移除了最后一个 Finalizer，{ $kind } 随之消失。
+line_create_child =
+    { $had_effect ->
         [yes] 第 { $line } 行创建了一个 { $child }。
        *[no] { $child } 已存在。第 { $line } 行忽略了这个错误。
     }
-ran_delete_child =
-    { $done ->
+line_delete_child =
+    { $had_effect ->
         [yes] 第 { $line } 行删除了 { $child }。
        *[no] 第 { $line } 行没有可删除的 { $child }。
     }
-ran_update_status =
-    { $done ->
+line_update_status =
+    { $had_effect ->
         [yes] 第 { $line } 行把存储桶的 ID 记入状态。
        *[no] 第 { $line } 行没有发送请求，因为本次调谐没有存储桶 ID。
     }
-ran_create_bucket =
-    { $done ->
+line_create_bucket =
+    { $had_effect ->
         [yes] 第 { $line } 行创建了一个存储桶。
        *[no] 第 { $line } 行发现存储桶已存在。
     }
-ran_delete_bucket =
-    { $done ->
+line_delete_bucket =
+    { $had_effect ->
         [yes] 第 { $line } 行删除了存储桶。
        *[no] 第 { $line } 行不知道有哪个存储桶可删。
     }
-ran_expect = 第 { $line } 行记下：正在等待新 { $child } 的 Watch 事件。
-ran_create_late_child = 尽管 { $kind } 处于 Terminating 状态，第 { $line } 行仍创建了一个 { $child }。这是第一次。
-ran_delete_no_child = 第 { $line } 行没有发送请求：变量 child 为空，所以没有 UID。Find 行会为它赋值。
-about_get =
+line_expect_child = 第 { $line } 行记下：正在等待新 { $child } 的 Watch 事件。
+line_create_child_while_terminating = 尽管 { $kind } 处于 Terminating 状态，第 { $line } 行仍创建了一个 { $child }。这是第一次。
+line_delete_child_without_uid = 第 { $line } 行没有发送请求：变量 child 为空，所以没有 UID。Find 行会为它赋值。
+statement_get =
     { $cached ->
         [yes] 从 Operator 的缓存读取 { $kind }，缓存可能滞后。
        *[no] 从 API 服务器读取 { $kind } 的当前状态。
     }
-about_find =
+statement_find_child =
     { $cached ->
         [yes] 按标签在缓存中查找本 Operator 的 { $child }，缓存可能滞后。
        *[no] 按标签在 API 服务器上查找本 Operator 的 { $child }。
     }
-about_if = 仅当条件成立时，才运行下方缩进的行。
-about_exit_if =
+statement_if = 仅当条件成立时，才运行下方缩进的行。
+statement_exit_if =
     { $requeue ->
         [yes] 如果条件成立，结束本次调谐并安排下一次。
        *[no] 如果条件成立，结束本次调谐。
     }
-about_exit =
+statement_exit =
     { $requeue ->
         [yes] 结束本次调谐，并安排下一次。
        *[no] 结束本次调谐。下一次要等 Watch 事件触发。
     }
-about_finalizer =
-    { $add ->
+statement_change_finalizer =
+    { $is_add ->
         [yes] 添加 Operator 的 Finalizer。
        *[no] 移除 Operator 的 Finalizer。
     }
-about_update = 基于过时副本的更新会被拒绝，调谐随后重新入队。
-about_patch = 合并补丁用副本中的列表替换整个列表，即使副本已过时。
-about_patch_with_lock = 补丁带有 resourceVersion，因此基于过时副本的补丁会被拒绝，调谐随后重新入队。
-about_create_child =
-    { $generated ->
+statement_update = 基于过时副本的更新会被拒绝，调谐随后重新入队。
+statement_patch = 合并补丁用副本中的列表替换整个列表，即使副本已过时。
+statement_patch_with_lock = 补丁带有 resourceVersion，因此基于过时副本的补丁会被拒绝，调谐随后重新入队。
+statement_create_child =
+    { $generate_name ->
         [yes] 每次都用新名称创建一个 { $child }。
        *[no] 用固定名称创建 { $child }，已存在则跳过。
     }
-about_owner =
+statement_owner_reference =
     { $owned ->
         [yes] 它带有指向 { $kind } 的属主引用。
        *[no] 它没有属主引用。
     }
-about_delete_child =
-    { $uid ->
+statement_delete_child =
+    { $by_uid ->
         [yes] 删除变量 child 中的 { $child }，并以其 UID 为前置条件。
        *[no] 删除具有该固定名称的 { $child }，不管它是哪一个。
     }
-about_update_status = 记录云在本次调谐中返回的 ID。基于过时副本的更新会被拒绝，调谐随后重新入队。
-about_create_bucket =
-    { $ensure ->
+statement_update_status = 记录云在本次调谐中返回的 ID。基于过时副本的更新会被拒绝，调谐随后重新入队。
+statement_create_bucket =
+    { $idempotent ->
         [yes] 创建以 { $kind } 命名的存储桶，已存在则跳过。
        *[no] 每次都用新 ID 创建一个存储桶。
     }
-about_delete_bucket = 删除状态中记录的存储桶；若没有记录，则删除 Ensure 创建的那个。
-about_expect = 让期望保持待满足，直到缓存看到新的 { $child }。
+statement_delete_bucket = 删除状态中记录的存储桶；若没有记录，则删除 Ensure 创建的那个。
+statement_expect_child = 让期望保持待满足，直到缓存看到新的 { $child }。
 cause_unresolvable_owner = 垃圾收集器跳过了 { $child }：它没有命名空间，所以它对命名空间级 { $kind } 的引用无效。
 cause_leak =
     { $cached ->

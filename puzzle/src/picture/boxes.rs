@@ -1,10 +1,10 @@
-//! The box of an object or a bucket, and the rows of the operator's memory.
+//! The box of an object or a cloud bucket, and the rows that show the operator's work queue and variables.
 
 use super::layout::Layout;
 use crate::cluster::Cluster;
 use crate::moves::Game;
 use crate::program::{Condition, Statement};
-use crate::state::{Resource, State};
+use crate::state::{ObjectSnapshot, State};
 use kubeloupe_core::object::ObjectKey;
 use kubeloupe_engine::picture::{Group, Ink, Line, Pen, Rect, Stroke, Tone, fit, text_width};
 use kubeloupe_formats::text::Lang;
@@ -14,6 +14,7 @@ use kubeloupe_formats::text::Lang;
 pub(super) struct Card {
     pub kind: String,
     pub name: String,
+    /// The colour scheme.
     pub tone: Tone,
     /// Drawn on the bottom border.
     pub tags: Vec<StyledText>,
@@ -29,7 +30,7 @@ pub(super) struct StyledText {
     pub is_finalizer: bool,
 }
 
-fn styled(text: impl Into<String>, ink: Ink) -> StyledText {
+fn styled_text(text: impl Into<String>, ink: Ink) -> StyledText {
     StyledText {
         text: text.into(),
         ink,
@@ -44,34 +45,36 @@ impl Card {
             kind: cluster.kind_name(key),
             name: cluster.text(key.name),
             tone: Tone::Gone,
-            rows: vec![styled(tr!(lang, note_gone), Ink::Deleted)],
+            rows: vec![styled_text(tr!(lang, card_deleted), Ink::Deleted)],
             ..Card::default()
         }
     }
 
-    pub(super) fn for_resource(
+    pub(super) fn for_snapshot(
         game: Game<'_>,
         state: &State,
-        resource: &Resource,
+        snapshot: &ObjectSnapshot,
         is_cached: bool,
         lang: Lang,
     ) -> Self {
-        let (cluster, object) = (&game.level.cluster, &resource.object);
+        let (cluster, object) = (&game.level.cluster, &snapshot.object);
         let finalizer_row = |&name| StyledText {
             is_finalizer: true,
-            ..styled(cluster.text(name), Ink::Text)
+            ..styled_text(cluster.text(name), Ink::Text)
         };
         let mut rows: Vec<StyledText> = object.meta.finalizers.iter().map(finalizer_row).collect();
-        let reconciled_name = &game.level.vocabulary.name;
+        let reconciled_name = &game.level.vocabulary.object_name;
         if object.key() != cluster.object_key {
             rows = vec![match object.meta.owner_references.is_empty() {
-                true if !cluster.is_child(object) => styled(tr!(lang, note_foreign), Ink::Orphaned),
-                true => styled(tr!(lang, note_no_owner), Ink::Heading),
-                false if state.has_unresolvable_owner(cluster, object) => styled(
-                    tr!(lang, note_invalid_owner, name = reconciled_name),
+                true if !cluster.is_child(object) => {
+                    styled_text(tr!(lang, card_foreign_object), Ink::Orphaned)
+                }
+                true => styled_text(tr!(lang, card_no_owner), Ink::Heading),
+                false if state.has_unresolvable_owner(cluster, object) => styled_text(
+                    tr!(lang, card_invalid_owner, name = reconciled_name),
                     Ink::Deleted,
                 ),
-                false => styled(tr!(lang, note_owner, name = reconciled_name), Ink::Heading),
+                false => styled_text(tr!(lang, card_owner, name = reconciled_name), Ink::Heading),
             }];
         } else if rows.is_empty() {
             let ink = if state.buckets.is_empty() {
@@ -79,20 +82,20 @@ impl Card {
             } else {
                 Ink::Stuck
             };
-            rows.push(styled(tr!(lang, note_no_finalizers), ink));
+            rows.push(styled_text(tr!(lang, card_no_finalizers), ink));
         }
         rows.extend(
-            resource
+            snapshot
                 .status_bucket
-                .map(|bucket| styled(format!("status: {}", bucket.name(reconciled_name)), Ink::Heading)),
+                .map(|bucket| styled_text(format!("status: {}", bucket.name(reconciled_name)), Ink::Heading)),
         );
-        let is_stale = is_cached && state.is_stale(resource);
+        let is_stale = is_cached && state.is_stale(snapshot);
         let tags = [
             object
                 .meta
                 .is_deleting()
-                .then(|| styled("Terminating", Ink::Deleted)),
-            is_stale.then(|| styled(tr!(lang, note_stale), Ink::Stuck)),
+                .then(|| styled_text("Terminating", Ink::Deleted)),
+            is_stale.then(|| styled_text(tr!(lang, card_stale), Ink::Stuck)),
         ];
         Card {
             kind: cluster.kind_name(object.key()),
@@ -111,9 +114,12 @@ impl Card {
     /// `slot` is the space for the kind and the name. The rows extend it downwards.
     pub(super) fn draw(&self, layout: &Layout, panel_title: &str, slot: Rect, group: &mut Group) {
         let texts = self.tags.iter().chain(&self.rows).map(|item| item.text.as_str());
-        let subject = format!("{} {}", self.kind, self.name);
-        let accessible_text: Vec<&str> = [subject.as_str()].into_iter().chain(texts).collect();
-        group.describe(&subject, format!("{panel_title}: {}", accessible_text.join(", ")));
+        let kind_and_name = format!("{} {}", self.kind, self.name);
+        let accessible_text: Vec<&str> = [kind_and_name.as_str()].into_iter().chain(texts).collect();
+        group.describe(
+            &kind_and_name,
+            format!("{panel_title}: {}", accessible_text.join(", ")),
+        );
 
         let is_gone = self.tone == Tone::Gone;
         let (fill, border) = self.tone.colours();
@@ -126,34 +132,34 @@ impl Card {
             + if self.tags.is_empty() { 4.0 } else { 10.0 };
         group.rect(Rect { height, ..slot }, 9.0, fill, Some(border));
         let inset = if layout.is_narrow { 6.0 } else { 12.0 };
-        let (x, max_width, size) = (slot.x + inset, slot.width - 2.0 * inset, layout.font_size);
-        // `fit` assumes a wider font than the usual ones, so pass it a smaller size.
-        let shorten = |text: &str, size: f64, max_width| fit(text, size * 0.92, max_width);
-        let name_line = |text, x, y, size| Line {
+        let (x, max_width, font_size) = (slot.x + inset, slot.width - 2.0 * inset, layout.font_size);
+        // `fit` shortens text to a width. It assumes a wider font than the usual ones, so pass it a smaller font size.
+        let shorten = |text: &str, font_size: f64, max_width| fit(text, font_size * 0.92, max_width);
+        let name_line = |text, x, y, font_size| Line {
             struck: is_gone,
-            ..Line::new(text, x, y, Ink::Text).size(size).bold()
+            ..Line::new(text, x, y, Ink::Text).size(font_size).bold()
         };
         if layout.is_narrow {
-            let kind = shorten(&self.kind, size, max_width * 0.55);
-            let text = shorten(
+            let kind = shorten(&self.kind, font_size, max_width * 0.55);
+            let name = shorten(
                 &self.name,
-                size * 1.1,
-                max_width - text_width(&kind, size * 0.92) - 4.0,
+                font_size * 1.1,
+                max_width - text_width(&kind, font_size * 0.92) - 4.0,
             );
-            group.text(Line::new(&kind, x, slot.y + 19.0, Ink::Heading).size(size));
-            group.text(name_line(&text, x + max_width, slot.y + 19.0, size).right());
+            group.text(Line::new(&kind, x, slot.y + 19.0, Ink::Heading).size(font_size));
+            group.text(name_line(&name, x + max_width, slot.y + 19.0, font_size).right());
         } else {
-            let text = shorten(&self.name, 17.0 * 1.14, max_width);
+            let name = shorten(&self.name, 17.0 * 1.14, max_width);
             group.text(
                 Line::new(
-                    &shorten(&self.kind, size, max_width),
+                    &shorten(&self.kind, font_size, max_width),
                     x,
                     slot.y + 23.0,
                     Ink::Heading,
                 )
-                .size(size),
+                .size(font_size),
             );
-            group.text(name_line(&text, x, slot.y + 44.0, 17.0));
+            group.text(name_line(&name, x, slot.y + 44.0, 17.0));
         }
         for (index, row) in self.rows.iter().enumerate() {
             let y = slot.y + slot.height + index as f64 * layout.row_height;
@@ -183,23 +189,26 @@ impl Card {
     }
 }
 
-/// The rows for the work queue and for the variables that the program uses. Their number depends only on the program.
+/// The rows for the operator's in-memory state: its work queue and the variables that the program uses. The number of
+/// rows depends only on the program.
 pub(super) fn memory_rows(game: Game<'_>, state: &State, lang: Lang) -> Vec<(String, StyledText)> {
     let (vocabulary, reconcile) = (&game.level.vocabulary, state.reconcile.as_ref());
     let has_statement =
         |is_match: fn(Statement) -> bool| game.program.0.iter().any(|line| is_match(line.statement));
-    let empty = || styled("–", Ink::Heading);
-    let version_text = |resource: Option<&Resource>| match resource {
-        Some(resource) if state.is_stale(resource) => styled(tr!(lang, note_older_version), Ink::Stuck),
-        Some(_) => styled(tr!(lang, note_latest_version), Ink::Text),
-        None => empty(),
+    let placeholder = || styled_text("–", Ink::Heading);
+    let version_text = |snapshot: Option<&ObjectSnapshot>| match snapshot {
+        Some(snapshot) if state.is_stale(snapshot) => {
+            styled_text(tr!(lang, memory_older_version), Ink::Stuck)
+        }
+        Some(_) => styled_text(tr!(lang, memory_latest_version), Ink::Text),
+        None => placeholder(),
     };
-    let queue = match state.queued {
-        true => styled(&vocabulary.name, Ink::Accent),
-        false => styled(tr!(lang, note_empty), Ink::Heading),
+    let queue_text = match state.queued {
+        true => styled_text(&vocabulary.object_name, Ink::Accent),
+        false => styled_text(tr!(lang, memory_queue_empty), Ink::Heading),
     };
     let mut rows = vec![
-        (tr!(lang, note_queue).to_owned(), queue),
+        (tr!(lang, memory_work_queue).to_owned(), queue_text),
         (
             vocabulary.variable.clone(),
             version_text(reconcile.and_then(|variables| variables.object.as_ref())),
@@ -215,16 +224,18 @@ pub(super) fn memory_rows(game: Game<'_>, state: &State, lang: Lang) -> Vec<(Str
         let bucket = reconcile.and_then(|variables| variables.bucket);
         rows.push((
             "bucket".into(),
-            bucket.map_or_else(empty, |bucket| styled(bucket.name(&vocabulary.name), Ink::Text)),
+            bucket.map_or_else(placeholder, |bucket| {
+                styled_text(bucket.name(&vocabulary.object_name), Ink::Text)
+            }),
         ));
     }
     if has_statement(|statement| {
         statement == Statement::ExpectChild || statement.condition() == Some(Condition::ExpectationsPending)
     }) {
-        let pending = state
+        let pending_text = state
             .expects_child
-            .then(|| styled(tr!(lang, note_pending), Ink::Accent));
-        rows.push(("expectations".into(), pending.unwrap_or_else(empty)));
+            .then(|| styled_text(tr!(lang, memory_expectations_pending), Ink::Accent));
+        rows.push(("expectations".into(), pending_text.unwrap_or_else(placeholder)));
     }
     rows
 }

@@ -3,7 +3,7 @@
 use kubeloupe_engine::picture::{Point, Rect};
 use serde::Deserialize;
 
-/// Below this width, the cloud panel and the watch go below the API server and cache panels.
+/// Below this width, the cloud panel and the watch events are placed below the API server and cache panels.
 const NARROW_WIDTH: f64 = 600.0;
 
 /// The space for the picture, in CSS pixels.
@@ -17,14 +17,15 @@ pub(super) struct Layout {
     pub width: f64,
     pub height: f64,
     pub is_narrow: bool,
-    pub api: Rect,
-    pub cache: Rect,
-    pub cloud: Option<Rect>,
+    pub api_panel: Rect,
+    pub cache_panel: Rect,
+    /// The panel of the cloud, which holds the buckets: resources outside the cluster that the operator manages.
+    pub cloud_panel: Option<Rect>,
     /// The operator's queue and variables.
     pub memory: Rect,
     /// The rectangle of the oldest watch event, and the offset of each later one.
     pub oldest_event: Rect,
-    pub event_step: Point,
+    pub event_offset: Point,
     /// The font size of ordinary text.
     pub font_size: f64,
     pub row_height: f64,
@@ -42,8 +43,8 @@ pub(super) struct Layout {
 pub(super) struct ContentSize {
     /// The rows in the box of the reconciled object.
     pub object_rows: usize,
-    pub children: usize,
-    pub buckets: usize,
+    pub child_count: usize,
+    pub bucket_count: usize,
     pub memory_rows: usize,
 }
 
@@ -58,22 +59,22 @@ impl Layout {
         let object_space = heading_height + content.object_rows as f64 * row_height + 6.0 + spacing;
         let child_space = heading_height + row_height + 6.0 + spacing;
         let boxes_height =
-            top_margin + object_space + content.children as f64 * child_space - spacing + padding + 10.0;
+            top_margin + object_space + content.child_count as f64 * child_space - spacing + padding + 10.0;
         let memory_height = content.memory_rows as f64 * row_height + 14.0;
-        let has_cloud = content.buckets > 0;
-        let (api, cache, cloud, memory, oldest_event, event_step, height);
+        let has_cloud = content.bucket_count > 0;
+        let (api_panel, cache_panel, cloud_panel, memory, oldest_event, event_offset, height);
         if is_narrow {
             let column_width = (width - 10.0) / 2.0;
-            api = Rect::new(1.0, 1.0, column_width, boxes_height);
-            cache = Rect {
+            api_panel = Rect::new(1.0, 1.0, column_width, boxes_height);
+            cache_panel = Rect {
                 x: column_width + 9.0,
-                ..api
+                ..api_panel
             };
             oldest_event = Rect::new(width / 2.0 - 90.0, boxes_height + 8.0, 180.0, 24.0);
-            event_step = Point::new(-10.0, 0.0);
-            let lower_area = Rect::new(cache.x, boxes_height + 40.0, column_width, memory_height);
-            let cloud_height = top_margin + content.buckets as f64 * (heading_height + 6.0 + padding);
-            cloud = has_cloud.then_some(Rect {
+            event_offset = Point::new(-10.0, 0.0);
+            let lower_area = Rect::new(cache_panel.x, boxes_height + 40.0, column_width, memory_height);
+            let cloud_height = top_margin + content.bucket_count as f64 * (heading_height + 6.0 + padding);
+            cloud_panel = has_cloud.then_some(Rect {
                 x: 1.0,
                 height: cloud_height.max(memory_height),
                 ..lower_area
@@ -87,7 +88,7 @@ impl Layout {
                     ..lower_area
                 }
             };
-            height = lower_area.y + cloud.unwrap_or(lower_area).height + 1.0;
+            height = lower_area.y + cloud_panel.unwrap_or(lower_area).height + 1.0;
         } else {
             let min_height = boxes_height + memory_height + padding;
             height = viewport
@@ -101,36 +102,36 @@ impl Layout {
             let gap = if width < 760.0 { 88.0 } else { 116.0 };
             let cloud_width = if has_cloud { (width - gap) * 0.27 } else { 0.0 };
             let column_width = (width - 2.0 - gap - cloud_width) / 2.0;
-            api = Rect::new(1.0, 1.0, column_width, height - 2.0);
-            cache = Rect {
+            api_panel = Rect::new(1.0, 1.0, column_width, height - 2.0);
+            cache_panel = Rect {
                 x: 1.0 + column_width + gap,
-                ..api
+                ..api_panel
             };
-            cloud = has_cloud.then_some(Rect {
-                x: cache.x + column_width + 14.0,
+            cloud_panel = has_cloud.then_some(Rect {
+                x: cache_panel.x + column_width + 14.0,
                 width: cloud_width - 14.0,
-                ..api
+                ..api_panel
             });
             let memory_top = height - 1.0 - padding - memory_height;
             memory = Rect::new(
-                cache.x + padding,
+                cache_panel.x + padding,
                 memory_top,
                 column_width - 2.0 * padding,
                 memory_height,
             );
             oldest_event = Rect::new(column_width + 6.0, top_margin + 44.0, gap - 10.0, 42.0);
-            event_step = Point::new(0.0, 48.0);
+            event_offset = Point::new(0.0, 48.0);
         }
         Layout {
             width,
             height,
             is_narrow,
-            api,
-            cache,
-            cloud,
+            api_panel,
+            cache_panel,
+            cloud_panel,
             memory,
             oldest_event,
-            event_step,
+            event_offset,
             font_size,
             row_height,
             padding,
@@ -143,9 +144,9 @@ impl Layout {
 
     /// The rectangle for the kind and name of box `index` in `panel`. Slot 0 is for the reconciled object.
     pub(super) fn slot(&self, panel: Rect, index: usize) -> Rect {
-        let offset = index
-            .checked_sub(1)
-            .map_or(0.0, |child| self.object_space + child as f64 * self.child_space);
+        let offset = index.checked_sub(1).map_or(0.0, |child_index| {
+            self.object_space + child_index as f64 * self.child_space
+        });
         let width = (panel.width - 2.0 * self.padding).min(280.0);
         Rect::new(
             panel.x + (panel.width - width) / 2.0,
@@ -155,8 +156,8 @@ impl Layout {
         )
     }
 
-    pub(super) fn bucket_slot(&self, cloud: Rect, index: usize) -> Rect {
-        let first = self.slot(cloud, 0);
+    pub(super) fn bucket_slot(&self, cloud_panel: Rect, index: usize) -> Rect {
+        let first = self.slot(cloud_panel, 0);
         Rect {
             y: first.y + index as f64 * (self.heading_height + 6.0 + self.padding),
             ..first

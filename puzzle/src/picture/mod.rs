@@ -8,7 +8,7 @@ use crate::format::Action;
 use crate::moves::Game;
 use crate::program::Statement;
 use crate::report::{LineResult, MoveEvent, MoveReport};
-use crate::state::{Resource, State};
+use crate::state::{ObjectSnapshot, State};
 use boxes::{Card, StyledText};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Object, Time};
@@ -19,7 +19,7 @@ use kubeloupe_formats::text::Lang;
 pub use layout::Viewport;
 use layout::{ContentSize, Layout};
 
-/// The key of the group from which the operator's requests start.
+/// The key of the group of shapes that shows the operator's work queue and variables. Animated requests start there.
 const OPERATOR_MEMORY_KEY: &str = "memory";
 
 /// Draws the states of a game, and animates the moves between them.
@@ -36,7 +36,7 @@ struct RequestBadge {
     result: Option<String>,
     is_error: bool,
     target: Rect,
-    /// The key of the sender's group, if it is in the picture.
+    /// The key of the group of shapes that represents the sender, if the sender is in the picture.
     sender_key: Option<&'static str>,
 }
 
@@ -83,20 +83,21 @@ impl<'a> Painter<'a> {
         let max_children = child_counts
             .chain([usize::from(cluster.child_key.is_some()) + usize::from(generates_names)])
             .max();
-        let generates_ids =
+        let generates_bucket_ids =
             has_statement(|statement| statement == Statement::CreateBucket { idempotent: false });
         let content = ContentSize {
             object_rows,
-            children: max_children.unwrap_or(0),
-            buckets: usize::from(level.spec.bucket.is_some()) + usize::from(generates_ids),
+            child_count: max_children.unwrap_or(0),
+            bucket_count: usize::from(level.spec.bucket.is_some()) + usize::from(generates_bucket_ids),
             memory_rows: boxes::memory_rows(game, &level.initial_state, lang).len(),
         };
         let layout = Layout::new(viewport, content);
         Painter { game, lang, layout }
     }
 
+    /// Draws `state` without animation.
     pub(crate) fn still_clip(&self, state: &State) -> Clip {
-        Clip::still(self.draw(state, None))
+        Clip::from_drawing(self.draw(state, None))
     }
 
     /// Animates a move: the request travels to its target, and then the state changes.
@@ -108,7 +109,7 @@ impl<'a> Painter<'a> {
         move_number: usize,
     ) -> Clip {
         let (mut clip, badge) = (Clip::default(), self.request_badge(before, after, report));
-        let mut push = |state, previous, show_result, transition| {
+        let mut push_drawing = |state, previous, show_result, transition| {
             let mut drawing = self.draw(state, previous);
             if let Some(badge) = &badge {
                 self.draw_badge(&mut drawing, badge, show_result, move_number);
@@ -116,15 +117,15 @@ impl<'a> Painter<'a> {
             clip.push(drawing, transition, move_number, Time::START);
         };
         if badge.is_some() {
-            push(before, None, false, Transition::Change(450));
+            push_drawing(before, None, false, Transition::Change(450));
         }
         let events_changed = after.pending_events.len() != before.pending_events.len();
-        push(
+        push_drawing(
             after,
             Some(before),
             true,
             if events_changed {
-                Transition::TRAVEL
+                Transition::MOVE
             } else {
                 Transition::CHANGE
             },
@@ -138,38 +139,41 @@ impl<'a> Painter<'a> {
         let previous = previous.unwrap_or(state);
         let mut drawing = Drawing::new(layout.width, layout.height);
         let panels = [
-            ("api", Some(layout.api), tr!(lang, place_api)),
-            ("cache", Some(layout.cache), tr!(lang, place_cache)),
-            ("cloud", layout.cloud, tr!(lang, place_cloud)),
+            ("api", Some(layout.api_panel), tr!(lang, panel_api_server)),
+            ("cache", Some(layout.cache_panel), tr!(lang, panel_cache)),
+            ("cloud", layout.cloud_panel, tr!(lang, panel_cloud)),
         ];
         for (panel_key, panel, title) in panels {
             let Some(panel) = panel else { continue };
             let group = drawing.group(panel_key, 0.0, 0.0);
             group.rect(panel, 12.0, Some(Ink::Panel), Some(Stroke::new(Ink::Line, 1.5)));
-            let size = if layout.is_narrow { 13.0 } else { 16.0 };
-            let title_position = Point::new(panel.x + layout.padding + 3.0, panel.y + layout.padding + size);
+            let font_size = if layout.is_narrow { 13.0 } else { 16.0 };
+            let title_position = Point::new(
+                panel.x + layout.padding + 3.0,
+                panel.y + layout.padding + font_size,
+            );
             group.text(
                 Line::new(title, title_position.x, title_position.y, Ink::Text)
-                    .size(size)
+                    .size(font_size)
                     .bold(),
             );
         }
-        for (panel_key, panel, resources, previous_resources) in [
+        for (panel_key, panel, snapshots, previous_snapshots) in [
             (
                 "api",
-                layout.api,
-                &state.stored_resources(cluster),
-                &previous.stored_resources(cluster),
+                layout.api_panel,
+                &state.stored_snapshots(cluster),
+                &previous.stored_snapshots(cluster),
             ),
-            ("cache", layout.cache, &state.cache, &previous.cache),
+            ("cache", layout.cache_panel, &state.cache, &previous.cache),
         ] {
             let title = if panel_key == "api" {
-                tr!(lang, place_api)
+                tr!(lang, panel_api_server)
             } else {
-                tr!(lang, place_cache)
+                tr!(lang, panel_cache)
             };
-            let is_child = |resource: &&Resource| resource.object.key() != cluster.object_key;
-            if resources.iter().all(|resource| is_child(&resource)) {
+            let is_child = |snapshot: &&ObjectSnapshot| snapshot.object.key() != cluster.object_key;
+            if snapshots.iter().all(|snapshot| is_child(&snapshot)) {
                 let group = drawing.group(format!("{panel_key}-object"), 0.0, 0.0);
                 Card::for_deleted(cluster, cluster.object_key, lang).draw(
                     layout,
@@ -178,10 +182,10 @@ impl<'a> Painter<'a> {
                     group,
                 );
             }
-            // A child keeps its placeholder only for the move that deleted it.
+            // A deleted child is drawn as a placeholder only during the move that deleted it.
             if let (Some(child), None) = (
-                previous_resources.iter().find(is_child),
-                resources.iter().find(is_child),
+                previous_snapshots.iter().find(is_child),
+                snapshots.iter().find(is_child),
             ) {
                 let group = drawing.group(self.group_key(panel_key, &child.object), 0.0, 0.0);
                 Card::for_deleted(cluster, child.object.key(), lang).draw(
@@ -191,27 +195,27 @@ impl<'a> Painter<'a> {
                     group,
                 );
             }
-            for resource in resources {
-                let mut card = Card::for_resource(self.game, state, resource, panel_key == "cache", lang);
-                card.is_changed = !previous_resources.iter().any(|old| old.object == resource.object);
-                let slot = layout.slot(panel, self.slot_index(resources, &resource.object));
+            for snapshot in snapshots {
+                let mut card = Card::for_snapshot(self.game, state, snapshot, panel_key == "cache", lang);
+                card.is_changed = !previous_snapshots.iter().any(|old| old.object == snapshot.object);
+                let slot = layout.slot(panel, self.slot_index(snapshots, &snapshot.object));
                 card.draw(
                     layout,
                     title,
                     slot,
-                    drawing.group(self.group_key(panel_key, &resource.object), 0.0, 0.0),
+                    drawing.group(self.group_key(panel_key, &snapshot.object), 0.0, 0.0),
                 );
             }
         }
-        for (index, (bucket, cloud)) in state
+        for (index, (bucket, cloud_panel)) in state
             .buckets
             .iter()
-            .filter_map(|bucket| Some((bucket, layout.cloud?)))
+            .filter_map(|bucket| Some((bucket, layout.cloud_panel?)))
             .enumerate()
         {
             let card = Card {
-                kind: tr!(lang, place_bucket).to_owned(),
-                name: bucket.name(&self.game.level.vocabulary.name),
+                kind: tr!(lang, card_bucket).to_owned(),
+                name: bucket.name(&self.game.level.vocabulary.object_name),
                 is_changed: !previous.buckets.contains(bucket),
                 tone: if state.api.get(&cluster.object_key).is_none() || index > 0 {
                     Tone::Stuck
@@ -223,8 +227,8 @@ impl<'a> Painter<'a> {
             let group = drawing.group(format!("bucket-{}", bucket.0), 0.0, 0.0);
             card.draw(
                 layout,
-                tr!(lang, place_cloud),
-                layout.bucket_slot(cloud, index),
+                tr!(lang, panel_cloud),
+                layout.bucket_slot(cloud_panel, index),
                 group,
             );
         }
@@ -240,17 +244,18 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// The reconciled object has slot 0. Any other object that is not among `resources` has slot 1.
-    fn slot_index(&self, resources: &[Resource], object: &Object) -> usize {
+    /// The position of an object's box in a panel. The reconciled object has slot 0, and the others follow in the order of
+    /// `snapshots`. One that is not among them has slot 1.
+    fn slot_index(&self, snapshots: &[ObjectSnapshot], object: &Object) -> usize {
         let reconciled_key = self.game.level.cluster.object_key;
-        let mut children = resources
+        let mut children = snapshots
             .iter()
-            .filter(|resource| resource.object.key() != reconciled_key);
+            .filter(|snapshot| snapshot.object.key() != reconciled_key);
         match object.key() == reconciled_key {
             true => 0,
             false => {
                 1 + children
-                    .position(|resource| resource.object.key() == object.key())
+                    .position(|snapshot| snapshot.object.key() == object.key())
                     .unwrap_or(0)
             }
         }
@@ -258,7 +263,7 @@ impl<'a> Painter<'a> {
 
     fn draw_memory(&self, drawing: &mut Drawing, state: &State) {
         let (layout, rows) = (&self.layout, boxes::memory_rows(self.game, state, self.lang));
-        let (area, size) = (layout.memory, layout.font_size - f64::from(!layout.is_narrow));
+        let (area, font_size) = (layout.memory, layout.font_size - f64::from(!layout.is_narrow));
         let group = drawing.group(OPERATOR_MEMORY_KEY, 0.0, 0.0);
         let accessible_text: Vec<String> = rows
             .iter()
@@ -268,16 +273,16 @@ impl<'a> Painter<'a> {
         group.rect(area, 8.0, Some(Ink::Sunk), None);
         for (index, (name, StyledText { text, ink, .. })) in rows.iter().enumerate() {
             let y = area.y + 4.0 + layout.row_height * (index + 1) as f64 - 3.0;
-            let max_width = area.width - 22.0 - text_width(name, size);
-            group.text(Line::new(name, area.x + 8.0, y, Ink::Heading).size(size));
+            let max_width = area.width - 22.0 - text_width(name, font_size);
+            group.text(Line::new(name, area.x + 8.0, y, Ink::Heading).size(font_size));
             group.text(
                 Line::new(
-                    &fit(text, size * 0.92, max_width),
+                    &fit(text, font_size * 0.92, max_width),
                     area.x + area.width - 8.0,
                     y,
                     *ink,
                 )
-                .size(size)
+                .size(font_size)
                 .right(),
             );
         }
@@ -285,12 +290,15 @@ impl<'a> Painter<'a> {
 
     fn draw_watch(&self, drawing: &mut Drawing, state: &State) {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
-        let (first_event, watch_label) = (layout.oldest_event, tr!(self.lang, place_watch));
+        let (first_event, watch_label) = (layout.oldest_event, tr!(self.lang, watch_label));
         let group = drawing.group("watch", 0.0, 0.0);
         let (line, arrowhead) = if layout.is_narrow {
-            let (left, right) = (layout.api.x + 24.0, layout.cache.x + layout.cache.width - 24.0);
+            let (left, right) = (
+                layout.api_panel.x + 24.0,
+                layout.cache_panel.x + layout.cache_panel.width - 24.0,
+            );
             let (top, y) = (
-                layout.api.y + layout.api.height,
+                layout.api_panel.y + layout.api_panel.height,
                 first_event.y + first_event.height / 2.0,
             );
             let line = vec![(left, top), (left, y), (right, y), (right, top + 8.0)];
@@ -308,7 +316,7 @@ impl<'a> Painter<'a> {
                 ],
             )
         } else {
-            let (y, end) = (first_event.y - 16.0, layout.cache.x - 2.0);
+            let (y, end) = (first_event.y - 16.0, layout.cache_panel.x - 2.0);
             group.text(
                 Line::new(
                     watch_label,
@@ -331,19 +339,23 @@ impl<'a> Painter<'a> {
         );
         group.path(&polyline(&arrowhead), Some(Ink::Kind), None);
 
-        for (index, (change, Resource { object, .. })) in state.pending_events.iter().enumerate().rev() {
+        for (index, (change, ObjectSnapshot { object, .. })) in state.pending_events.iter().enumerate().rev()
+        {
             let change = captions::event_type(*change);
-            let (kind, step) = (cluster.kind_name(object.key()), index as f64);
+            let (kind, position) = (cluster.kind_name(object.key()), index as f64);
             let key = format!("event-{}", object.meta.resource_version);
             let group = drawing.group(
                 key,
-                first_event.x + step * layout.event_step.x,
-                first_event.y + step * layout.event_step.y,
+                first_event.x + position * layout.event_offset.x,
+                first_event.y + position * layout.event_offset.y,
             );
             group
                 .enter_from(self.group_key("api", object))
                 .exit_to(self.group_key("cache", object));
-            group.describe("", tr!(self.lang, place_event, change = change, kind = kind));
+            group.describe(
+                "",
+                tr!(self.lang, watch_event_description, change = change, kind = kind),
+            );
             let border = Stroke::new(Ink::Waiting, if index == 0 { 2.0 } else { 1.0 });
             group.rect(
                 Rect {
@@ -387,8 +399,8 @@ impl<'a> Painter<'a> {
                 _ => return None,
             };
             let is_error = result == LineResult::Error;
-            let target = layout.bucket_slot(layout.cloud?, after.buckets.len().saturating_sub(1));
-            let result = is_error.then(|| tr!(self.lang, place_error).to_owned());
+            let target = layout.bucket_slot(layout.cloud_panel?, after.buckets.len().saturating_sub(1));
+            let result = is_error.then(|| tr!(self.lang, badge_cloud_error).to_owned());
             return Some(RequestBadge {
                 text: text.to_owned(),
                 result,
@@ -404,18 +416,18 @@ impl<'a> Painter<'a> {
             Verb::Delete(_) => "DELETE",
             _ => "PUT",
         };
-        let index = match call.response.as_object() {
+        let slot_index = match call.response.as_object() {
             Some(object) if matches!(call.request.verb, Verb::Create(_)) => {
-                self.slot_index(&after.stored_resources(cluster), object)
+                self.slot_index(&after.stored_snapshots(cluster), object)
             }
-            Some(object) => self.slot_index(&before.stored_resources(cluster), object),
+            Some(object) => self.slot_index(&before.stored_snapshots(cluster), object),
             None => usize::from(call.request.target.kind != cluster.object_key.kind),
         };
         Some(RequestBadge {
             text: method.to_owned(),
             result: Some(captions::status_text(&call.response)),
             is_error: !call.response.is_success(),
-            target: layout.slot(layout.api, index),
+            target: layout.slot(layout.api_panel, slot_index),
             sender_key,
         })
     }
@@ -425,7 +437,7 @@ impl<'a> Painter<'a> {
             text: text.to_owned(),
             result: None,
             is_error: false,
-            target: self.layout.slot(self.layout.cache, slot),
+            target: self.layout.slot(self.layout.cache_panel, slot),
             sender_key: Some(OPERATOR_MEMORY_KEY),
         }
     }

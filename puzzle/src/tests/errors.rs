@@ -4,7 +4,8 @@ use super::{puzzle_text, source};
 use crate::is_puzzle;
 use crate::level::Level;
 
-/// Replaces `from` in the first level, and asserts that the error is on the line that contains `marker`.
+/// Replaces `from` with `to` in the first built-in puzzle. Asserts that the error starts with `expected` and is on the
+/// line that contains `marker`.
 #[track_caller]
 fn assert_error((from, to): (&str, &str), marker: &str, expected: &str) {
     let text = puzzle_text(1).replacen(from, to, 1);
@@ -18,8 +19,9 @@ fn assert_error((from, to): (&str, &str), marker: &str, expected: &str) {
 
 #[test]
 fn program_error_reports_its_line() {
-    let typo = "puzzle.program: Unknown line `cloud.Ensur(bucket)`. Did you mean `cloud.Ensure(bucket)`?";
-    assert_error(("cloud.Ensure(", "cloud.Ensur("), "Ensur(", typo);
+    let typo_message =
+        "puzzle.program: Unknown line `cloud.Ensur(bucket)`. Did you mean `cloud.Ensure(bucket)`?";
+    assert_error(("cloud.Ensure(", "cloud.Ensur("), "Ensur(", typo_message);
     assert_error(
         ("      db = cache.Get(orders)", "      print(1)"),
         "print",
@@ -54,12 +56,12 @@ fn program_error_reports_its_line() {
 
 #[test]
 fn program_errors_suggest_specific_remedies() {
-    let one_line = (
+    let call_after_colon = (
         "    if db is missing: return",
         "    if db is missing: cloud.Delete(bucket)",
     );
     assert_error(
-        one_line,
+        call_after_colon,
         ": cloud",
         "puzzle.program: Unknown line `if db is missing: cloud.Delete(bucket)`. Only `return`",
     );
@@ -141,15 +143,15 @@ fn unused_scenario_fields_and_unsuitable_objects_are_rejected() {
 
 #[test]
 fn input_beyond_the_limits_is_rejected() {
-    let long = "    return\n".repeat(9) + "  palette:";
+    let extra_lines = "    return\n".repeat(9) + "  palette:";
     assert_error(
-        ("  palette:", &long),
+        ("  palette:", &extra_lines),
         "db = cache",
         "puzzle.program: The program has 17 lines, and the limit is 16.",
     );
-    let large = puzzle_text(1) + &"#\n".repeat(40_000);
+    let oversized_text = puzzle_text(1) + &"#\n".repeat(40_000);
     assert!(
-        Level::read(source(&large))
+        Level::read(source(&oversized_text))
             .err()
             .unwrap()
             .to_string()

@@ -1,6 +1,6 @@
 //! The built-in puzzles, and the checks of `kubeloupe run`.
 
-use super::{built_in_puzzles, level, puzzle_text, source};
+use super::{built_in_puzzles, puzzle_text, read_level, source};
 use crate::failure::Failure;
 use crate::review;
 use crate::search::Search;
@@ -8,12 +8,12 @@ use kubeloupe_formats::text::Lang;
 
 fn failed_checks(text: &str) -> Vec<String> {
     let report = review(source(text), Lang::En, false).unwrap();
-    let failed = report["checks"]
+    let failures = report["checks"]
         .as_array()
         .unwrap()
         .iter()
         .filter(|check| check["ok"] == false);
-    failed
+    failures
         .map(|check| {
             format!(
                 "{}: {}",
@@ -28,7 +28,7 @@ fn failed_checks(text: &str) -> Vec<String> {
 fn every_built_in_puzzle_passes_its_checks() {
     for text in built_in_puzzles() {
         assert_eq!(failed_checks(&text), [""; 0], "{text}");
-        let level = level(&text);
+        let level = read_level(&text);
         assert!(level.spec.goal.is_none() || level.wrong_fixes.len() >= 2 && level.spec.rule.is_some());
         assert_ne!(level.spec.title.plain(Lang::En), level.spec.title.plain(Lang::Zh));
     }
@@ -48,7 +48,7 @@ fn each_goal_takes_the_expected_number_of_moves() {
         (DroppedFinalizer, 5),
     ];
     for (text, (goal, move_count)) in built_in_puzzles().iter().zip(expected) {
-        let level = level(text);
+        let level = read_level(text);
         assert_eq!(level.spec.goal, Some(goal));
         let mut search = Search::new(
             level.clone(),
@@ -63,9 +63,9 @@ fn each_goal_takes_the_expected_number_of_moves() {
 
 #[test]
 fn a_goal_that_cannot_be_reached_is_reported_with_the_actual_failure() {
-    let failed = failed_checks(&puzzle_text(1).replace("goal: leakedBucket", "goal: stuck"));
+    let failures = failed_checks(&puzzle_text(1).replace("goal: leakedBucket", "goal: stuck"));
     assert_eq!(
-        failed,
+        failures,
         [
             "puzzle.program: No order causes this failure: “The deletion of the Database never finishes.” \
           The shortest failure is this one: “The Database is gone, but its bucket stays forever.”"
@@ -75,40 +75,41 @@ fn a_goal_that_cannot_be_reached_is_reported_with_the_actual_failure() {
 
 #[test]
 fn a_fix_that_fails_is_reported_with_its_moves() {
-    let failed = failed_checks(&puzzle_text(2).replacen("        api.Update(db, remove finalizer)\n", "", 1));
-    assert_eq!(failed.len(), 1);
+    let failures =
+        failed_checks(&puzzle_text(2).replacen("        api.Update(db, remove finalizer)\n", "", 1));
+    assert_eq!(failures.len(), 1);
     assert!(
-        failed[0].starts_with("puzzle.fixes[0]: The deletion of the Database never finishes."),
-        "{failed:?}"
+        failures[0].starts_with("puzzle.fixes[0]: The deletion of the Database never finishes."),
+        "{failures:?}"
     );
     assert!(
-        failed[0].contains(
+        failures[0].contains(
             "kubectl delete database orders → Deliver Database MODIFIED → Run program lines 1, 2, 3"
         ),
-        "{failed:?}"
+        "{failures:?}"
     );
 }
 
 #[test]
 fn a_fix_must_be_possible_with_the_palette() {
-    let failed = failed_checks(&puzzle_text(3).replace("    - child = cache.Find(Secret)\n", ""));
-    assert_eq!(failed.len(), 1);
+    let failures = failed_checks(&puzzle_text(3).replace("    - child = cache.Find(Secret)\n", ""));
+    assert_eq!(failures.len(), 1);
     assert!(
-        failed[0].contains("cannot add `child = cache.Find(Secret)`"),
-        "{failed:?}"
+        failures[0].contains("cannot add `child = cache.Find(Secret)`"),
+        "{failures:?}"
     );
 }
 
 #[test]
 fn a_level_must_not_offer_more_than_four_moves() {
-    let failed = failed_checks(
+    let failures = failed_checks(
         &puzzle_text(4).replace("[deleteForeground]", "[deleteForeground, edit]\n  fault: crash"),
     );
     assert!(
-        failed
+        failures
             .iter()
             .any(|check| check.starts_with("puzzle.actions: Some states offer 5 moves")),
-        "{failed:?}"
+        "{failures:?}"
     );
 }
 

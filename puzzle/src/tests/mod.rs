@@ -31,10 +31,10 @@ fn source(text: &str) -> Source<'_> {
     }
 }
 
-fn level(text: &str) -> Rc<Level> {
+fn read_level(text: &str) -> Rc<Level> {
     Level::read(source(text)).unwrap().into()
 }
 
-fn lines(program: &str) -> Vec<String> {
+fn split_lines(program: &str) -> Vec<String> {
     program.lines().map(str::to_owned).collect()
 }

@@ -1,6 +1,6 @@
 //! Tests of the data that the player UI receives.
 
-use super::{built_in_puzzles, level, lines, puzzle_text, source};
+use super::{built_in_puzzles, puzzle_text, read_level, source, split_lines};
 use crate::view::Outcome;
 use crate::{Move, Puzzle, Viewport};
 use kubeloupe_engine::picture::Drawing;
@@ -16,7 +16,7 @@ const NARROW: Viewport = Viewport {
 };
 
 fn open_puzzle(text: &str, language: &str) -> (Puzzle, Vec<String>) {
-    let level = level(text);
+    let level = read_level(text);
     (
         Puzzle::read(source(text), language).unwrap(),
         level.vocabulary.program_lines(&level.program),
@@ -38,7 +38,7 @@ fn assert_well_formed(drawing: &Drawing) {
 }
 
 #[test]
-fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
+fn search_moves_reach_the_goal_and_picture_height_is_constant() {
     for text in built_in_puzzles() {
         for (language, viewport) in [("en", WIDE), ("zh-Hans", NARROW)] {
             let (puzzle, program) = open_puzzle(&text, language);
@@ -49,11 +49,11 @@ fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
                     assert_well_formed(&drawing);
                     heights.insert(drawing.height as u32);
                 }
-                if turn.outcome != Outcome::Open {
-                    assert_eq!(turn.outcome, Outcome::Broken);
+                if turn.outcome != Outcome::InProgress {
+                    assert_eq!(turn.outcome, Outcome::GoalReached);
                     break;
                 }
-                assert!(!turn.caption.is_empty() && turn.offers.len() <= 4);
+                assert!(!turn.caption.is_empty() && turn.possible_moves.len() <= 4);
                 moves.push(puzzle.search(&program, &moves, true).unwrap().finish().moves[0]);
             }
             assert_eq!(heights.len(), 1);
@@ -65,40 +65,45 @@ fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
 fn a_leak_that_the_operator_will_repair_is_not_the_goal() {
     use Move::*;
     let (puzzle, program) = open_puzzle(&puzzle_text(2), "en");
-    let mut moves = vec![Act, Deliver, Run, Run, Run, Run];
+    let mut moves = vec![PerformAction, Deliver, Run, Run, Run, Run];
     let turn = puzzle.play(&program, &moves, WIDE).unwrap();
-    assert_eq!(turn.outcome, Outcome::Open);
+    assert_eq!(turn.outcome, Outcome::InProgress);
     assert!(
         turn.caption.contains("This is not a failure yet"),
         "{}",
         turn.caption
     );
-    moves.push(Fail);
+    moves.push(FailCloudCall);
     assert_eq!(
         puzzle.play(&program, &moves, WIDE).unwrap().outcome,
-        Outcome::Broken
+        Outcome::GoalReached
     );
 }
 
 #[test]
 fn another_failure_ends_the_run_without_reaching_the_goal() {
     let (puzzle, program) = open_puzzle(&puzzle_text(6), "en");
-    // The deletion makes the status update fail, so the cleanup does not know the bucket.
-    let deletion = [Move::Act, Move::Deliver, Move::Deliver];
-    let moves = [&[Move::Run; 6][..], &deletion, &[Move::Run; 6]].concat();
+    // The deletion makes the status update fail, so the cleanup finds no bucket ID in the status.
+    let deletion_moves = [Move::PerformAction, Move::Deliver, Move::Deliver];
+    let moves = [&[Move::Run; 6][..], &deletion_moves, &[Move::Run; 6]].concat();
     assert_eq!(
         puzzle.play(&program, &moves, WIDE).unwrap().outcome,
-        Outcome::Other
+        Outcome::OtherFailure
     );
 }
 
 #[test]
-fn an_event_for_the_object_can_overtake_one_for_its_child() {
+fn object_event_can_be_delivered_before_an_older_child_event() {
     let (puzzle, program) = open_puzzle(&puzzle_text(5), "en");
-    let moves = [&[Move::Run; 5][..], &[Move::Act, Move::Overtake], &[Move::Run; 5]].concat();
+    let moves = [
+        &[Move::Run; 5][..],
+        &[Move::PerformAction, Move::DeliverOutOfOrder],
+        &[Move::Run; 5],
+    ]
+    .concat();
     assert_eq!(
         puzzle.play(&program, &moves, WIDE).unwrap().outcome,
-        Outcome::Broken
+        Outcome::GoalReached
     );
 }
 
@@ -119,32 +124,33 @@ fn the_last_caption_gives_the_cause() {
 #[test]
 fn invalid_programs_and_moves_are_rejected() {
     let (puzzle, program) = open_puzzle(&puzzle_text(1), "en");
-    let error = |program: &[String], moves: &[Move]| puzzle.play(program, moves, WIDE).err().unwrap();
-    assert!(error(&program, &[Move::Run, Move::Collect]).starts_with("Move 2 is not possible"));
-    assert!(error(&program, &[Move::Run; 201]).contains("at most 200 moves"));
-    assert!(error(&lines("<script>"), &[]).contains("Unknown line `<script>`"));
+    let play_error = |program: &[String], moves: &[Move]| puzzle.play(program, moves, WIDE).err().unwrap();
+    assert!(play_error(&program, &[Move::Run, Move::CollectGarbage]).starts_with("Move 2 is not possible"));
+    assert!(play_error(&program, &[Move::Run; 201]).contains("at most 200 moves"));
+    assert!(play_error(&split_lines("<script>"), &[]).contains("Unknown line `<script>`"));
 }
 
 #[test]
-fn every_statement_has_its_own_text_and_every_argument_can_be_reached() {
-    let level = level(&puzzle_text(9));
+fn every_statement_round_trips_and_is_reachable_from_the_palette() {
+    let level = read_level(&puzzle_text(9));
     let vocabulary = &level.vocabulary;
-    let mut reached = vocabulary.full_palette();
+    let mut reachable_statements = vocabulary.default_palette();
     let mut index = 0;
-    while let Some(&statement) = reached.get(index) {
+    while let Some(&statement) = reachable_statements.get(index) {
         assert_eq!(
             vocabulary
                 .parse_statement(&vocabulary.statement_text(statement), "")
                 .unwrap(),
             statement
         );
-        let parts = 0..vocabulary.statement_parts(statement).len();
-        for other in parts.flat_map(|part| vocabulary.alternatives(statement, part)) {
-            if !reached.contains(&other) {
-                reached.push(other);
+        let part_indexes = 0..vocabulary.statement_parts(statement).len();
+        for alternative in part_indexes.flat_map(|part_index| vocabulary.alternatives(statement, part_index))
+        {
+            if !reachable_statements.contains(&alternative) {
+                reachable_statements.push(alternative);
             }
         }
         index += 1;
     }
-    assert_eq!(reached.len(), vocabulary.statements().len());
+    assert_eq!(reachable_statements.len(), vocabulary.statements().len());
 }

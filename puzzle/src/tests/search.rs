@@ -1,6 +1,6 @@
-//! The search's verdicts, and its state key.
+//! Tests of the search's verdicts, and of the key by which the search merges equivalent states.
 
-use super::{built_in_puzzles, level, lines, puzzle_text};
+use super::{built_in_puzzles, puzzle_text, read_level, split_lines};
 use crate::failure::Failure;
 use crate::failure_detector::{FailureDetector, unfinished_work};
 use crate::level::Level;
@@ -13,13 +13,13 @@ use kubeloupe_core::sim::Random;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
-// Fragments from which the tests build programs for the first level.
+// Fragments from which the tests build programs for the first built-in puzzle.
 const READ: &str = "db = cache.Get(orders)\nif db is missing: return\n";
 const CLEAN_UP: &str =
     "if db is Terminating:\n  cloud.Delete(bucket)\n  api.Update(db, remove finalizer)\n  return\n";
 const SET_UP: &str = "api.Update(db, add finalizer)\ncloud.Ensure(bucket)\n";
 
-fn search(level: &Rc<Level>, program: &Program) -> Search {
+fn new_search(level: &Rc<Level>, program: &Program) -> Search {
     Search::new(
         level.clone(),
         program.clone(),
@@ -29,61 +29,67 @@ fn search(level: &Rc<Level>, program: &Program) -> Search {
     )
 }
 
-/// The verdict for a program in the first level.
-fn verdict(fragments: &[&str]) -> Verdict {
-    let level = level(&puzzle_text(1));
-    search(
+/// Searches the first built-in puzzle with the program that consists of `fragments`.
+fn verdict_for(fragments: &[&str]) -> Verdict {
+    let level = read_level(&puzzle_text(1));
+    new_search(
         &level,
-        &level.vocabulary.parse(&lines(&fragments.concat()), "").unwrap(),
+        &level
+            .vocabulary
+            .parse(&split_lines(&fragments.concat()), "")
+            .unwrap(),
     )
     .finish()
 }
 
 #[test]
 fn a_reconciler_that_never_creates_the_bucket_fails() {
-    let no_bucket = "The Database never gets its bucket.";
-    assert_eq!(verdict(&[]).message, no_bucket);
-    assert_eq!(verdict(&[READ, CLEAN_UP]).message, no_bucket);
-    assert_eq!(verdict(&[READ, "requeue"]).message, no_bucket);
+    let expected = "The Database never gets its bucket.";
+    assert_eq!(verdict_for(&[]).message, expected);
+    assert_eq!(verdict_for(&[READ, CLEAN_UP]).message, expected);
+    assert_eq!(verdict_for(&[READ, "requeue"]).message, expected);
 }
 
 #[test]
 fn a_reconciler_that_blocks_the_deletion_fails() {
-    let stuck = "The deletion of the Database never finishes.";
-    assert_eq!(verdict(&[READ, SET_UP]).message, stuck);
+    let expected = "The deletion of the Database never finishes.";
+    assert_eq!(verdict_for(&[READ, SET_UP]).message, expected);
     assert_eq!(
-        verdict(&[READ, "if db is Terminating: requeue\n", SET_UP]).message,
-        stuck
+        verdict_for(&[READ, "if db is Terminating: requeue\n", SET_UP]).message,
+        expected
     );
 }
 
 #[test]
 fn early_cleanup_and_use_of_a_missing_object_fail() {
-    let early = verdict(&[READ, CLEAN_UP, "cloud.Delete(bucket)\n", SET_UP]);
+    let early_cleanup = verdict_for(&[READ, CLEAN_UP, "cloud.Delete(bucket)\n", SET_UP]);
     assert_eq!(
-        early.message,
+        early_cleanup.message,
         "The operator cleans up although the Database is not being deleted."
     );
-    let unchecked = verdict(&["db = cache.Get(orders)\n", CLEAN_UP, SET_UP]);
+    let missing_object = verdict_for(&["db = cache.Get(orders)\n", CLEAN_UP, SET_UP]);
     assert_eq!(
-        unchecked.message,
+        missing_object.message,
         "A line uses db, which is missing or has not been read."
     );
 }
 
 #[test]
 fn a_reconciler_that_never_settles_fails() {
-    let endless_requeue = verdict(&[&READ.replace("return", "requeue"), CLEAN_UP, SET_UP]);
+    let endless_requeue = verdict_for(&[&READ.replace("return", "requeue"), CLEAN_UP, SET_UP]);
     assert!(
         endless_requeue.message.starts_with("The operator never settles"),
         "{}",
         endless_requeue.message
     );
-    let level = level(&puzzle_text(4));
+    let level = read_level(&puzzle_text(4));
     let flapping_program = "app = api.Get(web)\nif app is missing: return\napi.Update(app, add finalizer)\napi.Update(app, remove finalizer)";
-    let flapping = search(
+    let flapping = new_search(
         &level,
-        &level.vocabulary.parse(&lines(flapping_program), "").unwrap(),
+        &level
+            .vocabulary
+            .parse(&split_lines(flapping_program), "")
+            .unwrap(),
     )
     .finish();
     assert!(
@@ -96,10 +102,10 @@ fn a_reconciler_that_never_settles_fails() {
 #[test]
 fn correct_fixes_that_are_not_listed_pass() {
     let live_read = READ.replace("cache", "api");
-    let patch = SET_UP.replace("Update", "PatchWithLock");
+    let set_up_with_patch = SET_UP.replace("Update", "PatchWithLock");
     for fragments in [
         [READ, CLEAN_UP, SET_UP, "requeue"],
-        [&live_read, CLEAN_UP, &patch, ""],
+        [&live_read, CLEAN_UP, &set_up_with_patch, ""],
         [
             READ,
             "if db is not Terminating:\n  api.Update(db, add finalizer)\n  cloud.Ensure(bucket)\n",
@@ -107,19 +113,24 @@ fn correct_fixes_that_are_not_listed_pass() {
             "",
         ],
     ] {
-        assert_eq!(verdict(&fragments).result, SearchResult::Holds, "{fragments:?}");
+        assert_eq!(
+            verdict_for(&fragments).result,
+            SearchResult::NoFailure,
+            "{fragments:?}"
+        );
     }
 }
 
 #[test]
 fn the_search_stops_at_its_limit() {
-    let level = level(&puzzle_text(1));
-    let mut search = search(&level, &level.fixes[0]);
+    let level = read_level(&puzzle_text(1));
+    let mut search = new_search(&level, &level.fixes[0]);
     search.max_states = 20;
-    assert_eq!(search.finish().result, SearchResult::TooLarge);
+    assert_eq!(search.finish().result, SearchResult::LimitReached);
 }
 
-/// The parts of a state that the search uses: its unfinished work, and its moves with the keys of their results.
+/// The parts of a state that the search uses: the result of [`unfinished_work`], and each possible move with the key of
+/// the next state.
 type Behaviour = (Option<Failure>, Vec<(Move, Vec<u8>)>);
 
 /// Plays every sequence of moves without merging states, and asserts that states with equal keys behave identically.
@@ -136,36 +147,38 @@ impl Explorer {
         if has_failed || depth == 0 {
             return has_failed.then_some(0);
         }
-        let (cluster, mut results, mut shortest) = (&game.level.cluster, Vec::new(), None);
-        for next_move in game.moves(state) {
-            let mut next = state.clone();
-            game.apply(&mut next, next_move).unwrap();
-            results.push((next_move, next.key(cluster)));
-            let length = self.explore(game, &next, depth - 1).map(|length| length + 1);
-            shortest = shortest.into_iter().chain(length).min();
+        let (cluster, mut successors, mut shortest_length) = (&game.level.cluster, Vec::new(), None);
+        for next_move in game.possible_moves(state) {
+            let mut next_state = state.clone();
+            game.apply(&mut next_state, next_move).unwrap();
+            successors.push((next_move, next_state.canonical_key(cluster)));
+            let length = self
+                .explore(game, &next_state, depth - 1)
+                .map(|length| length + 1);
+            shortest_length = shortest_length.into_iter().chain(length).min();
         }
-        let behaviour = (unfinished_work(game, state), results);
-        let earlier = self
+        let behaviour = (unfinished_work(game, state), successors);
+        let earlier_behaviour = self
             .behaviours
-            .entry(state.key(cluster))
+            .entry(state.canonical_key(cluster))
             .or_insert_with(|| behaviour.clone());
         assert_eq!(
-            *earlier,
+            *earlier_behaviour,
             behaviour,
             "{:#?}",
             game.level.vocabulary.program_lines(game.program)
         );
-        shortest
+        shortest_length
     }
 }
 
 fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: usize) {
-    let shortest = Explorer::default().explore(Game { level, program }, &level.initial_state, depth);
-    let verdict = search(level, program).finish();
-    let shortest_with_merging = (verdict.result == SearchResult::Fails).then_some(verdict.moves.len());
+    let shortest_length = Explorer::default().explore(Game { level, program }, &level.initial_state, depth);
+    let verdict = new_search(level, program).finish();
+    let length_with_merging = (verdict.result == SearchResult::FailureFound).then_some(verdict.moves.len());
     assert_eq!(
-        shortest,
-        shortest_with_merging.filter(|&length| length <= depth),
+        shortest_length,
+        length_with_merging.filter(|&length| length <= depth),
         "{:#?}",
         level.vocabulary.program_lines(program)
     );
@@ -175,7 +188,7 @@ fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: u
 fn merging_states_changes_no_result_in_the_levels() {
     // Each depth covers the level's shortest failing sequence of moves.
     for (text, depth) in built_in_puzzles().iter().zip([8, 10, 13, 16, 12, 14, 8, 8]) {
-        let level = level(text);
+        let level = read_level(text);
         assert_merging_changes_nothing(&level, &level.program, depth);
         assert_merging_changes_nothing(&level, &level.fixes[0], 8);
     }
@@ -183,17 +196,17 @@ fn merging_states_changes_no_result_in_the_levels() {
 
 #[test]
 fn merging_states_changes_no_result_after_random_edits() {
-    let level = level(&puzzle_text(9));
+    let level = read_level(&puzzle_text(9));
     let mut statements = level.vocabulary.statements();
     statements.retain(|statement| !matches!(statement, Statement::If(_)));
     let mut random = Random::new(1);
     for _ in 0..8 {
         let mut program = Program(level.fixes[0].0[..2].to_vec());
-        let line = |_| Line {
+        let random_line = |_| Line {
             statement: statements[random.below(statements.len())],
             nested: false,
         };
-        program.0.extend((0..3).map(line));
+        program.0.extend((0..3).map(random_line));
         assert_merging_changes_nothing(&level, &program, 8);
     }
 }

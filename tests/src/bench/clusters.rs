@@ -25,10 +25,10 @@ pub fn builtin_kind(cluster: &mut Cluster, api_version: &str, kind: &str) -> Kin
         .expect("a built-in kind")
 }
 
-/// Generates a ReplicationController that owns `dependents` ConfigMaps, each with `blockOwnerDeletion`.
-pub fn owner_with_dependents(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<Object>> {
+/// Generates a ReplicationController that owns `dependent_count` ConfigMaps, each with `blockOwnerDeletion`.
+pub fn owner_with_dependents(cluster: &mut Cluster, dependent_count: u32) -> Vec<Arc<Object>> {
     let owner_kind = builtin_kind(cluster, "v1", "ReplicationController");
-    let config_map = builtin_kind(cluster, "v1", "ConfigMap");
+    let config_map_kind = builtin_kind(cluster, "v1", "ConfigMap");
     let names = Arc::make_mut(&mut cluster.names);
     let owner = OwnerReference {
         api_version: Name::V1,
@@ -52,12 +52,12 @@ pub fn owner_with_dependents(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<
         meta: meta(owner.name, owner.uid, 1, List::EMPTY),
         facts: Facts::None,
     })];
-    for number in 0..dependents {
+    for number in 0..dependent_count {
         let name = names.intern(&format!("dependent-{number}"));
         let uid = names.intern(&format!("00000000-dependent-{number}"));
         let owners = List::from(vec![owner]);
         objects.push(Arc::new(Object {
-            kind: config_map,
+            kind: config_map_kind,
             meta: meta(name, uid, u64::from(number) + 2, owners),
             facts: Facts::None,
         }));
@@ -65,8 +65,12 @@ pub fn owner_with_dependents(cluster: &mut Cluster, dependents: u32) -> Vec<Arc<
     objects
 }
 
-/// Generates `deployments` Deployments, each with a ReplicaSet and `pods` running pods.
-pub fn deployments_with_pods(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Arc<Object>> {
+/// Generates Deployments, each with a ReplicaSet and its running pods.
+pub fn deployments_with_pods(
+    cluster: &mut Cluster,
+    deployment_count: u32,
+    pods_per_deployment: u32,
+) -> Vec<Arc<Object>> {
     let kinds = [
         builtin_kind(cluster, "apps/v1", "Deployment"),
         builtin_kind(cluster, "apps/v1", "ReplicaSet"),
@@ -79,16 +83,16 @@ pub fn deployments_with_pods(cluster: &mut Cluster, deployments: u32, pods: u32)
         names.intern("ReplicaSet"),
     );
     let (namespace, node) = (names.intern("bench"), names.intern("node-1"));
-    let mut version = 0;
+    let mut resource_version = 0;
     let mut objects = Vec::new();
     let mut add_object =
         |kind: KindId, name: Name, uid: Name, owner: Option<OwnerReference>, facts: Facts| {
-            version += 1;
+            resource_version += 1;
             let meta = ObjectMeta {
                 name,
                 namespace,
                 uid,
-                resource_version: version,
+                resource_version,
                 generation: 1,
                 owner_references: owner.into_iter().collect(),
                 ..ObjectMeta::default()
@@ -103,7 +107,7 @@ pub fn deployments_with_pods(cluster: &mut Cluster, deployments: u32, pods: u32)
         controller: Some(true),
         block_owner_deletion: Some(true),
     };
-    for number in 0..deployments {
+    for number in 0..deployment_count {
         let name = names.intern(&format!("d{number}"));
         let uid = names.intern(&format!("uid-d{number}"));
         add_object(kinds[0], name, uid, None, Facts::None);
@@ -112,9 +116,9 @@ pub fn deployments_with_pods(cluster: &mut Cluster, deployments: u32, pods: u32)
         let uid = names.intern(&format!("uid-d{number}-rs"));
         add_object(kinds[1], name, uid, Some(owner), Facts::None);
         let owner = reference(replica_set_kind_name, name, uid);
-        for pod in 0..pods {
-            let name = names.intern(&format!("d{number}-rs-{pod}"));
-            let uid = names.intern(&format!("uid-d{number}-rs-{pod}"));
+        for pod_number in 0..pods_per_deployment {
+            let name = names.intern(&format!("d{number}-rs-{pod_number}"));
+            let uid = names.intern(&format!("uid-d{number}-rs-{pod_number}"));
             let facts = PodFacts {
                 node,
                 phase: PodPhase::Running,
@@ -127,10 +131,10 @@ pub fn deployments_with_pods(cluster: &mut Cluster, deployments: u32, pods: u32)
     objects
 }
 
-/// Generates the kubectl JSON for `deployments` Deployments, each with a ReplicaSet and `pods` pods of about 4.5 kB.
-pub fn dump_text(deployments: u32, pods: u32) -> String {
+/// Generates the output of `kubectl get -o json` for Deployments, each with a ReplicaSet and pods of about 4.5 kB each.
+pub fn dump_json(deployment_count: u32, pods_per_deployment: u32) -> String {
     let mut text = String::from("{\n    \"apiVersion\": \"v1\",\n    \"items\": [\n");
-    let mut version = 0_u32;
+    let mut resource_version = 0_u32;
     let mut is_first = true;
     let mut add_object = |api_version: &str,
                           kind: &str,
@@ -138,7 +142,7 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
                           uid: &str,
                           owner: Option<(&str, &str, &str)>,
                           body: &str| {
-        version += 1;
+        resource_version += 1;
         if !std::mem::take(&mut is_first) {
             text.push_str(",\n");
         }
@@ -156,13 +160,13 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
         }
         write!(
             text,
-            "                \"resourceVersion\": \"{version}\",\n                \"uid\": \"{uid}\"\n            }},\n{body}\n        }}"
+            "                \"resourceVersion\": \"{resource_version}\",\n                \"uid\": \"{uid}\"\n            }},\n{body}\n        }}"
         )
         .expect("writing to a string");
     };
     let pod_spec_and_status = pod_spec_and_status();
     let replicas_spec = "            \"spec\": {\n                \"replicas\": 3\n            }";
-    for number in 0..deployments {
+    for number in 0..deployment_count {
         let (name, uid) = (
             format!("d{number}"),
             format!("{number:08x}-0000-4000-8000-0000000000d0"),
@@ -181,9 +185,9 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
             Some(owner),
             replicas_spec,
         );
-        for pod in 0..pods {
-            let name = format!("{replica_set_name}-{pod:05}");
-            let uid = format!("{number:08x}-0000-4000-8000-{pod:012x}");
+        for pod_number in 0..pods_per_deployment {
+            let name = format!("{replica_set_name}-{pod_number:05}");
+            let uid = format!("{number:08x}-0000-4000-8000-{pod_number:012x}");
             add_object(
                 "v1",
                 "Pod",

@@ -8,23 +8,22 @@ use std::time::Instant;
 
 /// The cost of collecting the dependents of one owner.
 pub struct CollectionCost {
-    /// The number of dependents.
-    pub objects: u32,
+    pub dependent_count: u32,
     /// The time from deleting the owner until the cluster is idle.
     pub seconds: f64,
     /// The simulation steps in that time.
     pub steps: u64,
-    /// The time to load the objects and build the graph.
+    /// The time to load the objects and build the garbage collector's graph.
     pub warm_up_seconds: f64,
     /// The memory per object after warm-up, for storage, the informer caches and the graph.
     pub bytes_per_object: Option<f64>,
 }
 
-/// Measures the background cascading deletion of an owner that has `objects` dependents, without latency or rate
+/// Measures the background cascading deletion of an owner that has `dependent_count` dependents, without latency or rate
 /// limits.
 pub fn measure_collection(dependent_count: u32) -> CollectionCost {
     let mut cluster = empty_cluster();
-    let stored = owner_with_dependents(&mut cluster, dependent_count);
+    let objects = owner_with_dependents(&mut cluster, dependent_count);
     let config = Config {
         watch_latency: Duration::ZERO,
         api_latency: Duration::ZERO,
@@ -32,11 +31,11 @@ pub fn measure_collection(dependent_count: u32) -> CollectionCost {
         kube_api_qps_milli: 0,
         ..Config::default()
     };
-    let owner = stored[0].key();
+    let owner_key = objects[0].key();
     let memory_before = resident_memory();
     let start = Instant::now();
     let mut world = World::new(config, cluster, 1);
-    world.load(stored);
+    world.load(objects);
     warm_up(&mut world);
     let warm_up_seconds = start.elapsed().as_secs_f64();
     let bytes_per_object = match (memory_before, resident_memory()) {
@@ -47,8 +46,8 @@ pub fn measure_collection(dependent_count: u32) -> CollectionCost {
     };
     let start = Instant::now();
     let target = Target::object(
-        owner,
-        world.cluster().kinds.get(owner.kind).preferred_api_version(),
+        owner_key,
+        world.cluster().kinds.get(owner_key.kind).preferred_api_version(),
     );
     let options = DeleteOptions {
         policy: Some(Policy::Background),
@@ -60,12 +59,12 @@ pub fn measure_collection(dependent_count: u32) -> CollectionCost {
             target,
             verb: Verb::Delete(options),
         })))
-        .expect("a request is always possible");
-    let idle = world.run_silently(Schedule::Fair, None, u64::MAX);
+        .expect("a client request is valid in any state");
+    let is_idle = world.run_silently(Schedule::Fair, None, u64::MAX);
     let seconds = start.elapsed().as_secs_f64();
-    assert!(idle && world.api().is_empty(), "everything was collected");
+    assert!(is_idle && world.api().is_empty(), "everything was collected");
     CollectionCost {
-        objects: dependent_count,
+        dependent_count,
         seconds,
         steps: world.steps() - steps_before,
         warm_up_seconds,

@@ -1,4 +1,4 @@
-use super::clusters::dump_text;
+use super::clusters::dump_json;
 use super::memory::resident_memory;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Config;
@@ -8,10 +8,11 @@ use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::Forecaster;
 use std::time::Instant;
 
-/// The cost of reading a dump, forecasting one deletion and diagnosing the dump.
+/// The cost of reading a dump (the output of `kubectl get -o json`), forecasting the effects of one deletion, and
+/// diagnosing problems in the dump.
 pub struct DumpCost {
-    pub objects: usize,
-    /// The time to read the dump, build the graph and simulate the baseline without a deletion.
+    pub object_count: usize,
+    /// The time to read the dump, build the ownership graph and simulate the cluster without any deletion.
     pub prepare_seconds: f64,
     /// The time to forecast the background deletion of one Deployment and its dependents.
     pub forecast_seconds: f64,
@@ -21,9 +22,9 @@ pub struct DumpCost {
     pub resident_bytes: Option<u64>,
 }
 
-/// Measures a dump of `deployments` Deployments with `pods` pods each.
-pub fn measure_dump(deployments: u32, pods: u32) -> DumpCost {
-    let text = dump_text(deployments, pods);
+/// Measures a generated dump of Deployments with their ReplicaSets and pods.
+pub fn measure_dump(deployment_count: u32, pods_per_deployment: u32) -> DumpCost {
+    let text = dump_json(deployment_count, pods_per_deployment);
     let sources = [Source {
         name: "generated.json",
         bytes: text.as_bytes(),
@@ -36,7 +37,7 @@ pub fn measure_dump(deployments: u32, pods: u32) -> DumpCost {
     let resident_bytes = memory_before
         .zip(resident_memory())
         .map(|((before, _), (after, _))| after.saturating_sub(before));
-    let objects = forecaster.objects().count();
+    let object_count = forecaster.objects().count();
     let key = forecaster
         .resolve_target("deployment/bench/d0", None)
         .expect("the first Deployment exists");
@@ -45,15 +46,19 @@ pub fn measure_dump(deployments: u32, pods: u32) -> DumpCost {
     let forecast_seconds = start.elapsed().as_secs_f64();
     assert_eq!(
         forecast.verdicts.len(),
-        pods as usize + 2,
+        pods_per_deployment as usize + 2,
         "the Deployment, its ReplicaSet and its pods are deleted"
     );
     let start = Instant::now();
     let findings = Findings::new(&forecaster);
     let diagnose_seconds = start.elapsed().as_secs_f64();
-    assert_eq!(findings.diagnosis().objects, objects, "everything is diagnosed");
+    assert_eq!(
+        findings.diagnosis().objects,
+        object_count,
+        "everything is diagnosed"
+    );
     DumpCost {
-        objects,
+        object_count,
         prepare_seconds,
         forecast_seconds,
         diagnose_seconds,

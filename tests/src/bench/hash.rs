@@ -7,32 +7,34 @@ use std::time::Instant;
 
 /// The cost of hashing one pod template.
 pub struct HashCost {
-    /// The length of the hashed text in the newest version.
-    pub dump_bytes: usize,
-    /// Hashes of the stored template per second, in the newest version.
+    /// The length of the hashed text in the newest Kubernetes version.
+    pub hashed_text_bytes: usize,
+    /// Hashes per second of the template as the API server stores it, in the newest Kubernetes version.
     pub stored_hashes_per_second: f64,
     /// Hashes of the manifest per second, including defaulting.
     pub manifest_hashes_per_second: f64,
-    /// The time to hash the stored template in all versions.
+    /// The time to hash the stored template in all Kubernetes versions.
     pub all_versions_seconds: f64,
-    /// The time to search every version and 22 collision counts for a label that matches none of them.
+    /// The time to try every version and 22 collision counts for a `pod-template-hash` label that matches none of them.
     pub label_search_seconds: f64,
     /// The time to find a colliding template.
     pub collision_seconds: f64,
 }
 
-/// Measures the first template in `pod-template-hash-real.json` whose ID starts with `id`.
-pub fn measure_hashing(id: &str) -> HashCost {
+/// Measures the first template in `pod-template-hash-real.json` whose ID starts with `id_prefix`.
+pub fn measure_hashing(id_prefix: &str) -> HashCost {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/hash/pod-template-hash-real.json");
     let text = std::fs::read_to_string(path).expect("the vectors are readable");
     let rows: Vec<Value> = serde_json::from_str(&text).expect("the vectors are valid JSON");
-    let row = rows
-        .iter()
-        .find(|row| row["id"].as_str().is_some_and(|name| name.starts_with(id)));
+    let row = rows.iter().find(|row| {
+        row["id"]
+            .as_str()
+            .is_some_and(|row_id| row_id.starts_with(id_prefix))
+    });
     let manifest = crate::replay::template_from_json(&row.expect("the template exists")["rawTemplate"])
         .expect("the template is valid");
-    let prepared = prepare(&manifest, Form::Manifest, NEWEST_MINOR).expect("the template is valid");
-    let stored = Template::new(prepared.to_api_value()).expect("the template is valid");
+    let defaulted_template = prepare(&manifest, Form::Manifest, NEWEST_MINOR).expect("the template is valid");
+    let stored_template = Template::new(defaulted_template.to_api_value()).expect("the template is valid");
     let hashes_per_second = |work: &dyn Fn() -> u32| {
         // Keep the fastest run, which other processes disturbed the least.
         let run = || {
@@ -55,28 +57,28 @@ pub fn measure_hashing(id: &str) -> HashCost {
         (0..5).map(|_| run(work)).fold(f64::MAX, f64::min)
     };
     HashCost {
-        dump_bytes: prepared.dump().len(),
+        hashed_text_bytes: defaulted_template.dump().len(),
         stored_hashes_per_second: hashes_per_second(&|| {
-            let hash = pod_template_hash(&stored, NEWEST_MINOR, None);
+            let hash = pod_template_hash(&stored_template, NEWEST_MINOR, None);
             hash.expect("the template is valid").sum
         }),
         manifest_hashes_per_second: hashes_per_second(&|| {
-            let prepared = prepare(&manifest, Form::Manifest, NEWEST_MINOR);
-            prepared.expect("the template is valid").hash(None).sum
+            let defaulted_template = prepare(&manifest, Form::Manifest, NEWEST_MINOR);
+            defaulted_template.expect("the template is valid").hash(None).sum
         }),
         all_versions_seconds: fastest_seconds(&mut || {
             for minor in OLDEST_MINOR..=NEWEST_MINOR {
-                pod_template_hash(&stored, minor, None).expect("the template is valid");
+                pod_template_hash(&stored_template, minor, None).expect("the template is valid");
             }
         }),
         label_search_seconds: fastest_seconds(&mut || {
             assert_eq!(
-                find_hash_sources(&stored, Form::Stored, "5555555555", 20),
+                find_hash_sources(&stored_template, Form::Stored, "5555555555", 20),
                 Ok(Vec::new())
             );
         }),
         collision_seconds: fastest_seconds(&mut || {
-            let mut search = CollisionSearch::new(&manifest, &stored, Form::Stored, NEWEST_MINOR)
+            let mut search = CollisionSearch::new(&manifest, &stored_template, Form::Stored, NEWEST_MINOR)
                 .expect("the templates are valid");
             while let SearchState::Searching { .. } = search.run(10_000).expect("the templates are valid") {}
         }),

@@ -1,11 +1,11 @@
 //! The native measurements of `cargo xtask bench`. They report figures and enforce no thresholds.
 #![expect(clippy::disallowed_types, reason = "benchmarks measure wall-clock time")]
 
-/// Generated clusters and dumps.
+/// Generated clusters, as objects and as kubectl JSON.
 pub mod clusters;
 /// Garbage collector throughput.
 pub mod collector;
-/// Reading, forecasting and diagnosing a dump.
+/// Reading kubectl JSON, forecasting a deletion and diagnosing problems.
 pub mod dump;
 /// Pod template hashing.
 pub mod hash;

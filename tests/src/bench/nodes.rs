@@ -14,9 +14,9 @@ use std::time::Instant;
 #[derive(Clone, Copy)]
 pub struct Outage {
     /// The number of nodes. They are spread over three zones, one of which fails after 30 seconds.
-    pub nodes: u32,
+    pub node_count: u32,
     /// The number of running pods, spread evenly over the nodes.
-    pub pods: u32,
+    pub pod_count: u32,
     /// The total virtual time to simulate.
     pub duration: Duration,
 }
@@ -30,13 +30,13 @@ pub struct OutageCost {
     /// The simulation steps during the outage.
     pub steps: u64,
     /// The number of node monitor passes.
-    pub passes: u64,
+    pub monitor_passes: u64,
     /// The number of nodes that got a NoExecute taint.
     pub tainted_nodes: u64,
     /// The number of pods that taint eviction deleted.
     pub deleted_pods: u64,
     /// The growth in resident memory, and the peak resident memory of the process.
-    pub resident_bytes: Option<(u64, u64)>,
+    pub growth_and_peak_bytes: Option<(u64, u64)>,
 }
 
 /// Simulates the outage with the garbage collector, the node controllers and the kubelets.
@@ -61,20 +61,27 @@ pub fn measure_outage(outage: Outage) -> OutageCost {
     let load_seconds = start.elapsed().as_secs_f64();
     let (steps_before, start) = (world.steps(), Instant::now());
     let fault = Action::Fault(Fault::Nodes(NodeFault::Zone { zone, down: true }));
-    world.apply_silently(&fault).expect("a fault is always possible");
+    world
+        .apply_silently(&fault)
+        .expect("a fault can be injected in any state");
     world.run_silently(Schedule::Fair, Some(Time::START + outage.duration), u64::MAX);
     let seconds = start.elapsed().as_secs_f64();
-    let nodes = world.nodes().expect("the node controllers are enabled");
-    let zones = nodes.lifecycle().expect("the controller is enabled").zones();
+    let node_controllers = world.nodes().expect("the node controllers are enabled");
+    let zones = node_controllers
+        .lifecycle()
+        .expect("the controller is enabled")
+        .zones();
     OutageCost {
         load_seconds,
         seconds,
         steps: world.steps() - steps_before,
-        // `passes()` returns the start time of the next pass and the number of completed passes.
-        passes: nodes.passes().1,
+        monitor_passes: node_controllers.next_pass_time_and_count().1,
         tainted_nodes: zones.iter().map(|zone| zone.metrics.evictions).sum(),
-        deleted_pods: nodes.eviction().expect("the controller is enabled").deletions(),
-        resident_bytes: resident_memory()
+        deleted_pods: node_controllers
+            .eviction()
+            .expect("the controller is enabled")
+            .deletion_count(),
+        growth_and_peak_bytes: resident_memory()
             .zip(memory_before)
             .map(|((now, peak), (before, _))| (now.saturating_sub(before), peak)),
     }
@@ -123,40 +130,40 @@ fn nodes_and_pods(cluster: &mut Cluster, outage: Outage) -> Vec<Arc<Object>> {
             .collect(),
         ..PodDetail::default()
     });
-    let mut version = 0;
+    let mut resource_version = 0;
     let mut meta = |name: Name, uid: Name, namespace: Name, labels: List<(Name, Name)>| {
-        version += 1;
+        resource_version += 1;
         ObjectMeta {
             name,
             namespace,
             uid,
             labels,
-            resource_version: version,
+            resource_version,
             creation_timestamp: Some(Time::START),
             ..ObjectMeta::default()
         }
     };
-    let mut nodes = Vec::new();
+    let mut node_names = Vec::new();
     let mut objects = Vec::new();
-    for number in 0..outage.nodes {
+    for number in 0..outage.node_count {
         let name = names.intern(&format!("node-{number}"));
         let uid = names.intern(&format!("uid-node-{number}"));
         let labels = List::from(vec![(Name::ZONE_LABEL, zones[number as usize % 3])]);
-        nodes.push(name);
+        node_names.push(name);
         objects.push(Arc::new(Object {
             kind: node_kind,
             meta: meta(name, uid, Name::EMPTY, labels),
             facts: Facts::Node(node_facts.clone()),
         }));
     }
-    for number in 0..outage.pods {
+    for number in 0..outage.pod_count {
         let name = names.intern(&format!("pod-{number}"));
         let uid = names.intern(&format!("uid-pod-{number}"));
         objects.push(Arc::new(Object {
             kind: pod_kind,
             meta: meta(name, uid, namespace, List::EMPTY),
             facts: Facts::Pod(PodFacts {
-                node: nodes[number as usize % nodes.len()],
+                node: node_names[number as usize % node_names.len()],
                 phase: PodPhase::Running,
                 termination_grace_period_s: 30,
                 detail: Some(detail.clone()),

@@ -3,9 +3,9 @@ use kubeloupe_core::apiserver::{DeleteOptions, Policy, Request, Target, Verb};
 use kubeloupe_core::sim::{Action, Config, History, Schedule, World};
 use std::time::Instant;
 
-/// The cost of recording a history and seeking in it.
+/// The cost of recording the [`History`] of a simulation, and of seeking to its earlier and later steps.
 pub struct RewindCost {
-    /// The length of the history.
+    /// The number of steps in the history.
     pub steps: usize,
     /// The time to run the steps, including recording their effects.
     pub forward_seconds: f64,
@@ -16,18 +16,18 @@ pub struct RewindCost {
 pub fn measure_rewind(target_steps: usize) -> RewindCost {
     let mut cluster = empty_cluster();
     // Create enough Deployments to reach `target_steps`. Deleting one with 50 pods takes about 350 steps.
-    let count = u32::try_from(target_steps / 300 + 1).expect("a small number");
-    let stored = deployments_with_pods(&mut cluster, count, 50);
-    let owners: Vec<_> = stored
+    let deployment_count = u32::try_from(target_steps / 300 + 1).expect("a small number");
+    let objects = deployments_with_pods(&mut cluster, deployment_count, 50);
+    let deployment_keys: Vec<_> = objects
         .iter()
         .filter(|object| object.meta.owner_references.is_empty())
         .map(|object| object.key())
         .collect();
     let mut world = World::new(Config::default(), cluster, 1);
-    world.load(stored);
+    world.load(objects);
     let mut history = History::new(world);
     let start = Instant::now();
-    for key in owners {
+    for key in deployment_keys {
         let target = Target::object(
             key,
             history
@@ -47,13 +47,13 @@ pub fn measure_rewind(target_steps: usize) -> RewindCost {
         };
         history
             .apply(&Action::Client(Box::new(request)))
-            .expect("a request is always possible");
+            .expect("a client request is valid in any state");
     }
     while history.len() < target_steps {
         let Some(action) = history.world().next(Schedule::Fair) else {
             break;
         };
-        history.apply(&action).expect("an enabled action is possible");
+        history.apply(&action).expect("the scheduled action is valid");
     }
     let forward_seconds = start.elapsed().as_secs_f64();
     let steps = history.len();

@@ -9,9 +9,8 @@ use std::time::Instant;
 
 /// The cost of creating and then updating a set of Deployments.
 pub struct RolloutCost {
-    pub deployments: u32,
-    /// The number of pods per Deployment.
-    pub pods: u32,
+    pub deployment_count: u32,
+    pub pods_per_deployment: u32,
     /// From creating the Deployments until all pods are ready.
     pub creation: PhaseCost,
     /// From changing the templates until all new pods are ready and the old ones are gone.
@@ -28,37 +27,36 @@ pub struct PhaseCost {
     pub virtual_seconds: f64,
 }
 
-/// Creates `deployments` Deployments of `pods` pods each, then changes all their templates. Each phase runs until the
-/// cluster is idle.
+/// Creates Deployments, then changes all their pod templates. Each phase runs until the cluster is idle.
 ///
 /// # Panics
 /// Panics if a rollout does not complete.
-pub fn measure_rollout(deployments: u32, pods: u32) -> RolloutCost {
+pub fn measure_rollout(deployment_count: u32, pods_per_deployment: u32) -> RolloutCost {
     let Scenario {
         config,
         cluster,
         objects,
         actions,
         ..
-    } = scenario(deployments, pods);
+    } = rollout_scenario(deployment_count, pods_per_deployment);
     let mut world = World::new(config, cluster, 1);
     world.assume_namespaces();
     let creation = measure_phase(&mut world, |world| world.load(objects));
     assert_eq!(
         count_running_pods(&world),
-        (deployments * pods) as usize,
+        (deployment_count * pods_per_deployment) as usize,
         "all pods are ready"
     );
     let update = measure_phase(&mut world, |world| {
         for timed_action in &actions {
             world
                 .apply_silently(&timed_action.action)
-                .expect("a request is always possible");
+                .expect("a client request is valid in any state");
         }
     });
     assert_eq!(
         count_running_pods(&world),
-        (deployments * pods) as usize,
+        (deployment_count * pods_per_deployment) as usize,
         "all new pods are ready"
     );
     let old_replica_sets = world
@@ -67,22 +65,22 @@ pub fn measure_rollout(deployments: u32, pods: u32) -> RolloutCost {
         .filter(|object| desired_replicas(object) == Some(0))
         .count();
     assert_eq!(
-        old_replica_sets, deployments as usize,
+        old_replica_sets, deployment_count as usize,
         "each Deployment has an old, empty ReplicaSet"
     );
     RolloutCost {
-        deployments,
-        pods,
+        deployment_count,
+        pods_per_deployment,
         creation,
         update,
         peak_bytes: resident_memory().map(|(_, peak)| peak),
     }
 }
 
-fn measure_phase(world: &mut World, trigger: impl FnOnce(&mut World)) -> PhaseCost {
+fn measure_phase(world: &mut World, start_phase: impl FnOnce(&mut World)) -> PhaseCost {
     let (steps_before, virtual_start) = (world.steps(), world.now());
     let started = Instant::now();
-    trigger(world);
+    start_phase(world);
     assert!(
         world.run_silently(Schedule::Fair, None, u64::MAX),
         "the cluster becomes idle"
@@ -106,22 +104,22 @@ fn desired_replicas(object: &Object) -> Option<i32> {
     }
 }
 
-fn scenario(deployments: u32, pods: u32) -> Scenario {
+fn rollout_scenario(deployment_count: u32, pods_per_deployment: u32) -> Scenario {
     let mut text = String::from(
         "{\"kubeloupe\":\"v1\",\"controllers\":[\"replicaset\",\"deployment\",\"kubelet\"],\"objects\":[",
     );
-    for number in 0..deployments {
+    for number in 0..deployment_count {
         let comma = if number > 0 { "," } else { "" };
         // Writing to a `String` cannot fail.
-        let _ = write!(text, "{comma}{}", deployment(number, pods, 1));
+        let _ = write!(text, "{comma}{}", deployment_json(number, pods_per_deployment, 1));
     }
     text.push_str("],\"actions\":[");
-    for number in 0..deployments {
+    for number in 0..deployment_count {
         let comma = if number > 0 { "," } else { "" };
         let _ = write!(
             text,
             "{comma}{{\"at\":\"0s\",\"update\":{}}}",
-            deployment(number, pods, 2)
+            deployment_json(number, pods_per_deployment, 2)
         );
     }
     text.push_str("]}");
@@ -133,14 +131,14 @@ fn scenario(deployments: u32, pods: u32) -> Scenario {
     read_scenario(source, &mut no_files, Limits::default()).expect("the scenario can be read")
 }
 
-fn deployment(number: u32, pods: u32, version: u32) -> String {
+fn deployment_json(number: u32, pods_per_deployment: u32, image_tag: u32) -> String {
     format!(
         "{{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"metadata\":{{\"name\":\"web-{number}\",\"namespace\":\"shop\",\
-         \"uid\":\"5eed0600-0000-4000-8000-{number:012}\",\"generation\":1}},\"spec\":{{\"replicas\":{pods},\
+         \"uid\":\"5eed0600-0000-4000-8000-{number:012}\",\"generation\":1}},\"spec\":{{\"replicas\":{pods_per_deployment},\
          \"revisionHistoryLimit\":10,\"progressDeadlineSeconds\":600,\
          \"selector\":{{\"matchLabels\":{{\"app\":\"web-{number}\"}}}},\
          \"strategy\":{{\"type\":\"RollingUpdate\",\"rollingUpdate\":{{\"maxSurge\":\"25%\",\"maxUnavailable\":\"25%\"}}}},\
          \"template\":{{\"metadata\":{{\"labels\":{{\"app\":\"web-{number}\"}}}},\
-         \"spec\":{{\"terminationGracePeriodSeconds\":30,\"containers\":[{{\"name\":\"c\",\"image\":\"example.com/web:{version}\"}}]}}}}}}}}"
+         \"spec\":{{\"terminationGracePeriodSeconds\":30,\"containers\":[{{\"name\":\"c\",\"image\":\"example.com/web:{image_tag}\"}}]}}}}}}}}"
     )
 }

@@ -60,18 +60,18 @@ const SECTIONS: [Section; 6] = [
 
 fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    if let [flag, name, row] = &args[..]
+    if let [flag, name, row_index] = &args[..]
         && flag == "--row"
     {
-        let row: usize = row.parse().expect("a row number");
-        return println!("| {} |", section(name).rows[row]());
+        let row_index: usize = row_index.parse().expect("a row number");
+        return println!("| {} |", find_section(name).rows[row_index]());
     }
-    for section in args.iter().map(|name| section(name)) {
+    for section in args.iter().map(|name| find_section(name)) {
         let separator = "|---".repeat(section.header.split('|').count());
         println!("\n## {}\n\n| {} |\n{separator}|", section.title, section.header);
-        for row in 0..section.rows.len() {
+        for row_index in 0..section.rows.len() {
             let status = Command::new(std::env::current_exe().expect("the program has a path"))
-                .args(["--row", section.name, &row.to_string()])
+                .args(["--row", section.name, &row_index.to_string()])
                 .stdin(Stdio::null())
                 .status();
             assert!(status.is_ok_and(|status| status.success()), "the row failed");
@@ -79,27 +79,27 @@ fn main() {
     }
 }
 
-fn section(name: &str) -> &'static Section {
+fn find_section(name: &str) -> &'static Section {
     let found = SECTIONS.iter().find(|section| section.name == name);
     found.expect("xtask passes only known sections")
 }
 
-fn collector_row(objects: u32) -> String {
-    let cost = collector::measure_collection(objects);
+fn collector_row(dependent_count: u32) -> String {
+    let cost = collector::measure_collection(dependent_count);
     format!(
-        "{objects} | {:.1} µs | {:.0} | {}",
-        cost.seconds * 1e6 / f64::from(objects),
+        "{dependent_count} | {:.1} µs | {:.0} | {}",
+        cost.seconds * 1e6 / f64::from(dependent_count),
         cost.steps as f64 / cost.seconds,
         cost.bytes_per_object
             .map_or("unknown".to_owned(), |bytes| format!("{bytes:.0} bytes")),
     )
 }
 
-fn dump_row(deployments: u32) -> String {
-    let cost = dump::measure_dump(deployments, 98);
+fn dump_row(deployment_count: u32) -> String {
+    let cost = dump::measure_dump(deployment_count, 98);
     format!(
         "{} | {} | {} | {} | {}",
-        cost.objects,
+        cost.object_count,
         format_time(cost.prepare_seconds),
         format_time(cost.forecast_seconds),
         format_time(cost.diagnose_seconds),
@@ -113,8 +113,8 @@ fn rewind_row(steps: usize) -> String {
     format!("{} | {forward} | {slowest}", cost.steps)
 }
 
-fn hash_row(id: &str) -> String {
-    let cost = hash::measure_hashing(id);
+fn hash_row(id_prefix: &str) -> String {
+    let cost = hash::measure_hashing(id_prefix);
     let [all_versions, label_search, collision] = [
         cost.all_versions_seconds,
         cost.label_search_seconds,
@@ -122,35 +122,35 @@ fn hash_row(id: &str) -> String {
     ]
     .map(format_time);
     format!(
-        "{id} | {:.0} | {:.0} | {all_versions} | {label_search} | {collision}",
+        "{id_prefix} | {:.0} | {:.0} | {all_versions} | {label_search} | {collision}",
         cost.stored_hashes_per_second, cost.manifest_hashes_per_second
     )
 }
 
-fn rollout_row(deployments: u32) -> String {
-    let cost = workloads::measure_rollout(deployments, 100);
+fn rollout_row(deployment_count: u32) -> String {
+    let cost = workloads::measure_rollout(deployment_count, 100);
     format!(
-        "{deployments} | {} | {} | {:.1} µs | {}",
+        "{deployment_count} | {} | {} | {:.1} µs | {}",
         format_time(cost.creation.seconds),
         format_time(cost.update.seconds),
-        cost.update.seconds * 1e6 / f64::from(deployments * 100),
+        cost.update.seconds * 1e6 / f64::from(deployment_count * 100),
         format_memory(cost.peak_bytes),
     )
 }
 
-fn outage_row(nodes: u32, pods: u32) -> String {
+fn outage_row(node_count: u32, pod_count: u32) -> String {
     let duration = Duration::from_secs(3_600);
     let cost = nodes::measure_outage(nodes::Outage {
-        nodes,
-        pods,
+        node_count,
+        pod_count,
         duration,
     });
     format!(
-        "{nodes} | {pods} | {} | {} | {} | {}",
+        "{node_count} | {pod_count} | {} | {} | {} | {}",
         format_time(cost.load_seconds),
         format_time(cost.seconds),
         cost.deleted_pods,
-        format_memory(cost.resident_bytes.map(|(_, peak)| peak)),
+        format_memory(cost.growth_and_peak_bytes.map(|(_, peak)| peak)),
     )
 }
 

@@ -1,4 +1,5 @@
-//! `replay PATH…` replays the recordings in the given files and folders.
+//! `replay PATH…` replays recordings of real Kubernetes components, from the given files and folders, against the
+//! simulation.
 //!
 //! It prints one line per file, and the first difference of each failed recording. It exits with 1 if any failed.
 

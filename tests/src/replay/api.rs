@@ -1,7 +1,7 @@
 //! Replays recordings of client requests to an API server with no controllers running.
 
-use super::exchange::{compare_exchange, render_object};
 use super::finalizer_order::apply_recorded_finalizer_order;
+use super::response::{compare_response_and_events, render_object};
 use super::{SymbolTable, minor_of};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Response, WatchEvent};
@@ -25,11 +25,11 @@ pub fn replay_api(recording: &Value) -> Result<usize, String> {
     if recording["kind"] != "Namespace" {
         earlier_events.clear();
     }
-    for (number, request) in requests.iter().enumerate() {
+    for (index, request) in requests.iter().enumerate() {
         let add_context = |difference| {
             let (verb, kind, name) = (&request["verb"], &request["kind"], &request["name"]);
             format!(
-                "request {number}, {verb} {kind} {name} {}: {difference}",
+                "request {index}, {verb} {kind} {name} {}: {difference}",
                 request["body"]
             )
         };
@@ -37,14 +37,15 @@ pub fn replay_api(recording: &Value) -> Result<usize, String> {
             .replay_request(request, std::mem::take(&mut earlier_events))
             .map_err(add_context)?;
     }
-    replay.compare_final(&recording["kind"], &recording["final"])?;
-    replay.compare_watched()?;
+    replay.compare_final_objects(&recording["kind"], &recording["final"])?;
+    replay.check_watched_objects()?;
     Ok(requests.len())
 }
 
 struct Replay {
     cluster: Cluster,
     api: ApiServer,
+    /// Maps the recording's placeholders for UIDs and resource versions, such as `u1` and `r1`, to the simulated values.
     symbols: SymbolTable,
     /// The objects as reconstructed from all watch events.
     watched_objects: BTreeMap<ObjectKey, Arc<Object>>,
@@ -76,23 +77,33 @@ impl Replay {
 
     /// Sends one request and compares the result. `earlier_events` are watch events that the recording lists under this
     /// request although they occurred before it.
-    fn replay_request(&mut self, recorded: &Value, earlier_events: Vec<WatchEvent>) -> Result<(), String> {
-        let request = self.symbols.resolve_request(recorded);
+    fn replay_request(
+        &mut self,
+        recorded_request: &Value,
+        earlier_events: Vec<WatchEvent>,
+    ) -> Result<(), String> {
+        let request = self.symbols.resolve_request(recorded_request);
         let mut response = self.send(&request)?;
         let mut events = earlier_events;
         let first_new_index = events.len();
         events.extend(self.api.take_watch_events());
-        if recorded["kind"] == "Namespace" && recorded["verb"] == "delete" {
+        if recorded_request["kind"] == "Namespace" && recorded_request["verb"] == "delete" {
             apply_recorded_finalizer_order(
                 &self.cluster,
                 &mut self.api,
-                recorded,
+                recorded_request,
                 &mut response,
                 &mut events,
             );
         }
         self.apply_events(&events[first_new_index..]);
-        compare_exchange(&mut self.symbols, &self.cluster, recorded, &response, &events)
+        compare_response_and_events(
+            &mut self.symbols,
+            &self.cluster,
+            recorded_request,
+            &response,
+            &events,
+        )
     }
 
     fn apply_events(&mut self, events: &[WatchEvent]) {
@@ -106,7 +117,7 @@ impl Replay {
     }
 
     /// Checks that the watch events reproduce the stored objects.
-    fn compare_watched(&self) -> Result<(), String> {
+    fn check_watched_objects(&self) -> Result<(), String> {
         let stored: BTreeMap<ObjectKey, Arc<Object>> = self
             .api
             .objects()
@@ -119,7 +130,7 @@ impl Replay {
         }
     }
 
-    fn compare_final(&mut self, kind: &Value, recorded: &Value) -> Result<(), String> {
+    fn compare_final_objects(&mut self, kind: &Value, recorded: &Value) -> Result<(), String> {
         let kind_name = kind.as_str().ok_or("no kind")?;
         let (kind, _) = wire::resolve_kind(&self.cluster, None, |names, kind| {
             names.text(kind.kind) == kind_name
@@ -134,13 +145,13 @@ impl Replay {
     }
 }
 
-/// Sorts the objects of `final`, which are recorded in no particular order.
+/// Sorts the objects in a recording's `final` field, which are in no particular order.
 fn sorted_objects(recorded: &Value) -> Value {
     let mut objects: Vec<Value> = recorded.as_array().cloned().unwrap_or_default();
-    let path = |object: &Value| {
+    let namespaced_name = |object: &Value| {
         let text = |field: &str| object["metadata"][field].as_str().unwrap_or_default().to_owned();
         format!("{}/{}", text("namespace"), text("name"))
     };
-    objects.sort_by_key(path);
+    objects.sort_by_key(namespaced_name);
     objects.into()
 }

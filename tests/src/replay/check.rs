@@ -3,11 +3,15 @@ use std::path::Path;
 
 /// Replays a file under `tests/recordings` and asserts that every recording matches.
 ///
-/// `recordings` and `comparisons` are the expected counts, so that neither can shrink unnoticed.
+/// The expected counts of recordings and comparisons make sure that neither can shrink unnoticed.
 ///
 /// # Panics
 /// Panics if a count is wrong, or with the first difference of each recording that does not match.
-pub fn check_recordings(file: impl AsRef<Path>, recordings: usize, comparisons: usize) -> Report {
+pub fn check_recordings(
+    file: impl AsRef<Path>,
+    expected_recordings: usize,
+    expected_comparisons: usize,
+) -> Report {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("recordings")
         .join(file);
@@ -19,7 +23,7 @@ pub fn check_recordings(file: impl AsRef<Path>, recordings: usize, comparisons: 
     assert!(report.failures.is_empty(), "{}", failures.collect::<String>());
     assert_eq!(
         (report.passed, report.comparisons),
-        (recordings, comparisons),
+        (expected_recordings, expected_comparisons),
         "{}",
         path.display()
     );

@@ -1,4 +1,4 @@
-//! Replays recordings of a freely running kube-controller-manager.
+//! Replays recordings of a kube-controller-manager that ran normally, without being advanced step by step.
 //!
 //! Each step is a batch of client requests, after which the simulation must have the same objects as the recording. The
 //! controllers' writes are compared too if they were the same in two runs of the real controllers.
@@ -33,29 +33,30 @@ pub enum Order {
 ///
 /// Returns the number of objects and writes compared, or the first difference in the serial order.
 pub fn replay_controller_manager(recording: &Value) -> Result<usize, String> {
-    let serial = replay_controller_manager_in_order(recording, Order::Serial);
-    if serial.is_ok() {
-        return serial;
+    let serial_result = replay_controller_manager_in_order(recording, Order::Serial);
+    if serial_result.is_ok() {
+        return serial_result;
     }
     (1..=MAX_RANDOM_ORDERS)
         .find_map(|seed| replay_controller_manager_in_order(recording, Order::Random(seed)).ok())
-        .map_or(serial, Ok)
+        .map_or(serial_result, Ok)
 }
 
 /// Replays `recording` in one order.
 pub fn replay_controller_manager_in_order(recording: &Value, order: Order) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut replay = Replay::new(recording, order)?;
-    for (number, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         replay
-            .replay_step(step, &steps[number..])
-            .map_err(|difference| format!("step {number}: {difference}"))?;
+            .replay_step(step, &steps[index..])
+            .map_err(|difference| format!("step {index}: {difference}"))?;
     }
     Ok(replay.comparisons)
 }
 
 struct Replay {
     world: World,
+    /// Maps the recording's placeholders for UIDs and resource versions, such as `u1` and `r1`, to the simulated values.
     symbols: SymbolTable,
     random: Option<Random>,
     should_compare_writes: bool,
@@ -95,16 +96,16 @@ impl Replay {
     /// Replays one step. `remaining_steps` starts with this step and includes all later ones.
     fn replay_step(&mut self, step: &Value, remaining_steps: &[Value]) -> Result<(), String> {
         let requests = step["requests"].as_array().map_or(&[][..], Vec::as_slice);
-        for (number, request) in requests.iter().enumerate() {
+        for (index, request) in requests.iter().enumerate() {
             let result = self.send_request(request)?;
             if let Some(uid) = result.created_uid
-                && let Some(symbol) = created_uid_symbol(request, number, remaining_steps)
+                && let Some(symbol) = created_uid_symbol(request, index, remaining_steps)
             {
                 self.symbols.bind_uid(&symbol, &uid)?;
             }
             if request["code"] != result.code {
                 return Err(format!(
-                    "request {number} {request}: got status code {}",
+                    "request {index} {request}: got status code {}",
                     result.code
                 ));
             }
@@ -118,9 +119,9 @@ impl Replay {
     }
 
     fn send_request(&mut self, recorded: &Value) -> Result<RequestResult, String> {
-        let resolved = self.symbols.resolve_request(recorded);
-        let request =
-            wire::read_request(self.world.cluster_mut(), &resolved).map_err(|error| error.to_string())?;
+        let resolved_request = self.symbols.resolve_request(recorded);
+        let request = wire::read_request(self.world.cluster_mut(), &resolved_request)
+            .map_err(|error| error.to_string())?;
         let calls = self.apply(&Action::Client(Box::new(request)))?;
         let [call] = calls.as_slice() else {
             return Err(format!("{} calls for one request", calls.len()));
@@ -140,7 +141,7 @@ impl Replay {
         let mut fx = Effects::default();
         self.world
             .apply_with(action, &mut fx)
-            .map_err(|rejected| format!("rejected: {rejected:?}"))?;
+            .map_err(|rejection| format!("rejected: {rejection:?}"))?;
         let calls = fx.take().into_iter().filter_map(|effect| match effect {
             Effect::Call(call) => Some(*call),
             _ => None,
@@ -150,10 +151,11 @@ impl Replay {
 
     /// Runs the controllers until there has been no write for [`QUIET_PERIOD`]. Returns their writes.
     fn run_until_quiet(&mut self) -> Result<Vec<Value>, String> {
-        let since = self.world.now();
+        let start_time = self.world.now();
         let mut writes = Vec::new();
         for _ in 0..MAX_STEPS {
-            let quiet_deadline = self.world.last_write().max(since) + QUIET_PERIOD;
+            let quiet_deadline = self.world.last_write().max(start_time) + QUIET_PERIOD;
+            // `Action::Advance` moves the clock to the next due time, which must not be after the deadline.
             let next = self
                 .next_action()
                 .filter(|action| *action != Action::Advance || self.has_work_due_by(quiet_deadline));
@@ -176,11 +178,12 @@ impl Replay {
         let Some(random) = &mut self.random else {
             return self.world.next(Schedule::Fair);
         };
-        let mut enabled = self.world.enabled();
-        if enabled.len() > 1 {
-            enabled.retain(|action| *action != Action::Advance);
+        let mut enabled_actions = self.world.enabled();
+        if enabled_actions.len() > 1 {
+            enabled_actions.retain(|action| *action != Action::Advance);
         }
-        (!enabled.is_empty()).then(|| enabled.swap_remove(random.below(enabled.len())))
+        (!enabled_actions.is_empty())
+            .then(|| enabled_actions.swap_remove(random.below(enabled_actions.len())))
     }
 
     /// Renders a write call, or returns `None` for a read.
@@ -235,8 +238,13 @@ impl Replay {
             lines.sort();
             lines
         };
-        let simulated = sorted_lines(simulated.iter().map(|write| self.normalize(write)).collect());
-        let recorded = sorted_lines(recorded.iter().map(|write| self.normalize(write)).collect());
+        let simulated = sorted_lines(
+            simulated
+                .iter()
+                .map(|write| self.normalize_write(write))
+                .collect(),
+        );
+        let recorded = sorted_lines(recorded.iter().map(|write| self.normalize_write(write)).collect());
         if recorded == simulated {
             return Ok(());
         }
@@ -246,9 +254,9 @@ impl Replay {
     }
 
     /// Replaces the UIDs in a write with the recording's symbols, and each `resourceVersion` with `true`.
-    fn normalize(&self, write: &Value) -> Value {
+    fn normalize_write(&self, write: &Value) -> Value {
         match write {
-            Value::Array(items) => items.iter().map(|item| self.normalize(item)).collect(),
+            Value::Array(items) => items.iter().map(|item| self.normalize_write(item)).collect(),
             Value::Object(fields) => {
                 let normalize_field = |(key, value): (&String, &Value)| {
                     let value = match (key.as_str(), value) {
@@ -257,7 +265,7 @@ impl Replay {
                             .symbols
                             .symbol_of_uid(uid)
                             .map_or_else(|| value.clone(), Value::from),
-                        _ => self.normalize(value),
+                        _ => self.normalize_write(value),
                     };
                     (key.clone(), value)
                 };
@@ -296,16 +304,16 @@ fn normalized_objects(mut objects: Vec<Value>) -> Value {
 }
 
 /// Finds the recording's symbol (such as `u1`) for the UID of the object that `request` creates. The request is at
-/// index `number` in the first of `steps`.
+/// `request_index` in the first of `steps`.
 ///
 /// Responses are not recorded, so this searches the objects that exist after the step, then the writes to the object,
 /// then the owner references to it.
-fn created_uid_symbol(request: &Value, number: usize, steps: &[Value]) -> Option<String> {
+fn created_uid_symbol(request: &Value, request_index: usize, steps: &[Value]) -> Option<String> {
     let metadata = &request["body"]["metadata"];
     let (name, namespace) = (&metadata["name"], &metadata["namespace"]);
     let array_field = |step: &Value, field: &str| step[field].as_array().cloned().unwrap_or_default();
     let step = steps.first()?;
-    let later_requests = array_field(step, "requests").split_off(number + 1);
+    let later_requests = array_field(step, "requests").split_off(request_index + 1);
     let is_recreated = later_requests.iter().any(|other| {
         other["verb"] == "create"
             && other["kind"] == request["kind"]

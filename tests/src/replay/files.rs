@@ -1,4 +1,4 @@
-//! Finds, reads and replays files of recordings.
+//! Finds, reads and replays files of recordings of real Kubernetes components.
 
 use super::{FORMATS, Format, hash};
 use flate2::read::MultiGzDecoder;
@@ -16,7 +16,7 @@ pub struct Report {
     /// The number of recordings that matched.
     pub passed: usize,
     pub failures: Vec<Failure>,
-    /// The number of calls, steps or passes compared in the recordings that matched.
+    /// The number of items, such as API calls or steps, that were compared in the recordings that matched.
     pub comparisons: usize,
 }
 
@@ -37,7 +37,7 @@ impl Report {
 
 /// Replaces each folder in `paths` with the `.jsonl` and `.jsonl.gz` files below it, in sorted order.
 pub fn find_recording_files(paths: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
+    let mut files = Vec::new();
     for path in paths {
         if path.is_dir() {
             let mut entries: Vec<PathBuf> = fs::read_dir(path)?
@@ -45,12 +45,12 @@ pub fn find_recording_files(paths: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
                 .collect::<io::Result<_>>()?;
             entries.retain(|path| path.is_dir() || is_recording_file(path));
             entries.sort();
-            found.extend(find_recording_files(&entries)?);
+            files.extend(find_recording_files(&entries)?);
         } else {
-            found.push(path.clone());
+            files.push(path.clone());
         }
     }
-    Ok(found)
+    Ok(files)
 }
 
 fn is_recording_file(path: &Path) -> bool {
@@ -71,15 +71,12 @@ pub fn read_recordings(path: &Path) -> io::Result<Vec<Value>> {
         Box::new(file)
     };
     let mut recordings = Vec::new();
-    for (number, line) in BufReader::new(reader).lines().enumerate() {
+    for (index, line) in BufReader::new(reader).lines().enumerate() {
         let line = line?;
         if !line.trim().is_empty() {
             let recording = serde_json::from_str(&line);
             recordings.push(recording.map_err(|error| {
-                io::Error::new(
-                    io::ErrorKind::InvalidData,
-                    format!("line {}: {error}", number + 1),
-                )
+                io::Error::new(io::ErrorKind::InvalidData, format!("line {}: {error}", index + 1))
             })?);
         }
     }
@@ -91,14 +88,14 @@ pub fn replay_file(path: &Path) -> io::Result<Report> {
     let mut report = Report::default();
     let mut recordings = read_recordings(path)?;
     hash::attach_stored_templates(&mut recordings, path)?;
-    for (number, recording) in recordings.iter().enumerate() {
+    for (index, recording) in recordings.iter().enumerate() {
         let outcome = match FORMATS.iter().find(|format| (format.matches)(recording)) {
-            None => Err(unknown_format(recording)),
+            None => Err(unknown_format_message(recording)),
             Some(format) => {
                 if !report.formats.contains(&format.name) {
                     report.formats.push(format.name);
                 }
-                replay(format, recording)
+                replay_catching_panics(format, recording)
             }
         };
         match outcome {
@@ -109,7 +106,7 @@ pub fn replay_file(path: &Path) -> io::Result<Report> {
             Err(difference) => {
                 let id = recording["id"]
                     .as_str()
-                    .map_or_else(|| format!("line {}", number + 1), str::to_owned);
+                    .map_or_else(|| format!("line {}", index + 1), str::to_owned);
                 report.failures.push(Failure { id, difference });
             }
         }
@@ -118,12 +115,12 @@ pub fn replay_file(path: &Path) -> io::Result<Report> {
 }
 
 /// Reports a panic as a difference, so that the remaining recordings are still replayed.
-fn replay(format: &Format, recording: &Value) -> Result<usize, String> {
+fn replay_catching_panics(format: &Format, recording: &Value) -> Result<usize, String> {
     catch_unwind(AssertUnwindSafe(|| (format.replay)(recording)))
         .unwrap_or_else(|_| Err("the simulation panicked (see above)".to_owned()))
 }
 
-fn unknown_format(recording: &Value) -> String {
+fn unknown_format_message(recording: &Value) -> String {
     let fields: Vec<&str> = recording
         .as_object()
         .into_iter()

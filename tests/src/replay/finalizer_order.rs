@@ -10,13 +10,16 @@ use std::sync::Arc;
 pub fn apply_recorded_finalizer_order(
     cluster: &Cluster,
     api: &mut ApiServer,
-    recorded: &Value,
+    recorded_request: &Value,
     response: &mut Response,
     events: &mut [WatchEvent],
 ) {
-    let recorded_events = recorded["watch"].as_array().map_or(&[][..], Vec::as_slice);
-    for (recorded, event) in recorded_events.iter().zip(events.iter_mut()) {
-        if let Some(reordered) = with_recorded_finalizer_order(cluster, &recorded["metadata"], &event.object)
+    let recorded_events = recorded_request["watch"]
+        .as_array()
+        .map_or(&[][..], Vec::as_slice);
+    for (recorded_event, event) in recorded_events.iter().zip(events.iter_mut()) {
+        if let Some(reordered) =
+            with_recorded_finalizer_order(cluster, &recorded_event["metadata"], &event.object)
         {
             if api
                 .get(&reordered.key())
@@ -28,7 +31,7 @@ pub fn apply_recorded_finalizer_order(
         }
     }
     // Recordings omit `result` if it equals the metadata of the only event.
-    let result = recorded
+    let result = recorded_request
         .get("result")
         .or(recorded_events.last().map(|event| &event["metadata"]));
     if let (Some(result), Body::Object(object)) = (result, &mut response.body)
@@ -54,8 +57,8 @@ fn with_recorded_finalizer_order(
         list.sort();
         list
     };
-    let same_finalizers = sorted(&recorded) == sorted(&object.meta.finalizers);
-    (same_finalizers && recorded[..] != object.meta.finalizers[..]).then(|| {
+    let has_same_finalizers = sorted(&recorded) == sorted(&object.meta.finalizers);
+    (has_same_finalizers && recorded[..] != object.meta.finalizers[..]).then(|| {
         let mut object = object.clone();
         object.meta.finalizers = List::from(recorded);
         Arc::new(object)

@@ -6,13 +6,13 @@
 mod api;
 mod check;
 mod controller_manager;
-mod exchange;
 mod files;
 mod finalizer_order;
 mod garbage_collector;
 mod hash;
 mod namespace;
 mod nodes;
+mod response;
 mod symbol_table;
 mod workloads;
 mod workqueue;
@@ -20,7 +20,6 @@ mod workqueue;
 pub use api::replay_api;
 pub use check::check_recordings;
 pub use controller_manager::{Order, replay_controller_manager, replay_controller_manager_in_order};
-pub use exchange::{compare_exchange, render_metadata, render_object, render_watch_event};
 pub use files::{Failure, Report, find_recording_files, read_recordings, replay_file};
 pub use finalizer_order::apply_recorded_finalizer_order;
 pub use garbage_collector::replay_garbage_collector;
@@ -33,6 +32,7 @@ pub use nodes::{
     replay_consistency_store, replay_node_lifecycle, replay_node_queue, replay_taint_eviction,
     replay_token_bucket,
 };
+pub use response::{compare_response_and_events, render_metadata, render_object, render_watch_event};
 pub use symbol_table::SymbolTable;
 pub use workloads::{
     replay_claim, replay_deployments, replay_expectations, replay_ranking, replay_replica_sets,
@@ -185,7 +185,7 @@ pub const FORMATS: &[Format] = &[
     },
 ];
 
-/// Returns whether the `do` of the first step is an object with this field.
+/// Returns whether the first step's action, its `do` field, is a JSON object that has `field`.
 fn first_action_has(recording: &Value, field: &str) -> bool {
     recording["steps"][0]["do"].get(field).is_some()
 }

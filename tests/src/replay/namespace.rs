@@ -1,7 +1,7 @@
 //! Replays recordings of the namespace deleter, in which deletion passes alternate with client requests.
 
-use super::exchange::{compare_exchange, render_metadata, render_watch_event};
 use super::finalizer_order::apply_recorded_finalizer_order;
+use super::response::{compare_response_and_events, render_metadata, render_watch_event};
 use super::{SymbolTable, minor_of};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{ApiServer, Change, Cluster, Request, Response, Verb, WatchEvent};
@@ -23,7 +23,7 @@ const WORKER: WorkerId = WorkerId {
 };
 
 /// The error in every recording in which discovery fails. Discovery still returns the complete resource list.
-const BROKEN_DISCOVERY: &str = "unable to retrieve the complete list of server APIs: broken.example.com/v1: the server \
+const DISCOVERY_ERROR: &str = "unable to retrieve the complete list of server APIs: broken.example.com/v1: the server \
                                 is currently unable to handle the request";
 
 /// Replays a namespace deleter recording. Returns the number of calls compared, or the first difference.
@@ -71,10 +71,11 @@ impl Replay {
             .iter()
             .map(|resource| {
                 let resource_name = resource.as_str()?;
-                let matches = |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
-                    names.text(kind.resource) == resource_name
-                };
-                wire::resolve_kind(&cluster, None, matches).map(|(kind, _)| kind)
+                let has_resource_name =
+                    |names: &kubeloupe_core::object::Names, kind: &kubeloupe_core::object::Kind| {
+                        names.text(kind.resource) == resource_name
+                    };
+                wire::resolve_kind(&cluster, None, has_resource_name).map(|(kind, _)| kind)
             })
             .collect();
         let config = Config {
@@ -99,6 +100,7 @@ impl Replay {
         })
     }
 
+    /// Returns namespace `a`, the one that the recordings delete, if it still exists.
     fn stored_namespace(&self) -> Option<&Arc<Object>> {
         let kind = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)?;
         let name = self.cluster.names.find("a")?;
@@ -141,7 +143,7 @@ impl Replay {
     fn render_status(
         &self,
         phase: NamespacePhase,
-        conditions: &[kubeloupe_core::object::ConditionFact],
+        conditions: &[kubeloupe_core::object::NamespaceCondition],
     ) -> Value {
         let names = &self.cluster.names;
         let by_type: BTreeMap<&str, Value> = conditions
@@ -185,7 +187,7 @@ impl Replay {
                 &mut events,
             );
         }
-        compare_exchange(&mut self.symbols, &self.cluster, recorded, &response, &events)
+        compare_response_and_events(&mut self.symbols, &self.cluster, recorded, &response, &events)
             .map_err(|difference| format!("{recorded}: {difference}"))
     }
 
@@ -197,7 +199,7 @@ impl Replay {
             .and_then(|stored| stored.meta.deletion_timestamp);
         self.now = deleted_at.unwrap_or(self.now) + Duration::from_secs(seconds_since_deletion);
         let discovery_fails = step["discoveryFails"] == true;
-        let error = Arc::make_mut(&mut self.cluster.names).intern(BROKEN_DISCOVERY);
+        let error = Arc::make_mut(&mut self.cluster.names).intern(DISCOVERY_ERROR);
         // Fail the whole discovery call, not only some API groups.
         self.cluster.discovery_failure = discovery_fails.then_some(DiscoveryFailure::Whole(error));
         let mut fx = Effects::default();
@@ -241,6 +243,7 @@ impl Replay {
             now: self.now,
             fx,
         };
+        // Queue the namespace, whose delay has now passed, and let the worker take it.
         self.controller.advance(&mut cx);
         self.controller.take(WORKER, &mut cx);
         Ok(())
@@ -260,8 +263,8 @@ impl Replay {
             };
             self.controller.handle_response(WORKER, &response, &mut cx);
         }
-        let log = self.api.take_watch_events();
-        let events = log
+        let watch_events = self.api.take_watch_events();
+        let events = watch_events
             .iter()
             .map(|event| render_watch_event(&self.cluster, event))
             .collect();
@@ -277,36 +280,36 @@ impl Replay {
             "resource": names.text(self.cluster.kinds.get(target.kind).resource),
             "code": response.code,
         });
-        let mut set = |key: &str, value: Value| call[key] = value;
+        let mut set_field = |key: &str, value: Value| call[key] = value;
         for (key, name) in [("namespace", target.namespace), ("name", target.name)] {
             if name != Name::EMPTY {
-                set(key, names.text(name).into());
+                set_field(key, names.text(name).into());
             }
         }
         match &request.verb {
             Verb::UpdateNamespaceStatus(status) => {
-                set("subresource", "status".into());
-                set(
+                set_field("subresource", "status".into());
+                set_field(
                     "body",
                     json!({ "status": self.render_status(status.phase, &status.conditions) }),
                 );
             }
             Verb::Finalize(_) => {
-                set("subresource", "finalize".into());
-                set("body", json!({ "status": {} }));
+                set_field("subresource", "finalize".into());
+                set_field("body", json!({ "status": {} }));
             }
             verb => {
                 if let Some(body) = wire::body(names, verb) {
-                    set("body", body);
+                    set_field("body", body);
                 }
             }
         }
         if let Some(reason) = response.reason() {
-            set("reason", wire::reason(reason).into());
+            set_field("reason", wire::reason(reason).into());
         }
         if let (Verb::Get, Some(object)) = (&request.verb, response.as_object()) {
-            set("uid", names.text(object.meta.uid).into());
-            set("resourceVersion", object.meta.resource_version.to_string().into());
+            set_field("uid", names.text(object.meta.uid).into());
+            set_field("resourceVersion", object.meta.resource_version.to_string().into());
         }
         call
     }
@@ -406,15 +409,18 @@ impl Calls {
 }
 
 fn group_by_object(events: &[Value]) -> Value {
-    let mut objects: BTreeMap<String, Vec<Value>> = BTreeMap::new();
+    let mut events_by_object: BTreeMap<String, Vec<Value>> = BTreeMap::new();
     for event in events {
         let meta = &event["metadata"];
-        let object = format!("{} {}/{}", event["kind"], meta["namespace"], meta["name"]);
-        objects.entry(object).or_default().push(event.clone());
+        let object_key = format!("{} {}/{}", event["kind"], meta["namespace"], meta["name"]);
+        events_by_object
+            .entry(object_key)
+            .or_default()
+            .push(event.clone());
     }
-    objects
+    events_by_object
         .into_iter()
-        .map(|(object, events)| (object, Value::Array(events)))
+        .map(|(object_key, events)| (object_key, Value::Array(events)))
         .collect()
 }
 

@@ -42,13 +42,13 @@ fn is_symbol(kind: SymbolKind, text: &str) -> bool {
 }
 
 impl SymbolTable {
-    /// Returns the simulated UID for a symbol. An unbound symbol was made up by a client, and gets a placeholder UID.
-    pub fn uid(&mut self, symbol: &str) -> String {
+    /// Returns the simulated UID for a symbol. An unbound symbol is a UID that a client invented, and gets a placeholder.
+    pub fn resolve_uid(&mut self, symbol: &str) -> String {
         self.resolve_symbol(SymbolKind::Uid, symbol)
     }
 
     /// Returns the simulated resourceVersion for a symbol, or a placeholder if it is unbound.
-    pub fn version(&mut self, symbol: &str) -> String {
+    pub fn resolve_version(&mut self, symbol: &str) -> String {
         self.resolve_symbol(SymbolKind::ResourceVersion, symbol)
     }
 
@@ -225,7 +225,7 @@ mod tests {
                     .is_err()
             );
         }
-        let placeholder = symbols.uid("u9");
+        let placeholder = symbols.resolve_uid("u9");
         assert!(symbols.bind_uid("u9", &placeholder).is_ok());
         assert!(symbols.bind_uid("u8", &placeholder).is_err());
     }

@@ -124,14 +124,14 @@ impl Replay {
         let Some(ties) = recorded_output["ties"].as_array() else {
             return Ok(());
         };
-        let mut groups = Vec::new();
+        let mut tie_groups = Vec::new();
         for tie in ties {
-            groups.push(strings(tie));
+            tie_groups.push(strings(tie));
         }
         let recorded = strings(&recorded_output["list"]);
         let simulated = self.item_names(self.queue.queued());
         let label_ties = |list: &[String]| -> Vec<String> {
-            let tie_group_of = |item: &String| groups.iter().position(|group| group.contains(item));
+            let tie_group_of = |item: &String| tie_groups.iter().position(|group| group.contains(item));
             let label = |(index, item): (usize, &String)| match tie_group_of(item) {
                 Some(group) if index >= len_before => format!("tie {group}"),
                 _ => item.clone(),

@@ -55,8 +55,8 @@ fn format_options(cluster: &Cluster, options: &DeleteOptions) -> Vec<String> {
     if options.resource_version.is_some() {
         details.push("resourceVersion".to_owned());
     }
-    if let Some(grace) = options.grace_period_s {
-        details.push(format!("grace {grace}"));
+    if let Some(grace_period_s) = options.grace_period_s {
+        details.push(format!("grace {grace_period_s}"));
     }
     details
 }

@@ -43,7 +43,7 @@ use std::sync::Arc;
 
 /// The world under test, with the calls, watch events and Events since the last assertion.
 pub(super) struct Harness {
-    pub(super) table: ObjectTable,
+    pub(super) object_table: ObjectTable,
     pub(super) world: World,
     pub(super) calls: Vec<String>,
     pub(super) watch_events: Vec<String>,
@@ -79,6 +79,7 @@ fn parse_config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
             "namespaceController" => config.namespace_controller = as_bool()?,
             "garbageCollector" => config.garbage_collector = as_bool()?,
             "overallRateLimit" => config.overall_rate_limit = as_bool()?,
+            // As upstream does, omit the totals from a namespace's conditions while pods remain (NS-15).
             "namespaceTotalsMissing" => config.namespace_totals_missing = as_bool()?,
             "absentOwnerCacheSize" => {
                 let size = value.as_u64().and_then(|size| u32::try_from(size).ok());
@@ -122,22 +123,22 @@ impl Harness {
         let minor = u32::try_from(minor).map_err(|error| error.to_string())?;
         let mut cluster = build_cluster(vector, minor)?;
         let table = ObjectTable::read(vector, &mut cluster)?;
-        let mut stored = Vec::new();
+        let mut initial_objects = Vec::new();
         for args in vector["api"].as_array().into_iter().flatten() {
             let (_, mut object) = table.build_object(&mut cluster, args)?;
             if object.meta.resource_version == 0 {
-                object.meta.resource_version = 1 + stored.len() as u64;
+                object.meta.resource_version = 1 + initial_objects.len() as u64;
             }
-            stored.push(Arc::new(object));
+            initial_objects.push(Arc::new(object));
         }
         let mut world = World::new(parse_config(&vector["config"], &cluster)?, cluster, 1);
-        world.load(stored);
+        world.load(initial_objects);
         if world.config().unsynced_monitors.is_empty() {
             // The steps supply the informer events, so do not wait for the caches to sync.
             world.skip_start_gate();
         }
         Ok(Harness {
-            table,
+            object_table: table,
             world,
             calls: Vec::new(),
             watch_events: Vec::new(),
@@ -156,6 +157,7 @@ impl Harness {
             "observe" => self.observe(Change::Added, &args["add"], false)?,
             // Process one item of the `graphChanges` queue.
             "run" if args == "G" => self.apply(Action::Graph)?,
+            // Let the queue's worker process its first item.
             "run" => self.apply(Action::Attempt(WorkerId {
                 queue: parse_queue_name(args)?,
                 number: 0,
@@ -178,14 +180,14 @@ impl Harness {
             }
             "finish" => while self.make_worker_call(args, None).is_ok() {},
             "request" => {
-                let request = requests::read(&self.table, self.world.cluster_mut(), args)?;
+                let request = requests::read(&self.object_table, self.world.cluster_mut(), args)?;
                 self.apply(Action::Client(Box::new(request)))?;
-                let created = self
+                let created_object = self
                     .last_response
                     .as_ref()
                     .and_then(|response| response.as_object());
-                if let (Some(name), Some(created)) = (args["create"].as_str(), created) {
-                    self.table.rebind(name, created.meta.uid);
+                if let (Some(name), Some(created_object)) = (args["create"].as_str(), created_object) {
+                    self.object_table.rebind(name, created_object.meta.uid);
                 }
             }
             "deliver" => self.apply(Action::Deliver(self.informer(args)?))?,
@@ -234,18 +236,23 @@ impl Harness {
                 Effect::Call(call) if call.by == Actor::Client => {
                     self.last_response = Some(call.response.clone())
                 }
-                Effect::Call(call) => self.calls.push(calls::format_call(&self.table, cluster, call)),
+                Effect::Call(call) => self
+                    .calls
+                    .push(calls::format_call(&self.object_table, cluster, call)),
                 Effect::Written { change, after, .. } => {
                     let change = match change {
                         Change::Added => "ADDED",
                         Change::Modified => "MODIFIED",
                         Change::Deleted => "DELETED",
                     };
-                    self.watch_events
-                        .push(format!("{change} {}", self.table.format_object(cluster, after)));
+                    self.watch_events.push(format!(
+                        "{change} {}",
+                        self.object_table.format_object(cluster, after)
+                    ));
                 }
                 Effect::EventRecorded(event) => {
-                    self.events.push(view::format_event(&self.table, cluster, event))
+                    self.events
+                        .push(view::format_event(&self.object_table, cluster, event))
                 }
                 _ => {}
             }
@@ -254,7 +261,7 @@ impl Harness {
     }
 
     fn observe(&mut self, change: Change, args: &Value, should_process: bool) -> Result<(), String> {
-        let (_, object) = self.table.build_object(self.world.cluster_mut(), args)?;
+        let (_, object) = self.object_table.build_object(self.world.cluster_mut(), args)?;
         let object = Arc::new(object);
         let key = object.key();
         let old = match change {
@@ -301,8 +308,8 @@ impl Harness {
         loop {
             let now = self.world.now();
             let is_selected = |id: &InformerId| kinds.is_empty() || kinds.contains(&id.kind);
-            let next = self.world.informers().ready(now).find(is_selected);
-            match next {
+            let next_informer = self.world.informers().ready(now).find(is_selected);
+            match next_informer {
                 Some(informer) => self.apply(Action::Deliver(informer))?,
                 None if self.world.gc().graph_changes_len() > 0 => self.apply(Action::Graph)?,
                 None => return Ok(()),

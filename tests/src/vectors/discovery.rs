@@ -8,6 +8,8 @@
 //! | `monitors` | Syncs a second, manually driven set of monitors to the listed resources. See `monitorsByHand`. |
 //! | `run` | Runs for a duration. |
 //! | `assert` | Checks the state. `monitorsByHand` lists the resources of the manually driven monitors. |
+//!
+//! The assertion `accepted` lists the resources that the garbage collector last accepted from discovery.
 
 use super::{check_eq, for_each_step, parse_duration_ns, strings};
 use kubeloupe_core::gc::{
@@ -22,8 +24,8 @@ use serde_json::Value;
 struct Harness {
     names: Names,
     discovery: Discovery,
-    unmapped: SortedSet<Resource>,
-    unsyncable: SortedSet<Resource>,
+    unmapped_resources: SortedSet<Resource>,
+    unsyncable_resources: SortedSet<Resource>,
     manual_monitors: Monitors,
     resource_sync: ResourceSync,
     now: Time,
@@ -40,8 +42,8 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
     let mut harness = Harness {
         names: Names::default(),
         discovery: Discovery::default(),
-        unmapped: SortedSet::new(),
-        unsyncable: SortedSet::new(),
+        unmapped_resources: SortedSet::new(),
+        unsyncable_resources: SortedSet::new(),
         manual_monitors: Monitors::default(),
         resource_sync: ResourceSync::new(Time::START, Duration(period), Switches::of_minor(minor)),
         now: Time::START,
@@ -53,13 +55,14 @@ impl Harness {
     fn step(&mut self, verb: &str, args: &Value) -> Result<(), String> {
         match verb {
             "discovery" => self.discovery = self.read_discovery(args)?,
-            "unmapped" => self.unmapped = self.parse_resources(args)?,
-            "unsyncable" => self.unsyncable = self.parse_resources(args)?,
+            "unmapped" => self.unmapped_resources = self.parse_resources(args)?,
+            "unsyncable" => self.unsyncable_resources = self.parse_resources(args)?,
             "monitors" => {
                 let resources = self.parse_resources(args)?;
-                let unmapped = &self.unmapped;
-                self.manual_monitors
-                    .sync(&self.names, &resources, |resource| !unmapped.contains(&resource));
+                let unmapped_resources = &self.unmapped_resources;
+                self.manual_monitors.sync(&self.names, &resources, |resource| {
+                    !unmapped_resources.contains(&resource)
+                });
             }
             "run" => self.run_for(parse_duration_ns(args)?),
             "assert" => return self.assert(args),
@@ -72,17 +75,17 @@ impl Harness {
     fn run_for(&mut self, nanos: i64) {
         let end = self.now + Duration(nanos);
         loop {
-            let syncable: Vec<Resource> = self.resource_sync.monitors().resources().collect();
-            for resource in syncable {
-                if !self.unsyncable.contains(&resource) {
+            let monitored_resources: Vec<Resource> = self.resource_sync.monitors().resources().collect();
+            for resource in monitored_resources {
+                if !self.unsyncable_resources.contains(&resource) {
                     self.resource_sync.set_synced(resource);
                 }
             }
-            let unmapped = &self.unmapped;
+            let unmapped_resources = &self.unmapped_resources;
             self.resource_sync.poll_monitors(self.now);
             let due = self.resource_sync.next_due();
             if due <= self.now {
-                let is_mapped = |resource| !unmapped.contains(&resource);
+                let is_mapped = |resource| !unmapped_resources.contains(&resource);
                 let deletable = DeletableResources::from_discovery(&self.names, &self.discovery);
                 self.resource_sync
                     .start_round_if_due(&self.names, &deletable, is_mapped, self.now);

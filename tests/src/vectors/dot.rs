@@ -4,8 +4,9 @@
 //! Dependents are derived from the owners. The flags are `B` (beingDeleted), `F` (deletingDependents) and `V`
 //! (virtual).
 //!
-//! A `write` step dumps the graph in the `form` `upstream` or `corrected`, optionally only the part reachable from
-//! `uids`. An `assert` step checks `lines`, `edges`, `nodes` or `contains`.
+//! A `write` step dumps the graph, optionally only the part reachable from `uids`. Its `form` is `upstream`, which
+//! reproduces upstream's bug in drawing missing owners, or `corrected`. An `assert` step checks `lines`, `edges`,
+//! `nodes` or `contains`.
 
 use super::{check_eq, for_each_step, strings};
 use kubeloupe_core::gc::{DotForm, DotNode, Identity, connected_nodes, write_dot};
@@ -30,13 +31,13 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
                 _ => return Err("form must be upstream or corrected".to_owned()),
             };
             let uids = strings(&args["uids"])?;
-            let selected = if uids.is_empty() {
+            let selected_nodes = if uids.is_empty() {
                 nodes.iter().collect()
             } else {
                 let uids: Vec<_> = uids.iter().map(|uid| names.intern(uid)).collect();
                 connected_nodes(&nodes, &uids)
             };
-            text = write_dot(&names, &selected, form);
+            text = write_dot(&names, &selected_nodes, form);
             Ok(())
         }
         "assert" => assert(&text, args),
@@ -70,22 +71,22 @@ fn read_node(names: &mut Names, node: &Value) -> DotNode {
 }
 
 fn read_identity(names: &mut Names, value: &Value) -> Identity {
-    let mut field = |name: &str| names.intern(value[name].as_str().unwrap_or_default());
+    let mut intern_field = |name: &str| names.intern(value[name].as_str().unwrap_or_default());
     Identity {
-        api_version: field("apiVersion"),
-        kind: field("kind"),
-        namespace: field("namespace"),
-        name: field("name"),
-        uid: field("uid"),
+        api_version: intern_field("apiVersion"),
+        kind: intern_field("kind"),
+        namespace: intern_field("namespace"),
+        name: intern_field("name"),
+        uid: intern_field("uid"),
     }
 }
 
 fn link_dependents(nodes: &mut [DotNode]) {
     for index in 0..nodes.len() {
-        let dependent = nodes[index].identity.uid;
+        let dependent_uid = nodes[index].identity.uid;
         for owner in nodes[index].owners.clone().iter() {
             if let Some(node) = nodes.iter_mut().find(|node| node.identity.uid == owner.uid) {
-                node.dependents.push(dependent);
+                node.dependents.push(dependent_uid);
             }
         }
     }

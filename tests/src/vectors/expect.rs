@@ -1,6 +1,7 @@
 //! Checks the `assert` steps of the garbage collector [test vectors](super).
 //!
-//! Each list must match completely. `calls`, `events` and `watch` cover the time since the previous assertion.
+//! Each list must match completely. `calls`, `events` and `watch` cover the time since the previous assertion. `P1`
+//! stands for the short name of an object; see [`notation`](super::notation).
 //!
 //! | Field | Expected value |
 //! |---|---|
@@ -38,7 +39,11 @@ pub(super) fn check(harness: &mut Harness, args: &Value) -> Result<(), String> {
 
 fn check_field(harness: &mut Harness, field: &str, expected: &Value) -> Result<(), String> {
     match field {
-        "graph" => check_eq(field, &sorted(view::graph(harness)), &sorted(strings(expected)?)),
+        "graph" => check_eq(
+            field,
+            &sorted(view::graph_nodes(harness)),
+            &sorted(strings(expected)?),
+        ),
         "dependents" => check_each_node(
             harness,
             field,
@@ -56,12 +61,12 @@ fn check_field(harness: &mut Harness, field: &str, expected: &Value) -> Result<(
         ),
         "D" => check_eq(
             field,
-            &view::queue(harness, QueueName::AttemptToDelete),
+            &view::queued_items(harness, QueueName::AttemptToDelete),
             &strings(expected)?,
         ),
         "O" => check_eq(
             field,
-            &view::queue(harness, QueueName::AttemptToOrphan),
+            &view::queued_items(harness, QueueName::AttemptToOrphan),
             &strings(expected)?,
         ),
         "G" => check_eq(field, &view::graph_changes(harness), &strings(expected)?),
@@ -105,7 +110,7 @@ fn check_field(harness: &mut Harness, field: &str, expected: &Value) -> Result<(
                 .world
                 .api()
                 .objects()
-                .map(|object| harness.table.format_object(cluster, object))
+                .map(|object| harness.object_table.format_object(cluster, object))
                 .collect();
             check_eq(field, &sorted(actual), &sorted(strings(expected)?))
         }
@@ -148,13 +153,13 @@ fn check_each_node(
 
 fn check_delayed(harness: &Harness, field: &str, expected: &Value) -> Result<(), String> {
     let now = harness.world.now();
-    let mut actual: Vec<(String, i64)> = view::delayed(harness)
+    let mut actual: Vec<(String, i64)> = view::delayed_items(harness)
         .into_iter()
         .map(|(item, due)| (item, (due - now).0))
         .collect();
     let mut expected_delays = Vec::new();
-    for (item, due) in expected.as_object().ok_or("delayed must be an object")? {
-        expected_delays.push((item.clone(), parse_duration_ns(due)?));
+    for (item, delay) in expected.as_object().ok_or("delayed must be an object")? {
+        expected_delays.push((item.clone(), parse_duration_ns(delay)?));
     }
     actual.sort();
     expected_delays.sort();
@@ -163,7 +168,7 @@ fn check_delayed(harness: &Harness, field: &str, expected: &Value) -> Result<(),
 
 fn check_object(harness: &mut Harness, name: &str, expected: &Value) -> Result<(), String> {
     let identity = harness
-        .table
+        .object_table
         .resolve_identity(harness.world.cluster_mut(), name)?;
     let stored: Option<Arc<Object>> = harness
         .world
@@ -194,7 +199,7 @@ fn check_object(harness: &mut Harness, name: &str, expected: &Value) -> Result<(
                 let owners = meta.owner_references.iter();
                 json!(
                     owners
-                        .map(|owner| harness.table.format_reference(cluster, owner))
+                        .map(|owner| harness.object_table.format_reference(cluster, owner))
                         .collect::<Vec<_>>()
                 )
             }
@@ -217,7 +222,7 @@ fn check_object(harness: &mut Harness, name: &str, expected: &Value) -> Result<(
             }
             "conditions" => {
                 let conditions = facts.into_iter().flat_map(|facts| facts.conditions.iter());
-                let format_condition = |condition: &kubeloupe_core::object::ConditionFact| {
+                let format_condition = |condition: &kubeloupe_core::object::NamespaceCondition| {
                     format!(
                         "{}={} {}",
                         names.text(condition.kind),

@@ -81,6 +81,7 @@ impl ObjectTable {
     pub(super) fn read(vector: &Value, cluster: &mut Cluster) -> Result<Self, String> {
         let mut table = ObjectTable::default();
         for (name, definition) in vector["objects"].as_object().into_iter().flatten() {
+            // A definition is an identity, or a JSON object with the identity in `is`.
             let text = definition["is"]
                 .as_str()
                 .or(definition.as_str())
@@ -189,6 +190,7 @@ impl ObjectTable {
 
     pub(super) fn format_reference(&self, cluster: &Cluster, reference: &OwnerReference) -> String {
         let entry = self.identities.iter().find(|(_, candidate)| {
+            // Compare the apiVersion, kind, name and UID. An owner reference has no namespace.
             candidate.same_coordinates(&Identity::of_reference(reference, candidate.namespace))
         });
         let mut text = match entry {
@@ -303,11 +305,11 @@ fn parse_pod_phase(text: &Value) -> Result<PodPhase, String> {
 }
 
 fn parse_identity(cluster: &mut Cluster, text: &str) -> Result<Identity, String> {
-    let invalid = || format!("{text} is not a valid identity");
-    let (path, uid) = text.rsplit_once('#').ok_or_else(invalid)?;
+    let invalid_identity_error = || format!("{text} is not a valid identity");
+    let (path, uid) = text.rsplit_once('#').ok_or_else(invalid_identity_error)?;
     let mut tokens = path.splitn(3, ' ');
     let (Some(api_version), Some(kind), Some(path)) = (tokens.next(), tokens.next(), tokens.next()) else {
-        return Err(invalid());
+        return Err(invalid_identity_error());
     };
     let (namespace, name) = path.split_once('/').unwrap_or(("", path));
     let names = Arc::make_mut(&mut cluster.names);

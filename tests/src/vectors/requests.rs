@@ -103,7 +103,7 @@ fn read_patch(
     args: &Value,
     identity: &Identity,
 ) -> Result<Patch, String> {
-    let strategic = args["form"].as_str() == Some("strategic");
+    let is_strategic = args["form"].as_str() == Some("strategic");
     let mut directives = Vec::new();
     for uid in strings(&args["remove"])? {
         directives.push(OwnerDirective::Delete(
@@ -126,7 +126,7 @@ fn read_patch(
         .as_str()
         .map(|value| (names.intern("label"), Some(names.intern(value))));
     Ok(Patch {
-        form: if strategic {
+        form: if is_strategic {
             PatchForm::Strategic
         } else {
             PatchForm::Merge

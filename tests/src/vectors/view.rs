@@ -10,7 +10,7 @@ use kubeloupe_core::sim::{EventReason, EventRecord, QueueName};
 /// The short name of the node's object, or `v(NAME)` for a virtual node, whose object has not been observed.
 fn format_node(harness: &Harness, node: &Node) -> String {
     let name = harness
-        .table
+        .object_table
         .format_identity(harness.world.cluster(), &node.identity());
     if node.is_virtual() {
         format!("v({name})")
@@ -30,7 +30,7 @@ fn format_queue_item(harness: &Harness, id: NodeId) -> String {
     }
 }
 
-pub(super) fn graph(harness: &Harness) -> Vec<String> {
+pub(super) fn graph_nodes(harness: &Harness) -> Vec<String> {
     harness
         .world
         .gc()
@@ -42,7 +42,7 @@ pub(super) fn graph(harness: &Harness) -> Vec<String> {
 
 fn find_node(harness: &mut Harness, name: &str) -> Result<NodeId, String> {
     let identity = harness
-        .table
+        .object_table
         .resolve_identity(harness.world.cluster_mut(), name)?;
     harness
         .world
@@ -65,7 +65,11 @@ pub(super) fn owners(harness: &mut Harness, name: &str) -> Result<Vec<String>, S
     let id = find_node(harness, name)?;
     let owners = harness.world.gc().graph()[id].owners().iter();
     Ok(owners
-        .map(|owner| harness.table.format_reference(harness.world.cluster(), owner))
+        .map(|owner| {
+            harness
+                .object_table
+                .format_reference(harness.world.cluster(), owner)
+        })
         .collect())
 }
 
@@ -83,7 +87,7 @@ pub(super) fn flags(harness: &mut Harness, name: &str) -> Result<String, String>
         .collect())
 }
 
-pub(super) fn queue(harness: &Harness, queue: QueueName) -> Vec<String> {
+pub(super) fn queued_items(harness: &Harness, queue: QueueName) -> Vec<String> {
     let node_ids = harness
         .world
         .gc()
@@ -93,14 +97,15 @@ pub(super) fn queue(harness: &Harness, queue: QueueName) -> Vec<String> {
     node_ids.map(|id| format_queue_item(harness, id)).collect()
 }
 
-pub(super) fn delayed(harness: &Harness) -> Vec<(String, Time)> {
+/// The items that wait to be added to either queue, each with the time at which it is due.
+pub(super) fn delayed_items(harness: &Harness) -> Vec<(String, Time)> {
     let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan];
     let queues = queues
         .into_iter()
         .filter_map(|queue| harness.world.gc().queue(queue));
-    let delayed = queues.flat_map(|queue| queue.delayed());
-    delayed
-        .map(|delayed| (format_queue_item(harness, delayed.item), delayed.due))
+    let entries = queues.flat_map(|queue| queue.delayed());
+    entries
+        .map(|entry| (format_queue_item(harness, entry.item), entry.due))
         .collect()
 }
 
@@ -115,7 +120,9 @@ pub(super) fn graph_changes(harness: &Harness) -> Vec<String> {
         };
         format!(
             "{kind} {}",
-            harness.table.format_identity(cluster, &change.identity(cluster))
+            harness
+                .object_table
+                .format_identity(cluster, &change.identity(cluster))
         )
     };
     harness.world.gc().graph_changes().map(format_change).collect()
@@ -125,7 +132,11 @@ pub(super) fn graph_changes(harness: &Harness) -> Vec<String> {
 pub(super) fn absent_owners(harness: &Harness) -> Vec<String> {
     let owners = harness.world.gc().absent_owners().owners();
     owners
-        .map(|owner| harness.table.format_identity(harness.world.cluster(), &owner))
+        .map(|owner| {
+            harness
+                .object_table
+                .format_identity(harness.world.cluster(), &owner)
+        })
         .collect()
 }
 

@@ -1,6 +1,7 @@
 //! Blocked deletions are traced to their causes.
 //!
 //! The `steps` of a cause are its advice: a read-only confirmation first, then any steps that fix or bypass the cause.
+//! The `what` field of a cause or a finding is its description.
 
 use super::*;
 
@@ -67,7 +68,7 @@ fn data_loss_that_needs_both_of_two_fixes_is_reported_for_each_fix() {
 }
 
 #[test]
-fn restoring_argo_cd_deletes_what_the_application_manages() {
+fn restoring_argo_cd_deletes_the_resources_of_a_terminating_application() {
     let resource = json!({"kind": "ConfigMap", "namespace": "a", "name": "managed"});
     let fields =
         json!({"spec": {"destination": {"name": "in-cluster"}}, "status": {"resources": [resource]}});
@@ -158,6 +159,7 @@ fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
 fn conditions_name_the_finalizer_of_content_that_was_not_dumped() {
     let report = diagnose_input("78-namespace-condition-names-the-finalizer.yaml");
     let finding = &report.report.findings[0];
+    // `deleted_for` is how long the object has been terminating.
     assert_eq!(
         (finding.outcome, finding.deleted_for.as_deref()),
         ("stuck", Some("14400s"))
@@ -183,7 +185,7 @@ fn commands_use_the_kind_when_the_plural_is_unknown() {
 }
 
 #[test]
-fn a_recorded_cluster_is_grouped_by_cause() {
+fn findings_for_a_recorded_cluster_are_grouped_by_cause() {
     let dump = read_dump("dumps/stuck-cluster/everything.json");
     let report = diagnose_dump(&dump, None);
     assert_eq!((report.report.counts[&"stuck"], report.causes.len()), (20, 11));

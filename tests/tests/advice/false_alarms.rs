@@ -27,7 +27,7 @@ fn one_object_in_two_api_groups_is_not_reported() {
 }
 
 #[test]
-fn overwritten_uids_give_one_note_and_no_finding() {
+fn uid_shared_by_all_objects_is_reported_once_and_causes_no_finding() {
     let dump = read_dump("diagnosis/inputs/75-uids-blanked-before-sharing.yaml");
     assert_eq!(diagnose_dump(&dump, None).report.findings, []);
     assert_eq!(
@@ -86,6 +86,7 @@ fn recorded_deletions_in_progress_are_not_stuck() {
             &read_dump(&format!("dumps/stuck-states/mid-deletion-{seconds}s.json.gz")),
             None,
         );
+        // `deleting` is the number of terminating objects.
         assert!(
             report.report.deleting > 0
                 && !outcomes(&report).contains(&"stuck")
@@ -139,6 +140,7 @@ fn an_unused_claim_does_not_block_its_namespace() {
             .chain([pod]),
     );
     let forecast = dump.forecast(&[dump.resolve_target("ns/a", None).unwrap()], Cascade::Background);
+    // A verdict is the predicted outcome for one object.
     assert_eq!(
         forecast
             .verdicts

@@ -1,12 +1,12 @@
-//! Root causes and advice for dumps. Every diagnosis made here is also checked against the invariants in `rules`.
+//! Root causes and advice for dumps. Every diagnosis made here is also checked by the `invariants` module.
 
 mod causes;
 mod false_alarms;
+mod invariants;
 mod nodes;
 mod operators;
 mod partial_dumps;
 mod random;
-mod rules;
 
 use crate::support::read_data;
 use kubeloupe_core::analyse::diagnosis::Coverage;
@@ -34,7 +34,7 @@ fn diagnose_dump(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
     let mut options = DiagnosisOptions::new(Coverage::Dump, Some(dump.epoch()));
     options.namespace = namespace.map(str::to_owned);
     let findings = DiagnosisRun::new(dump.start_baseline(), options).finish();
-    rules::check(dump, &findings);
+    invariants::check(dump, &findings);
     findings.full_report(Lang::En)
 }
 
@@ -109,23 +109,23 @@ fn claim_and_volume(name: &str, reclaim_policy: &str, claim_fields: Value) -> [V
     [claim, object(&format!("v1 PersistentVolume {name}"), [fields])]
 }
 
-fn node(name: &str, ready: &str, zone: &str) -> Value {
-    let status = json!({"conditions": [{"type": "Ready", "status": ready, "lastTransitionTime": timestamp_ago(3600)}]});
+fn node(name: &str, ready_status: &str, zone: &str) -> Value {
+    let status = json!({"conditions": [{"type": "Ready", "status": ready_status, "lastTransitionTime": timestamp_ago(3600)}]});
     object(
         &format!("v1 Node {name}"),
         [json!({"metadata": {"labels": {"topology.kubernetes.io/zone": zone}}, "status": status})],
     )
 }
 
-/// A webhook on ConfigMaps whose Service is missing, with `changes` merged in. The second object is an unrelated
+/// A webhook on ConfigMaps whose Service is missing, with `overrides` merged in. The second object is an unrelated
 /// Service, which shows that the dump includes Services.
-fn unreachable_webhook(changes: &Value) -> [Value; 2] {
+fn unreachable_webhook(overrides: &Value) -> [Value; 2] {
     let rule =
         json!({"apiGroups": [""], "apiVersions": ["*"], "resources": ["configmaps"], "operations": ["*"]});
     let service = json!({"namespace": "hooks", "name": "gone"});
     let mut webhook =
         json!({"name": "check.example.com", "clientConfig": {"service": service}, "rules": [rule]});
-    merge_fields(&mut webhook, changes);
+    merge_fields(&mut webhook, overrides);
     let id = "admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration check";
     [
         object(id, [json!({"webhooks": [webhook]})]),

@@ -11,15 +11,16 @@ fn a_toleration_keeps_a_pod_on_a_failed_node() {
         (finding.id, &*finding.others[0]),
         ("pod-on-failed-node", "Node w3")
     );
+    // `what` is the description of the finding.
     assert_contains(&finding.what, "without tolerationSeconds");
     assert_contains(&report.causes[0].evidence.concat(), "Unknown for 4h");
 }
 
 #[test]
 fn the_toleration_timer_counts_from_the_taint() {
-    for (seconds, expected) in [(210, "evicted from Node n0 in 90s"), (900, "expired 10m ago")] {
+    for (taint_age_s, expected) in [(210, "evicted from Node n0 in 90s"), (900, "expired 10m ago")] {
         let mut failed_node = node("n0", "Unknown", "a");
-        failed_node["spec"]["taints"] = json!([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "timeAdded": timestamp_ago(seconds)}]);
+        failed_node["spec"]["taints"] = json!([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "timeAdded": timestamp_ago(taint_age_s)}]);
         let tolerations = json!({"spec": {"tolerations": [{"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}]}});
         let report = diagnose([
             failed_node,

@@ -3,12 +3,13 @@
 use super::*;
 
 #[test]
-fn leftover_dependents_point_to_the_garbage_collector() {
+fn advice_for_dependents_of_an_absent_owner_is_to_check_the_garbage_collector() {
     let dump = read_dump("diagnosis/inputs/98-collector-has-stopped.yaml");
     let report = diagnose_dump(&dump, None);
     assert_eq!(cause_ids(&report), ["owner-absent"]);
     assert_eq!(outcomes(&report), ["will be deleted"; 3]);
     assert_contains(&report.causes[0].evidence.concat(), "within seconds");
+    // `what` is the description of the step.
     assert_contains(&report.causes[0].steps[1].what, "kube-controller-manager");
     assert!(mutating_commands(&report).is_empty());
 
@@ -36,7 +37,7 @@ fn snapshot_that_is_not_ready_blocks_deletion_of_its_source_claim() {
         cause.steps[1]
             .effects
             .as_ref()
-            .expect("simulated")
+            .expect("the step was simulated")
             .data_loss
             .len(),
         1
@@ -58,8 +59,8 @@ fn snapshot_that_is_not_ready_blocks_deletion_of_its_source_claim() {
 }
 
 #[test]
-fn application_blocked_by_approval_or_missing_project_is_diagnosed() {
-    for (name, fix) in [
+fn argo_cd_application_waiting_for_approval_or_its_project_is_diagnosed() {
+    for (name, expected_advice) in [
         ("argo-delete-confirm", "approve the deletion"),
         ("argo-project-missing", "re-create the AppProject"),
     ] {
@@ -71,9 +72,9 @@ fn application_blocked_by_approval_or_missing_project_is_diagnosed() {
         let report = diagnose_dump(&load_dump(text.as_bytes()), None);
         assert_eq!(cause_ids(&report), ["argo-cd-waits"]);
         let step = &report.causes[0].steps[1];
-        assert_contains(&step.what, fix);
+        assert_contains(&step.what, expected_advice);
         assert_eq!(
-            step.effects.as_ref().expect("simulated").data_loss,
+            step.effects.as_ref().expect("the step was simulated").data_loss,
             ["PersistentVolume disk"]
         );
     }

@@ -1,4 +1,4 @@
-//! The invariants in `rules` hold for random clusters.
+//! Advice for random clusters passes the checks in the `invariants` module.
 
 use super::*;
 use kubeloupe_core::sim::Random;
@@ -76,7 +76,7 @@ fn random_cluster(random: &mut Random) -> Vec<Value> {
 }
 
 #[test]
-fn advice_for_random_clusters_follows_the_rules() {
+fn advice_for_random_clusters_satisfies_the_invariants() {
     let mut causes_with_commands = BTreeSet::new();
     for seed in 0..500 {
         println!("seed {seed}");

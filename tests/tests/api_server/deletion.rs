@@ -76,7 +76,7 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
     let facts = Facts::Crd(CrdFacts {
         defines: Some(widget_kind),
     });
-    let definition = server.insert_object("CustomResourceDefinition", "", "widgets.example.com", facts);
+    let crd = server.insert_object("CustomResourceDefinition", "", "widgets.example.com", facts);
     let delete = |server: &mut Server, body| {
         server.delete("CustomResourceDefinition", "", "widgets.example.com", body)
     };
@@ -88,13 +88,7 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
         &mut server,
         json!({ "dryRun": ["All"], "propagationPolicy": "Orphan" }),
     );
-    assert!(
-        dry_run_response
-            .as_object()
-            .expect("the definition")
-            .meta
-            .is_deleting()
-    );
+    assert!(dry_run_response.as_object().expect("the CRD").meta.is_deleting());
     assert_eq!(server.take_watch_events(), [""; 0]);
     assert_eq!(
         delete(&mut server, json!({ "propagationPolicy": "Orphan" })).code,
@@ -135,8 +129,8 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
         (404, None),
         "the kind is no longer served"
     );
-    let key = definition.key();
-    let create = Verb::Create(Box::new(Create::new(definition)));
+    let key = crd.key();
+    let create = Verb::Create(Box::new(Create::new(crd)));
     let (_, api_version) = server.resolve_kind("CustomResourceDefinition");
     let target = Target {
         name: Name::EMPTY,
@@ -218,7 +212,7 @@ fn deletecollection_shares_options_between_objects_up_to_1_21() {
             server.create("Pod", body);
         }
         let request =
-            wire::read_request(&mut server.cluster, &delete_collection).expect("a readable request");
+            wire::read_request(&mut server.cluster, &delete_collection).expect("a well-formed request");
         assert_eq!(server.send(&request).code, 200);
         let grace_periods = ["p", "q"]
             .map(|name| server.stored_metadata("Pod", "a", name)["deletionGracePeriodSeconds"].clone());

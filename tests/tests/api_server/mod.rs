@@ -49,7 +49,7 @@ impl Server {
     }
 
     fn send_json(&mut self, request: Value) -> Response {
-        let request = wire::read_request(&mut self.cluster, &request).expect("a readable request");
+        let request = wire::read_request(&mut self.cluster, &request).expect("a well-formed request");
         self.send(&request)
     }
 
@@ -75,8 +75,10 @@ impl Server {
 
     /// Returns the ID and the API version of the kind with this name.
     fn resolve_kind(&self, kind: &str) -> (KindId, Name) {
-        wire::resolve_kind(&self.cluster, None, |names, info| names.text(info.kind) == kind)
-            .expect("a known kind")
+        wire::resolve_kind(&self.cluster, None, |names, kind_info| {
+            names.text(kind_info.kind) == kind
+        })
+        .expect("a known kind")
     }
 
     fn key(&mut self, kind: &str, namespace: &str, name: &str) -> ObjectKey {
@@ -121,7 +123,7 @@ impl Server {
 
     /// The watch events since the last call, as `TYPE name`.
     fn take_watch_events(&mut self) -> Vec<String> {
-        let log = self.api.take_watch_events();
+        let events = self.api.take_watch_events();
         let format_event = |event: &WatchEvent| {
             let change = match event.change {
                 Change::Added => "ADDED",
@@ -130,7 +132,7 @@ impl Server {
             };
             format!("{change} {}", self.cluster.names.text(event.object.meta.name))
         };
-        log.iter().map(format_event).collect()
+        events.iter().map(format_event).collect()
     }
 }
 
@@ -142,7 +144,7 @@ fn status_causes(response: &Response) -> Vec<String> {
             format!(
                 "{} {}",
                 wire::cause_reason(cause.reason),
-                wire::field(cause.field)
+                wire::field_path(cause.field)
             )
         })
         .collect()

@@ -31,6 +31,7 @@ fn updates_require_an_existing_namespace_up_to_1_36() {
     let label_patch = json!({ "metadata": { "labels": { "t": "1" } } });
     for (minor, namespaces_assumed, code) in [(36, false, 404), (36, true, 200), (37, false, 200)] {
         let mut server = Server::new(minor);
+        // If this is set, the server treats every namespace as existing.
         server.api.namespaces_assumed = namespaces_assumed;
         server.insert_object("ConfigMap", "elsewhere", "x", Facts::None);
         let response = server.patch("ConfigMap", "elsewhere", "x", "merge", label_patch.clone());

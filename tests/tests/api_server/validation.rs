@@ -171,7 +171,7 @@ fn name_and_label_validation_matches_upstream() {
             body["metadata"]["labels"] = json!({ string_field("key"): string_field("value") });
         }
         let request = json!({ "verb": "create", "kind": kind, "namespace": body["metadata"]["namespace"], "body": body });
-        let request = wire::read_request(&mut server.cluster, &request).expect("a readable request");
+        let request = wire::read_request(&mut server.cluster, &request).expect("a well-formed request");
         let response = server.send(&request);
         let message = response
             .as_status()

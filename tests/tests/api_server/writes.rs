@@ -141,7 +141,7 @@ fn dry_run_create_stores_nothing() {
         &mut server.cluster,
         &json!({ "verb": "create", "kind": "ConfigMap", "namespace": "a", "body": body }),
     )
-    .expect("a readable request");
+    .expect("a well-formed request");
     if let Verb::Create(create) = &mut request.verb {
         create.dry_run = true;
     }
@@ -202,7 +202,7 @@ fn generated_name_is_retried_on_collision_since_1_31() {
     /// A dry run of the creation, which shows the name that the server would generate.
     fn dry_run(server: &mut Server, body: &Value) -> Response {
         let request = json!({ "verb": "create", "kind": "ConfigMap", "namespace": "a", "body": body });
-        let mut request = wire::read_request(&mut server.cluster, &request).expect("a readable request");
+        let mut request = wire::read_request(&mut server.cluster, &request).expect("a well-formed request");
         if let Verb::Create(create) = &mut request.verb {
             create.dry_run = true;
         }

@@ -6,6 +6,7 @@ use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_tree;
 
+/// A dump without Nodes, so that no kubelet version is available.
 const CASE: &str = "forecasts/102-version-of-a-dump-without-nodes.yaml";
 
 /// Returns the inferred minor version with the field that it was inferred from, and the loaded dump.

@@ -358,6 +358,7 @@ fn ordinary_deletions_report_no_limit_and_no_outage() {
     );
 }
 
+/// `--fail-on not-simulated` fails if the forecast reports any limit.
 #[test]
 fn a_limit_triggers_fail_on_not_simulated() {
     let dump = load_dump(

@@ -83,8 +83,8 @@ fn pruned_objects_of_a_dry_run_are_the_targets() {
 #[test]
 fn dry_run_may_prune_nothing_but_must_not_have_failed() {
     let dump = load_case("101-what-a-prune-destroys");
-    let unchanged = "service/web unchanged (server dry run)\n";
-    let report = forecast_from_file(&dump, unchanged, "trial", false).expect("an empty prune is valid");
+    let unchanged_line = "service/web unchanged (server dry run)\n";
+    let report = forecast_from_file(&dump, unchanged_line, "trial", false).expect("an empty prune is valid");
     assert_eq!(report["delete"], json!([]));
     for (line, message) in [
         ("Error from server (Forbidden): no", "the dry run failed"),
@@ -93,7 +93,8 @@ fn dry_run_may_prune_nothing_but_must_not_have_failed() {
             "deployment trial/gone was not found",
         ),
     ] {
-        let error = forecast_from_file(&dump, &format!("{unchanged}{line}"), "trial", false).expect_err(line);
+        let error =
+            forecast_from_file(&dump, &format!("{unchanged_line}{line}"), "trial", false).expect_err(line);
         assert!(error.contains(message), "{error}");
     }
 }

@@ -93,7 +93,8 @@ fn seconds_until_outcome(object: &Value) -> u64 {
         .expect("seconds") as u64
 }
 
-/// Loads the dump of the full cluster. `edit` may change each object, and returns whether to keep it.
+/// Loads the dump of all objects in `tests/dumps/full-cluster`. `edit` may change each object, and returns whether to
+/// keep it.
 fn edited_full_cluster(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
     let mut objects = json_list(&read_full_cluster_file("everything")["items"]).to_vec();
     objects.retain_mut(edit);
@@ -106,6 +107,7 @@ fn analyse_deletion(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> D
     DeletionAnalysis::new(dump, &targets, None, cascades).expect("the targets exist")
 }
 
+/// Returns the JSON forecast for deleting `targets` with this propagation policy.
 fn forecast_with(dump: &Forecaster, targets: &str, cascade: Cascade) -> Value {
     let mut report: Value =
         serde_json::from_str(&analyse_deletion(dump, targets, &[cascade]).json()).expect("JSON");
@@ -113,6 +115,7 @@ fn forecast_with(dump: &Forecaster, targets: &str, cascade: Cascade) -> Value {
     report["forecasts"][0].take()
 }
 
+/// Returns the JSON forecast for a background deletion of `targets`.
 fn forecast(dump: &Forecaster, targets: &str) -> Value {
     forecast_with(dump, targets, Cascade::Background)
 }

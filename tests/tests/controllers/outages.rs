@@ -1,5 +1,5 @@
-//! Forecasts of replacement pods that do not run, and of the outages that a deletion causes. The numbered cases were
-//! recorded on Kubernetes 1.34.3.
+//! Forecasts of replacement pods that do not run, and of the outages that a deletion causes. The dumps from
+//! `tests/forecasts` were recorded on Kubernetes 1.34.3.
 
 use super::*;
 use kubeloupe_formats::text::Lang;
@@ -11,7 +11,7 @@ const SERVICE_ACCOUNT_CASE: &str = "143-replacement-needs-a-deleted-serviceaccou
 const REFERENCED_OBJECT_CASE: &str = "149-deleted-object-is-still-referenced";
 const REFERRING_POD: &str = "pod/shop/api-cd775f489-cvj4q";
 
-/// The reason, object and missing object of each outage.
+/// One line per outage: its reason, the affected object and, if there is one, the missing object that it needs.
 fn outages(forecast: &Value) -> Vec<String> {
     let outages = forecast["summary"]["outages"].as_array().into_iter().flatten();
     let describe = |outage: &Value| {
@@ -442,6 +442,7 @@ fn a_config_map_counts_as_missing_only_if_the_dump_lists_all_config_maps() {
     }
 }
 
+/// `--fail-on outage` fails if the forecast has an outage under any of the requested propagation policies.
 #[test]
 fn fail_on_outage_is_met_only_under_the_orphan_policy() {
     let analysis = analyse_deletion(

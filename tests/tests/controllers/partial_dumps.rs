@@ -1,4 +1,5 @@
-//! Data missing from a dump leads to an assumption, never to a controller action.
+//! If data is missing from a dump, the forecast states an assumption. The simulated controllers never react to the
+//! missing data.
 
 use super::*;
 use kubeloupe_core::analyse::diagnosis::Coverage;

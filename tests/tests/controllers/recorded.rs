@@ -4,7 +4,8 @@ use super::*;
 use kubeloupe_formats::forecast::parse_cascade;
 use kubeloupe_formats::wire::object_json;
 
-/// Sorted lines that say what happened to each object: `deleted UID`, `created KIND NAMESPACE` and so on.
+/// Sorted lines that say what happened to each object: `deleted UID`, `created KIND NAMESPACE` and so on. A recording
+/// lists its new objects separately, in `created`.
 fn outcome_lines(objects: &Value, created: &Value) -> Vec<String> {
     let outcomes = json_list(objects)
         .iter()
@@ -34,10 +35,11 @@ fn assert_forecasts_match_recording(dump: &Forecaster) {
         let cascade = parse_cascade(deletion["cascade"].as_str()).expect("a policy")[0];
         let target = text(&deletion["delete"]);
         let forecast_lines = outcome_lines(&forecast_with(dump, target, cascade)["objects"], &Value::Null);
-        let agrees = json_list(&deletion["outcomes"])
+        // A deletion can have several recorded outcomes, and the forecast must match one of them.
+        let matches_recording = json_list(&deletion["outcomes"])
             .iter()
             .any(|recorded| outcome_lines(&recorded["objects"], &recorded["created"]) == forecast_lines);
-        (!agrees).then(|| format!("{target} {cascade:?}"))
+        (!matches_recording).then(|| format!("{target} {cascade:?}"))
     });
     assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
 }

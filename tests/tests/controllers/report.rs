@@ -53,6 +53,7 @@ fn a_warning_that_holds_for_one_policy_names_that_policy() {
     );
 }
 
+/// Formats `key` as a deletion target, `KIND/NAMESPACE/NAME`.
 fn target_of_key(dump: &Forecaster, key: &ObjectKey) -> String {
     let cluster = dump.cluster();
     let parts = [cluster.kinds.get(key.kind).kind, key.namespace, key.name];

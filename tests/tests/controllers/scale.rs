@@ -173,6 +173,7 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
     }
     assert!(preparation.steps() < 9_000);
     let forecaster = preparation.clone().finish();
+    // A digest is a hash of the whole simulated state.
     assert_eq!(preparation.finish().world().digest(), forecaster.world().digest());
 
     let initial_digest = forecaster.world().digest();

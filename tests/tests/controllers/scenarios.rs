@@ -146,6 +146,8 @@ fn pods_are_adopted_and_released() {
     }
 }
 
+/// A schedule decides the order of concurrent steps. With `snapshot`, the scenario's objects are treated as a dump,
+/// which may be incomplete.
 #[test]
 fn a_dump_in_a_scenario_gives_the_recorded_outcome_under_any_schedule() {
     for (is_snapshot, schedule, seed) in [

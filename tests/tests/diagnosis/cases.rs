@@ -11,7 +11,8 @@ use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::Forecaster;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The file with the expected findings of each case. Its header describes its format and its state ids.
+/// The file with the expected findings of each diagnosed cluster state, such as a case's dump or the end of one of its
+/// scenarios. Its header describes its format and the ids of those states.
 const FINDINGS_FILE: &str = "diagnosis/expected-findings.txt";
 
 /// The line in [`FINDINGS_FILE`] that makes the tests skip a case, including its scenarios.
@@ -202,7 +203,8 @@ fn diagnoses_of_real_dumps_match_expected_file() {
     expect_file!["../../diagnosis/dumps.txt"].assert_eq(&summarize(&worlds));
 }
 
-/// The expected objects and causes are those listed in `dumps/README.md`.
+/// The expected objects and causes are those listed in `dumps/README.md`. The cause `silent-node` is a node that has
+/// stopped sending heartbeats.
 #[test]
 fn stuck_cluster_diagnosis_lists_exactly_the_stuck_objects() {
     let expected = [

@@ -145,6 +145,7 @@ fn stored_object<'w>(world: &'w World, object: &Object) -> Option<&'w Object> {
 /// Formats a finding as `outcome id object: root causes`. Each root cause has the blocked object, the type of the
 /// blocker, and the finalizer or object that blocks it.
 fn summary_line(finding: &FindingReport) -> String {
+    // `link.cause` marks a root cause, and `link.of` is the blocked object.
     let mut causes: Vec<String> = finding
         .waits_for
         .iter()

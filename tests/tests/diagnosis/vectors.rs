@@ -5,7 +5,11 @@ use crate::support::notation::build_dump;
 use kubeloupe_core::sim::Config;
 use std::collections::BTreeSet;
 
-/// Each test vector has a name, its objects in [`crate::support::notation`], and all its expected findings.
+/// Each test vector has a name, its objects in [`crate::support::notation`], and all its expected findings in the
+/// format of [`super::summary_line`].
+///
+/// Among the ids, `circle` is an ownership cycle, `refusal` is a request that the API server rejects, and `grace` is a
+/// pod's grace period.
 const VECTORS: &[(&str, &str, &[&str])] = &[
     (
         "no problems",

@@ -119,9 +119,9 @@ fn plain_scalars_are_typed_as_in_kubectl() {
         assert_eq!(error.field, "metadata.labels.x");
         assert!(error.to_string().contains("quotes"), "{error}");
     }
-    let odd_scalars = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: b}\n\
+    let non_string_scalars = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: b}\n\
                       data: {1e999: .inf, 8080: .nan, yes: 0777, ~: [1234e567, !foo x]}\n";
-    assert_eq!(read(odd_scalars).references(), ["ConfigMap b/a"]);
+    assert_eq!(read(non_string_scalars).references(), ["ConfigMap b/a"]);
 }
 
 #[test]

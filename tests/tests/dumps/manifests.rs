@@ -186,6 +186,7 @@ fn missing_fields_are_filled_in_and_noted() {
             .guessed_owners
             .contains(&guessed_edge)
     );
+    // `UidMadeUp` lists the objects that had no uid and got a generated one.
     for (variant, count) in [
         ("UidMadeUp", 2),
         ("OwnerWithoutUid", 1),

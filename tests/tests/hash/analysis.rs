@@ -19,6 +19,7 @@ fn template(image: &str) -> Template {
 #[test]
 fn explanation_maps_the_hash_input_to_fields() {
     let input_template = template("nginx");
+    // `prepare` applies the defaults of the API server of this minor version.
     let prepared = prepare(&input_template, Form::Manifest, 37).unwrap();
     let explanation = explain(&prepared, &input_template).unwrap();
     // The dump of a template is the text that is hashed.
@@ -39,6 +40,7 @@ fn explanation_maps_the_hash_input_to_fields() {
         origin_and_text("spec.containers[0].command"),
         (Origin::Zero, "Command:([]string)<nil>")
     );
+    // The API server rewrites 1024Mi to its canonical form.
     let (memory_origin, text) = origin_and_text("spec.containers[0].resources.limits[memory]");
     assert_eq!(memory_origin, Origin::Rewritten);
     assert!(text.contains("s:(string)1Gi"), "{text}");
@@ -164,6 +166,7 @@ fn collision_search_runs_in_slices_and_finds_a_collision() {
         let mut slice_count = 0;
         let collision = loop {
             match search.run(20_000).unwrap() {
+                // `tried` counts the attempts so far, and `expected` is the average number that a search needs.
                 SearchState::Searching { tried, expected } => {
                     slice_count += 1;
                     assert_eq!(tried, slice_count * 20_000);

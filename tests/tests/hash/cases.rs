@@ -4,7 +4,7 @@
 use crate::support::data_path;
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};
 use kubeloupe_core::hash::{
-    CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, ExistingReplicaSet, Form, HASH_LABEL, Integers,
+    CONTROLLER_REVISION_HASH_LABEL, DeploymentCollision, ExistingReplicaSet, Form, HASH_LABEL, IntegerFormat,
     PreparedTemplate, REVISION_HASH_LABEL, Template, deployment_collision, prepare, replica_set_name,
     revision_data, revision_hash,
 };
@@ -83,12 +83,13 @@ fn parent(
         selector: labels.clone(),
         annotations: Default::default(),
         template_labels: labels,
-        data: revision_data(&template, Integers::Float64).into(),
+        data: revision_data(&template, IntegerFormat::Float64).into(),
         template_hash: template.hash(collision_count).encoded(),
         collision_count,
         current_revision: current_revision.to_owned(),
         history_limit: 10,
         is_deleting: false,
+        // The version-dependent behaviors of this minor version.
         switches: Switches::of_minor(minor),
     }
 }
@@ -166,7 +167,7 @@ fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
 fn case_56_null_timestamp_creates_a_revision_unless_compared_semantically() {
     let objects = read_case("56-null-timestamp-in-revision-data.yaml");
     let workload = parent(&objects[0], None, "cache-84d9", 37);
-    let data_from_1_33 = revision_data(&stored_template(&objects[0], 33), Integers::Float64);
+    let data_from_1_33 = revision_data(&stored_template(&objects[0], 33), IntegerFormat::Float64);
     assert!(data_from_1_33.contains("\"creationTimestamp\":null"));
     assert_ne!(*data_from_1_33, *workload.data);
     let revisions = [revision(
@@ -193,7 +194,7 @@ fn case_56_null_timestamp_creates_a_revision_unless_compared_semantically() {
 fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
     let objects = read_case("54-twin-revisions-same-number.yaml");
     for (minor, label, expect_create) in [
-        // Only the digits 0 to 5 are encoded as digits, so a label rarely parses as a number.
+        // `safe_encode` maps only the digits 0 to 5 to digits, so a hash label rarely parses as a number.
         (33, "444", true),
         (33, "7c9d", false),
         (34, "444", false),
@@ -238,9 +239,9 @@ fn revision_owner_must_match_by_name_since_1_36() {
     }
 }
 
-/// HS-14: up to 1.30 pods are relabelled once for each surplus revision.
+/// HS-14: up to 1.30 pods are relabelled once for each duplicate of the current revision.
 #[test]
-fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
+fn duplicate_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
     let objects = read_case("54-twin-revisions-same-number.yaml");
     for (minor, expected) in [(30, "pod delete pod delete"), (31, "pod delete delete")] {
         let mut workload = parent(&objects[0], None, "", minor);

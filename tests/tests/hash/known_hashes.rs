@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 #[test]
 fn hashes_match_recordings() {
-    let (mut passed, mut compared) = (0, 0);
+    let (mut passed_count, mut comparison_count) = (0, 0);
     for file in find_recording_files(&[data_path("recordings/hash")]).unwrap() {
         let report = replay_file(&file).expect("the recordings are readable");
         let failures = report
@@ -19,10 +19,10 @@ fn hashes_match_recordings() {
             .iter()
             .map(|failure| format!("{}: {}: {}\n", file.display(), failure.id, failure.difference));
         assert!(report.failures.is_empty(), "{}", failures.collect::<String>());
-        passed += report.passed;
-        compared += report.comparisons;
+        passed_count += report.passed;
+        comparison_count += report.comparisons;
     }
-    assert_eq!((passed, compared), (6344, 35899));
+    assert_eq!((passed_count, comparison_count), (6344, 35899));
 }
 
 fn vectors(name: &str) -> Vec<Value> {
@@ -65,9 +65,9 @@ fn hashes_of_edge_cases_match_vectors() {
     }
 }
 
-/// Checks fixed examples of hash encoding, revision hashes, ReplicaSet names and collision counts.
+/// Covers the hash encoding, revision hashes, ReplicaSet names and collision counts.
 #[test]
-fn hashes_and_names_match_specification_vectors() {
+fn hashes_and_names_match_fixed_examples() {
     assert_eq!(safe_encode("2355974484"), "6799fc88d8");
     assert_eq!(safe_encode("3706112918"), "7c4b556f5d");
     let template = template_from_json(&json!({
@@ -77,7 +77,7 @@ fn hashes_and_names_match_specification_vectors() {
     .unwrap();
     let data_in_version = |minor| {
         let prepared = prepare(&template, Form::Manifest, minor).unwrap();
-        kubeloupe_core::hash::revision_data(&prepared, kubeloupe_core::hash::Integers::Float64)
+        kubeloupe_core::hash::revision_data(&prepared, kubeloupe_core::hash::IntegerFormat::Float64)
     };
     assert!(
         data_in_version(33).contains(r#""creationTimestamp":null,"#)

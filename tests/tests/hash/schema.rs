@@ -7,7 +7,7 @@ use kubeloupe_core::hash::schema::{
 use kubeloupe_tests::schema::{Definition, FieldDefinition, read_tables, render_table_source};
 use std::collections::BTreeMap;
 
-/// The compact table is generated from one table per minor version.
+/// The compact table, `core/src/hash/schema/table.rs`, is generated from one table of Go types per minor version.
 #[test]
 fn the_compact_table_reproduces_the_table_of_every_version() {
     let tables = read_tables().unwrap();
@@ -37,6 +37,7 @@ fn name_of(ty: &Type) -> String {
     match (ty.package, ty.kind) {
         (Package::Core, _) => format!("core.{}", strip_prefix("v1.")),
         (Package::Meta, _) => format!("meta.{}", strip_prefix("v1.")),
+        // `Named` is any other Go package. `Plain` is no package: a built-in type, pointer, slice or map.
         (Package::Named, _) => ty.printed.to_owned(),
         (Package::Plain, Kind::Pointer(target)) => format!("*{}", name_of(type_at(target))),
         (Package::Plain, Kind::Slice(element)) => format!("[]{}", name_of(type_at(element))),

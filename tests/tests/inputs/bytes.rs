@@ -1,4 +1,4 @@
-//! Builds the bytes of a case's inputs.
+//! Builds the bytes of the inputs that the test cases in `tests/inputs/*.json` describe.
 
 use crate::support::{gzip, json_list, read_data};
 use serde_json::Value;

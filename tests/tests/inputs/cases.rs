@@ -1,5 +1,5 @@
 //! Reads each case of `tests/inputs/*.json` at once, in slices and as a stream of chunks. Every method must give the
-//! objects, notes and skipped parts that the case lists.
+//! objects, skipped parts and notes that the case lists. A [`Note`] is a warning about the input.
 //!
 //! Fields of a case:
 //!
@@ -194,11 +194,11 @@ fn compare(case: &Value, result: &ReadResult) -> Result<(), String> {
         }
     };
     let is_incomplete = dump.notes.iter().any(Note::is_missing_input);
-    let expects_failure = case["failing"].is_array()
+    let may_be_incomplete = case["failing"].is_array()
         || json_list(&case["leftOut"])
             .iter()
             .any(|omission| omission["reason"] == "file");
-    if !expects_failure || case["incomplete"] == true {
+    if !may_be_incomplete || case["incomplete"] == true {
         check_equal(
             "incomplete",
             json!(is_incomplete),

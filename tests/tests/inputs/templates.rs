@@ -7,7 +7,7 @@ use kubeloupe_formats::template::{HashOptions, HashReport, TemplateReader, Templ
 use kubeloupe_formats::text::{Lang, describe_notes};
 use serde_json::Value;
 
-/// The hash of each template in Kubernetes 1.37, and the reader's notes.
+/// The hash of each template in Kubernetes 1.37, and the reader's warnings about the input (its notes).
 fn hashes(name: &str, bytes: &[u8]) -> Result<(Vec<String>, Vec<String>), String> {
     let mut reader = TemplateReader::with_limits(Limits::default());
     reader.add_streamed(name, 0, false);

@@ -186,6 +186,7 @@ fn an_evicted_pod_that_is_still_terminating_can_be_evicted_again_since_1_33() {
         deletions.count()
     };
     assert_eq!((count_evictions("1.32"), count_evictions("1.33")), (1, 2));
+    // A switch turns one version-dependent behavior on or off, whatever the version.
     let count_evictions_with_switch = |enabled: bool| {
         count_evictions(&format!(
             "1.37\"\nswitches: {{taint_eviction_forgets_done_work: {enabled}}}\n#\""

@@ -155,7 +155,7 @@ fn jittered_report_interval_can_exceed_a_tight_grace_period() {
 
 #[test]
 fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
-    // Checks the rules KL-1 and KL-2.
+    // KL-1, KL-2: the renewal interval is a quarter of the Lease duration of 40 s.
     let nodes: Vec<String> = (0..20).map(|number| format!("n{number}")).collect();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
     let renew_times_at = |until: i64| -> Vec<i64> {

@@ -255,7 +255,11 @@ fn monitor_period_starts_at_the_end_of_a_pass() {
         let scenario = read(&text);
         let mut run = ScenarioRun::new(&scenario, RunOptions::default());
         while !run.advance(1_000) {}
-        let (next_pass, pass_count) = run.world().nodes().expect("nodes are simulated").passes();
+        let (next_pass, pass_count) = run
+            .world()
+            .nodes()
+            .expect("nodes are simulated")
+            .next_pass_time_and_count();
         assert!(pass_count >= 10, "{pass_count}");
         assert_eq!(
             next_pass,

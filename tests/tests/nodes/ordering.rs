@@ -273,6 +273,7 @@ fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
     driver.fail_nodes(&["a", "c"]);
     driver.run_until(|_, next| *next == TAINT_TICK);
     let kind = driver.kinds().node;
+    // Make the controller's next patch of any Node fail.
     driver.apply(Action::Fault(Fault::Nodes(NodeFault::Refuse(RefusedCalls {
         verb: RefusedVerb::Patch,
         kind,
@@ -624,6 +625,7 @@ fn number_of_items_per_step_does_not_change_the_state() {
     let run = |slice_size: u32| {
         let mut driver = cluster(&["a y", "b y", "c y", "d y", "e z", "f z", "g z", "h z"]);
         let mut config = driver.0.config().clone();
+        // The maximum number of nodes, pods or events that one step processes.
         config.nodes.most_at_once = slice_size;
         let (objects, cluster) = (
             driver.0.api().objects().cloned().collect::<Vec<_>>(),

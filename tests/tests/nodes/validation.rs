@@ -13,6 +13,7 @@ fn node_changes_beyond_the_limit_are_counted_in_a_note() {
     );
     let unlimited = run(&text);
     let options = RunOptions {
+        // The maximum number of entries in each list of the result.
         limits: Limits::default().with(Limit::Recorded, 1),
         ..RunOptions::default()
     };

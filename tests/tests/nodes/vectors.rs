@@ -7,7 +7,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[test]
-fn specification_vectors_pass() {
+fn node_controller_vectors_pass() {
     let text = std::fs::read_to_string(data_path("vectors/nodes.jsonl")).expect("the vectors are readable");
     let mut recordings = BTreeMap::new();
     for file in ["steps", "breaker", "queue", "taint-eviction"] {

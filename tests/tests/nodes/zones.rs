@@ -46,6 +46,7 @@ objects:
 fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
     let result = run(&zone_outage());
     assert!(result.quiescent);
+    // A zone's key is `region::zone`, and these nodes have no region.
     let zones: Vec<(&str, Option<&str>, f64)> = result
         .zones
         .iter()

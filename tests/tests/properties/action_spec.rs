@@ -28,18 +28,18 @@ pub(crate) enum ActionSpec {
         grace_is_zero: bool,
     },
     /// A client replaces an object's finalizers.
-    Finalizers {
+    ReplaceFinalizers {
         object: usize,
         /// The new finalizers, as a bit mask for [`finalizers_from_bits`].
         bits: u8,
     },
     /// A client replaces an object's owner references.
-    Owners {
+    ReplaceOwners {
         object: usize,
         owners: Vec<ReferenceSpec>,
     },
     /// A client patches an unrelated field.
-    Touch { object: usize },
+    PatchUnrelatedField { object: usize },
 }
 
 pub(crate) fn action_specs() -> impl Strategy<Value = Vec<ActionSpec>> {
@@ -54,9 +54,9 @@ fn action_spec() -> impl Strategy<Value = ActionSpec> {
         1 => Just(ActionSpec::Restart),
         3 => (0_usize..8, option::of(0_u8..3), any::<bool>())
             .prop_map(|(object, policy, grace_is_zero)| ActionSpec::Delete { object, policy, grace_is_zero }),
-        1 => (0_usize..8, 0_u8..8).prop_map(|(object, bits)| ActionSpec::Finalizers { object, bits }),
-        2 => (0_usize..8, vec(reference_spec(), 0..3)).prop_map(|(object, owners)| ActionSpec::Owners { object, owners }),
-        1 => (0_usize..8).prop_map(|object| ActionSpec::Touch { object }),
+        1 => (0_usize..8, 0_u8..8).prop_map(|(object, bits)| ActionSpec::ReplaceFinalizers { object, bits }),
+        2 => (0_usize..8, vec(reference_spec(), 0..3)).prop_map(|(object, owners)| ActionSpec::ReplaceOwners { object, owners }),
+        1 => (0_usize..8).prop_map(|object| ActionSpec::PatchUnrelatedField { object }),
     ]
 }
 
@@ -98,7 +98,7 @@ impl ActionSpec {
                 };
                 request(world, *object, Verb::Delete(options))
             }
-            ActionSpec::Finalizers { object, bits } => {
+            ActionSpec::ReplaceFinalizers { object, bits } => {
                 let names = Arc::make_mut(&mut world.cluster_mut().names);
                 let finalizers = Some(finalizers_from_bits(names, *bits).into());
                 patch(
@@ -110,7 +110,7 @@ impl ActionSpec {
                     },
                 )
             }
-            ActionSpec::Owners { object, owners } => {
+            ActionSpec::ReplaceOwners { object, owners } => {
                 let owners: Vec<OwnerReference> = owners
                     .iter()
                     .map(|reference| spec.reference(world.cluster_mut(), reference))
@@ -125,7 +125,7 @@ impl ActionSpec {
                     },
                 )
             }
-            ActionSpec::Touch { object } => patch(
+            ActionSpec::PatchUnrelatedField { object } => patch(
                 world,
                 *object,
                 Patch {

@@ -142,7 +142,7 @@ fn check_finalizer_removal(
     };
     match graph.dependents(node).find(blocks_owner) {
         Some(dependent) => Err(format!(
-            "{request:?} releases an owner that {:?} still blocks",
+            "{request:?} removes the finalizer of an owner that {:?} still blocks",
             graph[dependent].identity()
         )),
         None => Ok(()),

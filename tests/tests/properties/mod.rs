@@ -1,4 +1,5 @@
-//! Properties of random worlds under random actions: wrong references, lost events, conflicts, restarts.
+//! Properties of random simulated clusters ([`World`]s) under random actions: wrong owner references, lost events,
+//! conflicts and restarts.
 //!
 //! `PROPTEST_CASES` sets the number of worlds, and `PROPTEST_RNG_SEED` the seed.
 
@@ -195,8 +196,8 @@ proptest! {
         or_fail(settle(&mut world, &mut checker))?;
     }
 
-    /// A history can restore the state after any step. An action applied there starts a new branch, and leaves the
-    /// original branch unchanged.
+    /// A [`History`] of applied actions can restore the state after any step. An action applied there starts a new branch,
+    /// and leaves the original branch unchanged.
     #[test]
     fn history_restores_every_step_and_branch(spec in world_spec(), planned_actions in action_specs(), seek_choice in any::<usize>(), action_choice in any::<usize>()) {
         let (final_world, actions) = or_fail(apply_actions(&spec, &planned_actions, &mut InvariantChecker::default()))?;
@@ -256,6 +257,7 @@ proptest! {
                 .collect();
             prop_assert_eq!(&stuck, &terminating);
         }
+        // Apply each fix whose goal is the removal of the object.
         for finding in diagnosis(&settled).findings {
             for fix in finding.fixes.iter().filter(|fix| fix.aim == FixGoal::Frees) {
                 let mut fixed = settled.clone();

@@ -17,6 +17,7 @@ pub(crate) struct WorldSpec {
     pub(crate) objects: Vec<ObjectSpec>,
     /// The size of the garbage collector's absent owner cache.
     cache_size: u32,
+    /// The number of garbage collector workers.
     workers: u32,
     seed: u64,
 }

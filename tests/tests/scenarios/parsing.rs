@@ -9,7 +9,7 @@ use kubeloupe_formats::scenario::Until;
 use kubeloupe_formats::{Expected, Problem, Vocabulary};
 
 #[test]
-fn files_and_kinds_are_part_of_the_cluster() {
+fn files_and_kinds_fields_add_objects_and_kinds_to_the_cluster() {
     let scenario = read(
         "kubeloupe: v1
 kinds:
@@ -59,6 +59,7 @@ expect: {objects: []}
         (scenario.title.as_str(), scenario.config.minor, scenario.seed),
         ("everything", 33, 7)
     );
+    // The switch and the feature gate each differ from the defaults of 1.33.
     assert_eq!(scenario.config.overrides.differences(33).count(), 2);
     assert_eq!(scenario.schedule, Schedule::Random);
     assert_eq!(scenario.config.concurrent_gc_syncs, 5);
@@ -108,6 +109,7 @@ fn errors_name_the_field_and_the_problem() {
         (
             format!("{header}actions: [{{at: 1s}}]\n"),
             "actions[0]",
+            // An action needs exactly one verb, such as `create` or `delete`.
             Problem::OneVerb,
         ),
         (
@@ -411,6 +413,7 @@ fn invalid_rates_are_rejected() {
             .kube_api_qps_milli,
         500
     );
+    // A negative rate disables the limit, which is stored as 0.
     assert_eq!(
         read("kubeloupe: v1\nflags: {kube-api-qps: -1}\n")
             .config

@@ -204,6 +204,7 @@ actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, prop
     assert!(full.calls.len() > 2);
     let options = RunOptions {
         trace: true,
+        // `Limit::Recorded` is the maximum length of each list in the result.
         limits: Limits::default().with(Limit::Recorded, 2),
         ..RunOptions::default()
     };
@@ -303,6 +304,7 @@ actions:
 - {at: 6s, patch: {kind: ConfigMap, namespace: ns, name: c, metadata: {namespace: m}}}
 - {at: 7s, delete: {kind: ConfigMap, namespace: ns, name: c, preconditions: {uid: other}}}
 "#);
+    // `refused` lists the actions that the API server rejected.
     let actual: Vec<String> = result
         .refused
         .iter()
@@ -354,7 +356,7 @@ actions:
 }
 
 #[test]
-fn last_listed_namespace_sync_keeps_its_own_next_time() {
+fn truncated_sync_list_keeps_the_retry_time_of_its_last_sync() {
     // Each ConfigMap loses its finalizer ten minutes after the previous one, which causes more syncs.
     let (mut objects, mut actions) = (String::new(), String::new());
     for number in 1..=120 {
@@ -374,6 +376,7 @@ objects:
 - {{at: 1s, delete: {{kind: Namespace, name: shop}}}}
 {actions}"
     ));
+    // `passes` lists the namespace controller's first 100 syncs.
     let syncs = &result.namespaces[0].passes;
     assert_eq!(syncs.len(), 100);
     let seconds = |time: &str| {
@@ -382,6 +385,6 @@ objects:
             .expect("a time in seconds")
     };
     let last = &syncs[99];
-    let delay = seconds(last.next.as_deref().expect("the sync is retried")) - seconds(&last.at);
+    let delay = seconds(last.next.as_deref().expect("`next` is the time of the retry")) - seconds(&last.at);
     assert!(delay < 61.0, "the back-off is at most a minute: {last:?}");
 }

@@ -8,7 +8,7 @@ use kubeloupe_formats::scenario::Scenario;
 use serde_json::{Value, json};
 
 /// The controllers that read an object's typed fields ([`Facts`]) instead of its JSON fields.
-const TYPED_CONTROLLERS: &[&str] = &["nodelifecycle", "tainteviction", "replicaset", "deployment"];
+const TYPED_FIELD_CONTROLLERS: &[&str] = &["nodelifecycle", "tainteviction", "replicaset", "deployment"];
 
 /// The test case for one field: two object bodies that differ only in that field.
 struct Case {
@@ -16,7 +16,7 @@ struct Case {
     kind: &'static str,
     namespaced: bool,
     bodies: [Value; 2],
-    /// Whether controllers read the field from [`Facts`] instead of from the allow-listed JSON.
+    /// Whether controllers read the field from [`Facts`] instead of from the JSON fields that [`fields_read`] lists.
     is_typed: bool,
 }
 
@@ -24,7 +24,7 @@ struct Case {
 #[derive(PartialEq, Debug)]
 enum Outcome {
     Applied,
-    /// The field is not applied, but an error or a note says so.
+    /// The field is not applied, but an error or a note in [`Scenario::notes`] says so.
     Reported,
     /// The field is silently ignored.
     Dropped,
@@ -83,12 +83,12 @@ impl Case {
         let uses_controller_revisions =
             ["StatefulSet", "DaemonSet", "ControllerRevision"].contains(&self.kind);
         let controllers = if self.is_typed && !uses_controller_revisions {
-            TYPED_CONTROLLERS.to_vec()
+            TYPED_FIELD_CONTROLLERS.to_vec()
         } else {
-            // Leave out the two node controllers. When they run, conditions are kept only as `Facts`, and not as JSON.
+            // Omit `nodelifecycle` and `tainteviction`. When they run, conditions are stored only as `Facts`, not as JSON.
             let names = ControllerSet::all().names();
             names
-                .filter(|name| !TYPED_CONTROLLERS[..2].contains(name))
+                .filter(|name| !TYPED_FIELD_CONTROLLERS[..2].contains(name))
                 .collect()
         };
         let scenario_json =
@@ -184,8 +184,8 @@ fn nest_value(keys: &[&str], list_mask: u32, value: Value) -> Value {
         })
 }
 
-/// Builds the case for a field that a controller declares. A declaration does not give the field's type, so this tries
-/// values of several types until two of them load as different objects.
+/// Builds the case for a field that [`fields_read`] or [`annotations_read`] lists. They do not give the field's type,
+/// so this tries values of several types until two of them load as different objects.
 fn case_for_declared_field(group_kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
     let value_pairs = [
         [json!("Delete"), json!("Retain")],
@@ -200,8 +200,7 @@ fn case_for_declared_field(group_kind: (&str, &'static str), keys: &[&str]) -> O
         [Value::Null, json!([{ "key": "a", "name": "a" }])],
         [Value::Null, json!(["a"])],
     ];
-    // A volume's `name` (allow-listed with the suffix `?`) is kept only if the volume has another allowed
-    // field, so add one.
+    // The loader keeps a volume's `name` only if the volume has another field that controllers read, so add one.
     let with_volume_source = |body: Value| match keys {
         [parents @ .., "volumes", "name"] if body.to_string().contains("[{") => {
             let name = body
@@ -396,7 +395,7 @@ actions:
         note.contains("actions[1].patch") && note.contains("does not apply status"),
         "{note}"
     );
-    // An unapplied field does not count as skipped input.
+    // `left_out` lists the input that was skipped. An unapplied field does not count.
     assert_eq!(result.left_out, []);
 }
 

@@ -14,10 +14,11 @@ use kubeloupe_core::object::Time;
 use kubeloupe_formats::dump::Epoch;
 use serde_json::{Map, Value, json};
 
-/// The current time, in seconds after the default epoch.
+/// The current time, in seconds after [`Epoch::DEFAULT`].
 const NOW_S: i64 = 12 * 3_600;
 
-/// A JSON List of the objects in `lines`, with a Lease that sets the current time.
+/// A JSON List of the objects in `lines`. It also has a Lease renewed at [`NOW_S`], because a dump's newest
+/// timestamp is taken as the current time.
 pub(crate) fn build_dump(lines: &str) -> Vec<u8> {
     let mut items: Vec<Value> = lines
         .lines()

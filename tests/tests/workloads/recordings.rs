@@ -5,7 +5,8 @@ use kubeloupe_tests::replay::{FORMATS, check_recordings, read_recordings};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Replays a file, and checks its format and its counts of recordings and comparisons.
+/// Replays the recordings in `workloads-FORMAT_NAME.jsonl.gz`, and checks their format and the numbers of recordings
+/// and comparisons.
 fn replay(format_name: &str, recording_count: usize, comparison_count: usize) {
     let file = format!("workloads-{format_name}.jsonl.gz");
     assert_eq!(
@@ -47,7 +48,7 @@ fn deployments_are_synced_as_recorded() {
 /// Checks the test vectors TV-1 to TV-40. Each contains a case or names a recording, and its `shows` field maps JSON
 /// pointers into that case to their expected values.
 #[test]
-fn specification_vectors_pass() {
+fn test_vectors_match_their_expected_values_and_replay() {
     let vectors =
         read_recordings(&data_path("vectors/workloads/tv.jsonl")).expect("the vectors are readable");
     let mut recordings_by_file: BTreeMap<String, Vec<Value>> = BTreeMap::new();

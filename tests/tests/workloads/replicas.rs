@@ -7,6 +7,7 @@ use kubeloupe_core::sim::{Effect, Schedule};
 use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 
+/// Parses `tests/cases/NAME.scenario.yaml`.
 fn read_case(name: &str) -> Scenario {
     let path = data_path("cases").join(format!("{name}.scenario.yaml"));
     parse_scenario(&std::fs::read_to_string(path).expect("the case is readable"))
@@ -203,7 +204,7 @@ fn without_expectations_pods_are_created_twice() {
     );
 }
 
-const ROLLOUT: &str = r#"
+const ROLLOUT_SCENARIO: &str = r#"
 kubeloupe: v1
 title: A rollout
 controllers: [garbagecollector, namespace, kubelet, replicaset, deployment]
@@ -242,7 +243,7 @@ until: quiescent
 
 #[test]
 fn rollout_respects_max_surge_and_max_unavailable() {
-    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
+    let scenario = parse_scenario(&ROLLOUT_SCENARIO.replace(" &web", ""));
     let mut run = ScenarioRun::new(&scenario, options_with_trace());
     let (mut peak, mut min_available) = (0, usize::MAX);
     while !run.advance(1) {
@@ -293,7 +294,7 @@ fn rollout_respects_max_surge_and_max_unavailable() {
 
 #[test]
 fn rollout_reaches_the_desired_replicas_under_random_schedules() {
-    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
+    let scenario = parse_scenario(&ROLLOUT_SCENARIO.replace(" &web", ""));
     for seed in 1..=4 {
         let options = RunOptions {
             schedule: Some(Schedule::Random),
@@ -358,7 +359,7 @@ until: quiescent
 
 #[test]
 fn repeated_runs_and_clones_have_the_same_digest() {
-    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
+    let scenario = parse_scenario(&ROLLOUT_SCENARIO.replace(" &web", ""));
     let (first, _) = run_with_peak_pod_count(&scenario, RunOptions::default());
     let (second, _) = run_with_peak_pod_count(&scenario, RunOptions::default());
     assert_eq!(first.digest, second.digest);
@@ -366,7 +367,6 @@ fn repeated_runs_and_clones_have_the_same_digest() {
     let mut run = ScenarioRun::new(&cloned_scenario, RunOptions::default());
     while !run.advance(1) {
         let world = run.world();
-        // A clone has the same digest.
         assert_eq!(world.clone().digest(), world.digest());
         if world.steps() > 60 {
             break;
@@ -377,7 +377,7 @@ fn repeated_runs_and_clones_have_the_same_digest() {
 #[test]
 fn workload_effects_have_messages_in_both_languages() {
     use kubeloupe_formats::text::{Lang, sentence};
-    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
+    let scenario = parse_scenario(&ROLLOUT_SCENARIO.replace(" &web", ""));
     let mut world = kubeloupe_core::sim::World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
@@ -403,7 +403,8 @@ fn workload_effects_have_messages_in_both_languages() {
     assert!(workload_effect_count > 20, "{workload_effect_count} effects");
 }
 
-/// Runs a case. Returns the Deployment's collisionCount, the name and size of each ReplicaSet, and the result.
+/// Runs a scenario from `tests/cases`. Returns the Deployment's collisionCount, the name and replica count of each
+/// ReplicaSet, and the result.
 fn run_deployment_case(name: &str) -> (Option<i32>, Vec<(String, i32)>, ScenarioResult) {
     let scenario = read_case(name);
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());

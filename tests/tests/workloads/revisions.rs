@@ -10,7 +10,7 @@ use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 
 fn parse_scenario(text: &str) -> Scenario {
     let mut scenario = super::parse_scenario(text);
-    // Without kubelets no rollout ends, so stop the controllers from managing pods, and test only the revisions.
+    // Without kubelets no rollout ends. Disable the reconcilers, which manage the pods, and test only the revisions.
     if !scenario.config.kubelet {
         scenario.config.disable_reconcilers();
     }

@@ -4,7 +4,7 @@
 export type Anchor = "middle" | "end";
 
 /**
- * The motion of one step. Its last drawing is the state after the step.
+ * The animation of one simulation step. Its last drawing is the state after the step.
  *
  * From one drawing to the next, a group that keeps its key moves to its new place, and its rectangles, paths and dials
  * change size smoothly. Other groups fade in or out, or move as set by [`Group::enter_from`] and [`Group::exit_to`].
@@ -16,7 +16,7 @@ export interface Clip {
   readonly keyframes: ReadonlyArray<Keyframe>,
 }
 
-/** An arc that starts at the top of a circle and runs clockwise. */
+/** A circular gauge: an arc that starts at the top of a circle and runs clockwise. */
 export interface Dial {
   readonly x: number,
   readonly y: number,
@@ -56,7 +56,7 @@ export interface FrameFile {
   readonly lang: "en" | "zh-Hans",
   /** The view that the figure shows. */
   readonly lens: "deletion" | "nodes" | "expectations" | "hash",
-  /** The scenario, for the full player. */
+  /** The scenario file, so that the page can open it in the full player, which runs the simulator. */
   readonly source: ScenarioFile,
   /** The frames, in order. */
   readonly frames: ReadonlyArray<Frame>,
@@ -90,7 +90,7 @@ export interface Group {
   readonly via?: [number, number],
   /** Makes the group a button in the app, and identifies it. */
   readonly control?: string,
-  /** Whether the user can drag a line between this control and another that has a handle. */
+  /** Whether the group has a drag handle, from which the user can drag a line to another group that has one. */
   readonly handle?: boolean,
 }
 
@@ -134,7 +134,7 @@ export interface Sheet {
   readonly width: number,
   /** The height of every drawing. */
   readonly height: number,
-  /** Each distinct group, once. */
+  /** Each distinct group of shapes, once. */
   readonly groups: ReadonlyArray<Group>,
   /** For each frame, indexes into `groups`, from back to front. */
   readonly frames: ReadonlyArray<ReadonlyArray<number>>,

@@ -313,7 +313,7 @@ export interface ForecastReport extends Provenance {
 
 /** The totals at the top of a forecast. */
 export interface ForecastSummary {
-  /** What follows once operators remove their finalizers. */
+  /** The further effects once operators remove their finalizers. */
   readonly ifFinalized: ForecastTotals,
   /** Claims whose data may be lost later, or whose volume the dump does not show. */
   readonly claimsAtRisk: ReadonlyArray<string>,
@@ -337,7 +337,10 @@ export interface ForecastSummary {
   readonly stuck: number,
 }
 
-/** The effects of a deletion, either before or after operators remove their finalizers. Excludes unrelated objects. */
+/**
+ * The effects of a deletion, either before or after operators remove their finalizers. Excludes objects whose outcome
+ * is unrelated to the deletion.
+ */
 export interface ForecastTotals {
   /** PersistentVolumes whose data is destroyed. */
   readonly volumesDestroyed: ReadonlyArray<string>,
@@ -393,7 +396,7 @@ export interface HashReport extends Provenance {
   readonly histories?: ReadonlyArray<RevisionHistory>,
 }
 
-/** A forecast with its summary, and what follows once operators remove their finalizers. */
+/** A forecast with its summary, and the outcomes once operators remove their finalizers. */
 export interface ImpactForecast {
   /** The totals at the top of the report. */
   readonly summary: ForecastSummary,
@@ -593,7 +596,10 @@ export interface Provenance {
   readonly inferredVersion?: InferredVersion,
   /** Present when a live cluster was read. */
   readonly access?: Access,
-  /** Present and true when part of a dump is damaged, cut off, paged or forbidden. */
+  /**
+   * Present and true when part of a dump is damaged or truncated, when pages of a list are missing, or when listing a
+   * resource was forbidden.
+   */
   readonly incomplete?: boolean,
 }
 
@@ -685,7 +691,7 @@ export interface ScenarioResult {
   readonly kubeloupe: string,
   /** Minor version whose behaviour was simulated, such as `1.37`. */
   readonly kubernetes: string,
-  /** The switches that differ from the simulated version's defaults. */
+  /** The switches (behaviours that depend on the Kubernetes version) that differ from the simulated version's defaults. */
   readonly switches?: Readonly<Record<string, boolean>>,
   /** The scenario's title. */
   readonly title: string,
@@ -695,7 +701,7 @@ export interface ScenarioResult {
   readonly time: string,
   /** The number of steps. */
   readonly steps: number,
-  /** Digest of the final state. */
+  /** A hash of the final state. */
   readonly digest: string,
   /** The affected objects. */
   readonly objects: ReadonlyArray<ObjectResult>,

@@ -95,7 +95,10 @@ export interface DelayedItem {
   readonly failures: number,
 }
 
-/** The result of the garbage collector's discovery sync (GC-71). `resting` means that no sync was due. */
+/**
+ * The result of the garbage collector's discovery sync (GC-71). `waiting` means that some monitors have not synced,
+ * `accepted` that the new set of resources is in use, and `resting` that no sync was due.
+ */
 export type DiscoveryRound = "nothingFound" | "unchanged" | "monitorsFailed" | "waiting" | "timedOut" | "accepted" | "resting";
 
 /**
@@ -468,7 +471,10 @@ export interface RefusedCalls {
 /** An API verb that a fault can make fail. */
 export type RefusedVerb = "get" | "patch" | "update" | "delete";
 
-/** Why an action is not possible in the current state. */
+/**
+ * Why an action is not possible in the current state. `agentIdle` means that a timer-driven actor such as a kubelet
+ * has no work, and `nodesIdle` that the node controllers have none.
+ */
 export type Rejection = "nothingToDeliver" | "noGraphChange" | "queueEmpty" | "noSuchWorker" | "workerBusy" | "noCall" | "nothingDue" | "agentIdle" | "nodesIdle" | "timePassed";
 
 /**
@@ -499,8 +505,9 @@ export type Watcher = "garbagecollector" | "namespace" | "workloads" | "nodelife
 
 /**
  * The reason why an item was added to a queue or dropped from it. `badCoordinates` means that an owner reference
- * does not match the object with its UID, `remaining` that a namespace still has content or finalizers, and
- * `availability` that a Pod becomes available when the item's delay ends.
+ * does not match the object with its UID. `ownerWaits` and `startsWaiting` mean that the item's owner, or the item
+ * itself, is waiting for its dependents to be deleted. `remaining` means that a namespace still has content or
+ * finalizers, and `availability` that a Pod becomes available when the item's delay ends.
  */
 export type Why = "virtualOwner" | "badCoordinates" | "ownerRemoved" | "ownerWaits" | "startsWaiting" | "startsOrphaning" | "unblocked" | "dependentRemoved" | "reidentified" | "stillVirtual" | "failed" | "unmappedKind" | "done" | "staleVirtual" | "alreadyDeleting" | "gone" | "scopeMismatch" | "remaining" | "namespaceDeleting" | "observed" | "availability" | "progressDeadline";
 

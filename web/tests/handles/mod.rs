@@ -1,6 +1,6 @@
 //! Each exported handle, used as the npm package uses it.
 
-use super::{error_message, sources};
+use super::{error_message, sources_with_file};
 use js_sys::{JSON, Reflect};
 use kubeloupe_web::*;
 use wasm_bindgen::JsValue;
@@ -35,7 +35,7 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     kubeloupe_formats::catalogue::chinese::link();
     let mut options = default_options();
     options.set_now("2026-01-02T01:00:00Z").unwrap();
-    let mut dump = DumpHandle::new(sources("claim.json", CLAIM_IN_USE_DUMP), &options).unwrap();
+    let mut dump = DumpHandle::new(sources_with_file("claim.json", CLAIM_IN_USE_DUMP), &options).unwrap();
     while !dump.advance(50).unwrap() {}
     assert!(error_message(&dump.diagnose_in(Some("typo".into())).unwrap_err()).contains("typo"));
     let mut diagnosis = dump.diagnose().unwrap();
@@ -51,7 +51,7 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
 #[wasm_bindgen_test]
 fn run_and_simulation_handles_reach_the_same_state() {
     assert_eq!(files_needed("scenario", SCENARIO, "en").unwrap(), ["claim.json"]);
-    let files = sources("claim.json", CLAIM_IN_USE_DUMP);
+    let files = sources_with_file("claim.json", CLAIM_IN_USE_DUMP);
     let mut run = RunHandle::new("scenario", SCENARIO, &files, &default_options(), false).unwrap();
     while !run.advance(5) {}
     let mut simulation = SimulationHandle::new("scenario", SCENARIO, &files, &default_options()).unwrap();
@@ -100,7 +100,7 @@ fn live_handle_turns_responses_into_a_dump() {
 #[wasm_bindgen_test]
 fn graph_comparison_finds_a_missing_object() {
     let graph_of = |bytes| {
-        let handle = GraphHandle::new(sources("dump", bytes), None, "en", None, None, None);
+        let handle = GraphHandle::new(sources_with_file("dump", bytes), None, "en", None, None, None);
         handle.unwrap().finish().unwrap()
     };
     // The graph lists only objects that have an owner or a dependent.
@@ -121,7 +121,7 @@ fn graph_comparison_finds_a_missing_object() {
 
 #[wasm_bindgen_test]
 fn a_collision_has_the_hash_of_the_original() {
-    let sources_of = |manifest: &str| sources("web", manifest.as_bytes());
+    let sources_of = |manifest: &str| sources_with_file("web", manifest.as_bytes());
     let hash_of = |manifest: &str| {
         let result = hash_templates(&sources_of(manifest), None, None, false, "en").unwrap();
         json_at(&result.json(), "templates.0.hashes.0.hash")

@@ -1,4 +1,4 @@
-//! The YAML parser as a separate WebAssembly module. The npm engine and the app load it on demand.
+//! The YAML parser as a separate WebAssembly module. The npm package and the web app load it on demand.
 
 use kubeloupe_yaml::{Bounds, RejectedNode, Request};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
-/// Converts one YAML document in UTF-8 to events.
+/// Converts one YAML document in UTF-8 to events. `depth`, `aliases` and `expansion` are the limits in `Bounds`.
 ///
 /// `node` and `as_text` are the fields of a `RejectedNode`: the index of a node that the caller could not accept, and
 /// whether a string is required there. If `node` is set, the events end with an error (`Event::Fault`) at that node.

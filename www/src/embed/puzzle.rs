@@ -51,7 +51,7 @@ impl PuzzleHandle {
     }
 
     pub fn describe(&self, program: &str) -> Result<String, Error> {
-        to_json(self.0.describe(&parse::<Vec<String>>(program)?))
+        to_json(self.0.describe_program(&parse::<Vec<String>>(program)?))
     }
 
     pub fn play(&self, program: &str, moves: &str, layout: &str) -> Result<String, Error> {
@@ -82,7 +82,7 @@ impl SearchHandle {
     }
 
     pub fn states(&self) -> usize {
-        self.0.states()
+        self.0.state_count()
     }
 }
 

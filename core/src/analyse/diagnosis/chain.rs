@@ -23,7 +23,7 @@ pub const MAX_LINKS: usize = 200;
 pub(super) struct Chain {
     pub(super) links: Vec<Link>,
     /// The number of links omitted because of [`MAX_LINKS`].
-    pub(super) omitted: usize,
+    pub(super) omitted_count: usize,
 }
 
 impl Chain {
@@ -40,14 +40,14 @@ impl Chain {
 
     /// Adds the links of `final_chain` that this chain lacks, each after the other links of the same object.
     pub(super) fn extend(&mut self, final_chain: &Chain) {
-        self.omitted += final_chain.omitted;
+        self.omitted_count += final_chain.omitted_count;
         for link in &final_chain.links {
             let is_same_wait = |existing: &Link| existing.of == link.of && existing.blocker == link.blocker;
             if self.links.iter().any(is_same_wait) {
                 continue;
             }
             if self.links.len() >= MAX_LINKS {
-                self.omitted += 1;
+                self.omitted_count += 1;
                 continue;
             }
             let last_sibling = self.links.iter().rposition(|existing| existing.of == link.of);
@@ -69,7 +69,7 @@ pub(super) struct ChainContext<'a> {
     /// The origin of relative times.
     pub(super) time_origin: Time,
     /// Whether the namespace controller deletes pods before all other content (NS-12).
-    pub(super) pods_first: bool,
+    pub(super) deletes_pods_first: bool,
 }
 
 /// Returns the wait chain of `object`.
@@ -110,7 +110,7 @@ impl ChainBuilder<'_, '_> {
     /// Adds a link from the current object. `at` is when the wait ends, and `is_cause` marks a root cause.
     fn add_link(&mut self, blocker: Blocker, at: Option<Time>, is_cause: bool) {
         if !self.direct_only && self.chain.links.len() >= MAX_LINKS {
-            self.chain.omitted += 1;
+            self.chain.omitted_count += 1;
             return;
         }
         let Some(&waiter_position) = self.path.last() else {
@@ -125,7 +125,7 @@ impl ChainBuilder<'_, '_> {
         });
     }
 
-    fn add_cause(&mut self, blocker: Blocker) {
+    fn add_root_cause(&mut self, blocker: Blocker) {
         self.add_link(blocker, None, true);
     }
 
@@ -151,7 +151,7 @@ impl ChainBuilder<'_, '_> {
         self.seen.insert(position);
         self.path.push(position);
         let object = self.context.index.object_at(position).clone();
-        let counts_before = (self.chain.links.len(), self.chain.omitted);
+        let counts_before = (self.chain.links.len(), self.chain.omitted_count);
         for &finalizer in &object.meta.finalizers {
             self.explain_finalizer(&object, finalizer);
         }
@@ -163,8 +163,9 @@ impl ChainBuilder<'_, '_> {
         {
             self.explain_namespace_deletion(&object, facts);
         }
-        if (self.chain.links.len(), self.chain.omitted) == counts_before && object.meta.is_deleting() {
-            self.add_cause(Blocker::Nothing);
+        if (self.chain.links.len(), self.chain.omitted_count) == counts_before && object.meta.is_deleting() {
+            // The object has no finalizers and no grace period, so the next write removes it.
+            self.add_root_cause(Blocker::Nothing);
         }
         self.path.pop();
     }
@@ -194,7 +195,7 @@ impl ChainBuilder<'_, '_> {
                     if self.context.index.object_at(position).meta.is_deleting() {
                         self.follow(blocker, position);
                     } else {
-                        self.add_cause(blocker);
+                        self.add_root_cause(blocker);
                     }
                 }
             }
@@ -205,7 +206,7 @@ impl ChainBuilder<'_, '_> {
         let index = &self.context.index;
         let blocking_dependents: Vec<u32> = index.blocking_dependents(object.meta.uid).to_vec();
         if blocking_dependents.is_empty() {
-            return self.add_cause(Blocker::Controller(Name::FOREGROUND_DELETION));
+            return self.add_root_cause(Blocker::Controller(Name::FOREGROUND_DELETION));
         }
         for position in blocking_dependents {
             let dependent = self.context.index.object_at(position).clone();
@@ -215,7 +216,7 @@ impl ChainBuilder<'_, '_> {
                     .iter()
                     .map(|&ancestor| self.identity(ancestor))
                     .collect();
-                self.add_cause(Blocker::Deadlock(cycle));
+                self.add_root_cause(Blocker::Deadlock(cycle));
             } else if dependent.meta.is_deleting() {
                 self.follow(Blocker::Dependent(identity), position);
             } else {
@@ -262,11 +263,11 @@ impl ChainBuilder<'_, '_> {
         let history = self.context.log.get(ObjectId::from_object(object));
         let rejected_patches = history.map_or(&[][..], |history| &history.rejected_patches);
         if rejected_patches.is_empty() {
-            return self.add_cause(Blocker::Controller(Name::ORPHAN));
+            return self.add_root_cause(Blocker::Controller(Name::ORPHAN));
         }
         for rejected_patch in rejected_patches {
             // The API server rejects the patch that would orphan this dependent.
-            self.add_cause(Blocker::Refusal {
+            self.add_root_cause(Blocker::Refusal {
                 dependent: rejected_patch.dependent,
                 causes: rejected_patch.causes.clone(),
             });
@@ -282,7 +283,7 @@ impl ChainBuilder<'_, '_> {
             .map_or(&[][..], |kind| self.context.index.instances(kind))
             .to_vec();
         if instances.is_empty() {
-            return self.add_cause(Blocker::Controller(Name::CUSTOM_RESOURCE_CLEANUP));
+            return self.add_root_cause(Blocker::Controller(Name::CUSTOM_RESOURCE_CLEANUP));
         }
         for position in instances {
             let identity = self.identity(position);
@@ -293,16 +294,16 @@ impl ChainBuilder<'_, '_> {
     fn explain_grace_period(&mut self, object: &Object) {
         let config = self.context.config;
         let Facts::Pod(pod) = &object.facts else {
-            return self.add_cause(Blocker::NoKubelet);
+            return self.add_root_cause(Blocker::NoKubelet);
         };
         if pod.node == Name::EMPTY {
-            self.add_cause(Blocker::NoNode);
+            self.add_root_cause(Blocker::NoNode);
         } else if !config.kubelet {
-            self.add_cause(Blocker::NoKubelet);
+            self.add_root_cause(Blocker::NoKubelet);
         } else if (self.context.is_unresponsive)(pod.node) {
-            self.add_cause(Blocker::SilentNode(pod.node));
+            self.add_root_cause(Blocker::SilentNode(pod.node));
         } else if config.unconfirmed_pods.contains(&object.meta.uid) {
-            self.add_cause(Blocker::Unconfirmed(pod.node));
+            self.add_root_cause(Blocker::Unconfirmed(pod.node));
         } else {
             let grace_period_end = object.meta.deletion_timestamp;
             let relative_end = grace_period_end.map(|at| relative_time(self.context.time_origin, at));
@@ -316,7 +317,7 @@ impl ChainBuilder<'_, '_> {
             .iter()
             .filter(|&&finalizer| finalizer != Name::KUBERNETES)
         {
-            self.add_cause(Blocker::SpecFinalizer(finalizer));
+            self.add_root_cause(Blocker::SpecFinalizer(finalizer));
         }
         if !facts.spec_finalizers.contains(&Name::KUBERNETES) {
             return;
@@ -324,17 +325,18 @@ impl ChainBuilder<'_, '_> {
         match &self.context.index.cluster.discovery_failure {
             Some(DiscoveryFailure::Groups(groups)) => {
                 for &failure in groups {
-                    self.add_cause(Blocker::Discovery(failure));
+                    self.add_root_cause(Blocker::Discovery(failure));
                 }
             }
-            Some(DiscoveryFailure::Whole(error)) => self.add_cause(Blocker::WholeDiscovery(*error)),
+            // Discovery fails for every group.
+            Some(DiscoveryFailure::Whole(error)) => self.add_root_cause(Blocker::WholeDiscovery(*error)),
             None => {}
         }
         let content = self.context.index.namespace_content(namespace.meta.name).to_vec();
         let (pods, others): (Vec<u32>, Vec<u32>) = content
             .into_iter()
             .partition(|&position| matches!(self.context.index.object_at(position).facts, Facts::Pod(_)));
-        let after_pods = self.context.pods_first && !pods.is_empty();
+        let is_deleted_after_pods = self.context.deletes_pods_first && !pods.is_empty();
         let mut has_content = !pods.is_empty();
         for position in pods {
             let object = self.identity(position);
@@ -354,7 +356,13 @@ impl ChainBuilder<'_, '_> {
             }
             has_content = true;
             let object = self.identity(position);
-            self.follow(Blocker::Content { object, after_pods }, position);
+            self.follow(
+                Blocker::Content {
+                    object,
+                    after_pods: is_deleted_after_pods,
+                },
+                position,
+            );
         }
         let reported_condition = if has_content {
             None
@@ -362,15 +370,16 @@ impl ChainBuilder<'_, '_> {
             remaining_content_condition(facts)
         };
         if let Some(condition) = reported_condition {
-            self.add_cause(Blocker::Condition(condition.clone()));
+            self.add_root_cause(Blocker::Condition(condition.clone()));
         } else if !has_content && self.context.index.cluster.discovery_failure.is_none() {
-            self.add_cause(Blocker::Controller(Name::KUBERNETES));
+            self.add_root_cause(Blocker::Controller(Name::KUBERNETES));
         }
     }
 }
 
-/// Returns the first namespace condition that reports remaining content.
-fn remaining_content_condition(facts: &NamespaceFacts) -> Option<&crate::object::ConditionFact> {
+/// Returns the first namespace condition that reports remaining content. `ConditionMessage::Fine` is the message of a
+/// condition that reports no problem.
+fn remaining_content_condition(facts: &NamespaceFacts) -> Option<&crate::object::NamespaceCondition> {
     let content_conditions = [
         Name::NAMESPACE_CONTENT_REMAINING,
         Name::NAMESPACE_FINALIZERS_REMAINING,

@@ -5,7 +5,7 @@ use crate::job::WorkBudget;
 use crate::sorted::sort;
 use alloc::vec::Vec;
 
-/// Returns the ownership cycles, each as a sorted list of positions in `index`.
+/// Returns the ownership cycles. Each is a sorted list of the positions of its objects in `index.objects`.
 pub(super) async fn find_cycles(index: &ObjectIndex<'_>, work_budget: &mut WorkBudget) -> Vec<Vec<u32>> {
     let count = index.objects.len();
     let owners = |position: u32| {
@@ -14,34 +14,34 @@ pub(super) async fn find_cycles(index: &ObjectIndex<'_>, work_budget: &mut WorkB
         references.filter_map(move |reference| index.owner_position(reference, object.meta.namespace))
     };
     // Topologically remove the objects that no cycle leads to (Kahn's algorithm). Few objects remain afterwards.
-    let mut pending_owners: Vec<u32> = alloc::vec![0; count];
-    let mut ready: Vec<u32> = Vec::new();
+    let mut owner_counts: Vec<u32> = alloc::vec![0; count];
+    let mut ownerless: Vec<u32> = Vec::new();
     let mut edges: Vec<(u32, u32)> = Vec::new();
     for position in 0..count as u32 {
         work_budget.record_work(1).await;
         for owner in owners(position) {
             edges.push((owner, position));
-            pending_owners[position as usize] += 1;
+            owner_counts[position as usize] += 1;
         }
-        if pending_owners[position as usize] == 0 {
-            ready.push(position);
+        if owner_counts[position as usize] == 0 {
+            ownerless.push(position);
         }
     }
     sort(&mut edges);
     work_budget.record_work(count).await;
-    while let Some(owner) = ready.pop() {
+    while let Some(owner) = ownerless.pop() {
         work_budget.record_work(1).await;
         let first_edge = edges.partition_point(|edge| edge.0 < owner);
         for &(_, dependent) in edges[first_edge..].iter().take_while(|edge| edge.0 == owner) {
-            let pending = &mut pending_owners[dependent as usize];
-            *pending -= 1;
-            if *pending == 0 {
-                ready.push(dependent);
+            let owner_count = &mut owner_counts[dependent as usize];
+            *owner_count -= 1;
+            if *owner_count == 0 {
+                ownerless.push(dependent);
             }
         }
     }
     let remaining: Vec<u32> = (0..count as u32)
-        .filter(|&position| pending_owners[position as usize] > 0)
+        .filter(|&position| owner_counts[position as usize] > 0)
         .collect();
     let mut components = strongly_connected_components(&remaining, count, owners);
     components.retain(|component| match component.as_slice() {

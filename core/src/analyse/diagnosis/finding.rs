@@ -40,8 +40,8 @@ pub struct Finding {
     pub outcome: Outcome,
     /// When the outcome occurs, relative to [`Diagnosis::now`]. `None` if it never occurs or the time is unknown.
     pub at: Option<Time>,
-    /// Related objects: the probably intended owner, the other objects in a cycle, or the absent owners of a
-    /// terminating object.
+    /// Related objects: the owner that an invalid reference probably means, the other objects in a cycle, or the absent
+    /// owners of a terminating object.
     pub others: Vec<Identity>,
     /// What the object waits for, or will wait for. Links are in depth-first order.
     pub chain: Vec<Link>,
@@ -126,7 +126,8 @@ pub enum Coverage {
     Cluster,
 }
 
-/// What is wrong with an owner reference. The probably intended owner, if any, is the first of [`Finding::others`].
+/// What is wrong with an owner reference. The owner that the reference probably means, if there is one, is the first
+/// of [`Finding::others`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ReferenceFault {
     /// The owner is in another namespace.

@@ -80,10 +80,10 @@ impl Fix {
     /// Returns the actions that apply the fix to `world`. Edits of objects that no longer exist are skipped.
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
-        // Several edits can target one object, so each must see the result of the earlier ones.
-        let mut edited: Vec<(ObjectKey, Object)> = Vec::new();
+        // Several edits can target one object, so each edit must see the result of the earlier ones.
+        let mut edited_objects: Vec<(ObjectKey, Object)> = Vec::new();
         for edit in &self.edits {
-            edit.append_actions(&mut actions, world, &mut edited);
+            edit.append_actions(&mut actions, world, &mut edited_objects);
         }
         actions
     }
@@ -115,10 +115,10 @@ impl Edit {
         &self,
         actions: &mut Vec<Action>,
         world: &World,
-        edited: &mut Vec<(ObjectKey, Object)>,
+        edited_objects: &mut Vec<(ObjectKey, Object)>,
     ) {
         let current = self.object().map(|object| {
-            let edited_version = edited.iter().find(|(key, _)| *key == object.key());
+            let edited_version = edited_objects.iter().find(|(key, _)| *key == object.key());
             edited_version.map_or_else(
                 || live_object(world, object).map(|live| (**live).clone()),
                 |(_, edited_version)| Some(edited_version.clone()),
@@ -200,8 +200,8 @@ impl Edit {
             }
             Edit::RepairDiscovery(_) | Edit::RepairWholeDiscovery => {}
         }
-        edited.retain(|(key, _)| *key != current.key());
-        edited.push((current.key(), current));
+        edited_objects.retain(|(key, _)| *key != current.key());
+        edited_objects.push((current.key(), current));
     }
 
     fn append_discovery_action(&self, actions: &mut Vec<Action>, world: &World) {

@@ -50,11 +50,11 @@ impl<'a> ObjectIndex<'a> {
             has_crds: objects.iter().any(|object| matches!(object.facts, Facts::Crd(_))),
             objects,
         };
-        index.fill(work_budget).await;
+        index.build_tables(work_budget).await;
         index
     }
 
-    async fn fill(&mut self, work_budget: &mut WorkBudget) {
+    async fn build_tables(&mut self, work_budget: &mut WorkBudget) {
         let namespace_kind = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
         for object in self.objects.iter().filter(|object| object.meta.is_deleting()) {
             if Some(object.kind) == namespace_kind {
@@ -108,7 +108,7 @@ impl<'a> ObjectIndex<'a> {
         self.position(key).map(|position| self.object_at(position))
     }
 
-    /// Returns the objects with this UID. Only an edited dump has more than one.
+    /// Returns the objects with this UID. There are several only if the dump was edited by hand.
     pub(super) fn objects_with_uid(&self, uid: Name) -> impl Iterator<Item = &'a Arc<Object>> {
         let mut next = self.by_uid.get(&uid).copied().unwrap_or(NO_POSITION);
         core::iter::from_fn(move || {

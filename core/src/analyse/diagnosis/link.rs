@@ -1,8 +1,8 @@
 use crate::model::Identity;
-use crate::object::{Cause, ConditionFact, GroupFailure, Name, Time};
+use crate::object::{Cause, GroupFailure, Name, NamespaceCondition, Time};
 use alloc::vec::Vec;
 
-/// One edge of a wait chain: an object and something that it waits for.
+/// One edge of a [wait chain](super::Finding::chain): an object and something that it waits for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Link {
     /// The waiting object. At depth 0, this is the object of the finding.
@@ -55,7 +55,7 @@ pub enum Blocker {
     /// Discovery as a whole fails with this error (NS-12).
     WholeDiscovery(Name),
     /// A namespace condition that reports remaining content, although the dump has none of that content (NS-15).
-    Condition(ConditionFact),
+    Condition(NamespaceCondition),
     /// An entry in the namespace's `spec.finalizers` that the namespace controller does not remove (NS-11).
     SpecFinalizer(Name),
     /// The pod's grace period, which ends when its kubelet confirms termination (API-12).

@@ -23,10 +23,10 @@ pub(super) struct Lint {
     /// The information needed to verify the problem, if any.
     pub(super) missing: Option<Missing>,
     /// Whether the reference prevents garbage collection of the object, regardless of its other owners (GC-38).
-    pub(super) stops_collection: bool,
+    pub(super) prevents_collection: bool,
     /// All references of the object that are invalid or whose owner is terminating.
     broken_references: Vec<OwnerReference>,
-    /// A reference to the probably intended owner.
+    /// The reference, changed to point to the owner that it probably means.
     corrected_reference: Option<OwnerReference>,
 }
 
@@ -44,9 +44,9 @@ pub(super) fn lint_object(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<
         let uid_appears_later = references[reference_index + 1..]
             .iter()
             .any(|other| other.uid == reference.uid);
-        let duplicate_uid = reference.uid != Name::EMPTY && (uid_appears_earlier || uid_appears_later);
+        let has_duplicate_uid = reference.uid != Name::EMPTY && (uid_appears_earlier || uid_appears_later);
         lints.push(Lint {
-            problem: if duplicate_uid {
+            problem: if has_duplicate_uid {
                 Problem::UidNamedTwice(*reference)
             } else {
                 Problem::Reference {
@@ -54,7 +54,7 @@ pub(super) fn lint_object(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<
                     fault,
                 }
             },
-            rule: if duplicate_uid {
+            rule: if has_duplicate_uid {
                 Rule("GC-41a")
             } else {
                 rule_for_fault(fault)
@@ -65,7 +65,7 @@ pub(super) fn lint_object(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<
                 .collect(),
             missing: missing_information(index, reference, fault),
             broken_references: broken_references(index, object),
-            stops_collection: index.owner_key(reference, object.meta.namespace).is_none(),
+            prevents_collection: index.owner_key(reference, object.meta.namespace).is_none(),
             corrected_reference: intended_owner
                 .and_then(|owner| corrected_reference(index, object, reference, owner)),
         });
@@ -104,7 +104,7 @@ fn broken_references(index: &ObjectIndex<'_>, object: &Object) -> Vec<OwnerRefer
 
 /// Returns the lint for an ownership cycle. It applies to the first object in `cycle`.
 pub(super) fn cycle_lint(index: &ObjectIndex<'_>, cycle: &[u32]) -> Lint {
-    let in_cycle: Set<u32> = cycle.iter().copied().collect();
+    let cycle_positions: Set<u32> = cycle.iter().copied().collect();
     let is_blocking = cycle.iter().all(|&position| {
         let object = index.object_at(position);
         let references = object.meta.owner_references.iter();
@@ -112,7 +112,7 @@ pub(super) fn cycle_lint(index: &ObjectIndex<'_>, cycle: &[u32]) -> Lint {
             .filter(|reference| {
                 index
                     .owner_position(reference, object.meta.namespace)
-                    .is_some_and(|owner| in_cycle.contains(&owner))
+                    .is_some_and(|owner| cycle_positions.contains(&owner))
             })
             .any(OwnerReference::blocks_owner_deletion)
     });
@@ -136,7 +136,7 @@ fn simple_lint(problem: Problem, rule: Rule, related_objects: Vec<Identity>) -> 
         rule,
         related_objects,
         missing: None,
-        stops_collection: false,
+        prevents_collection: false,
         broken_references: Vec::new(),
         corrected_reference: None,
     }
@@ -193,7 +193,7 @@ impl Lint {
             Problem::Reference { reference, fault } => {
                 self.reference_fixes(object, reference, *fault, outcome)
             }
-            Problem::UidNamedTwice(_) => self.keep_fix(object).into_iter().collect(),
+            Problem::UidNamedTwice(_) => self.protection_fix(object).into_iter().collect(),
             Problem::TwoControllers => {
                 // Set `controller` to false on every controller reference but the first.
                 let changes = extra_controller_references(object)
@@ -212,6 +212,7 @@ impl Lint {
                 edits: alloc::vec![Edit::Recreate(object.clone())],
             }],
             Problem::Circle { .. } => self.cycle_fixes(object, outcome),
+            // `Follows` is a deletion in a cascade.
             Problem::Terminating | Problem::Follows(_) => Vec::new(),
         }
     }
@@ -234,12 +235,12 @@ impl Lint {
         correction
             .into_iter()
             .chain(deletion)
-            .chain(self.keep_fix(object))
+            .chain(self.protection_fix(object))
             .collect()
     }
 
     /// Returns the fix that protects the object from collection by removing all of its broken references.
-    fn keep_fix(&self, object: &Arc<Object>) -> Option<Fix> {
+    fn protection_fix(&self, object: &Arc<Object>) -> Option<Fix> {
         let changes = self
             .broken_references
             .iter()
@@ -280,7 +281,8 @@ fn references_fix(
     }
 }
 
-/// Returns the fix that deletes the object, after removing any finalizers that would block the deletion.
+/// Returns the fix that deletes the object, after removing any finalizers that would block the deletion. Its goal,
+/// `Frees`, is the object's removal.
 fn delete_fix(object: &Arc<Object>) -> Fix {
     let gc_finalizers = [Name::FOREGROUND_DELETION, Name::ORPHAN];
     let finalizers = object.meta.finalizers.iter().copied();

@@ -49,7 +49,7 @@ pub(super) fn live_object<'w>(world: &'w World, object: &Object) -> Option<&'w A
     (live.meta.uid == object.meta.uid).then_some(live)
 }
 
-/// Diagnoses the cluster from a finished run in which the user deleted nothing.
+/// Diagnoses the cluster from a finished simulation run in which the user deleted nothing.
 pub(super) async fn diagnose(
     run: &ForecastRun,
     coverage: Coverage,
@@ -66,7 +66,7 @@ pub(super) async fn diagnose(
         work_budget,
     )
     .await;
-    let pods_first = world.config().switches().has(Switch::NamespacePodsFirst);
+    let deletes_pods_first = world.config().switches().has(Switch::NamespacePodsFirst);
     let verdicts = derive_verdicts(&view, view.started_at, None, work_budget).await;
     let verdicts_by_id: Map<ObjectId, &Verdict> = verdicts
         .iter()
@@ -81,7 +81,7 @@ pub(super) async fn diagnose(
         config: world.config(),
         is_unresponsive,
         time_origin: view.started_at,
-        pods_first,
+        deletes_pods_first,
     };
     let after = ChainContext {
         index: ObjectIndex::new(
@@ -97,7 +97,7 @@ pub(super) async fn diagnose(
         config: world.config(),
         is_unresponsive,
         time_origin: view.started_at,
-        pods_first,
+        deletes_pods_first,
     };
     let diagnoser = Diagnoser {
         before,
@@ -164,10 +164,10 @@ impl Diagnoser<'_> {
             work_budget.record_work(4).await;
             let mut lints = lint_object(index, object);
             // A cycle of terminating objects is reported in their wait chains instead.
-            let own_cycle = cycles_by_first_position
+            let cycle = cycles_by_first_position
                 .get(&(position as u32))
                 .filter(|_| !object.meta.is_deleting());
-            lints.extend(own_cycle.map(|cycle| cycle_lint(index, cycle)));
+            lints.extend(cycle.map(|cycle| cycle_lint(index, cycle)));
             let verdict = self.verdicts_by_id.get(&ObjectId::from_object(object)).copied();
             if object.meta.is_deleting() {
                 let absent_owners = take_absent_owners(object, &mut lints);
@@ -253,7 +253,7 @@ impl Diagnoser<'_> {
                 at
             },
             missing,
-            ..self.finding(object, Problem::Terminating, rule, outcome, verdict, wait_chain)
+            ..self.base_finding(object, Problem::Terminating, rule, outcome, verdict, wait_chain)
         }
     }
 
@@ -265,7 +265,7 @@ impl Diagnoser<'_> {
         verdict: &Verdict,
         is_explained: bool,
     ) -> Option<Finding> {
-        let (outcome, at) = self.outcome(Some(verdict));
+        let (outcome, at) = self.outcome_and_time(Some(verdict));
         if !matches!(outcome, Outcome::WillBeDeleted | Outcome::Slow | Outcome::Stuck) || is_explained {
             return None;
         }
@@ -282,7 +282,7 @@ impl Diagnoser<'_> {
         } else {
             Chain::default()
         };
-        let keep_fix = matches!(step.reason, Reason::OwnersAbsent | Reason::OwnerWaits).then(|| Fix {
+        let protection_fix = matches!(step.reason, Reason::OwnersAbsent | Reason::OwnerWaits).then(|| Fix {
             aim: FixGoal::Keeps,
             edits: alloc::vec![Edit::References {
                 object: object.clone(),
@@ -301,9 +301,9 @@ impl Diagnoser<'_> {
         };
         Some(Finding {
             others: step.refs.clone(),
-            fixes: unblocking_fixes.into_iter().chain(keep_fix).collect(),
+            fixes: unblocking_fixes.into_iter().chain(protection_fix).collect(),
             at,
-            ..self.finding(
+            ..self.base_finding(
                 object,
                 // The object is deleted in a cascade, for this reason.
                 Problem::Follows(step.reason),
@@ -317,10 +317,10 @@ impl Diagnoser<'_> {
 
     /// Returns the finding for a lint, with the object's simulated outcome.
     fn lint_finding(&self, object: &Arc<Object>, verdict: Option<&Verdict>, lint: Lint) -> Finding {
-        let (mut outcome, mut at) = self.outcome(verdict);
+        let (mut outcome, mut at) = self.outcome_and_time(verdict);
         if lint.missing.is_some() {
             (outcome, at) = (Outcome::CannotVerify, None);
-        } else if outcome == Outcome::Stays && lint.stops_collection {
+        } else if outcome == Outcome::Stays && lint.prevents_collection {
             outcome = Outcome::Uncollectable;
         }
         let wait_chain = if outcome == Outcome::Stuck {
@@ -333,11 +333,12 @@ impl Diagnoser<'_> {
             others: lint.related_objects,
             missing: lint.missing,
             at,
-            ..self.finding(object, lint.problem, lint.rule, outcome, verdict, wait_chain)
+            ..self.base_finding(object, lint.problem, lint.rule, outcome, verdict, wait_chain)
         }
     }
 
-    fn finding(
+    /// Returns a finding without a time, related objects, fixes or missing information.
+    fn base_finding(
         &self,
         object: &Arc<Object>,
         problem: Problem,
@@ -354,7 +355,7 @@ impl Diagnoser<'_> {
             at: None,
             others: Vec::new(),
             chain: wait_chain.links,
-            more_links: wait_chain.omitted,
+            more_links: wait_chain.omitted_count,
             why: verdict.map_or_else(Vec::new, |verdict| verdict.why.clone()),
             fixes: Vec::new(),
             assumes: verdict.map_or_else(Vec::new, |verdict| verdict.assumes.clone()),
@@ -363,7 +364,7 @@ impl Diagnoser<'_> {
     }
 
     /// Maps a verdict to an outcome and its time.
-    fn outcome(&self, verdict: Option<&Verdict>) -> (Outcome, Option<Time>) {
+    fn outcome_and_time(&self, verdict: Option<&Verdict>) -> (Outcome, Option<Time>) {
         let Some(verdict) = verdict else {
             return (Outcome::Stays, None);
         };

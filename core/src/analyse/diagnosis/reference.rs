@@ -8,8 +8,8 @@ use alloc::sync::Arc;
 /// The maximum number of objects with one UID to consider. A real cluster has only one.
 const MAX_CANDIDATES: usize = 100;
 
-/// Returns what is wrong with a reference of `object`, and the probably intended owner. Returns `None` if the reference
-/// resolves to an existing owner.
+/// Returns what is wrong with a reference of `object`, and the owner that the reference probably means. Returns `None`
+/// if the reference resolves to an existing owner.
 pub(super) fn find_fault<'a>(
     index: &ObjectIndex<'a>,
     object: &Object,
@@ -101,8 +101,8 @@ pub(super) fn corrected_reference(
     owner: &Object,
 ) -> Option<OwnerReference> {
     let kind = index.cluster.kinds.get(owner.kind);
-    let reachable = owner.meta.namespace == Name::EMPTY || owner.meta.namespace == object.meta.namespace;
-    (reachable && kind.is_served()).then(|| OwnerReference {
+    let is_in_scope = owner.meta.namespace == Name::EMPTY || owner.meta.namespace == object.meta.namespace;
+    (is_in_scope && kind.is_served()).then(|| OwnerReference {
         api_version: kind.preferred_api_version(),
         kind: kind.kind,
         name: owner.meta.name,

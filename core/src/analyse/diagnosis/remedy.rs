@@ -9,18 +9,18 @@ use crate::sorted::{dedup, sort_by_key};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Returns the fixes that let a stuck object be removed, smallest first. One resolves every root cause in the chain,
-/// and the other edits only the object itself.
+/// Returns the fixes that let a stuck object be removed, smallest first. One fix resolves every root cause in the
+/// chain. The other fix edits only the object itself.
 pub(super) fn removal_fixes(index: &ObjectIndex<'_>, object: &Arc<Object>, chain: &Chain) -> Vec<Fix> {
     let cause_edits = root_cause_edits(index, chain);
-    let own_edits = if needs_finalization(object) {
+    let direct_edits = if is_finalizer_removal_unsafe(object) {
         None
     } else {
-        object_edits(object)
+        direct_removal_edits(object)
     };
     let mut fixes: Vec<Fix> = cause_edits
         .into_iter()
-        .chain(own_edits)
+        .chain(direct_edits)
         .map(removal_fix)
         .collect();
     // The sort is stable, so the root-cause fix wins a tie.
@@ -29,6 +29,7 @@ pub(super) fn removal_fixes(index: &ObjectIndex<'_>, object: &Arc<Object>, chain
     fixes
 }
 
+/// Returns a fix whose goal is the object's removal (`FixGoal::Frees`).
 fn removal_fix(edits: Vec<Edit>) -> Fix {
     Fix {
         aim: FixGoal::Frees,
@@ -38,13 +39,13 @@ fn removal_fix(edits: Vec<Edit>) -> Fix {
 
 /// Whether removing the object's own finalizers is harmful: it would leave behind a namespace's content or a CRD's
 /// custom resources, or let the garbage collector delete dependents that should be orphaned.
-fn needs_finalization(object: &Object) -> bool {
+fn is_finalizer_removal_unsafe(object: &Object) -> bool {
     matches!(object.facts, Facts::Namespace(_) | Facts::Crd(_)) || object.meta.has_finalizer(Name::ORPHAN)
 }
 
 /// Returns the edits that resolve every root cause, or `None` if any cause has no such edit.
 fn root_cause_edits(index: &ObjectIndex<'_>, chain: &Chain) -> Option<Vec<Edit>> {
-    if chain.omitted > 0 {
+    if chain.omitted_count > 0 {
         return None;
     }
     let mut edits: Vec<Edit> = Vec::new();
@@ -126,7 +127,7 @@ pub(super) fn edit_for_link(index: &ObjectIndex<'_>, link: &Link) -> Option<Edit
 }
 
 /// Returns the edits that let the object be removed without changing any other object.
-fn object_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
+fn direct_removal_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
     let gc_finalizers = [Name::FOREGROUND_DELETION, Name::ORPHAN];
     let finalizers = object.meta.finalizers.iter().copied();
     let other_finalizers: Vec<Name> = finalizers
@@ -159,10 +160,10 @@ fn object_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
 /// previous state (GC-18), so it might not notice the change.
 fn unblock_edit(dependent: Arc<Object>, owner_uid: Name) -> Option<Edit> {
     let references = dependent.meta.owner_references.iter().copied();
-    let matching: Vec<OwnerReference> = references
+    let matching_references: Vec<OwnerReference> = references
         .filter(|reference| reference.uid == owner_uid)
         .collect();
-    let [reference] = matching.as_slice() else {
+    let [reference] = matching_references.as_slice() else {
         return None;
     };
     let changes: Vec<(OwnerReference, ReferenceChange)> = reference

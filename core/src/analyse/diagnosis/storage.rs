@@ -11,7 +11,8 @@ use alloc::vec::Vec;
 /// claim that is bound to the volume.
 pub(super) type StorageUsers = Map<(ObjectKey, Name), Vec<ObjectKey>>;
 
-/// The users of the terminating claims and volumes. There are none if no built-in reconciler is enabled.
+/// The users of the terminating claims and volumes. There are none unless at least one
+/// [reconciler](crate::controllers) is enabled.
 pub(super) fn storage_users(world: &World) -> StorageUsers {
     let mut users = StorageUsers::default();
     let kinds = [CLAIM, VOLUME]

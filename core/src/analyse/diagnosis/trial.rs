@@ -10,7 +10,8 @@ use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What a fix changes, compared with the baseline. Each listed object is the version from the start of the run.
+/// What a fix changes, compared with the baseline. Each listed object is in the state that it had at the start of the
+/// run.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct TrialResult {
@@ -74,12 +75,12 @@ pub async fn trial(
         run.run_in_slices(work_budget).await;
         record_differences(&mut result, baseline, &run, false, work_budget).await;
         result.complete = run.view().quiescent;
-        let (force_deletes, version_before) = (
+        let (force_deletes, resource_version_before) = (
             force_delete_edits(baseline, &run),
             run.world().api().last_version(),
         );
         apply_edits(&mut run, &force_deletes, work_budget).await;
-        if run.world().api().last_version() == version_before {
+        if run.world().api().last_version() == resource_version_before {
             return result;
         }
     }
@@ -105,7 +106,7 @@ async fn record_differences(
     result: &mut TrialResult,
     baseline: &ForecastRun,
     run: &ForecastRun,
-    first_stage: bool,
+    is_first_stage: bool,
     work_budget: &mut WorkBudget,
 ) {
     result.destroyed.clear();
@@ -117,21 +118,23 @@ async fn record_differences(
         }
         let is_terminating_in =
             |run: &ForecastRun| live_object(run.world(), object).map(|stored| stored.meta.is_deleting());
-        let destination = match (is_terminating_in(baseline), is_terminating_in(run)) {
+        let result_map = match (is_terminating_in(baseline), is_terminating_in(run)) {
             (None | Some(true), Some(false)) => {
+                // The fix prevents a deletion that happens in the baseline.
                 result.saved.insert(object.key());
                 None
             }
-            (Some(_), None) if first_stage => Some(&mut result.removed),
-            (Some(false), Some(true)) if first_stage => Some(&mut result.terminating),
+            (Some(_), None) if is_first_stage => Some(&mut result.removed),
+            (Some(false), Some(true)) if is_first_stage => Some(&mut result.terminating),
             (Some(_), None) | (Some(false), Some(true)) => {
+                // `later` has the objects that are deleted only in the second stage.
                 let is_recorded = result.removed.contains_key(&object.key())
                     || result.terminating.contains_key(&object.key());
                 (!is_recorded).then_some(&mut result.later)
             }
             _ => None,
         };
-        if let Some(destination) = destination {
+        if let Some(destination) = result_map {
             destination.insert(object.key(), object.clone());
         }
         if destroys_storage(run, object) && !destroys_storage(baseline, object) {

@@ -67,11 +67,11 @@ impl ForecastRun {
             config: world.config(),
             is_unresponsive: &|node| world.is_kubelet_down(node),
             time_origin: view.started_at,
-            pods_first: false,
+            deletes_pods_first: false,
         };
         let index = &context.index;
-        let terminating = index.objects.iter().filter(|object| object.meta.is_deleting());
-        let waits = terminating.flat_map(|&object| {
+        let terminating_objects = index.objects.iter().filter(|object| object.meta.is_deleting());
+        let waits = terminating_objects.flat_map(|&object| {
             direct_links(&context, object).into_iter().map(move |link| Wait {
                 object: object.clone(),
                 target: link
@@ -85,12 +85,12 @@ impl ForecastRun {
         waits.collect()
     }
 
-    /// For each terminating Argo CD or Flux object, what its operator deletes before it removes the finalizer, and
-    /// whether that list is complete.
+    /// For each terminating Argo CD or Flux object, its *inventory*: the deletions that its operator performs before it
+    /// removes the finalizer. The flag says whether that list is complete.
     pub fn inventories(&self) -> Map<ObjectKey, (Vec<Edit>, bool)> {
         self.world().clone().with_reconcile_context(|cx| {
-            let terminating = cx.objects().filter(|object| object.meta.is_deleting());
-            let inventories = terminating.filter_map(|object| {
+            let terminating_objects = cx.objects().filter(|object| object.meta.is_deleting());
+            let inventories = terminating_objects.filter_map(|object| {
                 let inventory = operators::inventory(cx, object)?;
                 let deletions = inventory.objects.iter().map(|&managed_object| Edit::Delete {
                     object: Arc::new(managed_object.clone()),

@@ -4,7 +4,7 @@ use crate::gc::{
     DeletableResources, Discovery, DotNode, GarbageCollector, GcContext, Graph, Node, Resource, ResourceSync,
     connected_nodes,
 };
-use crate::model::{Identity, NodeId, Response, Round, WorkerId};
+use crate::model::{Identity, NodeId, Response, ResyncOutcome, WorkerId};
 use crate::object::{Name, Names, Time};
 use alloc::vec::Vec;
 
@@ -61,7 +61,7 @@ impl ResourceSync {
         discovered: &DeletableResources,
         is_mapped: impl FnMut(Resource) -> bool,
         now: Time,
-    ) -> Round {
+    ) -> ResyncOutcome {
         self.start_round_if_due(names, discovered, is_mapped, now)
     }
 
@@ -73,7 +73,7 @@ impl ResourceSync {
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `poll_monitors`")]
-    pub fn look(&mut self, now: Time) -> Round {
+    pub fn look(&mut self, now: Time) -> ResyncOutcome {
         self.poll_monitors(now)
     }
 

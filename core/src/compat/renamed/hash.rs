@@ -82,6 +82,10 @@ impl Template {
     }
 }
 
+#[doc(hidden)]
+#[deprecated(note = "renamed to `IntegerFormat`")]
+pub use crate::hash::IntegerFormat as Integers;
+
 pub(crate) mod analyse {
     use crate::hash::analyse::{AnnotatedDump, DEFAULT_MAX_COLLISION_COUNT, HashSource, find_hash_sources};
     use crate::hash::{Form, HashError, Template};

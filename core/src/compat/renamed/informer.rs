@@ -12,6 +12,12 @@ pub type Intake = DeliveryMode;
 
 impl Informers {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_next_event_relisted`")]
+    pub fn is_relisted(&self, id: InformerId) -> bool {
+        self.is_next_event_relisted(id)
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `send_listed_object`")]
     pub fn list(&mut self, event: &WatchEvent, due: Time) {
         self.send_listed_object(event, due)

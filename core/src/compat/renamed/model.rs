@@ -104,3 +104,7 @@ impl RestMapper {
         self.find_served(api_version, kind)
     }
 }
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ResyncOutcome`")]
+pub use crate::model::ResyncOutcome as Round;

@@ -1,11 +1,11 @@
 //! Former names of items in [`crate::nodes`].
 
-use crate::model::{Cluster, NodeAction, NodeFault, PodId, WatchEvent, ZoneKey};
+use crate::model::{Cluster, InformerId, NodeAction, NodeFault, PodId, WatchEvent, ZoneKey};
 use crate::nodes::{
     Kubelets, NodeContext, NodeEnvironment, NodeLifecycle, NodeWrites, Nodes, RateLimitedQueue,
     TaintEviction, TryOutcome, UniqueQueue, names_if_comparison_operators_enabled,
 };
-use crate::object::{Duration, Name, Names, Object, Time};
+use crate::object::{Duration, Name, Names, Object, Taint, Time};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -73,6 +73,24 @@ impl NodeLifecycle {
 
 impl Nodes {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `ready_actions`")]
+    pub fn ready(&self, now: Time) -> impl Iterator<Item = NodeAction> {
+        self.ready_actions(now)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `next_pass_time_and_count`")]
+    pub fn passes(&self) -> (Time, u64) {
+        self.next_pass_time_and_count()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `stalled_informers`")]
+    pub fn stalled(&self) -> impl Iterator<Item = InformerId> {
+        self.stalled_informers()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `change_count`")]
     pub fn changes(&self) -> u64 {
         self.change_count()
@@ -138,6 +156,18 @@ impl UniqueQueue {
 }
 
 impl TaintEviction {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `deletion_count`")]
+    pub fn deletions(&self) -> u64 {
+        self.deletion_count()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `tainted_nodes`")]
+    pub fn tainted(&self) -> impl Iterator<Item = (Name, &[Taint])> {
+        self.tainted_nodes()
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `queued_pods`")]
     pub fn pod_items(&self) -> impl ExactSizeIterator<Item = (PodId, Name)> {

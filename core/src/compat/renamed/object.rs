@@ -2,8 +2,8 @@
 
 use crate::object::{
     ConditionStatus, DiscoveryFailure, Expression, GroupFailure, Kind, KindId, Kinds, LabelSelector, Name,
-    Names, ObjectMeta, Operator, OwnerReference, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus,
-    Time, TolerationOperator,
+    Names, NamespaceCondition, ObjectMeta, Operator, OwnerReference, RevisionOwnerFacts, RevisionOwnerSpec,
+    RevisionOwnerStatus, Time, TolerationOperator,
 };
 
 #[doc(hidden)]
@@ -133,3 +133,7 @@ impl Names {
         self.interned_fields(uid)
     }
 }
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `NamespaceCondition`")]
+pub type ConditionFact = NamespaceCondition;

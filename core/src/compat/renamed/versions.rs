@@ -1,7 +1,8 @@
 //! Former names of items in [`crate::versions`].
 
 use crate::versions::{
-    COMPARED_MINORS, Evidence, Overrides, SUPPORTED_MINORS, Switch, SwitchChange, Switches, changes_between,
+    COMPARED_MINORS, EnabledVersions, Evidence, Overrides, SUPPORTED_MINORS, Switch, SwitchChange, Switches,
+    changes_between,
 };
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
@@ -42,8 +43,18 @@ impl Overrides {
 
 impl Switch {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `enabled_versions`")]
+    pub fn on_in(self) -> EnabledVersions {
+        self.enabled_versions()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `source_file`")]
     pub fn read_in(self) -> Option<&'static str> {
         self.source_file()
     }
 }
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `EnabledVersions`")]
+pub use crate::versions::EnabledVersions as OnIn;

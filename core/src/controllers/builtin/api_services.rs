@@ -13,7 +13,7 @@ use serde_json::json;
 pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
     name: "crd-registration",
     actor: Actor::ApiServer,
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         let Facts::Crd(CrdFacts { defines: Some(kind) }) = object.facts else {
             return Vec::from_iter(cx.is_kind(object.kind, API_SERVICE).then(|| object.key()));
         };
@@ -28,8 +28,9 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
         let api_service = cx.last_known(key).filter(|api_service| {
             cx.label(api_service, "kube-aggregator.kubernetes.io/automanaged") == Some("true")
         })?;
+        // Stop unless a CRD defines or defined this group version.
         cx.objects_indexed_under_including_deleted(key).next()?;
-        match (cx.objects_indexed_under(key).next(), cx.gone_since(key)) {
+        match (cx.objects_indexed_under(key).next(), cx.known_absent_since(key)) {
             (None, None) => cx.delete(Rule("CTL-22"), api_service),
             (Some(_), Some(_)) => cx.recreate(Rule("CTL-22"), api_service),
             _ => {}
@@ -47,7 +48,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
         (SERVICE, &["spec.selector"]),
     ],
     // An APIService is indexed under its Service's namespace, by a Service key with an empty name.
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         if !cx.is_kind(object.kind, API_SERVICE) {
             return Vec::new();
         }
@@ -57,7 +58,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
         });
         namespace_key.into_iter().chain([object.key()]).collect()
     },
-    fan_out: |cx, object| {
+    related_keys: |cx, object| {
         let is_watched = cx.is_kind(object.kind, POD) || cx.is_kind(object.kind, SERVICE);
         let namespace_key = cx
             .key(SERVICE, object.meta.namespace, Name::EMPTY)
@@ -81,17 +82,17 @@ fn backend_service(cx: &mut ReconcileContext<'_>, api_service: &Object) -> Optio
 fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (version, group) = cx.text(key.name).split_once('.')?;
     let group_version = cx.intern(&format!("{group}/{version}"));
-    let is_failing = cx
+    let is_discovery_failing = cx
         .cluster
         .discovery_failure
         .as_ref()
         .is_some_and(|failure| failure.affects(group_version));
     let Some(api_service) = cx.get(key) else {
-        cx.plan.discovery_change = is_failing.then_some((group_version, false));
+        cx.plan.discovery_change = is_discovery_failing.then_some((group_version, false));
         return None;
     };
     let service = backend_service(cx, api_service)?;
-    let is_down = cx.gone_since(service).is_some()
+    let is_backend_down = cx.known_absent_since(service).is_some()
         || cx
             .get(service)
             .map_or(cx.is_terminating(service.namespace), |service| {
@@ -99,13 +100,19 @@ fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()
             });
     // Make the APIService available again only if this controller marked it as down, as recorded in the simulation-only
     // field `status.lostBackend`. If the APIService was unavailable from the start, the cause is unknown.
-    if is_down != is_failing && (is_down || cx.fields(api_service)["status"]["lostBackend"] == true) {
-        cx.plan.discovery_change = Some((group_version, is_down));
-        let rule = if is_down { Rule("CTL-23") } else { Rule("CTL-24") };
+    if is_backend_down != is_discovery_failing
+        && (is_backend_down || cx.fields(api_service)["status"]["lostBackend"] == true)
+    {
+        cx.plan.discovery_change = Some((group_version, is_backend_down));
+        let rule = if is_backend_down {
+            Rule("CTL-23")
+        } else {
+            Rule("CTL-24")
+        };
         cx.update_fields(
             Some(rule),
             api_service,
-            &json!({ "status": { "lostBackend": is_down } }),
+            &json!({ "status": { "lostBackend": is_backend_down } }),
         );
     }
     Some(())
@@ -113,7 +120,7 @@ fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()
 
 /// Whether a pod of the Service was deleted and no healthy one is left.
 fn has_lost_all_pods(cx: &mut ReconcileContext<'_>, service: &Object) -> bool {
-    let Some(selector) = placement::selector(cx, service) else {
+    let Some(selector) = placement::spec_selector(cx, service) else {
         return false;
     };
     let selected_pods = || {

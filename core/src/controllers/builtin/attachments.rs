@@ -3,7 +3,7 @@
 //! VolumeAttachment for that driver.
 
 use super::{placement, pod_gc, pods, volumes};
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{Duration, Name, Object, ObjectKey};
 use alloc::format;
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 /// The prefix of the finalizer that an external-attacher adds to attachments and their volumes.
 pub(super) const ATTACHER_FINALIZER: &str = "external-attacher/";
-/// How long the controller waits for a lost node to unmount a volume (`ReconcilerMaxWaitForUnmountDuration`).
+/// How long the controller waits for an unavailable node to unmount a volume (`ReconcilerMaxWaitForUnmountDuration`).
 const UNMOUNT_TIMEOUT: Duration = Duration::from_secs(360);
 
 pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
@@ -29,7 +29,7 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
         (VOLUME, &["spec.csi.driver"]),
     ],
     finalizers: &[ATTACHER_FINALIZER],
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         if !cx.is_kind(object.kind, VOLUME_ATTACHMENT) {
             return Vec::new();
         }
@@ -41,7 +41,7 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
             .chain(driver_key(cx, &fields["spec"]["attacher"]))
             .collect()
     },
-    fan_out,
+    related_keys,
     sync,
     ..Reconciler::DEFAULT
 };
@@ -51,8 +51,9 @@ fn driver_key(cx: &mut ReconcileContext<'_>, driver: &Value) -> Option<ObjectKey
     cx.key_named(VOLUME_ATTACHMENT, Name::EMPTY, driver.as_str()?)
 }
 
-/// Maps a scheduled pod or a new claim to its volumes. Pods are not indexed, so that loading them costs nothing.
-fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+/// Maps a scheduled pod or a new claim to its volumes. This controller does not index pods, so that loading them costs
+/// nothing.
+fn related_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let is_relevant = pods::node_name(object) != Name::EMPTY
         || cx.is_kind(object.kind, CLAIM) && !cx.is_from_snapshot(object);
     if !is_relevant
@@ -119,7 +120,7 @@ fn is_on_node(cx: &mut ReconcileContext<'_>, pod: &Object, node: Option<ObjectKe
 
 fn node_of(cx: &mut ReconcileContext<'_>, attachment: &Object) -> Option<ObjectKey> {
     let fields = cx.fields(attachment);
-    cx.key_named(NODE, Name::EMPTY, text(&fields["spec"]["nodeName"]))
+    cx.key_named(NODE, Name::EMPTY, json_str(&fields["spec"]["nodeName"]))
 }
 
 /// Syncs the attachments of one volume.
@@ -137,9 +138,9 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     }
     let fields = cx.fields(cx.last_known(key)?);
     let spec = &fields["spec"];
-    // A migrated in-tree volume has no `spec.csi.driver`, so first look for the driver in the volume's own
-    // VolumeAttachments.
-    let driver_attachment = cx
+    // Find any attachment that names the volume's driver. A migrated in-tree volume has no `spec.csi.driver`, so
+    // first look at the volume's own VolumeAttachments.
+    let sample_attachment = cx
         .objects_indexed_under_including_deleted(key)
         .next()
         .or_else(|| {
@@ -147,16 +148,16 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cx.objects_indexed_under_including_deleted(driver).next()
         })?;
     let consumer_pods = pods_using_volume(cx, key, spec)?;
-    let mut waiting_pods = consumer_pods.clone();
+    let mut pods_needing_attachment = consumer_pods.clone();
     for attachment in cx.objects_indexed_under(key) {
         let node = node_of(cx, attachment);
-        waiting_pods.retain(|pod| !is_on_node(cx, pod, node));
+        pods_needing_attachment.retain(|pod| !is_on_node(cx, pod, node));
         if consumer_pods.iter().any(|pod| is_on_node(cx, pod, node)) {
             continue;
         }
         let node_deleted_at = node
             .filter(|node| cx.last_known(*node).is_some())
-            .and_then(|node| cx.gone_since(node));
+            .and_then(|node| cx.known_absent_since(node));
         // If the node was deleted, wait for the unmount timeout. `wait_until` returns `Some` once the time has passed.
         if node_deleted_at.is_none_or(|deleted_at| {
             cx.wait_until(deleted_at + pod_gc::ORPHAN_DELETION_DELAY + UNMOUNT_TIMEOUT)
@@ -165,9 +166,9 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cx.delete(Rule("CTL-32"), attachment);
         }
     }
-    let allows_multi_attach = items(&spec["accessModes"])
+    let allows_multi_attach = json_array(&spec["accessModes"])
         .iter()
-        .any(|mode| text(mode).ends_with("Many"));
+        .any(|mode| json_str(mode).ends_with("Many"));
     if !allows_multi_attach && cx.objects_indexed_under(key).next().is_some() {
         return None;
     }
@@ -176,15 +177,15 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let was_detached = cx
         .objects_indexed_under_including_deleted(key)
         .any(|attachment| cx.get(attachment.key()).is_none());
-    let pod = waiting_pods
+    let pod = pods_needing_attachment
         .into_iter()
         .find(|pod| was_detached || !cx.is_from_snapshot(pod))?;
-    let attachment_fields = cx.fields(driver_attachment);
+    let attachment_fields = cx.fields(sample_attachment);
     attach(
         cx,
         cx.get(key)?,
         pod,
-        text(&attachment_fields["spec"]["attacher"]),
+        json_str(&attachment_fields["spec"]["attacher"]),
     )
 }
 

@@ -5,7 +5,7 @@
 use super::attachments::ATTACHER_FINALIZER;
 use super::volume_matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
@@ -30,6 +30,7 @@ pub(super) const BINDER: Reconciler = Reconciler {
                 "spec.claimRef.namespace",
                 "spec.claimRef.uid",
                 "spec.persistentVolumeReclaimPolicy",
+                // The suffix `!` reads only whether the field is present.
                 "spec.fc!",
                 "spec.iscsi!",
                 "spec.local!",
@@ -49,9 +50,9 @@ pub(super) const BINDER: Reconciler = Reconciler {
     ],
     annotations: &[DEFAULT_CLASS_ANNOTATION, PROVISIONED_BY],
     finalizers: FINALIZERS,
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         // A pod matters here only because it triggers provisioning, which has already happened for the pods of a
-        // snapshot.
+        // snapshot (a dump of a cluster).
         if cx.is_kind(object.kind, POD) && cx.is_from_snapshot(object) {
             return Vec::new();
         }
@@ -64,7 +65,7 @@ pub(super) const BINDER: Reconciler = Reconciler {
             volume_matching::unreserved_volumes_key(cx).filter(|_| fields["status"]["phase"] == "Available")
         }))
     },
-    fan_out: |cx, object| {
+    related_keys: |cx, object| {
         let is_available = cx.is_kind(object.kind, VOLUME)
             && cx.get_active(object.key()).is_some()
             && cx.fields(object)["status"]["phase"] == "Available";
@@ -83,25 +84,26 @@ pub(super) const BINDER: Reconciler = Reconciler {
 
 /// Syncs a claim and the volumes that refer to it.
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+    // The key with the empty name only indexes the unreserved volumes, and is not a claim.
     if key.name == Name::EMPTY {
         return None;
     }
     let (volumes, pods): (Vec<&Object>, Vec<&Object>) = cx
         .objects_indexed_under(key)
         .partition(|object| cx.is_kind(object.kind, VOLUME));
-    let mut is_bound = false;
+    let mut has_bound_volume = false;
     for &volume in &volumes {
         let fields = cx.fields(volume);
         let (claim_uid, phase) = (
             fields["spec"]["claimRef"]["uid"].as_str(),
-            text(&fields["status"]["phase"]),
+            json_str(&fields["status"]["phase"]),
         );
         let is_claim_replaced = cx.get(key).zip(claim_uid).is_some_and(|(claim, claim_uid)| {
             cx.text(claim.meta.uid) != claim_uid && !cx.is_from_snapshot(claim)
         });
         // A `claimRef` without a UID is only a reservation, so its claim may not exist yet.
         let is_claim_deleted =
-            cx.gone_since(key).is_some() && (claim_uid.is_some() || cx.last_known(key).is_some());
+            cx.known_absent_since(key).is_some() && (claim_uid.is_some() || cx.last_known(key).is_some());
         if matches!(phase, "Released" | "Failed") {
             reclaim(cx, volume, &fields);
         } else if is_claim_deleted || is_claim_replaced {
@@ -111,7 +113,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
                 &json!({ "status": { "phase": "Released" } }),
             );
         } else {
-            is_bound = true;
+            has_bound_volume = true;
         }
     }
     let claim = cx.get_active(key)?;
@@ -123,7 +125,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if fields["status"]["phase"] == "Pending" || is_new && fields["status"]["phase"].is_null() {
         let unreserved_volumes = cx
             .objects_indexed_under(volume_matching::unreserved_volumes_key(cx)?)
-            .filter(|_| !is_bound);
+            .filter(|_| !has_bound_volume);
         if let Some(volume) = volume_matching::best_volume(
             cx,
             claim,
@@ -134,7 +136,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             return None;
         }
     }
-    if is_new && !is_bound {
+    if is_new && !has_bound_volume {
         provision(cx, claim, consumer.is_some())
     } else {
         None
@@ -164,7 +166,7 @@ fn bind(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Object) {
 
 fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
     let spec = &fields["spec"];
-    let policy = text(&spec["persistentVolumeReclaimPolicy"]);
+    let policy = json_str(&spec["persistentVolumeReclaimPolicy"]);
     // These in-tree volume plugins cannot delete a volume.
     let is_undeletable = fields["metadata"]["annotations"][PROVISIONED_BY].is_null()
         && ["fc", "iscsi", "local", "nfs"]
@@ -201,7 +203,7 @@ fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) 
     if fields["spec"]["volumeName"].is_string() {
         return None;
     }
-    let class = volume_matching::class_of(cx, &fields["spec"])?;
+    let class = volume_matching::storage_class_of(cx, &fields["spec"])?;
     let class = cx.fields(class);
     if class["provisioner"] == NO_PROVISIONER
         || class["volumeBindingMode"] == "WaitForFirstConsumer" && !has_consumer

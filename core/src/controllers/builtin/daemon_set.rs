@@ -3,7 +3,7 @@
 
 use super::{placement, pods};
 use crate::Map;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, kinds::*};
 use crate::model::{Actor, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, merge_fields};
 use alloc::format;
@@ -27,12 +27,12 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
         (REVISION, &["revision"]),
     ],
     creates_pods: true,
-    workload_keys: |cx, object| pods::workload_keys(cx, object, DAEMON_SET),
-    fan_out: |cx, object| {
+    index_keys: |cx, object| pods::workload_keys(cx, object, DAEMON_SET),
+    related_keys: |cx, object| {
         if cx.is_kind(object.kind, NODE) {
             cx.list(DAEMON_SET, None).map(Object::key).collect()
         } else {
-            pods::adopters(cx, object, DAEMON_SET)
+            pods::potential_adopters(cx, object, DAEMON_SET)
         }
     },
     sync,
@@ -58,28 +58,32 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         pods::create(cx, daemon_set, &template, "");
     };
 
-    let nodes = pods_by_node(cx, daemon_set, &template["spec"])?;
+    let pods_per_node = pods_by_node(cx, daemon_set, &template["spec"])?;
     let strategy = &fields["spec"]["updateStrategy"];
     let is_rolling = hash.is_some() && strategy["type"] != "OnDelete";
-    let max_surge = scaled_int_or_percent(&strategy["rollingUpdate"]["maxSurge"], nodes.len(), 0);
-    let limit = if max_surge > 0 {
+    let max_surge = scaled_int_or_percent(&strategy["rollingUpdate"]["maxSurge"], pods_per_node.len(), 0);
+    let max_disruptions = if max_surge > 0 {
         max_surge
     } else {
-        scaled_int_or_percent(&strategy["rollingUpdate"]["maxUnavailable"], nodes.len(), 1)
+        scaled_int_or_percent(
+            &strategy["rollingUpdate"]["maxUnavailable"],
+            pods_per_node.len(),
+            1,
+        )
     };
-    let unavailable_count = nodes
+    let unavailable_count = pods_per_node
         .values()
         .filter(|pods| !matches!(pods[..], [pod] if pods::is_healthy(pod)))
         .count();
-    let mut budget = limit.saturating_sub(unavailable_count);
-    for (&node, node_pods) in nodes.iter() {
+    let mut remaining_disruptions = max_disruptions.saturating_sub(unavailable_count);
+    for (&node, node_pods) in pods_per_node.iter() {
         let is_old = |pod: &&Object| is_rolling && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref();
         let (old_pods, new_pods): (Vec<&Object>, Vec<&Object>) = node_pods.iter().copied().partition(is_old);
         match (old_pods.first(), new_pods.first()) {
             (None, None) => create_pod(cx, node),
             (Some(old), Some(new)) if pods::is_healthy(new) => cx.delete(Rule("CTL-5"), old),
-            (Some(old), None) if budget > 0 || !pods::is_healthy(old) => {
-                budget -= usize::from(pods::is_healthy(old));
+            (Some(old), None) if remaining_disruptions > 0 || !pods::is_healthy(old) => {
+                remaining_disruptions -= usize::from(pods::is_healthy(old));
                 if max_surge > 0 {
                     create_pod(cx, node)
                 } else {
@@ -119,18 +123,18 @@ fn pods_by_node<'a>(
     let candidates = snapshot_pod_nodes
         .filter(|node| *node != Name::EMPTY)
         .chain(other_candidates.map(|node| node.meta.name));
-    let mut nodes: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
+    let mut pods_per_node: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
     for pod in pods::claim_pods(cx, daemon_set, |_, _| true)? {
         if pods::phase(pod).is_finished() {
             cx.delete(Rule("CTL-5"), pod);
         }
-        nodes.entry(pods::node_name(pod)).or_default().push(pod);
+        pods_per_node.entry(pods::node_name(pod)).or_default().push(pod);
     }
     let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY)?;
-    nodes.retain(|&name, node_pods| {
+    pods_per_node.retain(|&name, node_pods| {
         let key = ObjectKey { name, ..node_key };
         let Some(node) = cx.get(key) else {
-            return cx.gone_since(key).is_none();
+            return cx.known_absent_since(key).is_none();
         };
         if placement::pod_fits_node(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {
             return true;
@@ -140,10 +144,10 @@ fn pods_by_node<'a>(
         }
         false
     });
-    Some(nodes)
+    Some(pods_per_node)
 }
 
-/// The template with the revision label and the tolerations of `AddOrUpdateDaemonPodTolerations`.
+/// The template with the revision label and the tolerations that upstream's `AddOrUpdateDaemonPodTolerations` adds.
 fn daemon_pod_template(template: &Value, hash: Option<&str>) -> Value {
     let network_taint_key = Some("network-unavailable").filter(|_| template["spec"]["hostNetwork"] == true);
     let no_schedule_keys = [
@@ -159,7 +163,7 @@ fn daemon_pod_template(template: &Value, hash: Option<&str>) -> Value {
         .chain([("not-ready", "NoExecute"), ("unreachable", "NoExecute")]);
     let default_tolerations = taints.map(|(key, effect)| json!({ "key": format!("node.kubernetes.io/{key}"), "operator": "Exists", "effect": effect }));
     let tolerations: Value = default_tolerations
-        .chain(items(&template["spec"]["tolerations"]).iter().cloned())
+        .chain(json_array(&template["spec"]["tolerations"]).iter().cloned())
         .collect();
     let mut template = template.clone();
     merge_fields(&mut template, &json!({ "spec": { "tolerations": tolerations } }));
@@ -188,11 +192,11 @@ fn newest_revision<'a>(cx: &mut ReconcileContext<'a>, daemon_set: &Object) -> Op
         .objects_indexed_under_including_deleted(daemon_set.key())
         .filter(|object| cx.is_kind(object.kind, REVISION) && pods::is_controlled_by(object, daemon_set))
         .collect();
-    let numbered = revisions
+    let numbered_revisions = revisions
         .into_iter()
         .filter_map(|revision| Some((cx.fields(revision)["revision"].as_i64()?, revision)));
-    let (_, newest) = numbered.max_by_key(|(number, _)| *number)?;
-    if cx.gone_since(newest.key()).is_some() {
+    let (_, newest) = numbered_revisions.max_by_key(|(number, _)| *number)?;
+    if cx.known_absent_since(newest.key()).is_some() {
         cx.recreate(Rule("CTL-1"), newest);
     }
     Some(newest)

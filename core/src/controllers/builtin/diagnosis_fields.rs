@@ -2,7 +2,7 @@
 
 use crate::controllers::reconcile::kinds::{GroupKind, NODE, POD};
 
-/// The fields kept from a webhook configuration. The URL is omitted because it can contain credentials.
+/// The fields that are read from a webhook configuration. The URL is omitted because it can contain credentials.
 const WEBHOOK_FIELDS: &[&str] = &[
     "webhooks.name",
     "webhooks.failurePolicy",
@@ -14,6 +14,7 @@ const WEBHOOK_FIELDS: &[&str] = &[
     "webhooks.matchConditions.name",
 ];
 
+/// The paths of the fields, by kind. See [`fields_read`](super::fields_read) for the syntax.
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (POD, &["spec.tolerations"]),
     (

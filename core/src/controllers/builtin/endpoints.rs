@@ -12,7 +12,7 @@ const ENDPOINTS_KIND: GroupKind = ("", "Endpoints");
 pub(super) const ENDPOINTS: Reconciler = Reconciler {
     name: "endpoint",
     reads: &[(SERVICE, &["spec.selector", "spec.type"])],
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         let is_watched = cx.is_kind(object.kind, SERVICE) || cx.is_kind(object.kind, ENDPOINTS_KIND);
         Vec::from_iter(
             is_watched
@@ -21,11 +21,11 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
         )
     },
     sync: |cx, key| {
-        let endpoints = cx.key(ENDPOINTS_KIND, key.namespace, key.name)?;
-        if cx.gone_since(key).is_some() {
-            cx.delete(Rule("CTL-18"), cx.get(endpoints)?);
-        } else if cx.gone_since(endpoints).is_some() {
-            let mut object = cx.new_object(endpoints, &Value::Null);
+        let endpoints_key = cx.key(ENDPOINTS_KIND, key.namespace, key.name)?;
+        if cx.known_absent_since(key).is_some() {
+            cx.delete(Rule("CTL-18"), cx.get(endpoints_key)?);
+        } else if cx.known_absent_since(endpoints_key).is_some() {
+            let mut object = cx.new_object(endpoints_key, &Value::Null);
             object.meta.labels = service_with_selector(cx, key)?.meta.labels.clone();
             cx.create(Rule("CTL-19"), object, &Value::Null);
         }
@@ -36,9 +36,9 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
 
 pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     name: "endpointslice",
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         let is_watched = cx.is_kind(object.kind, ("discovery.k8s.io", "EndpointSlice"));
-        Vec::from_iter(cx.self_or_controller(object, SERVICE).filter(|_| is_watched))
+        Vec::from_iter(cx.own_or_controller_key(object, SERVICE).filter(|_| is_watched))
     },
     sync: |cx, key| {
         let service = service_with_selector(cx, key).filter(|service| !service.meta.is_deleting())?;
@@ -46,7 +46,7 @@ pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
             .objects_indexed_under_including_deleted(key)
             .filter(|slice| super::pods::is_controlled_by(slice, service))
         {
-            if cx.gone_since(slice.key()).is_some() {
+            if cx.known_absent_since(slice.key()).is_some() {
                 cx.recreate(Rule("CTL-19"), slice);
             }
         }

@@ -2,7 +2,7 @@
 
 use super::job_policy::{self, INDEX_FAILURES_ANNOTATION, INDEX_LABEL};
 use super::pods;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{Duration, Object, ObjectKey, Time, merge_fields};
 use crate::workloads::controller_of;
@@ -42,16 +42,16 @@ pub(super) const JOBS: Reconciler = Reconciler {
     annotations: &[INDEX_FAILURES_ANNOTATION],
     finalizers: &[TRACKING_FINALIZER],
     creates_pods: true,
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         let tracked_pod_key = cx.has_finalizer(object, TRACKING_FINALIZER).then(|| object.key());
         tracked_pod_key
             .into_iter()
-            .chain(cx.self_or_controller(object, JOB))
+            .chain(cx.own_or_controller_key(object, JOB))
             .collect()
     },
-    fan_out: |cx, object| {
+    related_keys: |cx, object| {
         let is_job_done = cx.is_kind(object.kind, JOB)
-            && (cx.get_active(object.key()).is_none() || releases_pods(&cx.fields(object)));
+            && (cx.get_active(object.key()).is_none() || should_remove_pod_finalizers(&cx.fields(object)));
         if is_job_done {
             cx.objects_indexed_under(object.key()).map(Object::key).collect()
         } else {
@@ -71,10 +71,10 @@ pub(super) const JOBS: Reconciler = Reconciler {
 };
 
 pub(crate) fn is_finished(job: &Value) -> bool {
-    items(&job["status"]["conditions"]).iter().any(|condition| {
+    json_array(&job["status"]["conditions"]).iter().any(|condition| {
         condition["status"] == "True"
             && matches!(
-                text(&condition["type"]),
+                json_str(&condition["type"]),
                 "Complete" | "Failed" | "FailureTarget" | "SuccessCriteriaMet"
             )
     })
@@ -83,7 +83,7 @@ pub(crate) fn is_finished(job: &Value) -> bool {
 /// Whether the Job controller removes the tracking finalizer from all of the Job's pods. It removes them once the Job
 /// has finished. With `backoffLimitPerIndex`, it removes them as soon as the Job meets a failure condition, even in a
 /// terminating namespace, where [`sync_job`] does nothing.
-fn releases_pods(job: &Value) -> bool {
+fn should_remove_pod_finalizers(job: &Value) -> bool {
     is_finished(job)
         || job_policy::has_backoff_limit_per_index(&job["spec"]) && job_policy::failure_rule(job).is_some()
 }
@@ -98,7 +98,7 @@ fn awaits_index_replacement(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool
 /// Whether `spec.managedBy` assigns the Job to another controller.
 pub(crate) fn is_managed_externally(job: &Value) -> bool {
     !matches!(
-        text(&job["spec"]["managedBy"]),
+        json_str(&job["spec"]["managedBy"]),
         "" | "kubernetes.io/job-controller"
     )
 }
@@ -116,11 +116,11 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .get(key)
         .filter(|pod| cx.has_finalizer(pod, TRACKING_FINALIZER))?;
     if controller_of(pod).is_some() {
-        cx.self_or_controller(pod, JOB)?;
+        cx.own_or_controller_key(pod, JOB)?;
     }
     if let Some(job) = cx.controller(pod) {
         let fields = cx.fields(job);
-        let is_job_running = !job.meta.is_deleting() && !releases_pods(&fields);
+        let is_job_running = !job.meta.is_deleting() && !should_remove_pod_finalizers(&fields);
         if is_managed_externally(&fields)
             || is_job_running && (!has_ended(pod, &fields) || awaits_index_replacement(cx, pod))
         {
@@ -129,6 +129,8 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         if is_job_running {
             let status = job_policy::status_patch_for_pod(cx, pod, &fields);
             cx.update_fields(None, job, &json!({ "status": status }));
+            // The simulation-only field `status.retries` is set if the pod's index will be retried. For `status.held`,
+            // see `awaits_index_replacement`.
             if status["retries"].is_object() && pods::is_fully_known(cx, job, &fields) {
                 cx.update_fields(None, pod, &json!({ "status": { "held": true } }));
                 return None;
@@ -191,7 +193,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     }
     let mut template = spec["template"].clone();
     let finalizers = [
-        items(&template["metadata"]["finalizers"]),
+        json_array(&template["metadata"]["finalizers"]),
         &[TRACKING_FINALIZER.into()],
     ]
     .concat();
@@ -220,12 +222,12 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     cx.wait_until(next_retry?)
 }
 
-/// When the Job may create the next pod after a failure. `record` is the Job's status, or one entry of its `retries`;
-/// see [`job_policy::status_patch_for_pod`].
-fn retry_time(record: &Value) -> Time {
+/// When the Job may create the next pod after a failure. `backoff_state` is the Job's status, or one entry of its
+/// `retries`; see [`job_policy::status_patch_for_pod`].
+fn retry_time(backoff_state: &Value) -> Time {
     match (
-        pods::count_or(&record["backoff"], 0).checked_sub(1),
-        record["failedAt"].as_i64(),
+        pods::count_or(&backoff_state["backoff"], 0).checked_sub(1),
+        backoff_state["failedAt"].as_i64(),
     ) {
         (Some(doublings), Some(failed_at)) => {
             Time(failed_at) + Duration::from_secs((10 << doublings.min(6)).min(600))

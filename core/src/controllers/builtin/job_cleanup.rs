@@ -2,20 +2,20 @@
 //! in `cronjob`). They react only to Jobs that finish during the simulation. CronJob schedules do not fire.
 
 use super::{job, job_policy, pods};
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::{DeleteOptions, Policy, Rule};
 use crate::object::{Duration, Object, ObjectKey, Time};
 use alloc::vec::Vec;
 use serde_json::json;
 
 const CRON_JOB: GroupKind = ("batch", "CronJob");
-/// The longest TTL that is simulated. A longer one would outlast the time limit of a forecast.
+/// The longest TTL that is simulated. A longer one would outlast the default time limit of a simulation run.
 const MAX_TTL_S: i64 = 28 * 24 * 3600;
 
 pub(super) const TTL_AFTER_FINISHED: Reconciler = Reconciler {
     name: "ttl-after-finished",
     reads: &[(JOB, &["spec.ttlSecondsAfterFinished"])],
-    fan_out: job_key,
+    related_keys: job_key,
     sync: delete_after_ttl,
     ..Reconciler::DEFAULT
 };
@@ -29,13 +29,13 @@ pub(super) const CRON_JOBS: Reconciler = Reconciler {
         ),
         (JOB, &["status.startTime"]),
     ],
-    fan_out: job_key,
+    related_keys: job_key,
     sync: trim_history,
     ..Reconciler::DEFAULT
 };
 
 fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
-    Vec::from_iter(cx.self_or_controller(object, JOB))
+    Vec::from_iter(cx.own_or_controller_key(object, JOB))
 }
 
 /// Returns `Some(true)` if the Job failed, `Some(false)` if it succeeded, and `None` if it has not finished. A Job is
@@ -44,7 +44,7 @@ fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option
     let fields = cx.fields(job);
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let has_condition = |condition_type: &str| {
-        items(&status["conditions"])
+        json_array(&status["conditions"])
             .iter()
             .any(|condition| condition["type"] == condition_type && condition["status"] == "True")
     };
@@ -63,7 +63,7 @@ fn has_failed_if_finished(cx: &mut ReconcileContext<'_>, job: &Object) -> Option
 
 /// The Job, if it was created during the run or one of its pods has ended during the run.
 fn job_changed_in_run<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a Object> {
-    // The Job controller sets the simulation-only field `status.backoff` when it counts a pod.
+    // The Job controller sets the simulation-only field `status.backoff` when it records a finished pod in the status.
     cx.get_active(key)
         .filter(|job| !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number())
 }
@@ -107,7 +107,7 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     // Start times are in UTC, so they sort as text. A Job without a start time counts as the newest.
     let sort_key = |position: usize| {
         let (fields, job) = &history[position];
-        let start_time = text(&fields["status"]["startTime"]);
+        let start_time = json_str(&fields["status"]["startTime"]);
         (start_time.is_empty(), start_time, cx.text(job.meta.name))
     };
     let is_surplus = |position: &usize| {
@@ -116,8 +116,8 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .count()
             >= limit
     };
-    let surplus: Vec<usize> = (0..history.len()).filter(is_surplus).collect();
-    for position in surplus {
+    let surplus_positions: Vec<usize> = (0..history.len()).filter(is_surplus).collect();
+    for position in surplus_positions {
         delete(cx, Rule("CTL-30"), history[position].1, Policy::Background);
     }
     Some(())

@@ -2,7 +2,7 @@
 //! `matchPodFailurePolicy`, `isIndexFailed` and `getPodCreationInfoForIndependentIndexes` in `job`).
 
 use super::pods;
-use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::model::Rule;
 use crate::object::{Facts, Name, Object, PodPhase};
 use alloc::format;
@@ -19,7 +19,7 @@ const SIGKILL_EXIT_CODE: i64 = 137;
 
 /// The action of the first rule of `podFailurePolicy` that matches the failed pod, or an empty string.
 fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: &'v Value) -> &'v str {
-    let rules = items(&spec["podFailurePolicy"]["rules"]);
+    let rules = json_array(&spec["podFailurePolicy"]["rules"]);
     let (Facts::Pod(facts), false) = (&pod.facts, rules.is_empty()) else {
         return "";
     };
@@ -36,14 +36,14 @@ fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: 
     let has_condition = |pattern: &Value| {
         let status = pattern["status"].as_str().unwrap_or("True");
         (is_node_removed || is_disruption_target) && pattern["type"] == "DisruptionTarget" && status == "True"
-            || items(&fields["status"]["conditions"])
+            || json_array(&fields["status"]["conditions"])
                 .iter()
                 .any(|condition| condition["type"] == pattern["type"] && condition["status"] == status)
     };
     let rule_matches = |rule: &&Value| match &rule["onExitCodes"] {
-        Value::Null => items(&rule["onPodConditions"]).iter().any(has_condition),
+        Value::Null => json_array(&rule["onPodConditions"]).iter().any(has_condition),
         codes => {
-            let is_listed = items(&codes["values"])
+            let is_listed = json_array(&codes["values"])
                 .iter()
                 .any(|code| *code == SIGKILL_EXIT_CODE);
             was_running && !is_node_removed && is_listed == (codes["operator"] == "In")
@@ -52,7 +52,7 @@ fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: 
     rules
         .iter()
         .find(rule_matches)
-        .map_or("", |rule| text(&rule["action"]))
+        .map_or("", |rule| json_str(&rule["action"]))
 }
 
 pub(super) fn has_backoff_limit_per_index(spec: &Value) -> bool {
@@ -65,7 +65,7 @@ fn completion_index(cx: &ReconcileContext<'_>, pod: &Object) -> Option<usize> {
 
 /// Parses a list of indexes such as `1,3-5` into inclusive ranges.
 fn parse_index_ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
-    text(list).split(',').filter_map(|range| {
+    json_str(list).split(',').filter_map(|range| {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
         Some((
             first.parse::<u32>().ok()? as usize,
@@ -76,22 +76,25 @@ fn parse_index_ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
 
 /// Returns the changes to a Job's status after `pod` has succeeded or failed.
 ///
-/// Some fields exist only in the simulation. `backoff` and `failedAt` are the number of failures since the last success
-/// and the time of the latest failure. Upstream keeps them in memory. `retries` has the same two values for each index.
-/// Upstream derives those from the failed pod. `failedByPolicy` means that a `FailJob` rule matched.
+/// Some fields exist only in the simulation:
+///
+/// - `backoff` is the number of failures since the last success, and `failedAt` is the time of the latest failure.
+///   Upstream keeps both in memory.
+/// - `retries` has the same two values for each index. Upstream derives them from the failed pod.
+/// - `failedByPolicy` means that a `FailJob` rule matched.
 pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
     let (spec, old_status) = (&job["spec"], &job["status"]);
     let increment = |counter: &Value| pods::count_or(counter, 0) + 1;
     let index = completion_index(cx, pod).filter(|_| has_backoff_limit_per_index(spec));
-    let append = |status: &mut Value, field: &str, index: usize| {
-        status[field] = format!("{},{index}", text(&old_status[field]))
+    let append_index = |status: &mut Value, field: &str, index: usize| {
+        status[field] = format!("{},{index}", json_str(&old_status[field]))
             .trim_start_matches(',')
             .into();
     };
     if pods::phase(pod) == PodPhase::Succeeded {
         let mut status = json!({ "succeeded": increment(&old_status["succeeded"]), "backoff": 0 });
         if let Some(index) = index {
-            append(&mut status, "completedIndexes", index);
+            append_index(&mut status, "completedIndexes", index);
         }
         return status;
     }
@@ -106,12 +109,12 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
     }
     if let Some(index) = index {
         let prior_failures =
-            text(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES_ANNOTATION]).parse::<u32>();
+            json_str(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES_ANNOTATION]).parse::<u32>();
         let (prior_failures, key) = (prior_failures.unwrap_or(0) as usize, index.to_string());
         if action == "FailIndex"
             || counts_as_failure && prior_failures >= pods::count_or(&spec["backoffLimitPerIndex"], 0)
         {
-            append(&mut status, "failedIndexes", index);
+            append_index(&mut status, "failedIndexes", index);
         } else {
             let backoff =
                 pods::count_or(&old_status["retries"][&key]["backoff"], prior_failures).saturating_add(1);
@@ -125,7 +128,7 @@ pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, 
     status
 }
 
-/// If the Job meets a failure condition, the id of the rule that describes that condition.
+/// If the Job meets a failure condition, the id of the documented [`Rule`] that describes that condition.
 pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
     let (spec, status) = (&job["spec"], &job["status"]);
     let default_limit = if has_backoff_limit_per_index(spec) {

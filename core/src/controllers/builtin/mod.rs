@@ -47,7 +47,7 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
     job_cleanup::CRON_JOBS,
 ];
 
-/// All reconcilers, including the one for operators, which cannot be selected by name.
+/// All reconcilers, including the stand-in for third-party operators, which cannot be selected by name.
 fn all_reconcilers() -> impl Iterator<Item = &'static Reconciler> {
     RECONCILERS.iter().chain([&operators::OPERATORS])
 }
@@ -59,11 +59,11 @@ pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
         .find(|known_name| *known_name == name)
 }
 
-/// The allow-list of fields outside `metadata` that controllers read, as dotted paths.
+/// The fields outside `metadata` that controllers read, as dotted paths. They are kept as JSON when an object is loaded.
 ///
-/// Where a path reaches an array, it continues in each element. It selects the whole value at its end. The suffix `!`
-/// selects only the presence of a value. The suffix `?` selects a field only if the array element has another selected
-/// field.
+/// Where a path reaches an array, the path continues in each element. A path selects the whole value at its end. The
+/// suffix `!` selects only the presence of a value. The suffix `?` selects a field only if the array element has another
+/// selected field.
 pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
     let reads = all_reconcilers()
         .flat_map(|reconciler| reconciler.reads)
@@ -75,7 +75,7 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
     reads.flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
 }
 
-/// The allow-list of annotations that controllers read.
+/// The annotations that controllers read.
 pub fn annotations_read() -> impl Iterator<Item = &'static str> {
     all_reconcilers()
         .flat_map(|reconciler| reconciler.annotations)
@@ -85,8 +85,8 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
 }
 
 /// Whether [`fields_read`] lists a field of this kind, which means that the metadata of its objects is not enough. CRDs
-/// are an exception: their schemas make them too large to request in full, and only one check in `LIMITS` reads a field
-/// of theirs.
+/// are an exception: their schemas make them too large to request in full, and only one check of the simulation's
+/// [limits](super::LIMITS) reads a CRD field.
 pub fn needs_body(group: &str, kind: &str) -> bool {
     (group, kind) != super::kinds::CRD && fields_read().any(|(group_kind, _)| group_kind == (group, kind))
 }

@@ -13,14 +13,14 @@ const ACCOUNT_UID_ANNOTATION: &str = "kubernetes.io/service-account.uid";
 
 pub(super) const SERVICE_ACCOUNTS: Reconciler = Reconciler {
     name: "serviceaccount",
-    workload_keys: |cx, object| default_key(cx, object, SERVICE_ACCOUNT, "default"),
+    index_keys: |cx, object| default_object_key(cx, object, SERVICE_ACCOUNT, "default"),
     sync: ensure_exists,
     ..Reconciler::DEFAULT
 };
 
 pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
     name: "root-ca-cert-publisher",
-    workload_keys: |cx, object| default_key(cx, object, ("", "ConfigMap"), "kube-root-ca.crt"),
+    index_keys: |cx, object| default_object_key(cx, object, ("", "ConfigMap"), "kube-root-ca.crt"),
     sync: ensure_exists,
     ..Reconciler::DEFAULT
 };
@@ -30,7 +30,7 @@ pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
 pub(super) const TOKENS: Reconciler = Reconciler {
     name: "serviceaccount-token",
     annotations: &[ACCOUNT_NAME_ANNOTATION, ACCOUNT_UID_ANNOTATION],
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         if !cx.is_kind(object.kind, ("", "Secret")) {
             return Vec::from_iter(cx.is_kind(object.kind, SERVICE_ACCOUNT).then(|| object.key()));
         }
@@ -39,12 +39,14 @@ pub(super) const TOKENS: Reconciler = Reconciler {
         Vec::from_iter(name.and_then(|name| cx.key_named(SERVICE_ACCOUNT, object.meta.namespace, name)))
     },
     sync: |cx, key| {
-        let account = cx.get(key).filter(|account| !cx.is_from_snapshot(account));
+        let recreated_account = cx
+            .get(key)
+            .filter(|recreated_account| !cx.is_from_snapshot(recreated_account));
         for secret in cx.objects_indexed_under(key) {
             let fields = cx.fields(secret);
             let uid = fields["metadata"]["annotations"][ACCOUNT_UID_ANNOTATION].as_str();
-            if cx.gone_since(key).is_some()
-                || account
+            if cx.known_absent_since(key).is_some()
+                || recreated_account
                     .zip(uid)
                     .is_some_and(|(account, uid)| cx.text(account.meta.uid) != uid)
             {
@@ -57,7 +59,7 @@ pub(super) const TOKENS: Reconciler = Reconciler {
 };
 
 /// Returns the key of the default object with this `kind` and `name`, if `object` is that object or its Namespace.
-fn default_key(
+fn default_object_key(
     cx: &mut ReconcileContext<'_>,
     object: &Object,
     kind: GroupKind,
@@ -72,7 +74,7 @@ fn default_key(
 
 /// Creates the object if it is known not to exist.
 fn ensure_exists(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    cx.gone_since(key)?;
+    cx.known_absent_since(key)?;
     let object = cx.new_object(key, &Value::Null);
     cx.create(Rule("CTL-20"), object, &Value::Null);
     Some(())

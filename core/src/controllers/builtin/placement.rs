@@ -1,7 +1,7 @@
 //! Selectors, and the scheduling constraints that decide whether a pod can run on a node.
 
 use super::{pods, volume_matching, volumes};
-use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::nodes::{names_if_comparison_operators_enabled, tolerates};
 use crate::object::{
     Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration, TolerationOperator,
@@ -10,39 +10,39 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 /// `spec.selector` of a workload or Service, unless it is empty or invalid.
-pub(crate) fn selector(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<LabelSelector> {
+pub(crate) fn spec_selector(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<LabelSelector> {
     let fields = cx.fields(object);
-    let value = &fields["spec"]["selector"];
+    let selector_json = &fields["spec"]["selector"];
     // Kinds of the core group have a plain map of labels.
     let labels = if cx.cluster.kinds.get(object.kind).group == Name::EMPTY {
-        value
+        selector_json
     } else {
-        &value["matchLabels"]
+        &selector_json["matchLabels"]
     };
-    label_selector(cx, value, labels)
+    label_selector(cx, selector_json, labels)
 }
 
-/// The selector with the `matchExpressions` of `value` and these `labels`, unless it is empty or invalid.
+/// The selector with the `matchExpressions` of `selector_json` and these `labels`, unless it is empty or invalid.
 pub(crate) fn label_selector(
     cx: &mut ReconcileContext<'_>,
-    value: &Value,
+    selector_json: &Value,
     labels: &Value,
 ) -> Option<LabelSelector> {
     let labels = labels.as_object().into_iter().flatten();
     let labels = labels
-        .map(|(key, value)| (cx.intern(key), cx.intern(text(value))))
+        .map(|(key, value)| (cx.intern(key), cx.intern(json_str(value))))
         .collect();
-    let expressions = items(&value["matchExpressions"])
+    let expressions = json_array(&selector_json["matchExpressions"])
         .iter()
         .map(|expression| Expression {
-            key: cx.intern(text(&expression["key"])),
+            key: cx.intern(json_str(&expression["key"])),
             operator: Operator::parse(
                 alloc::sync::Arc::make_mut(&mut cx.cluster.names),
-                text(&expression["operator"]),
+                json_str(&expression["operator"]),
             ),
-            values: items(&expression["values"])
+            values: json_array(&expression["values"])
                 .iter()
-                .map(|value| cx.intern(text(value)))
+                .map(|value| cx.intern(json_str(value)))
                 .collect(),
         });
     Some(LabelSelector {
@@ -54,13 +54,16 @@ pub(crate) fn label_selector(
 
 pub(super) fn tolerations(cx: &mut ReconcileContext<'_>, spec: &Value) -> List<Toleration> {
     let parse_toleration = |entry: &Value| Toleration {
-        key: cx.intern(text(&entry["key"])),
-        operator: TolerationOperator::parse(text(&entry["operator"])),
-        value: cx.intern(text(&entry["value"])),
-        effect: cx.intern(text(&entry["effect"])),
+        key: cx.intern(json_str(&entry["key"])),
+        operator: TolerationOperator::parse(json_str(&entry["operator"])),
+        value: cx.intern(json_str(&entry["value"])),
+        effect: cx.intern(json_str(&entry["effect"])),
         seconds: entry["tolerationSeconds"].as_i64(),
     };
-    items(&spec["tolerations"]).iter().map(parse_toleration).collect()
+    json_array(&spec["tolerations"])
+        .iter()
+        .map(parse_toleration)
+        .collect()
 }
 
 pub(super) fn taints(node: &Object) -> &[Taint] {
@@ -89,7 +92,7 @@ pub(super) fn pod_fits_node(
     };
     let name = cx.text(node.meta.name);
     let node_affinity = &spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
-    ["", name].contains(&text(&spec["nodeName"]))
+    ["", name].contains(&json_str(&spec["nodeName"]))
         && spec["nodeSelector"]
             .as_object()
             .into_iter()
@@ -101,6 +104,7 @@ pub(super) fn pod_fits_node(
                 tolerates(
                     toleration,
                     taint,
+                    // The `Lt` and `Gt` operators need the string table to parse their values. Without it, they never match.
                     names_if_comparison_operators_enabled(cx.cluster),
                 )
             })
@@ -109,19 +113,19 @@ pub(super) fn pod_fits_node(
 
 /// Whether the node matches a `NodeSelector`. An absent selector matches every node.
 pub(crate) fn matches_node_selector(cx: &ReconcileContext<'_>, selector: &Value, node: &Object) -> bool {
-    let terms = items(&selector["nodeSelectorTerms"]);
+    let terms = json_array(&selector["nodeSelectorTerms"]);
     let term_matches = |term: &Value| {
-        items(&term["matchExpressions"])
+        json_array(&term["matchExpressions"]).iter().all(|requirement| {
+            matches_requirement(cx.label(node, json_str(&requirement["key"])), requirement)
+        }) && json_array(&term["matchFields"])
             .iter()
-            .all(|requirement| satisfies(cx.label(node, text(&requirement["key"])), requirement))
-            && items(&term["matchFields"])
-                .iter()
-                .all(|requirement| satisfies(Some(cx.text(node.meta.name)), requirement))
+            .all(|requirement| matches_requirement(Some(cx.text(node.meta.name)), requirement))
     };
     terms.is_empty() || terms.iter().any(term_matches)
 }
 
-/// Whether the pod is on the node, or could be. A forecast cannot tell which node the scheduler chooses for a new pod.
+/// Whether the pod is on the node, or could be. In a simulation of a snapshot (a dump of a running cluster), the node
+/// that the scheduler would choose for a new pod is unknown, so every node that fits counts.
 pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
     if cx.snapshot_gaps.is_none() || cx.is_from_snapshot(pod) {
         return pods::node_name(pod) == node.meta.name;
@@ -130,18 +134,18 @@ pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Obj
     pod_fits_node(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
 }
 
-/// Evaluates a `NodeSelectorRequirement`.
-fn satisfies(value: Option<&str>, requirement: &Value) -> bool {
+/// Whether a label or field with this value matches a `NodeSelectorRequirement`.
+fn matches_requirement(value: Option<&str>, requirement: &Value) -> bool {
     let is_listed = value.is_some_and(|value| {
-        items(&requirement["values"])
+        json_array(&requirement["values"])
             .iter()
             .any(|candidate| candidate == value)
     });
     let parse_number = |text: &str| text.parse::<i64>().ok();
     let numbers = value
         .and_then(parse_number)
-        .zip(parse_number(text(&requirement["values"][0])));
-    match text(&requirement["operator"]) {
+        .zip(parse_number(json_str(&requirement["values"][0])));
+    match json_str(&requirement["operator"]) {
         "In" => is_listed,
         "NotIn" => !is_listed,
         "Exists" => value.is_some(),
@@ -152,7 +156,8 @@ fn satisfies(value: Option<&str>, requirement: &Value) -> bool {
     }
 }
 
-/// Whether the scheduler can bind the pod: none of its claims is gone or terminating, and some node fits.
+/// Whether the scheduler can bind the pod: none of its PersistentVolumeClaims is gone or terminating, and some node
+/// fits.
 pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     // A pod that is already pending in the snapshot stays pending, because whatever blocks it in the real cluster is
     // not simulated.

@@ -14,7 +14,8 @@ pub(super) const ORPHAN_DELETION_DELAY: Duration = Duration::from_secs(60);
 
 pub(super) const POD_GC: Reconciler = Reconciler {
     name: "podgc",
-    workload_keys: |cx, object| {
+    // Map a Node to itself, and a pod to its Node.
+    index_keys: |cx, object| {
         Vec::from_iter(match pods::node_name(object) {
             Name::EMPTY => cx.is_kind(object.kind, NODE).then(|| object.key()),
             node => cx.key(NODE, Name::EMPTY, node),
@@ -27,6 +28,7 @@ pub(super) const POD_GC: Reconciler = Reconciler {
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let node = cx.get(key);
     if let Some(node) = node {
+        // While the Node exists, continue only if it is out of service and is not ready or unreachable.
         let taints = placement::taints(node);
         taints
             .iter()
@@ -35,13 +37,13 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .iter()
             .find(|taint| [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE].contains(&taint.key))?;
     } else {
-        // If a scenario has no Nodes at all, its pods are not treated as orphaned.
+        // If the simulated cluster never had any Nodes, its pods are not treated as orphaned.
         cx.list_including_deleted(NODE, None).next()?;
-        cx.wait_until(cx.gone_since(key)? + ORPHAN_DELETION_DELAY)?;
+        cx.wait_until(cx.known_absent_since(key)? + ORPHAN_DELETION_DELAY)?;
     }
     // Skip a replacement pod whose template sets `nodeName` to the missing node. It would otherwise be deleted and
     // recreated forever.
-    let node_removed_at = cx.gone_since(key);
+    let node_removed_at = cx.known_absent_since(key);
     for pod in cx.objects_indexed_under(key) {
         let is_replacement =
             pod.meta

@@ -2,7 +2,7 @@
 
 use super::placement;
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{ReconcileContext, text};
+use crate::controllers::reconcile::{ReconcileContext, json_str};
 use crate::model::{Cluster, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
 use crate::object::{ConditionStatus, Facts, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase};
 use crate::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
@@ -35,7 +35,8 @@ pub(super) const WORKLOAD_FIELDS: &[&str] = &[
     "status.replicas",
 ];
 
-/// What the scheduler and the ReplicaSet and Deployment controllers need from a snapshot.
+/// The fields that the scheduler and the ReplicaSet and Deployment controllers need from a snapshot (a dump of a
+/// running cluster).
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (POD, &["status.conditions.type", "status.conditions.status"]),
     (
@@ -119,7 +120,7 @@ pub(super) fn workload_keys(cx: &ReconcileContext<'_>, object: &Object, kind: Gr
     Vec::from_iter(if is_orphan(object) {
         cx.key(kind, object.meta.namespace, Name::EMPTY)
     } else {
-        cx.self_or_controller(object, kind)
+        cx.own_or_controller_key(object, kind)
     })
 }
 
@@ -128,14 +129,18 @@ fn is_orphan(object: &Object) -> bool {
 }
 
 /// The workloads that select an orphaned pod.
-pub(super) fn adopters(cx: &mut ReconcileContext<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
+pub(super) fn potential_adopters(
+    cx: &mut ReconcileContext<'_>,
+    object: &Object,
+    kind: GroupKind,
+) -> Vec<ObjectKey> {
     if !is_orphan(object) {
         return Vec::new();
     }
     let owners = cx.list(kind, Some(object.meta.namespace));
     owners
         .filter(|owner| {
-            placement::selector(cx, owner).is_some_and(|selector| selector.matches(&object.meta.labels))
+            placement::spec_selector(cx, owner).is_some_and(|selector| selector.matches(&object.meta.labels))
         })
         .map(Object::key)
         .collect()
@@ -151,7 +156,7 @@ pub(super) fn workload_to_sync<'a>(
     is_fully_known(cx, owner, &fields).then_some((owner, fields))
 }
 
-/// Whether the workload's template and all its pods are known.
+/// Whether the workload's template and all its pods are known. A snapshot may lack some of them.
 pub(super) fn is_fully_known(cx: &ReconcileContext<'_>, owner: &Object, fields: &Value) -> bool {
     fields["spec"]["template"].is_object()
         && !cx
@@ -169,7 +174,7 @@ pub(super) fn claim_pods<'a>(
     owner: &Object,
     is_eligible: impl Fn(&ReconcileContext<'_>, &Object) -> bool,
 ) -> Option<Vec<&'a Object>> {
-    let selector = placement::selector(cx, owner)?;
+    let selector = placement::spec_selector(cx, owner)?;
     // Do nothing if the selector does not match the template's labels, because the workload would create and release
     // pods forever. A real API server rejects such a workload.
     let fields = cx.fields(owner);
@@ -238,7 +243,7 @@ pub(super) fn create(
     let (mut pod, spec) = (cx.new_object(key, template), &template["spec"]);
     pod.meta.owner_references = List::from_iter([controller_reference(cx.cluster, owner)]);
     pod.facts = Facts::Pod(PodFacts {
-        node: cx.intern(text(&spec["nodeName"])),
+        node: cx.intern(json_str(&spec["nodeName"])),
         phase: PodPhase::Pending,
         termination_grace_period_s: spec["terminationGracePeriodSeconds"].as_i64().unwrap_or(30),
         detail: Some(Arc::new(PodDetail {

@@ -86,7 +86,7 @@ pod_references! {
     STORAGE_CLASS, Provisioning, "volumes.ephemeral.volumeClaimTemplate.spec.", "storageClassName";
 }
 
-/// The references in the spec of a StatefulSet or a claim.
+/// The references in the spec of a StatefulSet or a PersistentVolumeClaim.
 const SPEC_REFERENCES: &[Reference] = &[
     (SERVICE, Purpose::Dns, "", "serviceName"),
     (STORAGE_CLASS, Purpose::Provisioning, "", "storageClassName"),
@@ -98,6 +98,7 @@ const SPEC_REFERENCES: &[Reference] = &[
     ),
 ];
 
+/// The fields that hold references, by kind.
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (DEPLOYMENT, TEMPLATE_FIELDS),
     (REPLICA_SET, TEMPLATE_FIELDS),
@@ -115,7 +116,7 @@ pub(crate) fn can_be_referenced(cx: &ReconcileContext<'_>, object: &Object) -> b
     references.any(|(kind, ..)| cx.is_kind(object.kind, *kind))
 }
 
-/// The objects that a workload, a new pod or a claim requires: all of them, or those for one purpose.
+/// The objects that a workload, a new pod or a PersistentVolumeClaim requires: all of them, or those for one purpose.
 pub(crate) fn required_objects(
     cx: &mut ReconcileContext<'_>,
     object: &Object,

@@ -13,8 +13,8 @@ pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
     actor: Actor::ReplicaSetController,
     reads: &[(REPLICATION_CONTROLLER, pods::WORKLOAD_FIELDS)],
     creates_pods: true,
-    workload_keys: |cx, object| pods::workload_keys(cx, object, REPLICATION_CONTROLLER),
-    fan_out: |cx, object| pods::adopters(cx, object, REPLICATION_CONTROLLER),
+    index_keys: |cx, object| pods::workload_keys(cx, object, REPLICATION_CONTROLLER),
+    related_keys: |cx, object| pods::potential_adopters(cx, object, REPLICATION_CONTROLLER),
     sync,
     ..Reconciler::DEFAULT
 };

@@ -18,13 +18,13 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 /// Why a new pod does not become ready.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum StartupBlocker {
-    /// No node fits, or a claim or its storage is gone.
+    /// No node fits, or a PersistentVolumeClaim of the pod or the volume behind it is gone.
     Unschedulable,
     /// None of the nodes that the pod could run on matches the node affinity of the pod's volumes.
     VolumeUnreachable,
     /// A ConfigMap or Secret is gone.
     ConfigurationMissing,
-    /// In the snapshot, no pod of the same template is ready.
+    /// In the snapshot (a dump of a running cluster), no pod of the same template is ready.
     TemplateUnready {
         /// Whether the snapshot's pods of that template have a node.
         scheduled: bool,
@@ -55,12 +55,14 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
         return Some(blocker);
     }
     for (key, _) in required_objects(cx, pod, Some(Purpose::Startup)) {
-        if cx.gone_since(key).is_some() || is_missing_config_map(cx, key) {
+        if cx.known_absent_since(key).is_some() || is_missing_config_map(cx, key) {
             return Some(StartupBlocker::ConfigurationMissing);
         }
     }
-    let mut siblings = stalled_pods.get(&controller_of(pod)?.name)?.iter();
-    let sibling = siblings.find(|sibling| pods::have_same_template(cx.cluster, pod, sibling))?;
+    // Look for a pod of the same template that is stalled: it is not ready in the snapshot, for a reason that is not
+    // simulated.
+    let mut stalled_siblings = stalled_pods.get(&controller_of(pod)?.name)?.iter();
+    let sibling = stalled_siblings.find(|sibling| pods::have_same_template(cx.cluster, pod, sibling))?;
     let scheduled = pods::node_name(sibling) != Name::EMPTY;
     // If the pod in the snapshot was never scheduled, its volume may have been the cause. A replacement with a new
     // claim is therefore assumed to start.

@@ -3,7 +3,7 @@
 
 use super::{pods, volumes};
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str};
 use crate::model::{Actor, OwnerPatch, Patch, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
 use crate::sorted::SortedMap;
@@ -34,14 +34,14 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
         ),
     ],
     creates_pods: true,
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         if cx.is_kind(object.kind, CLAIM) || cx.is_kind(object.kind, REVISION) {
             Vec::new()
         } else {
             pods::workload_keys(cx, object, STATEFUL_SET)
         }
     },
-    fan_out,
+    related_keys,
     sync,
     ..Reconciler::DEFAULT
 };
@@ -50,9 +50,9 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
 ///
 /// Upstream keeps retrying the creation of a pod whose claim is terminating. Here, the removal of the claim triggers
 /// the retry.
-fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
-    if !cx.is_kind(object.kind, CLAIM) || cx.gone_since(object.key()).is_none() {
-        return pods::adopters(cx, object, STATEFUL_SET);
+fn related_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+    if !cx.is_kind(object.kind, CLAIM) || cx.known_absent_since(object.key()).is_none() {
+        return pods::potential_adopters(cx, object, STATEFUL_SET);
     }
     let claim_name = cx.text(object.meta.name);
     // A claim is named TEMPLATE-POD, and a pod is named SET-ORDINAL.
@@ -71,20 +71,20 @@ fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
 }
 
 fn ordinal(cx: &ReconcileContext<'_>, set: &Object, pod: &Object) -> Option<usize> {
-    let (parent, ordinal) = cx.text(pod.meta.name).rsplit_once('-')?;
-    let is_padded = ordinal.len() > 1 && ordinal.starts_with('0');
-    if is_padded && FixedSwitch::StatefulsetCanonicalPodNames.is_on_in(cx.cluster.minor) {
+    let (set_name, ordinal) = cx.text(pod.meta.name).rsplit_once('-')?;
+    let has_leading_zero = ordinal.len() > 1 && ordinal.starts_with('0');
+    if has_leading_zero && FixedSwitch::StatefulsetCanonicalPodNames.is_on_in(cx.cluster.minor) {
         return None;
     }
     ordinal
         .parse::<u32>()
         .ok()
-        .filter(|_| parent == cx.text(set.meta.name))
+        .filter(|_| set_name == cx.text(set.meta.name))
         .map(|ordinal| ordinal as usize)
 }
 
-/// The current and the update revision, once they are known.
-fn revisions(cx: &ReconcileContext<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
+/// The names of the current and the update revision, once they are known.
+fn revision_names(cx: &ReconcileContext<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
     // The simulated status of a StatefulSet or DaemonSet, if it has one, takes precedence over the JSON status.
     if let Facts::RevisedSet(facts) = &set.facts {
         let names = [facts.status.current_revision, facts.status.update_revision]
@@ -92,7 +92,7 @@ fn revisions(cx: &ReconcileContext<'_>, set: &Object, status: &Value) -> Option<
         return (facts.status.observed_generation >= set.meta.generation && !names[1].is_empty())
             .then_some(names);
     }
-    Some(["currentRevision", "updateRevision"].map(|field| text(&status[field]).to_string()))
+    Some(["currentRevision", "updateRevision"].map(|field| json_str(&status[field]).to_string()))
 }
 
 /// Recreates the missing update revision of a set in a snapshot. Upstream does this in every sync, even of a
@@ -109,7 +109,7 @@ fn restore_revision(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()>
         fields["status"]["updateRevision"].as_str()?,
     )?;
     let is_missing = !set.meta.is_deleting() && cx.has_seen_kind(key.kind) && cx.get(key).is_none();
-    if is_missing || cx.gone_since(key).is_some() {
+    if is_missing || cx.known_absent_since(key).is_some() {
         let mut revision = cx.new_object(key, &Value::Null);
         revision.meta.owner_references = [controller_reference(cx.cluster, set)].into_iter().collect();
         cx.create(Rule("CTL-1"), revision, &Value::Null);
@@ -121,7 +121,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     restore_revision(cx, key);
     let (set, fields) = pods::workload_to_sync(cx, key)?;
     let spec = &fields["spec"];
-    let [current_revision, update_revision] = revisions(cx, set, &fields["status"])?;
+    let [current_revision, update_revision] = revision_names(cx, set, &fields["status"])?;
     let owned_pods = pods::claim_pods(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
     let pods_by_ordinal: SortedMap<usize, &Object> = owned_pods
         .into_iter()
@@ -145,10 +145,10 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         }
         Some(())
     };
-    let deletes_first =
+    let deletes_surplus_first =
         !is_ordered && FixedSwitch::StatefulsetParallelDeletesFirst.is_on_in(cx.cluster.minor);
 
-    if deletes_first {
+    if deletes_surplus_first {
         delete_surplus(cx)?;
     }
     for ordinal in desired_ordinals
@@ -181,7 +181,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             return None;
         }
     }
-    if !deletes_first {
+    if !deletes_surplus_first {
         delete_surplus(cx)?;
     }
     if spec["updateStrategy"]["type"] == "OnDelete" || update_revision.is_empty() {
@@ -200,7 +200,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-/// The claims of one ordinal, each with its template.
+/// The PersistentVolumeClaims of one ordinal, each with its template.
 fn claims<'v>(
     cx: &mut ReconcileContext<'_>,
     set: &Object,
@@ -210,12 +210,12 @@ fn claims<'v>(
     let claim_for_template = |template: &'v Value| {
         let name = format!(
             "{}-{}-{ordinal}",
-            text(&template["metadata"]["name"]),
+            json_str(&template["metadata"]["name"]),
             cx.text(set.meta.name)
         );
         Some((cx.key_named(CLAIM, set.meta.namespace, &name)?, template))
     };
-    items(&spec["volumeClaimTemplates"])
+    json_array(&spec["volumeClaimTemplates"])
         .iter()
         .filter_map(claim_for_template)
         .collect()
@@ -232,7 +232,7 @@ fn create_claims(
     let owner = Some(set).filter(|_| spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete");
     let mut pod_volumes = Vec::new();
     for (key, template) in claims(cx, set, spec, ordinal) {
-        if cx.gone_since(key).is_some() {
+        if cx.known_absent_since(key).is_some() {
             volumes::create_claim(cx, key, template, owner);
         } else if cx.get(key).is_some_and(|claim| claim.meta.is_deleting()) {
             return None;
@@ -251,7 +251,7 @@ fn create_pod(
 ) -> Option<()> {
     let mut pod_volumes = create_claims(cx, set, spec, ordinal)?;
     let mut template = spec["template"].clone();
-    pod_volumes.extend_from_slice(items(&template["spec"]["volumes"]));
+    pod_volumes.extend_from_slice(json_array(&template["spec"]["volumes"]));
     let name = format!("{}-{ordinal}", cx.text(set.meta.name));
     let labels = json!({ pods::REVISION_LABEL: revision, "statefulset.kubernetes.io/pod-name": name });
     merge_fields(
@@ -287,11 +287,11 @@ fn update_claim_owners(
         {
             references.extend(owner.map(|owner| controller_reference(cx.cluster, owner)));
         }
-        let before = &claim.meta.owner_references;
-        if references.len() != before.len()
+        let old_references = &claim.meta.owner_references;
+        if references.len() != old_references.len()
             || references
                 .iter()
-                .any(|reference| before.iter().all(|old| old.uid != reference.uid))
+                .any(|reference| old_references.iter().all(|old| old.uid != reference.uid))
         {
             let owner_references = Some(OwnerPatch::Replace(references.into()));
             cx.patch(

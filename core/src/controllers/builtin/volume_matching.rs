@@ -2,12 +2,13 @@
 //! `FindMatchingVolume` in k8s.io/component-helpers).
 
 use super::{placement, pods, volumes};
-use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::hash::Quantity;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::string::ToString;
 use serde_json::Value;
 
+/// The fields that volume matching reads, by kind.
 pub(super) const READS: [(GroupKind, &[&str]); 2] = [
     (
         VOLUME,
@@ -41,7 +42,7 @@ pub(super) fn unreserved_volumes_key(cx: &ReconcileContext<'_>) -> Option<Object
 }
 
 /// The StorageClass that the claim's `spec` names, or else the default one.
-pub(super) fn class_of<'a>(cx: &mut ReconcileContext<'a>, spec: &Value) -> Option<&'a Object> {
+pub(super) fn storage_class_of<'a>(cx: &mut ReconcileContext<'a>, spec: &Value) -> Option<&'a Object> {
     cx.list(STORAGE_CLASS, None)
         .find(|class| match spec["storageClassName"].as_str() {
             Some(name) => cx.text(class.meta.name) == name,
@@ -67,11 +68,11 @@ pub(super) fn best_volume<'a>(
     let fields = cx.fields(claim);
     let claim_spec = &fields["spec"];
     let requested_bytes = parse_bytes(&claim_spec["resources"]["requests"]["storage"])?;
-    let class = class_of(cx, claim_spec);
+    let class = storage_class_of(cx, claim_spec);
     let delay_binding =
         class.is_some_and(|class| cx.fields(class)["volumeBindingMode"] == "WaitForFirstConsumer");
     let class_name = class
-        .map_or(text(&claim_spec["storageClassName"]), |class| {
+        .map_or(json_str(&claim_spec["storageClassName"]), |class| {
             cx.text(class.meta.name)
         })
         .to_string();
@@ -85,11 +86,12 @@ pub(super) fn best_volume<'a>(
         let fields = cx.fields(volume);
         let volume_spec = &fields["spec"];
         let (modes, capacity) = (
-            items(&volume_spec["accessModes"]),
+            json_array(&volume_spec["accessModes"]),
             parse_bytes(&volume_spec["capacity"]["storage"]),
         );
         let is_reserved = cx.referenced_key(CLAIM, &volume_spec["claimRef"]) == Some(claim.key())
             || claim_spec["volumeName"] == cx.text(volume.meta.name);
+        // The volume with the lowest rank is the best.
         let rank = (
             !is_reserved,
             if delay_binding { 0 } else { modes.len() },
@@ -98,18 +100,18 @@ pub(super) fn best_volume<'a>(
         let is_compatible = fields["status"]["phase"] == "Available"
             && !volume.meta.is_deleting()
             && capacity >= Some(requested_bytes)
-            && items(&claim_spec["accessModes"])
+            && json_array(&claim_spec["accessModes"])
                 .iter()
                 .all(|mode| modes.contains(mode))
             && (claim_spec["volumeMode"] == "Block") == (volume_spec["volumeMode"] == "Block")
-            && text(&claim_spec["volumeAttributesClassName"])
-                == text(&volume_spec["volumeAttributesClassName"]);
+            && json_str(&claim_spec["volumeAttributesClassName"])
+                == json_str(&volume_spec["volumeAttributesClassName"]);
         if !is_compatible || best.is_some_and(|(best_rank, _)| best_rank <= rank) {
             continue;
         }
         let is_selected = volume_spec["claimRef"].is_null()
-            && text(&claim_spec["volumeName"]).is_empty()
-            && text(&volume_spec["storageClassName"]) == class_name
+            && json_str(&claim_spec["volumeName"]).is_empty()
+            && json_str(&volume_spec["storageClassName"]) == class_name
             && selector
                 .as_ref()
                 .is_none_or(|selector| selector.matches(&volume.meta.labels));
@@ -134,7 +136,7 @@ fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &
 }
 
 /// Whether a new pod stays pending because of one of its claims: an ephemeral claim that the pod does not own, or a new
-/// claim that nothing provisions and no volume matches. Always `false` unless the world started from a snapshot.
+/// claim that nothing provisions and no volume matches. Always `false` unless the simulation started from a snapshot.
 pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     volumes::mounts(cx, pod).iter().any(|mount| {
         let Some(claim) = cx.get(mount.claim).filter(|_| cx.snapshot_gaps.is_some()) else {
@@ -150,10 +152,10 @@ pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool 
         if mount.template.is_some() && !pods::is_controlled_by(claim, pod) {
             return true;
         }
-        if cx.is_from_snapshot(claim) || !text(&spec["volumeName"]).is_empty() {
+        if cx.is_from_snapshot(claim) || !json_str(&spec["volumeName"]).is_empty() {
             return false;
         }
-        let lacks_provisioner = match class_of(cx, spec) {
+        let lacks_provisioner = match storage_class_of(cx, spec) {
             Some(class) => cx.fields(class)["provisioner"] == NO_PROVISIONER,
             None => cx.list_including_deleted(STORAGE_CLASS, None).next().is_some(),
         };

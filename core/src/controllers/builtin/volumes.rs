@@ -3,7 +3,7 @@
 
 use super::pods;
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str};
 use crate::model::Rule;
 use crate::object::{Facts, List, Name, Object, ObjectKey};
 use crate::workloads::controller_reference;
@@ -16,6 +16,7 @@ pub(crate) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
 
 pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
     name: "pvc-protection",
+    // `controllers::fields_read` describes the path suffixes `!` and `?`.
     reads: &[(
         POD,
         &[
@@ -26,7 +27,7 @@ pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
         ],
     )],
     finalizers: &[CLAIM_FINALIZER],
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         if has_unknown_volumes(cx, object) {
             Vec::from_iter(cx.key(CLAIM, object.meta.namespace, Name::EMPTY))
         } else {
@@ -41,7 +42,7 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
     name: "pv-protection",
     reads: &[(VOLUME, &["status.phase"])],
     finalizers: &[VOLUME_FINALIZER],
-    workload_keys: |cx, object| Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key())),
+    index_keys: |cx, object| Vec::from_iter(cx.is_kind(object.kind, VOLUME).then(|| object.key())),
     sync: |cx, key| {
         let volume = protect_or_get_terminating(cx, key, VOLUME_FINALIZER)?;
         let fields = cx.fields(volume);
@@ -60,12 +61,12 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
 
 pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
     name: "ephemeral-volume",
-    workload_keys: |cx, object| Vec::from_iter(cx.self_or_controller(object, POD)),
+    index_keys: |cx, object| Vec::from_iter(cx.own_or_controller_key(object, POD)),
     sync: |cx, key| {
         let pod = cx.get_active(key)?;
         for Mount { claim, template } in mounts(cx, pod) {
-            let is_missing =
-                cx.gone_since(claim).is_some() || cx.get(claim).is_none() && !cx.is_from_snapshot(pod);
+            let is_missing = cx.known_absent_since(claim).is_some()
+                || cx.get(claim).is_none() && !cx.is_from_snapshot(pod);
             if let Some(template) = template.filter(|_| is_missing) {
                 create_claim(cx, claim, &template, Some(pod));
             }
@@ -75,7 +76,7 @@ pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-/// A pod's use of a claim.
+/// A pod's use of a PersistentVolumeClaim.
 pub(crate) struct Mount {
     pub(crate) claim: ObjectKey,
     /// The claim's template, for a generic ephemeral volume.
@@ -91,7 +92,7 @@ pub(crate) fn mounts(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec<Mount> 
     let to_mount = |volume: &Value| {
         let template = volume["ephemeral"].get("volumeClaimTemplate").cloned();
         let name = match template {
-            Some(_) => &format!("{}-{}", cx.text(pod.meta.name), text(&volume["name"])),
+            Some(_) => &format!("{}-{}", cx.text(pod.meta.name), json_str(&volume["name"])),
             None => volume["persistentVolumeClaim"]["claimName"].as_str()?,
         };
         Some(Mount {
@@ -99,7 +100,7 @@ pub(crate) fn mounts(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec<Mount> 
             template,
         })
     };
-    items(&fields["spec"]["volumes"])
+    json_array(&fields["spec"]["volumes"])
         .iter()
         .filter_map(to_mount)
         .collect()
@@ -115,7 +116,7 @@ pub(super) fn claim_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<
         .collect()
 }
 
-/// Whether this is a pod whose volumes the snapshot does not show.
+/// Whether this is a pod whose volumes the snapshot (a dump of a running cluster) does not show.
 pub(crate) fn has_unknown_volumes(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     cx.is_kind(object.kind, POD) && cx.fields(object)["spec"].is_null() && cx.is_from_snapshot(object)
 }

@@ -1,7 +1,7 @@
 //! Checks for admission control that may reject a deletion or a replacement pod.
 
 use super::{Changes, DisruptedWorkload};
-use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text, values_at_path};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
 use crate::controllers::{placement, pods};
 use crate::hash::Quantity;
 use crate::model::Cluster;
@@ -12,9 +12,10 @@ const GROUP: &str = "admissionregistration.k8s.io";
 const VALIDATING: GroupKind = (GROUP, "ValidatingWebhookConfiguration");
 const MUTATING: GroupKind = (GROUP, "MutatingWebhookConfiguration");
 pub(super) const WEBHOOK_KINDS: &[GroupKind] = &[VALIDATING, MUTATING];
+/// The kinds that can point to a webhook's Service. A CRD does so for its conversion webhook.
 pub(super) const KINDS_WITH_BACKEND: &[GroupKind] = &[VALIDATING, MUTATING, CRD];
 pub(super) const POLICY: GroupKind = (GROUP, "ValidatingAdmissionPolicy");
-pub(super) const BINDING: GroupKind = (GROUP, "ValidatingAdmissionPolicyBinding");
+pub(super) const POLICY_BINDING: GroupKind = (GROUP, "ValidatingAdmissionPolicyBinding");
 pub(super) const QUOTA: GroupKind = ("", "ResourceQuota");
 
 /// Whether a rule of a webhook or an admission policy matches an operation on a kind.
@@ -22,8 +23,8 @@ pub(super) const QUOTA: GroupKind = ("", "ResourceQuota");
 pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: KindId) -> bool {
     let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
     let rule_includes = |field_name: &str, expected: &str| {
-        let mut values = items(&rule[field_name]).iter();
-        values.any(|value| ["*", "*/*", expected].contains(&text(value)))
+        let mut values = json_array(&rule[field_name]).iter();
+        values.any(|value| ["*", "*/*", expected].contains(&json_str(value)))
     };
     let versions = kind.versions.iter();
     let mut versions = versions.filter_map(|version| names.text(version.api_version).rsplit('/').next());
@@ -48,7 +49,7 @@ pub(super) fn webhook_may_reject(
 ) -> bool {
     let fields = cx.fields(configuration);
     let is_validating = cx.is_kind(configuration.kind, VALIDATING);
-    items(&fields["webhooks"]).iter().any(|webhook| {
+    json_array(&fields["webhooks"]).iter().any(|webhook| {
         let rules = &webhook["rules"];
         let intercepts = |cx: &mut ReconcileContext<'_>, operation, object: &Object| {
             any_rule_matches(cx, rules, operation, object) && selectors_match(cx, webhook, object)
@@ -56,6 +57,7 @@ pub(super) fn webhook_may_reject(
         // Match the webhook's rules first. Checking whether the webhook is down is slower, because it lists all pods in
         // the namespace of the webhook's Service.
         let mut cached_fails_closed = None;
+        // A webhook fails closed if it is down and its `failurePolicy` rejects the request in that case.
         let mut fails_closed = |cx: &mut ReconcileContext<'_>| {
             *cached_fails_closed
                 .get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_webhook_down(cx, webhook))
@@ -75,7 +77,7 @@ pub(super) fn webhook_may_reject(
 /// Whether the deletion removes the Service, or the last ready pod, of an admission or conversion webhook.
 pub(super) fn loses_backend(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, object: &Object) -> bool {
     let fields = cx.fields(object);
-    let mut webhooks = items(&fields["webhooks"])
+    let mut webhooks = json_array(&fields["webhooks"])
         .iter()
         .chain(fields["spec"]["conversion"].get("webhook"));
     webhooks.any(|webhook| {
@@ -83,7 +85,7 @@ pub(super) fn loses_backend(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>
         let Some(service) = key.and_then(|key| cx.last_known(key)) else {
             return false;
         };
-        let selector = placement::selector(cx, service);
+        let selector = placement::spec_selector(cx, service);
         let is_backend = |object: &&Object| {
             object.key() == service.key()
                 || object.meta.namespace == service.meta.namespace
@@ -106,8 +108,8 @@ pub(super) fn policy_may_reject(
     binding: &Object,
 ) -> bool {
     let spec = &cx.fields(binding)["spec"];
-    let policy = cx.key_named(POLICY, Name::EMPTY, text(&spec["policyName"]));
-    let denies = items(&spec["validationActions"])
+    let policy = cx.key_named(POLICY, Name::EMPTY, json_str(&spec["policyName"]));
+    let denies = json_array(&spec["validationActions"])
         .iter()
         .any(|action| action == "Deny");
     let Some(policy) = policy.and_then(|key| cx.get(key)).filter(|_| denies) else {
@@ -120,7 +122,7 @@ pub(super) fn policy_may_reject(
     let mut matches = |operation, object: &Object| {
         [constraints, match_resources].iter().all(|matcher| {
             let rules = &matcher["resourceRules"];
-            (items(rules).is_empty() || any_rule_matches(cx, rules, operation, object))
+            (json_array(rules).is_empty() || any_rule_matches(cx, rules, operation, object))
                 && !any_rule_matches(cx, &matcher["excludeResourceRules"], operation, object)
                 && selectors_match(cx, matcher, object)
         })
@@ -138,7 +140,7 @@ pub(super) fn quota_may_reject(cx: &mut ReconcileContext<'_>, changes: &Changes<
         .workloads_replacing_pods(quota.meta.namespace)
         .any(|workload| {
             let status = &cx.fields(quota)["status"];
-            let quantity = |value: &Value| Quantity::parse(text(value)).ok();
+            let quantity = |value: &Value| Quantity::parse(json_str(value)).ok();
             let mut limits = status["hard"].as_object().into_iter().flatten();
             limits.any(|(resource, hard)| {
                 let resource_patterns = [
@@ -182,8 +184,8 @@ pub(super) fn may_violate_pod_security(
 }
 
 fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, object: &Object) -> bool {
-    items(rules).iter().any(|rule| {
-        let names = items(&rule["resourceNames"]);
+    json_array(rules).iter().any(|rule| {
+        let names = json_array(&rule["resourceNames"]);
         rule_matches(cx.cluster, rule, operation, object.kind)
             && (names.is_empty() || names.iter().any(|name| name == cx.text(object.meta.name)))
     })
@@ -192,15 +194,15 @@ fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, o
 /// Whether `object` matches the `namespaceSelector` and `objectSelector` of `matcher`. If the object's Namespace is not
 /// in the snapshot, the `namespaceSelector` is assumed to match.
 fn selectors_match(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
-    let subjects = [
+    let selector_targets = [
         ("namespaceSelector", namespace_of(cx, object)),
         ("objectSelector", Some(object)),
     ];
-    subjects.into_iter().all(|(key, subject)| {
+    selector_targets.into_iter().all(|(key, target)| {
         let selector = placement::label_selector(cx, &matcher[key], &matcher[key]["matchLabels"]);
-        subject
+        target
             .zip(selector)
-            .is_none_or(|(subject, selector)| selector.matches(&subject.meta.labels))
+            .is_none_or(|(target, selector)| selector.matches(&target.meta.labels))
     })
 }
 
@@ -224,7 +226,7 @@ fn is_webhook_down(cx: &mut ReconcileContext<'_>, webhook: &Value) -> bool {
     let Some(service) = cx.get(key) else {
         return cx.is_absent(key);
     };
-    placement::selector(cx, service).is_some_and(|selector| {
+    placement::spec_selector(cx, service).is_some_and(|selector| {
         let mut pods = cx.list(POD, Some(key.namespace));
         cx.list_including_deleted(POD, Some(key.namespace))
             .next()

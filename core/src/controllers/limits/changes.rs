@@ -1,5 +1,5 @@
-//! Indexes what a deletion did, so that the checks in [`LIMITS`](super::LIMITS) look only at the objects that the
-//! deletion touched.
+//! Indexes what a deletion did, so that the checks for behaviour that is not simulated ([`LIMITS`](super::LIMITS))
+//! examine only the affected objects.
 
 use crate::controllers::pods;
 use crate::controllers::reconcile::{ReconcileContext, kinds::*};
@@ -7,7 +7,7 @@ use crate::object::{Facts, Name, Object, ObjectKey};
 use crate::{Map, Set};
 use alloc::vec::Vec;
 
-/// The objects that a deletion touched.
+/// The objects that a deletion affected.
 #[derive(Default)]
 pub(crate) struct Changes<'a> {
     /// The objects whose deletion was requested.
@@ -15,7 +15,7 @@ pub(crate) struct Changes<'a> {
     /// The initial state of each object that is deleted or terminating.
     pub(crate) deleted: Vec<&'a Object>,
     /// The objects in `deleted` that are not re-created under the same name.
-    pub(crate) removed: Vec<&'a Object>,
+    pub(crate) permanently_deleted: Vec<&'a Object>,
     /// The workloads that remain, although one of their pods is deleted.
     pub(crate) disrupted_workloads: Map<ObjectKey, DisruptedWorkload<'a>>,
 }
@@ -50,7 +50,7 @@ impl<'a> Changes<'a> {
         for object in deleted.filter(|object| seen.insert(object.meta.uid)) {
             changes.deleted.push(object);
             changes
-                .removed
+                .permanently_deleted
                 .extend(cx.get_active(object.key()).is_none().then_some(object));
             changes.add_deleted_pod(cx, object);
         }
@@ -98,7 +98,7 @@ impl<'a> Changes<'a> {
             workload.oldest_pod = pod;
         }
         workload.loses_ready_pod |= pods::is_healthy(pod);
-        cx.gone_since(cx.key(NODE, Name::EMPTY, pods::node_name(pod))?)?;
+        cx.known_absent_since(cx.key(NODE, Name::EMPTY, pods::node_name(pod))?)?;
         workload.pod_on_removed_node = Some(pod);
         Some(())
     }
@@ -118,9 +118,11 @@ pub(crate) fn workload_of(cx: &ReconcileContext<'_>, pod: &Object) -> Option<Obj
         return None;
     }
     let kinds = [REPLICA_SET, STATEFUL_SET, DAEMON_SET, JOB, REPLICATION_CONTROLLER];
-    let key = kinds.iter().find_map(|kind| cx.self_or_controller(pod, *kind))?;
+    let key = kinds
+        .iter()
+        .find_map(|kind| cx.own_or_controller_key(pod, *kind))?;
     let deployment = cx
         .last_known(key)
-        .and_then(|set| cx.self_or_controller(set, DEPLOYMENT));
+        .and_then(|replica_set| cx.own_or_controller_key(replica_set, DEPLOYMENT));
     Some(deployment.unwrap_or(key))
 }

@@ -11,7 +11,7 @@ mod recreation;
 pub use admission::rule_matches;
 pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
 
-use super::reconcile::{ReconcileContext, kinds::*, text, values_at_path};
+use super::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 
@@ -27,10 +27,10 @@ pub struct Limit {
     /// Identifies the limit in reports and messages.
     pub id: &'static str,
     /// The kinds and fields that the check looks at.
-    pub subjects: &'static str,
-    /// The path of the upstream code that acts on `subjects`. It is relative to kubernetes/kubernetes, unless the code
-    /// belongs to another project.
-    pub upstream: &'static str,
+    pub checked_inputs: &'static str,
+    /// The path of the upstream code that acts on `checked_inputs`. It is relative to kubernetes/kubernetes, unless the
+    /// code belongs to another project.
+    pub upstream_path: &'static str,
     check: Check,
 }
 
@@ -38,11 +38,11 @@ pub struct Limit {
 #[derive(Debug)]
 enum Check {
     /// Tests each object that is deleted and not re-created.
-    Removed(fn(&mut ReconcileContext<'_>, &Object) -> bool),
+    DeletedObjects(fn(&mut ReconcileContext<'_>, &Object) -> bool),
     /// Tests each workload that gets a new pod.
-    Replaced(fn(&mut ReconcileContext<'_>, &DisruptedWorkload<'_>) -> bool),
+    WorkloadsWithNewPod(fn(&mut ReconcileContext<'_>, &DisruptedWorkload<'_>) -> bool),
     /// Tests each object of these kinds that remains.
-    Remaining(
+    RemainingObjects(
         &'static [GroupKind],
         fn(&mut ReconcileContext<'_>, &Changes<'_>, &Object) -> bool,
     ),
@@ -50,11 +50,16 @@ enum Check {
     Search(fn(&mut ReconcileContext<'_>, &Changes<'_>) -> Vec<ObjectKey>),
 }
 
-const fn limit(id: &'static str, subjects: &'static str, upstream: &'static str, check: Check) -> Limit {
+const fn limit(
+    id: &'static str,
+    checked_inputs: &'static str,
+    upstream_path: &'static str,
+    check: Check,
+) -> Limit {
     Limit {
         id,
-        subjects,
-        upstream,
+        checked_inputs,
+        upstream_path,
         check,
     }
 }
@@ -66,31 +71,31 @@ pub static LIMITS: &[Limit] = &[
         "admission-webhook",
         "ValidatingWebhookConfiguration, MutatingWebhookConfiguration",
         "k8s.io/apiserver/pkg/admission/plugin/webhook",
-        Check::Remaining(admission::WEBHOOK_KINDS, admission::webhook_may_reject),
+        Check::RemainingObjects(admission::WEBHOOK_KINDS, admission::webhook_may_reject),
     ),
     limit(
         "webhook-backend",
         "`webhooks.clientConfig.service`; in dump files, a CRD's `spec.conversion.webhook`",
         "k8s.io/apiserver/pkg/util/webhook",
-        Check::Remaining(admission::KINDS_WITH_BACKEND, admission::loses_backend),
+        Check::RemainingObjects(admission::KINDS_WITH_BACKEND, admission::loses_backend),
     ),
     limit(
         "admission-policy",
         "ValidatingAdmissionPolicyBinding",
         "k8s.io/apiserver/pkg/admission/plugin/policy",
-        Check::Remaining(&[admission::BINDING], admission::policy_may_reject),
+        Check::RemainingObjects(&[admission::POLICY_BINDING], admission::policy_may_reject),
     ),
     limit(
         "resource-quota",
         "ResourceQuota",
         "k8s.io/apiserver/pkg/admission/plugin/resourcequota",
-        Check::Remaining(&[admission::QUOTA], admission::quota_may_reject),
+        Check::RemainingObjects(&[admission::QUOTA], admission::quota_may_reject),
     ),
     limit(
         "limit-range",
         "LimitRange",
         "plugin/pkg/admission/limitranger",
-        Check::Remaining(&[("", "LimitRange")], |_, changes, limit_range| {
+        Check::RemainingObjects(&[("", "LimitRange")], |_, changes, limit_range| {
             changes
                 .workloads_replacing_pods(limit_range.meta.namespace)
                 .any(|workload| workload.has_pod_older_than(limit_range))
@@ -100,13 +105,13 @@ pub static LIMITS: &[Limit] = &[
         "pod-security",
         "The Namespace label `pod-security.kubernetes.io/enforce`",
         "k8s.io/pod-security-admission",
-        Check::Replaced(admission::may_violate_pod_security),
+        Check::WorkloadsWithNewPod(admission::may_violate_pod_security),
     ),
     limit(
         "system-priority-class",
         "PriorityClass `system-*`",
         "pkg/registry/scheduling/priorityclass",
-        Check::Removed(|cx, object| {
+        Check::DeletedObjects(|cx, object| {
             cx.is_kind(object.kind, super::references::PRIORITY_CLASS)
                 && cx.text(object.meta.name).starts_with("system-")
         }),
@@ -115,10 +120,13 @@ pub static LIMITS: &[Limit] = &[
         "node-capacity",
         "A pod's `status.qosClass`",
         "pkg/scheduler/framework/plugins/noderesources",
-        Check::Replaced(|cx, workload| {
+        Check::WorkloadsWithNewPod(|cx, workload| {
             let pod_fields = workload.pod_on_removed_node.map(|pod| cx.initial_fields(pod));
             pod_fields.is_some_and(|fields| {
-                matches!(text(&fields["status"]["qosClass"]), "Burstable" | "Guaranteed")
+                matches!(
+                    json_str(&fields["status"]["qosClass"]),
+                    "Burstable" | "Guaranteed"
+                )
             })
         }),
     ),
@@ -126,7 +134,7 @@ pub static LIMITS: &[Limit] = &[
         "pod-placement",
         "`podAffinity`, `podAntiAffinity`, `topologySpreadConstraints`, `hostPort`",
         "pkg/scheduler/framework/plugins/{interpodaffinity,podtopologyspread,nodeports}",
-        Check::Replaced(|cx, workload| {
+        Check::WorkloadsWithNewPod(|cx, workload| {
             let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
             let paths = [
                 "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution",
@@ -144,9 +152,9 @@ pub static LIMITS: &[Limit] = &[
         "custom-scheduling",
         "`schedulerName`, `schedulingGates`",
         "pkg/scheduler/framework/plugins/schedulinggates",
-        Check::Replaced(|cx, workload| {
+        Check::WorkloadsWithNewPod(|cx, workload| {
             let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
-            !matches!(text(&spec["schedulerName"]), "" | "default-scheduler")
+            !matches!(json_str(&spec["schedulerName"]), "" | "default-scheduler")
                 || spec["schedulingGates"].is_array()
         }),
     ),
@@ -154,7 +162,7 @@ pub static LIMITS: &[Limit] = &[
         "device-claims",
         "`resourceClaims`",
         "pkg/controller/resourceclaim",
-        Check::Replaced(|cx, workload| {
+        Check::WorkloadsWithNewPod(|cx, workload| {
             cx.fields(workload.object)["spec"]["template"]["spec"]["resourceClaims"][0].is_object()
         }),
     ),
@@ -162,7 +170,7 @@ pub static LIMITS: &[Limit] = &[
         "job-deadline",
         "A Job's `activeDeadlineSeconds`",
         "pkg/controller/job",
-        Check::Replaced(|cx, workload| {
+        Check::WorkloadsWithNewPod(|cx, workload| {
             cx.fields(workload.object)["spec"]["activeDeadlineSeconds"].is_number()
         }),
     ),
@@ -189,7 +197,7 @@ pub static LIMITS: &[Limit] = &[
         "cron-schedule",
         "A CronJob's `concurrencyPolicy: Forbid`",
         "pkg/controller/cronjob",
-        Check::Removed(recreation::unblocks_schedule),
+        Check::DeletedObjects(recreation::unblocks_cron_job),
     ),
     limit(
         "incomplete-workload",
@@ -207,7 +215,7 @@ pub static LIMITS: &[Limit] = &[
         "other-controller",
         "`ownerReferences` with `controller: true`; a Job's `managedBy`",
         "Operators; pkg/controller/endpointslicemirroring",
-        Check::Removed(recreation::has_other_controller),
+        Check::DeletedObjects(recreation::has_unsimulated_controller),
     ),
     limit(
         "gitops-sync",
@@ -219,19 +227,19 @@ pub static LIMITS: &[Limit] = &[
         "kubelet-object",
         "Mirror pods; Leases in `kube-node-lease`",
         "pkg/kubelet/pod; k8s.io/component-helpers/apimachinery/lease",
-        Check::Removed(recreation::belongs_to_kubelet),
+        Check::DeletedObjects(recreation::belongs_to_kubelet),
     ),
     limit(
         "api-server-object",
         "The `kubernetes` Service, IPAddresses, default RBAC and flow control objects, built-in APIServices",
         "pkg/controlplane/controller; pkg/registry/{rbac,flowcontrol}",
-        Check::Removed(recreation::belongs_to_api_server),
+        Check::DeletedObjects(recreation::belongs_to_api_server),
     ),
     limit(
         "protection-finalizer",
         "The finalizers of ResourceClaims, VolumeAttributesClasses, ServiceCIDRs and PodGroups",
         "pkg/controller/{resourceclaim,volume/vacprotection,servicecidrs,scheduling}",
-        Check::Removed(|cx, object| {
+        Check::DeletedObjects(|cx, object| {
             let finalizers = [
                 "resource.kubernetes.io/delete-protection",
                 "kubernetes.io/vac-protection",
@@ -247,13 +255,15 @@ pub static LIMITS: &[Limit] = &[
         "load-balancer",
         "The finalizer `service.kubernetes.io/load-balancer-cleanup`",
         "k8s.io/cloud-provider/controllers/service",
-        Check::Removed(|cx, object| cx.has_finalizer(object, "service.kubernetes.io/load-balancer-cleanup")),
+        Check::DeletedObjects(|cx, object| {
+            cx.has_finalizer(object, "service.kubernetes.io/load-balancer-cleanup")
+        }),
     ),
     limit(
         "volume-snapshot",
         "VolumeSnapshot, VolumeSnapshotContent",
         "kubernetes-csi/external-snapshotter",
-        Check::Removed(|cx, object| {
+        Check::DeletedObjects(|cx, object| {
             let kinds = ["VolumeSnapshot", "VolumeSnapshotContent"];
             kinds
                 .iter()
@@ -264,7 +274,7 @@ pub static LIMITS: &[Limit] = &[
         "storage-driver",
         "CSIDriver",
         "pkg/volume/csi",
-        Check::Removed(|cx, object| cx.is_kind(object.kind, ("storage.k8s.io", "CSIDriver"))),
+        Check::DeletedObjects(|cx, object| cx.is_kind(object.kind, ("storage.k8s.io", "CSIDriver"))),
     ),
     limit(
         "permissions",
@@ -279,11 +289,11 @@ pub static LIMITS: &[Limit] = &[
                     .any(|kind| cx.is_kind(object.kind, *kind))
             };
             let rbac_objects = changes
-                .removed
+                .permanently_deleted
                 .iter()
                 .filter(|object| cx.text(cx.cluster.kinds.get(object.kind).group) == RBAC_GROUP);
             let rbac_keys: Vec<ObjectKey> = rbac_objects.map(|object| object.key()).collect();
-            if rbac_keys.is_empty() || changes.removed.iter().any(is_subject) {
+            if rbac_keys.is_empty() || changes.permanently_deleted.iter().any(is_subject) {
                 Vec::new()
             } else {
                 rbac_keys
@@ -308,6 +318,7 @@ const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.volumes.hostPath!",
 ];
 
+/// The fields that the checks read, by kind.
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (DEPLOYMENT, TEMPLATE_FIELDS),
     (REPLICA_SET, TEMPLATE_FIELDS),
@@ -321,7 +332,7 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (admission::QUOTA, &["status.hard", "status.used"]),
     (admission::POLICY, &["spec.matchConstraints"]),
     (
-        admission::BINDING,
+        admission::POLICY_BINDING,
         &["spec.matchResources", "spec.policyName", "spec.validationActions"],
     ),
     (
@@ -344,23 +355,23 @@ pub(crate) fn relevant_limits(
         let mut keys = Vec::new();
         let mut add = |object: &Object, is_affected: bool| keys.extend(is_affected.then(|| object.key()));
         match limit.check {
-            Check::Removed(test) => changes
-                .removed
+            Check::DeletedObjects(predicate) => changes
+                .permanently_deleted
                 .iter()
-                .for_each(|object| add(object, test(cx, object))),
-            Check::Replaced(test) => {
+                .for_each(|object| add(object, predicate(cx, object))),
+            Check::WorkloadsWithNewPod(predicate) => {
                 for workload in changes
                     .disrupted_workloads
                     .values()
                     .filter(|workload| workload.replacement.is_some())
                 {
-                    add(workload.object, test(cx, workload));
+                    add(workload.object, predicate(cx, workload));
                 }
             }
-            Check::Remaining(kinds, test) => {
+            Check::RemainingObjects(kinds, predicate) => {
                 for kind in kinds {
                     cx.list(*kind, None)
-                        .for_each(|object| add(object, test(cx, changes, object)));
+                        .for_each(|object| add(object, predicate(cx, changes, object)));
                 }
             }
             Check::Search(search) => keys = search(cx, changes),

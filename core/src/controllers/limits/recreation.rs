@@ -2,7 +2,7 @@
 
 use super::Changes;
 use crate::controllers::job;
-use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::object::{Facts, Name, Object, ObjectKey};
 use crate::workloads::controller_of;
 use alloc::vec::Vec;
@@ -27,16 +27,16 @@ const API_SERVER_OBJECTS: &[[&str; 3]] = &[
 
 /// Whether the deleted object was a running Job whose CronJob has `concurrencyPolicy: Forbid`, so that its deletion
 /// lets the CronJob start another Job.
-pub(super) fn unblocks_schedule(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
+pub(super) fn unblocks_cron_job(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     cx.is_kind(object.kind, JOB)
-        && live_controller(cx, object)
+        && active_controller(cx, object)
             .is_some_and(|owner| cx.fields(owner)["spec"]["concurrencyPolicy"] == "Forbid")
         && !job::is_finished(&cx.initial_fields(object))
 }
 
 /// Whether the object's controller remains, and is not simulated.
-pub(super) fn has_other_controller(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
-    live_controller(cx, object).is_some_and(|owner| {
+pub(super) fn has_unsimulated_controller(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
+    active_controller(cx, object).is_some_and(|owner| {
         cx.cluster.kinds.get(owner.kind).custom
             || cx.is_kind(owner.kind, ("", "Endpoints"))
             || cx.is_kind(owner.kind, JOB) && job::is_managed_externally(&cx.fields(owner))
@@ -54,7 +54,7 @@ pub(super) fn belongs_to_kubelet(cx: &mut ReconcileContext<'_>, object: &Object)
             .is_some();
     }
     matches!(object.facts, Facts::Pod(_))
-        && live_controller(cx, object).is_some_and(|owner| cx.is_kind(owner.kind, NODE))
+        && active_controller(cx, object).is_some_and(|owner| cx.is_kind(owner.kind, NODE))
 }
 
 pub(super) fn belongs_to_api_server(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
@@ -80,9 +80,11 @@ pub(super) fn reapplied_targets(cx: &mut ReconcileContext<'_>, changes: &Changes
     {
         let fields = cx.fields(application);
         if fields["spec"]["syncPolicy"]["automated"]["selfHeal"] == true {
-            for resource in items(&fields["status"]["resources"]) {
-                self_healed_keys
-                    .extend(cx.referenced_key((text(&resource["group"]), text(&resource["kind"])), resource));
+            for resource in json_array(&fields["status"]["resources"]) {
+                self_healed_keys.extend(cx.referenced_key(
+                    (json_str(&resource["group"]), json_str(&resource["kind"])),
+                    resource,
+                ));
             }
         }
     }
@@ -113,7 +115,7 @@ fn is_applied_by_flux(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<b
 
 /// The object's controller, in its namespace or cluster-scoped. `None` if the controller or the object's
 /// namespace is terminating.
-fn live_controller<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
+fn active_controller<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
     let owner = controller_of(object)?;
     let kind = cx
         .cluster

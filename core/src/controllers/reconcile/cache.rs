@@ -35,20 +35,20 @@ pub(super) struct Cache {
     /// Keys by kind and namespace.
     pub(super) keys_by_kind: Map<KindId, Map<Name, Vec<ObjectKey>>>,
     /// For each task, the objects that the task's reconciler maps to the task's key, except the object that has that
-    /// key. `related[0]` indexes the existing objects, and `related[1]` the deleted ones.
-    pub(super) related: [Map<Task, Set<ObjectKey>>; 2],
+    /// key. The first map indexes the existing objects, and the second the deleted ones.
+    pub(super) objects_by_task: [Map<Task, Set<ObjectKey>>; 2],
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
     pub(super) object: Arc<Object>,
     /// The interned JSON of the fields that [`fields_read`](crate::controllers::fields_read) lists.
-    pub(super) fields: Name,
+    pub(super) fields_json: Name,
     /// Whether the object is part of the initial state.
     pub(super) is_initial: bool,
     /// When the object was removed, if it was.
     pub(super) deleted_at: Option<Time>,
-    /// The keys under which [`Cache::related`] indexes the object.
+    /// The tasks under which [`Cache::objects_by_task`] indexes the object.
     pub(super) tasks: List<Task>,
 }
 

@@ -12,7 +12,7 @@ mod sync;
 pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;
-pub(crate) use sync::{ReconcileContext, items, text, values_at_path};
+pub(crate) use sync::{ReconcileContext, json_array, json_str, values_at_path};
 
 use crate::model::Actor;
 use crate::object::{Object, ObjectKey};
@@ -35,9 +35,9 @@ pub(crate) struct Reconciler {
     pub(crate) creates_pods: bool,
     /// The keys to sync when the object changes. They also index the object for
     /// [`ReconcileContext::objects_indexed_under`], so they must depend on the object alone.
-    pub(crate) workload_keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
-    /// Further keys to sync when the object changes. Unlike `workload_keys`, this may search the cache.
-    pub(crate) fan_out: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
+    pub(crate) index_keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
+    /// Further keys to sync when the object changes. Unlike `index_keys`, this may search the cache.
+    pub(crate) related_keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
     /// Plans the requests for one key. The return value has no meaning: it only allows early returns with `?`.
     pub(crate) sync: fn(&mut ReconcileContext<'_>, ObjectKey) -> Option<()>,
 }
@@ -51,8 +51,8 @@ impl Reconciler {
         annotations: &[],
         finalizers: &[],
         creates_pods: false,
-        workload_keys: |_, _| Vec::new(),
-        fan_out: |_, _| Vec::new(),
+        index_keys: |_, _| Vec::new(),
+        related_keys: |_, _| Vec::new(),
         sync: |_, _| None,
     };
 }

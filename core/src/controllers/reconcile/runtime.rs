@@ -22,12 +22,12 @@ use serde_json::Value;
 /// The running reconcilers, with their shared cache and queue.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reconcilers {
-    /// Each running reconciler, with the id that identifies it in actions and digests.
+    /// Each running reconciler, with the id that identifies it in an [`Action`] and in digests of the simulation's state.
     running: Vec<(&'static Reconciler, Name)>,
-    /// What the snapshot lacks. `None` if the simulation did not start from a snapshot.
+    /// What the snapshot (a dump of a running cluster) lacks. `None` if the simulation did not start from a snapshot.
     pub(crate) snapshot_gaps: Option<Arc<Gaps>>,
     /// The UIDs of the objects whose finalizers no operator will remove.
-    abandoned_uids: Set<Name>,
+    unfinalizable_uids: Set<Name>,
     /// See [`ReconcileContext::argo_tracked_objects`].
     argo_tracked_objects: Option<Map<Name, Vec<ObjectKey>>>,
     /// The ids of the kinds that are looked up for every write of a pod.
@@ -41,6 +41,7 @@ pub(crate) struct Reconcilers {
     queue: SortedMap<(Time, u64), Task>,
     /// For each queued task, its key in `queue`.
     queued: Map<Task, (Time, u64)>,
+    /// The sequence number of the last queued task.
     sequence: u64,
     /// The workloads that had a new pod rejected by admission control.
     rejected_workloads: Set<ObjectKey>,
@@ -94,9 +95,9 @@ impl Reconcilers {
             .push((reconciler, cluster.reconciler_id(reconciler.name)));
     }
 
-    /// Starts the reconciler that simulates operators. It finalizes every object except those in `abandoned_uids`.
-    pub(crate) fn start_operators(&mut self, abandoned_uids: Set<Name>, cx: &mut Context<'_>) {
-        self.abandoned_uids = abandoned_uids;
+    /// Starts the reconciler that simulates operators. It finalizes every object except those in `unfinalizable_uids`.
+    pub(crate) fn start_operators(&mut self, unfinalizable_uids: Set<Name>, cx: &mut Context<'_>) {
+        self.unfinalizable_uids = unfinalizable_uids;
         self.start(&operators::OPERATORS, cx.cluster);
         let terminating_entries = self
             .cache
@@ -109,7 +110,7 @@ impl Reconcilers {
         self.schedule(cx);
     }
 
-    /// Returns a view of the cache for the reconciler with this index in `running`.
+    /// Returns the context in which the reconciler with this index in `running` reads the cache and plans requests.
     pub(crate) fn reconcile_context<'a>(
         &'a mut self,
         reconciler_index: usize,
@@ -119,7 +120,7 @@ impl Reconcilers {
             cluster: cx.cluster,
             now: cx.now,
             snapshot_gaps: self.snapshot_gaps.as_deref(),
-            abandoned_uids: &self.abandoned_uids,
+            unfinalizable_uids: &self.unfinalizable_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
             plan: Plan::default(),
             cache: &self.cache,
@@ -130,30 +131,30 @@ impl Reconcilers {
         }
     }
 
-    /// Returns the tasks that `object` maps to, using each reconciler's `fan_out` function if `fan_out` is set, and its
-    /// `workload_keys` function otherwise.
-    fn tasks_for(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
+    /// Returns the tasks that `object` maps to, using each reconciler's `related_keys` function if `use_related_keys` is set,
+    /// and its `index_keys` function otherwise.
+    fn tasks_for(&mut self, object: &Object, use_related_keys: bool, cx: &mut Context<'_>) -> Vec<Task> {
         let mut tasks = Vec::new();
-        let mut view = self.reconcile_context(0, cx);
-        for (reconciler_index, (reconciler, _)) in view.running.iter().enumerate() {
-            let keys_for = if fan_out {
-                reconciler.fan_out
+        let mut reconcile_cx = self.reconcile_context(0, cx);
+        for (reconciler_index, (reconciler, _)) in reconcile_cx.running.iter().enumerate() {
+            let map_to_keys = if use_related_keys {
+                reconciler.related_keys
             } else {
-                reconciler.workload_keys
+                reconciler.index_keys
             };
-            view.reconciler_index = reconciler_index;
-            for key in keys_for(&mut view, object) {
+            reconcile_cx.reconciler_index = reconciler_index;
+            for key in map_to_keys(&mut reconcile_cx, object) {
                 tasks.push((reconciler_index, key));
             }
         }
         tasks
     }
 
-    /// Replaces a cache entry and its place in [`Cache::related`]. With `notify`, also adds the tasks that the object
-    /// affects to `dirty`.
-    fn store(&mut self, entry: Entry, notify: bool, cx: &mut Context<'_>) {
+    /// Replaces a cache entry and its place in [`Cache::objects_by_task`]. With `mark_dirty`, also adds the tasks that the
+    /// object affects to `dirty`.
+    fn store(&mut self, entry: Entry, mark_dirty: bool, cx: &mut Context<'_>) {
         let (object, key) = (entry.object.clone(), entry.object.key());
-        // `Cache::related` has one map for existing objects (index 0) and one for deleted objects (index 1).
+        // `Cache::objects_by_task` has one map for existing objects (index 0) and one for deleted objects (index 1).
         let new_index = usize::from(entry.deleted_at.is_some());
         let previous = Arc::make_mut(&mut self.cache).insert(entry);
         let old_index = previous
@@ -162,14 +163,18 @@ impl Reconcilers {
         let old_tasks = previous.map(|previous| previous.tasks).unwrap_or_default();
         let new_tasks = self.tasks_for(&object, false, cx);
         let tasks_unchanged = *old_tasks == *new_tasks;
-        if notify {
-            let fan_out_tasks = self.tasks_for(&object, true, cx);
+        if mark_dirty {
+            let related_tasks = self.tasks_for(&object, true, cx);
             let added_tasks = if tasks_unchanged { &[][..] } else { &new_tasks };
-            for task in old_tasks.iter().chain(added_tasks).chain(&fan_out_tasks) {
+            for task in old_tasks.iter().chain(added_tasks).chain(&related_tasks) {
                 self.dirty.insert(*task);
             }
         }
-        let Cache { related, entries, .. } = Arc::make_mut(&mut self.cache);
+        let Cache {
+            objects_by_task: related,
+            entries,
+            ..
+        } = Arc::make_mut(&mut self.cache);
         if !tasks_unchanged || old_index != new_index {
             for task in &old_tasks {
                 if let Some(keys) = related[old_index].get_mut(task) {
@@ -189,42 +194,44 @@ impl Reconcilers {
         }
     }
 
-    pub(crate) fn fields(&self, key: ObjectKey) -> Option<Name> {
-        self.cache.entries.get(&key).map(|entry| entry.fields)
+    /// The interned JSON of the object's fields that [`fields_read`](crate::controllers::fields_read) lists.
+    pub(crate) fn fields_json(&self, key: ObjectKey) -> Option<Name> {
+        self.cache.entries.get(&key).map(|entry| entry.fields_json)
     }
 
-    pub(crate) fn set_fields(&mut self, key: ObjectKey, fields: Name, cx: &mut Context<'_>) {
+    pub(crate) fn set_fields_json(&mut self, key: ObjectKey, fields_json: Name, cx: &mut Context<'_>) {
         if let Some(entry) = self.cache.entries.get(&key).cloned() {
-            self.store(Entry { fields, ..entry }, true, cx);
+            self.store(Entry { fields_json, ..entry }, true, cx);
         }
     }
 
-    /// Returns the fields that a new ReplicaSet or pod inherits from its controller.
-    fn inherited_fields(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
-        let mut view = self.reconcile_context(0, cx);
+    /// Returns the fields that a new ReplicaSet or pod inherits from its controller, as interned JSON.
+    fn inherited_fields_json(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
+        let mut reconcile_cx = self.reconcile_context(0, cx);
         let owner = crate::workloads::controller_of(object)?;
-        let kind = view
+        let kind = reconcile_cx
             .cluster
             .kinds
             .find_by_api_version(owner.api_version, owner.kind)?;
-        let fields = view.fields(view.last_known(ObjectKey {
+        let fields = reconcile_cx.fields(reconcile_cx.last_known(ObjectKey {
             kind,
             name: owner.name,
             ..object.key()
         })?);
-        if view.is_kind(object.kind, POD) {
-            return Some(view.intern(&fields["spec"]["template"].to_string()));
+        if reconcile_cx.is_kind(object.kind, POD) {
+            return Some(reconcile_cx.intern(&fields["spec"]["template"].to_string()));
         }
-        view.is_kind(object.kind, REPLICA_SET)
-            .then(|| view.intern(&fields.to_string()))
+        reconcile_cx
+            .is_kind(object.kind, REPLICA_SET)
+            .then(|| reconcile_cx.intern(&fields.to_string()))
     }
 
     /// Runs the sync of a task, and returns its requests without sending them.
     fn plan(&mut self, (reconciler_index, key): Task, cx: &mut Context<'_>) -> Plan {
         let sync = self.running[reconciler_index].0.sync;
-        let mut view = self.reconcile_context(reconciler_index, cx);
-        sync(&mut view, key);
-        view.plan
+        let mut reconcile_cx = self.reconcile_context(reconciler_index, cx);
+        sync(&mut reconcile_cx, key);
+        reconcile_cx.plan
     }
 
     /// Queues each task in `dirty` whose sync has something to do. Called after every step.
@@ -300,20 +307,23 @@ impl Reconcilers {
         pod: ObjectKey,
         cx: &mut Context<'_>,
     ) -> Option<startup::StartupBlocker> {
-        let mut view = self.reconcile_context(0, cx);
-        let pod = view.get(pod)?;
-        startup::startup_blocker(&mut view, pod)
+        let mut reconcile_cx = self.reconcile_context(0, cx);
+        let pod = reconcile_cx.get(pod)?;
+        startup::startup_blocker(&mut reconcile_cx, pod)
     }
 
     /// The message with which admission rejects a workload's new pod. Returns `None` in a terminating namespace,
     /// because the NamespaceLifecycle plugin rejects the pod first (NS-4).
     pub(crate) fn admission_rejection(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
-        let mut view = self.reconcile_context(0, cx);
-        let owner = view
+        let mut reconcile_cx = self.reconcile_context(0, cx);
+        let owner = reconcile_cx
             .controller(pod)
-            .filter(|_| !view.is_terminating(pod.meta.namespace))?;
-        let missing = *references::missing_for_admission(&mut view, owner).first()?;
-        let (message, owner) = (references::admission_message(&mut view, missing), owner.key());
+            .filter(|_| !reconcile_cx.is_terminating(pod.meta.namespace))?;
+        let missing = *references::missing_for_admission(&mut reconcile_cx, owner).first()?;
+        let (message, owner) = (
+            references::admission_message(&mut reconcile_cx, missing),
+            owner.key(),
+        );
         self.rejected_workloads.insert(owner);
         Some(message)
     }
@@ -327,7 +337,7 @@ impl Reconcilers {
         }
     }
 
-    /// Adds the changed fields and the queue to a digest. Pauses whenever `work_budget` has used up its work budget.
+    /// Adds the changed fields and the queue to a digest. Pauses whenever `work_budget` is used up.
     pub(crate) async fn digest(
         &self,
         cluster: &Cluster,
@@ -343,9 +353,9 @@ impl Reconcilers {
                 .names
                 .interned_fields(entry.object.meta.uid)
                 .unwrap_or_default()
-                != entry.fields
+                != entry.fields_json
             {
-                digester.name(&cluster.names, entry.fields);
+                digester.name(&cluster.names, entry.fields_json);
             }
         }
         for ((due, _), (reconciler_index, key)) in &self.queue {
@@ -362,22 +372,22 @@ impl Controller for Reconcilers {
             return;
         }
         let object = event.object.clone();
-        let notify = !is_initial || self.snapshot_gaps.is_none() || object.meta.is_deleting();
-        let (fields, is_initial) = match self.cache.entries.get(&object.key()) {
-            Some(entry) if event.change != Change::Added => (Some(entry.fields), entry.is_initial),
+        let mark_dirty = !is_initial || self.snapshot_gaps.is_none() || object.meta.is_deleting();
+        let (fields_json, is_initial) = match self.cache.entries.get(&object.key()) {
+            Some(entry) if event.change != Change::Added => (Some(entry.fields_json), entry.is_initial),
             _ if is_initial => (cx.cluster.names.interned_fields(object.meta.uid), true),
-            _ => (self.inherited_fields(&object, cx), false),
+            _ => (self.inherited_fields_json(&object, cx), false),
         };
         let deleted_at = (event.change == Change::Deleted).then_some(cx.now);
         self.store(
             Entry {
                 object,
-                fields: fields.unwrap_or_default(),
+                fields_json: fields_json.unwrap_or_default(),
                 is_initial,
                 deleted_at,
                 tasks: List::EMPTY,
             },
-            notify,
+            mark_dirty,
             cx,
         );
     }
@@ -395,6 +405,7 @@ impl Controller for Reconcilers {
 
     fn deadline(&self, now: Time) -> Option<(Time, DueReason)> {
         let ((due, _), _) = self.queue.range_from(&(now, u64::MAX)).next()?;
+        // A queued sync is reported like the timer of an agent: a timer-driven actor such as a kubelet.
         Some((*due, DueReason::Agent))
     }
 

@@ -20,7 +20,7 @@ pub(crate) struct ReconcileContext<'a> {
     /// What the snapshot (a dump of a running cluster) lacks. `None` if the simulation did not start from a snapshot.
     pub(crate) snapshot_gaps: Option<&'a Gaps>,
     /// The UIDs of the objects whose finalizers no operator will remove.
-    pub(crate) abandoned_uids: &'a Set<Name>,
+    pub(crate) unfinalizable_uids: &'a Set<Name>,
     /// For each Argo CD Application, the objects whose `tracking-id` annotation names it. Built on first use.
     pub(crate) argo_tracked_objects: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     pub(crate) plan: Plan,
@@ -28,6 +28,7 @@ pub(crate) struct ReconcileContext<'a> {
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],
     /// The parsed form of each interned JSON string that was read.
     pub(super) parsed_fields: &'a mut Map<Name, Arc<Value>>,
+    /// Each running reconciler, with its id.
     pub(super) running: &'a [(&'static Reconciler, Name)],
     /// The index of the reconciler among the running ones.
     pub(super) reconciler_index: usize,
@@ -50,16 +51,16 @@ pub(crate) struct Write {
     pub(crate) rule: Rule,
     pub(crate) request: Request,
     /// For a create request, the fields of the new object, as interned JSON.
-    pub(crate) fields: Option<Name>,
+    pub(crate) fields_json: Option<Name>,
 }
 
 /// The elements of a JSON array, or an empty slice for any other value.
-pub(crate) fn items(value: &Value) -> &[Value] {
+pub(crate) fn json_array(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// The content of a JSON string, or an empty string for any other value.
-pub(crate) fn text(value: &Value) -> &str {
+pub(crate) fn json_str(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
@@ -128,12 +129,12 @@ impl<'a> ReconcileContext<'a> {
 
     /// The key of the object that `reference` points to with its fields `namespace` and `name`.
     pub(crate) fn referenced_key(&mut self, kind: (&str, &str), reference: &Value) -> Option<ObjectKey> {
-        let namespace = self.intern(text(&reference["namespace"]));
+        let namespace = self.intern(json_str(&reference["namespace"]));
         self.key_named(kind, namespace, reference["name"].as_str()?)
     }
 
     /// The key of `object` if it has this kind, or else the key of its controller if the controller has this kind.
-    pub(crate) fn self_or_controller(&self, object: &Object, kind: GroupKind) -> Option<ObjectKey> {
+    pub(crate) fn own_or_controller_key(&self, object: &Object, kind: GroupKind) -> Option<ObjectKey> {
         if self.is_kind(object.kind, kind) {
             return Some(object.key());
         }
@@ -183,7 +184,7 @@ impl<'a> ReconcileContext<'a> {
 
     /// The time since which the object is known not to exist. Returns `None` if it exists, or if it is merely absent
     /// from a snapshot and so may exist in the real cluster.
-    pub(crate) fn gone_since(&self, key: ObjectKey) -> Option<Time> {
+    pub(crate) fn known_absent_since(&self, key: ObjectKey) -> Option<Time> {
         match self.cache.entries.get(&key) {
             Some(entry) => entry.deleted_at,
             None => self.snapshot_gaps.is_none().then_some(Time::START),
@@ -204,7 +205,7 @@ impl<'a> ReconcileContext<'a> {
                 entry.is_initial && !gaps.assumed.contains(&entry.object.meta.uid)
             })
         };
-        self.gone_since(key).is_some()
+        self.known_absent_since(key).is_some()
             || self.get(key).is_none() && self.snapshot_gaps.is_some_and(has_sibling_in_snapshot)
     }
 
@@ -218,7 +219,7 @@ impl<'a> ReconcileContext<'a> {
                 .is_some_and(|entry| entry.is_initial)
     }
 
-    /// Whether an object of this kind exists or has existed, not counting those in [`Gaps::assumed`].
+    /// Whether an object of this kind exists or has existed, not counting the placeholders in [`Gaps::assumed`].
     pub(crate) fn has_seen_kind(&self, kind: KindId) -> bool {
         let mut keys = self
             .cache
@@ -274,7 +275,7 @@ impl<'a> ReconcileContext<'a> {
             .map(|key| &*cache.entries[key].object)
     }
 
-    /// The existing objects that this reconciler's [`Reconciler::workload_keys`] function maps to `key`.
+    /// The existing objects that this reconciler's [`Reconciler::index_keys`] function maps to `key`.
     pub(crate) fn objects_indexed_under(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.objects_for_task((self.reconciler_index, key), false)
     }
@@ -310,7 +311,7 @@ impl<'a> ReconcileContext<'a> {
 
     fn objects_for_task(&self, task: Task, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
-        let keys = cache.related[usize::from(deleted)].get(&task);
+        let keys = cache.objects_by_task[usize::from(deleted)].get(&task);
         keys.into_iter()
             .flat_map(Set::iter)
             .map(|key| &*cache.entries[key].object)
@@ -326,15 +327,15 @@ impl<'a> ReconcileContext<'a> {
             .filter(|entry| entry.object.meta.uid == object.meta.uid);
         let names = &self.cluster.names;
         let json = entry
-            .map(|entry| entry.fields)
+            .map(|entry| entry.fields_json)
             .or_else(|| names.interned_fields(object.meta.uid))
             .unwrap_or_default();
-        self.parse(json)
+        self.parse_fields(json)
     }
 
     /// The [`ReconcileContext::fields`] that the object had when it was loaded.
     pub(crate) fn initial_fields(&mut self, object: &Object) -> Arc<Value> {
-        self.parse(
+        self.parse_fields(
             self.cluster
                 .names
                 .interned_fields(object.meta.uid)
@@ -342,7 +343,7 @@ impl<'a> ReconcileContext<'a> {
         )
     }
 
-    fn parse(&mut self, json: Name) -> Arc<Value> {
+    fn parse_fields(&mut self, json: Name) -> Arc<Value> {
         let names = &self.cluster.names;
         let parse_json = || Arc::new(serde_json::from_str(names.text(json)).unwrap_or_default());
         self.parsed_fields.entry(json).or_insert_with(parse_json).clone()
@@ -390,11 +391,11 @@ impl ReconcileContext<'_> {
             name: key.name,
             namespace: key.namespace,
             labels: labels
-                .map(|(key, value)| (self.intern(key), self.intern(text(value))))
+                .map(|(key, value)| (self.intern(key), self.intern(json_str(value))))
                 .collect(),
-            finalizers: items(&metadata["finalizers"])
+            finalizers: json_array(&metadata["finalizers"])
                 .iter()
-                .map(|finalizer| self.intern(text(finalizer)))
+                .map(|finalizer| self.intern(json_str(finalizer)))
                 .collect(),
             ..ObjectMeta::default()
         };
@@ -418,8 +419,8 @@ impl ReconcileContext<'_> {
         if self.text(create.object.meta.name).ends_with('-') {
             create.generate_name = core::mem::take(&mut create.object.meta.name);
         }
-        let fields = self.intern(&fields.to_string());
-        self.request(rule, key, Verb::Create(Box::new(create)), Some(fields));
+        let fields_json = self.intern(&fields.to_string());
+        self.request(rule, key, Verb::Create(Box::new(create)), Some(fields_json));
     }
 
     /// Creates a copy of a deleted object.
@@ -486,8 +487,8 @@ impl ReconcileContext<'_> {
     pub(crate) fn update_fields(&mut self, rule: Option<Rule>, object: &Object, changes: &Value) {
         let mut fields = Value::clone(&self.fields(object));
         crate::object::merge_fields(&mut fields, changes);
-        let fields = self.intern(&fields.to_string());
-        self.plan.field_updates.push((object.key(), fields));
+        let fields_json = self.intern(&fields.to_string());
+        self.plan.field_updates.push((object.key(), fields_json));
         if let Some(rule) = rule {
             self.patch(
                 rule,
@@ -502,12 +503,12 @@ impl ReconcileContext<'_> {
         }
     }
 
-    fn request(&mut self, rule: Rule, key: ObjectKey, verb: Verb, fields: Option<Name>) {
+    fn request(&mut self, rule: Rule, key: ObjectKey, verb: Verb, fields_json: Option<Name>) {
         let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred_api_version());
         self.plan.writes.push(Write {
             rule,
             request: Request { target, verb },
-            fields,
+            fields_json,
         });
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::Map;
 use crate::hash::decode::json_field_type;
-use crate::hash::equal::{equal, write_normal_form};
-use crate::hash::field_path::{FieldPath, Step};
+use crate::hash::equal::{semantically_equal, write_normal_form};
+use crate::hash::field_path::{FieldPath, PathSegment};
 use crate::hash::leaf::leaf_type;
 use crate::hash::normalise::drop_hash_label;
 use crate::hash::schema::{self, Kind, Type, type_at};
@@ -54,7 +54,7 @@ struct Differ<'v> {
 
 impl<'v> Differ<'v> {
     fn compare_values(&mut self, ty: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
-        if equal(ty, before, after, self.minor) {
+        if semantically_equal(ty, before, after, self.minor) {
             return;
         }
         let child = |value: Option<&'v Value>, key: &str| value?.get(key);
@@ -63,7 +63,7 @@ impl<'v> Differ<'v> {
             Kind::Struct(..) if leaf_type(ty).is_none() => {
                 for key in all_keys(before, after) {
                     if let Some(ty) = json_field_type(ty, key, self.minor) {
-                        self.path.push(Step::Field(key));
+                        self.path.push(PathSegment::Field(key));
                         self.compare_values(ty, child(before, key), child(after, key));
                         self.path.pop();
                     }
@@ -71,7 +71,7 @@ impl<'v> Differ<'v> {
             }
             Kind::Map(_, element) => {
                 for key in all_keys(before, after) {
-                    self.path.push(Step::Key(key));
+                    self.path.push(PathSegment::Key(key));
                     self.compare_optional(type_at(element), child(before, key), child(after, key));
                     self.path.pop();
                 }
@@ -100,9 +100,14 @@ impl<'v> Differ<'v> {
             is_old_paired,
         } = Pairing::new(ty, before, after, self.minor);
         if !old_indexes.iter().flatten().is_sorted() {
-            let by_name = !before.iter().map(name_of).eq(after.iter().map(name_of));
-            let name_or_value =
-                |value: &Value| value.get("name").filter(|_| by_name).unwrap_or(value).clone();
+            let names_differ = !before.iter().map(name_of).eq(after.iter().map(name_of));
+            let name_or_value = |value: &Value| {
+                value
+                    .get("name")
+                    .filter(|_| names_differ)
+                    .unwrap_or(value)
+                    .clone()
+            };
             let element_order = |list: &[Value]| Some(Value::List(list.iter().map(name_or_value).collect()));
             self.report(element_order(before), element_order(after), true);
         }
@@ -128,7 +133,7 @@ impl<'v> Differ<'v> {
     ) {
         let outer_element_name = self.element_name;
         self.element_name = after.or(before).and_then(name_of).or(outer_element_name);
-        self.path.push(Step::Index(index));
+        self.path.push(PathSegment::Index(index));
         self.compare_optional(ty, before, after);
         self.path.pop();
         self.element_name = outer_element_name;
@@ -160,7 +165,8 @@ impl Pairing {
             is_old_paired: alloc::vec![false; before.len()],
         };
         // Match the common prefix and suffix first, so that a repeated element does not appear to move.
-        let is_equal = |&(old, new): &(usize, usize)| equal(ty, before.get(old), after.get(new), minor);
+        let is_equal =
+            |&(old, new): &(usize, usize)| semantically_equal(ty, before.get(old), after.get(new), minor);
         let prefix_len = (0..before.len()).zip(0..after.len()).take_while(is_equal).count();
         let pairs_from_end = (prefix_len..before.len())
             .rev()

@@ -15,10 +15,10 @@ const DIGITS: &[u8; 36] = b"0123456789abcdefghijklmnopqrstuvwxyz";
 const HALF_LEN: usize = 4;
 /// The number of candidates for the first half whose hash states are stored. There are 2^32 states, so on average about
 /// 2^14 candidates for the second half are tried before one matches.
-const FIRST_HALVES: u32 = 1 << 18;
+const STORED_FIRST_HALVES: u32 = 1 << 18;
 const POSSIBLE_HALVES: u32 = 36 * 36 * 36 * 36;
 /// The size of the hash table. It is at most half full, which keeps probe sequences short.
-const SLOTS: usize = 2 * FIRST_HALVES as usize;
+const SLOTS: usize = 2 * STORED_FIRST_HALVES as usize;
 
 /// An incremental search for a template that has the same hash as another one in a given version.
 ///
@@ -38,9 +38,9 @@ pub struct CollisionSearch {
     /// [`CollisionSearch::run`].
     slots: Vec<Option<(u32, u32)>>,
     /// The number of first halves stored so far.
-    next_first: u32,
+    next_first_half: u32,
     /// The number of second halves tried so far.
-    next_second: u32,
+    next_second_half: u32,
 }
 
 /// The progress of a [`CollisionSearch`].
@@ -78,6 +78,7 @@ impl CollisionSearch {
     pub fn new(target: &Template, template: &Template, form: Form, minor: u32) -> Result<Self, HashError> {
         let target_state = prepare(target, form, minor)?.dump_state();
         let with_placeholder = with_annotation(template, &"0".repeat(2 * HALF_LEN))?;
+        // Find the placeholder in the dump: the go-spew text that is hashed.
         let dump = explain(&prepare(&with_placeholder, form, minor)?, &with_placeholder)?;
         let path = alloc::format!("metadata.annotations[{COLLISION_ANNOTATION}]");
         let entry = dump.parts.iter().find(|part| part.field == path);
@@ -95,8 +96,8 @@ impl CollisionSearch {
             state_before: state_before.0,
             state_after: state_after.0,
             slots: vec![None; SLOTS],
-            next_first: 0,
-            next_second: 0,
+            next_first_half: 0,
+            next_second_half: 0,
         })
     }
 
@@ -106,26 +107,26 @@ impl CollisionSearch {
     /// Returns an error if the annotated template exceeds a size limit.
     pub fn run(&mut self, tries: u32) -> Result<SearchState, HashError> {
         for _ in 0..tries {
-            if self.next_first < FIRST_HALVES {
+            if self.next_first_half < STORED_FIRST_HALVES {
                 let mut state = Fnv1a(self.state_before);
-                state.write(&format_half(self.next_first));
+                state.write(&format_half(self.next_first_half));
                 self.insert(state.0);
-                self.next_first += 1;
-            } else if self.next_second < POSSIBLE_HALVES {
-                let second = format_half(self.next_second);
-                self.next_second += 1;
+                self.next_first_half += 1;
+            } else if self.next_second_half < POSSIBLE_HALVES {
+                let second = format_half(self.next_second_half);
+                self.next_second_half += 1;
                 let mut state = Fnv1a(self.state_after);
                 state.unwrite(&second);
                 if let Some(first) = self.lookup(state.0) {
-                    return self.collision(&format_half(first), &second);
+                    return self.build_collision(&format_half(first), &second);
                 }
             } else {
                 return Ok(SearchState::Exhausted);
             }
         }
         Ok(SearchState::Searching {
-            tried: self.next_first + self.next_second,
-            expected: FIRST_HALVES + (1 << 14),
+            tried: self.next_first_half + self.next_second_half,
+            expected: STORED_FIRST_HALVES + (1 << 14),
         })
     }
 
@@ -134,7 +135,7 @@ impl CollisionSearch {
         while self.slots[slot].is_some() {
             slot = (slot + 1) % SLOTS;
         }
-        self.slots[slot] = Some((state, self.next_first));
+        self.slots[slot] = Some((state, self.next_first_half));
     }
 
     fn lookup(&self, state: u32) -> Option<u32> {
@@ -148,7 +149,11 @@ impl CollisionSearch {
         None
     }
 
-    fn collision(&self, first: &[u8; HALF_LEN], second: &[u8; HALF_LEN]) -> Result<SearchState, HashError> {
+    fn build_collision(
+        &self,
+        first: &[u8; HALF_LEN],
+        second: &[u8; HALF_LEN],
+    ) -> Result<SearchState, HashError> {
         let value: String = first
             .iter()
             .chain(second)

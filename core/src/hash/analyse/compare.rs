@@ -29,7 +29,7 @@ pub enum DumpedTexts {
 ///
 /// If one dump lacks a field, the fields nested in it are not reported separately.
 pub fn compare(first: &AnnotatedDump, second: &AnnotatedDump) -> Vec<Difference> {
-    let (first_index, second_index) = (index_by_go_path(first), index_by_go_path(second));
+    let (first_by_go_path, second_by_go_path) = (index_by_go_path(first), index_by_go_path(second));
     let mut differences = Vec::new();
     let mut skip_until = 0;
     for part in &first.parts {
@@ -37,7 +37,7 @@ pub fn compare(first: &AnnotatedDump, second: &AnnotatedDump) -> Vec<Difference>
             continue;
         }
         let text = text_of(first, part);
-        match second_index
+        match second_by_go_path
             .get(part.go.as_str())
             .map(|&index| &second.parts[index])
         {
@@ -64,7 +64,7 @@ pub fn compare(first: &AnnotatedDump, second: &AnnotatedDump) -> Vec<Difference>
         if part.start < skip_until {
             continue;
         }
-        match first_index
+        match first_by_go_path
             .get(part.go.as_str())
             .map(|&index| &first.parts[index])
         {

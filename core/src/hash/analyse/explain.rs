@@ -1,6 +1,6 @@
 use crate::hash::decode::decode;
 use crate::hash::dump::{Sink, dump};
-use crate::hash::field_path::{Step, append};
+use crate::hash::field_path::{PathSegment, append_segment};
 use crate::hash::prepare::PreparedTemplate;
 use crate::hash::schema::Field;
 use crate::hash::{HashError, Template, Value};
@@ -82,25 +82,25 @@ struct Explainer<'v> {
 }
 
 impl Sink for Explainer<'_> {
-    fn text(&mut self, text: &str) {
+    fn write_text(&mut self, text: &str) {
         self.text.push_str(text);
     }
 
-    fn enter(&mut self, step: Step<'_>, field: Option<&'static Field>) {
+    fn enter(&mut self, segment: PathSegment<'_>, field: Option<&'static Field>) {
         let path_lengths = (self.json_path.len(), self.go_path.len());
         let parent = self.values.last().copied().unwrap_or_default();
         let is_inline = field.is_some_and(Field::is_inline);
         let values = if is_inline {
             parent
         } else {
-            (child(parent.0, step), child(parent.1, step))
+            (child(parent.0, segment), child(parent.1, segment))
         };
         match field {
-            Some(field) => append(&mut self.go_path, Step::Field(field.go)),
-            None => append(&mut self.go_path, step),
+            Some(field) => append_segment(&mut self.go_path, PathSegment::Field(field.go)),
+            None => append_segment(&mut self.go_path, segment),
         }
         if !is_inline {
-            append(&mut self.json_path, step);
+            append_segment(&mut self.json_path, segment);
         }
         if let Some(&(parent, ..)) = self.open_parts.last() {
             self.parts[parent].is_leaf = false;
@@ -129,10 +129,10 @@ impl Sink for Explainer<'_> {
     }
 }
 
-fn child<'v>(value: Option<&'v Value>, step: Step<'_>) -> Option<&'v Value> {
-    match step {
-        Step::Field(name) | Step::Key(name) => value?.get(name),
-        Step::Index(index) => value?.elements().get(index),
+fn child<'v>(value: Option<&'v Value>, segment: PathSegment<'_>) -> Option<&'v Value> {
+    match segment {
+        PathSegment::Field(name) | PathSegment::Key(name) => value?.get(name),
+        PathSegment::Index(index) => value?.elements().get(index),
     }
 }
 

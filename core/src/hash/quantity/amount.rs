@@ -89,6 +89,7 @@ impl Decimal {
         })
     }
 
+    /// Passes the text that go-spew prints for the `inf.Dec` to `write`, in chunks.
     pub(super) fn dump(&self, write: &mut impl FnMut(&str)) {
         write("{unscaled:(big.Int){neg:(bool)");
         write(if self.negative { "true" } else { "false" });

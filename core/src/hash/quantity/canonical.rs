@@ -33,7 +33,7 @@ impl Quantity {
         let trailing_zeros = decimal.remove_factors(10);
         let exponent = i64::from(trailing_zeros) - i64::from(decimal.scale);
         decimal.scale = 0;
-        let mut formatted = with_suffix(&decimal, "");
+        let mut formatted = format_with_suffix(&decimal, "");
         // Writing into a string cannot fail.
         let _ = write!(formatted, "e{exponent}");
         formatted
@@ -60,7 +60,7 @@ impl Quantity {
             6 => "Ei",
             _ => "",
         };
-        Some(with_suffix(&decimal, suffix))
+        Some(format_with_suffix(&decimal, suffix))
     }
 
     /// Formats the value with a decimal suffix, or with an exponent that is a multiple of 3.
@@ -73,7 +73,7 @@ impl Quantity {
             exponent = exponent.wrapping_sub(1);
         }
         if exponent_format || self.is_1_38_or_later && !(-9..=18).contains(&exponent) {
-            let mut formatted = with_suffix(&decimal, "");
+            let mut formatted = format_with_suffix(&decimal, "");
             if exponent != 0 {
                 write!(formatted, "e{exponent}").expect("writing to a String cannot fail");
             }
@@ -91,11 +91,11 @@ impl Quantity {
             18 => "E",
             _ => "",
         };
-        with_suffix(&decimal, suffix)
+        format_with_suffix(&decimal, suffix)
     }
 }
 
-fn with_suffix(decimal: &Decimal, suffix: &str) -> String {
+fn format_with_suffix(decimal: &Decimal, suffix: &str) -> String {
     let mut text = String::new();
     if decimal.negative {
         text.push('-');

@@ -151,6 +151,7 @@ fn parse_int64(
 ) -> Option<Quantity> {
     let digit_count = (parts.whole.len() + parts.fraction.len()) as i32;
     let (scale, factor) = if format == Format::BinarySi {
+        // The arithmetic is upstream's estimate of whether the value fits in an `int64`.
         if !parts.fraction.is_empty() || 15 - digit_count - exponent * 3 / 10 - 1 < 0 {
             return None;
         }

@@ -33,7 +33,7 @@ pub enum Package {
     Plain,
 }
 
-/// The kind of a Go type. Other types are referenced by their index for [`type_at`].
+/// The kind of a Go type. A variant refers to another type by its index; see [`type_at`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
     Bool,
@@ -61,7 +61,7 @@ pub enum Kind {
 /// One field of a struct.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Field {
-    /// The Go name, which appears in the hashed text.
+    /// The Go name of the field. It appears in the printed template, which is the input of the `pod-template-hash`.
     pub go: &'static str,
     /// The JSON name. Empty for inlined and unexported fields.
     pub json: &'static str,

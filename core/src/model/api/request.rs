@@ -1,5 +1,5 @@
 use crate::object::{
-    ConditionFact, KindId, List, Name, NamespacePhase, Object, ObjectKey, OwnerReference, PodCondition,
+    KindId, List, Name, NamespaceCondition, NamespacePhase, Object, ObjectKey, OwnerReference, PodCondition,
     PodPhase, Taint, Time,
 };
 use alloc::boxed::Box;
@@ -171,7 +171,7 @@ pub struct NamespaceStatus {
     /// `status.phase`.
     pub phase: NamespacePhase,
     /// `status.conditions`.
-    pub conditions: List<ConditionFact>,
+    pub conditions: List<NamespaceCondition>,
 }
 
 /// The body of a PUT on a namespace's `finalize`.

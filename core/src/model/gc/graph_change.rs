@@ -14,7 +14,8 @@ pub enum GraphChange {
         object: Arc<Object>,
         /// Whether the object started to orphan its dependents with this event (GC-16).
         starts_orphaning: bool,
-        /// Whether the object started to wait for its dependents with this event (GC-16).
+        /// Whether this event started the object's foreground deletion, in which it waits for its dependents to be
+        /// deleted (GC-16).
         starts_waiting: bool,
     },
     /// A worker found that the object does not exist (GC-35).

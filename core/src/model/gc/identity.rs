@@ -12,7 +12,8 @@ pub struct NodeId(pub u32);
 pub struct Identity {
     pub api_version: Name,
     pub kind: Name,
-    /// For a virtual node, this is the dependent's namespace, which may be wrong.
+    /// For a virtual node (an owner that is known only from references to it), this is the dependent's namespace, which
+    /// may be wrong.
     pub namespace: Name,
     pub name: Name,
     pub uid: Name,

@@ -3,9 +3,9 @@
 mod graph_change;
 mod identity;
 mod rest_mapper;
-mod round;
+mod resync_outcome;
 
 pub use graph_change::{GraphChange, GraphChangeKind};
 pub use identity::{Identity, NodeId};
 pub use rest_mapper::RestMapper;
-pub use round::Round;
+pub use resync_outcome::ResyncOutcome;

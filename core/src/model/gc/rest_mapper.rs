@@ -9,7 +9,7 @@ use alloc::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct RestMapper {
     kinds: Arc<Kinds>,
-    failure: Option<DiscoveryFailure>,
+    discovery_failure: Option<DiscoveryFailure>,
 }
 
 impl RestMapper {
@@ -17,13 +17,13 @@ impl RestMapper {
     pub fn new(cluster: &Cluster) -> Self {
         RestMapper {
             kinds: cluster.kinds.clone(),
-            failure: cluster.discovery_failure.clone(),
+            discovery_failure: cluster.discovery_failure.clone(),
         }
     }
 
     /// Looks up a kind. Returns `None` if it was not served, or if discovery of its group version had failed.
     pub fn find_served(&self, api_version: Name, kind: Name) -> Option<KindId> {
-        let failure = self.failure.as_ref();
+        let failure = self.discovery_failure.as_ref();
         self.kinds
             .find_served(api_version, kind)
             .filter(|_| !failure.is_some_and(|failure| failure.affects(api_version)))
@@ -36,10 +36,11 @@ impl RestMapper {
 
     /// Whether discovery is unchanged since the last reset.
     pub fn is_current(&self, cluster: &Cluster) -> bool {
-        self.kinds.revision() == cluster.kinds.revision() && self.failure == cluster.discovery_failure
+        self.kinds.revision() == cluster.kinds.revision()
+            && self.discovery_failure == cluster.discovery_failure
     }
 
-    /// Adds the mapper to a digest. Its content is included only if it is out of date.
+    /// Adds the mapper to the hash of the simulation's state. Its content is included only if it is out of date.
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         digester.number(u64::from(self.is_current(cluster)));
         if self.is_current(cluster) {
@@ -48,7 +49,7 @@ impl RestMapper {
         for kind in self.kinds.ids() {
             for version in &self.kinds.get(kind).versions {
                 digester.name(&cluster.names, version.api_version);
-                let failure = self.failure.as_ref();
+                let failure = self.discovery_failure.as_ref();
                 let is_affected = failure.is_some_and(|failure| failure.affects(version.api_version));
                 digester.number(u64::from(version.served) + 2 * u64::from(is_affected));
             }

@@ -16,8 +16,8 @@ pub enum NodeAction {
     EvictionWork,
     /// Fires the eviction timers that are due (TE-7).
     EvictionTimers,
-    /// The *taint loop*, which applies NoExecute taints, runs once (NT-8). Runs in which the rate limit allows no taint
-    /// are skipped.
+    /// The *taint loop*, which adds NoExecute taints to queued nodes, runs once (NT-8). The simulation skips a run if the
+    /// rate limit would allow no taint.
     TaintTick,
     /// The node lifecycle controller checks the health of all nodes (a *monitor pass*), without interleaving with the
     /// taint loop (NL-4, ZN-8). If a [`NodeChoice`] started a pass, this finishes it.

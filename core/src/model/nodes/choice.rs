@@ -3,7 +3,7 @@ use super::pod_id::PodId;
 use super::zone_key::ZoneKey;
 use crate::object::Name;
 
-/// A single unit of work of the node controllers or the kubelets.
+/// A scheduling choice: the single unit of work of the node controllers or the kubelets that runs next.
 ///
 /// The other [`NodeAction`](super::NodeAction)s do this work in a fixed order, which Kubernetes does not guarantee.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,7 +33,7 @@ pub enum NodeChoice {
     TakeUp(Name),
     /// The monitor pass evaluates this node next (ND-1).
     Evaluate(Name),
-    /// Like `Evaluate`, but with six attempts to update the status instead of seven (ND-5).
+    /// Like `Evaluate`, but a failing status update is attempted six times instead of the usual seven (ND-5).
     EvaluateBriefly(Name),
     /// The monitor pass ends, visiting the zones in this order (ND-3).
     EndPass(ZoneOrder),

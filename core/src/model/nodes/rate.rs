@@ -1,4 +1,5 @@
-/// A rate or fraction from a flag. It stores the bits of an `f32`, so that configurations can implement `Eq`.
+/// A rate or fraction from a command-line flag. It stores the bits of an `f32`, so that configurations can implement
+/// `Eq`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rate(u32);
 

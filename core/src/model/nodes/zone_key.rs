@@ -35,7 +35,7 @@ impl ZoneKey {
 
     /// The key in upstream's format: `region:\0:zone`, or an empty string if both are empty.
     pub fn text(self, names: &Names) -> String {
-        self.chars(names).collect()
+        self.text_chars(names).collect()
     }
 
     /// Compares two keys by their [`text`](Self::text).
@@ -43,10 +43,10 @@ impl ZoneKey {
         if self == other {
             return Ordering::Equal;
         }
-        self.chars(names).cmp(other.chars(names))
+        self.text_chars(names).cmp(other.text_chars(names))
     }
 
-    fn chars(self, names: &Names) -> impl Iterator<Item = char> {
+    fn text_chars(self, names: &Names) -> impl Iterator<Item = char> {
         let separator = if self == ZoneKey::default() { "" } else { ":\0:" };
         let parts = [names.text(self.region), separator, names.text(self.zone)];
         parts.into_iter().flat_map(str::chars)

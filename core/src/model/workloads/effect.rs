@@ -27,7 +27,7 @@ pub enum WorkloadEffectKind {
     /// The expectations were checked at the start of a sync (EX-7).
     Gate {
         verdict: Verdict,
-        /// The counters at the time of the check.
+        /// The expected creations and deletions at the time of the check.
         expected: Option<ControlleeExpectations>,
     },
     /// The pods were counted (RS-14).

@@ -10,7 +10,7 @@ pub struct ControlleeExpectations {
     pub add: i64,
     /// Deletions not yet observed.
     pub del: i64,
-    /// When the record was last set (EX-2). Lowering the counters does not change it.
+    /// When the expectations were last set (EX-2). Lowering `add` or `del` does not change it.
     pub set_at: Time,
 }
 
@@ -20,12 +20,12 @@ impl ControlleeExpectations {
         self.add <= 0 && self.del <= 0
     }
 
-    /// Whether the record is strictly older than [`EXPECTATIONS_TIMEOUT`] (EX-6).
+    /// Whether the expectations are strictly older than [`EXPECTATIONS_TIMEOUT`] (EX-6).
     pub fn is_expired(&self, now: Time) -> bool {
         now - self.set_at > EXPECTATIONS_TIMEOUT
     }
 
-    /// The last instant at which the record has not expired.
+    /// The last instant at which the expectations have not expired.
     pub fn holds_until(&self) -> Time {
         self.set_at + EXPECTATIONS_TIMEOUT
     }
@@ -34,7 +34,7 @@ impl ControlleeExpectations {
 /// The result of an expectations check (`SatisfiedExpectations`, EX-7).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Verdict {
-    /// There is no record: none was set, or it was deleted.
+    /// No expectations were set, or they were deleted.
     NothingExpected,
     /// All expected creations and deletions were observed.
     Fulfilled,

@@ -1,4 +1,5 @@
-//! Lists and applies [`NodeChoice`]s, the alternatives to the default order of work.
+//! Lists and applies [`NodeChoice`]s: single units of the node controllers' or kubelets' work that can run out of the
+//! default order.
 //!
 //! The *taint loop* adds NoExecute taints to queued nodes every 100 ms. Each run is a *tick*.
 
@@ -12,7 +13,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The maximum number of choices of one kind that are listed at a time. Unlisted choices can still be applied.
-const MAX_LISTED: usize = 64;
+const MAX_LISTED_CHOICES: usize = 64;
 /// The number of workers in a monitor pass, the periodic health check of all nodes (NL-6). This many nodes can get past
 /// the circuit breaker for stale Lease caches before one of them trips it (CB-9).
 const PASS_WORKERS: usize = 8;
@@ -29,7 +30,7 @@ impl Nodes {
     pub fn choices(&self, cluster: &Cluster, informers: &Informers, now: Time) -> Vec<NodeAction> {
         let mut choices = Vec::new();
         if let Some(kubelets) = &self.kubelets {
-            let due_nodes = kubelets.due_at(now).take(MAX_LISTED);
+            let due_nodes = kubelets.due_at(now).take(MAX_LISTED_CHOICES);
             // One choice for each kubelet that could send its heartbeat first.
             append_if_several(&mut choices, due_nodes.map(NodeChoice::Beat).collect());
         }
@@ -40,7 +41,7 @@ impl Nodes {
             let due_timers = eviction
                 .scheduled_deletions()
                 .take_while(|(due_time, _)| *due_time <= now)
-                .take(MAX_LISTED);
+                .take(MAX_LISTED_CHOICES);
             let timer_choices = due_timers.map(|(_, pod)| NodeChoice::Timer(pod));
             append_if_several(&mut choices, timer_choices.collect());
         }
@@ -56,6 +57,7 @@ impl Nodes {
             let stores = InformerStores::new(informers, Watcher::NodeLifecycle, self.kinds);
             self.append_pass_choices(&mut choices, lifecycle, &stores, now);
         }
+        // `NodeAction::One` runs a single choice.
         let mut actions: Vec<NodeAction> = choices.into_iter().map(NodeAction::One).collect();
         // If the taint loop and the pass are due at the same time, they can run in either order (ND-4). By default the
         // loop is first.
@@ -98,14 +100,14 @@ impl Nodes {
         let remaining_nodes = lifecycle.unclaimed_nodes();
         let claimed_nodes = lifecycle.claimed_nodes();
         let claimed_count = claimed_nodes.len();
-        for node in claimed_nodes.chain(remaining_nodes.iter().take(MAX_LISTED)) {
+        for node in claimed_nodes.chain(remaining_nodes.iter().take(MAX_LISTED_CHOICES)) {
             let name = node.meta.name;
             choices.push(NodeChoice::Evaluate(name));
             let update_fails = self.injected_failures.iter().any(|failure| {
                 failure.verb == RefusedVerb::Update
                     && failure.kind == self.kinds.node
                     && (failure.name == Name::EMPTY || failure.name == name)
-                    && failure.times >= NodeLifecycle::MIN_TRIES
+                    && failure.times >= NodeLifecycle::MIN_UPDATE_ATTEMPTS
             });
             if update_fails {
                 // Evaluates the node with the minimum number of update attempts.
@@ -115,10 +117,10 @@ impl Nodes {
         // List `TakeUp` (a worker claims the node) only for nodes whose Lease will be read from the API server, because
         // only that read can trip the circuit breaker.
         let would_read_live_lease =
-            |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
+            |node: &&Arc<Object>| lifecycle.would_read_live_lease(stores, self.pass_time(now), node);
         let lease_read_nodes: Vec<Name> = remaining_nodes
             .iter()
-            .take(MAX_LISTED)
+            .take(MAX_LISTED_CHOICES)
             .filter(would_read_live_lease)
             .map(|node| node.meta.name)
             .collect();
@@ -140,7 +142,7 @@ impl Nodes {
         choice: NodeChoice,
         env: &mut NodeEnvironment<'_>,
     ) -> Option<NodeWrites> {
-        let in_pass = self
+        let is_pass_in_progress = self
             .lifecycle
             .as_ref()
             .is_some_and(NodeLifecycle::is_pass_in_progress);
@@ -178,19 +180,20 @@ impl Nodes {
                     true
                 })
             }
-            NodeChoice::BeginPass if in_pass => None,
+            NodeChoice::BeginPass if is_pass_in_progress => None,
             NodeChoice::BeginPass => self.run_pass(env, |lifecycle, cx, _| {
                 lifecycle.begin_pass(cx, None);
                 true
             }),
-            _ if !in_pass => None,
+            _ if !is_pass_in_progress => None,
             NodeChoice::TakeUp(node) => self.run_pass(env, |lifecycle, cx, _| lifecycle.claim_node(cx, node)),
             NodeChoice::Evaluate(node) => self.run_pass(env, |lifecycle, cx, progress| {
                 lifecycle.prioritize_evaluation(node) && progress.evaluate_next_node(lifecycle, cx)
             }),
             NodeChoice::EvaluateBriefly(node) => self.run_pass(env, |lifecycle, cx, progress| {
                 lifecycle.prioritize_evaluation(node)
-                    && lifecycle.with_min_tries(|lifecycle| progress.evaluate_next_node(lifecycle, cx))
+                    && lifecycle
+                        .with_min_update_attempts(|lifecycle| progress.evaluate_next_node(lifecycle, cx))
             }),
             NodeChoice::EndPass(order) => self.run_pass(env, |lifecycle, cx, progress| {
                 let can_end = lifecycle.unclaimed_nodes().is_empty() && lifecycle.claimed_nodes().len() == 0;
@@ -219,7 +222,7 @@ fn eviction_choices(eviction: &TaintEviction, names: &Names) -> Vec<NodeChoice> 
     };
     let mut choices: Vec<NodeChoice> = eviction
         .started_deletions()
-        .take(MAX_LISTED)
+        .take(MAX_LISTED_CHOICES)
         .map(NodeChoice::Deletion)
         .collect();
     let nodes = eviction.queued_nodes().filter(|&node| is_first_for_worker(node));

@@ -1,4 +1,4 @@
-//! Gives the node controllers access to the world's informers and API server.
+//! Gives the node controllers access to the simulation's informers and API server.
 
 use crate::apiserver::ApiServer;
 use crate::informer::{Informer, Informers};
@@ -12,7 +12,7 @@ use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The parts of the world that [`Nodes`](super::Nodes) accesses while it applies an action or a fault.
+/// The parts of the simulation that [`Nodes`](super::Nodes) accesses while it applies an action or a fault.
 pub struct NodeEnvironment<'a> {
     pub api: &'a mut ApiServer,
     pub cluster: &'a mut Cluster,
@@ -129,6 +129,7 @@ struct ApiClient<'a> {
 }
 
 impl NodeClient for ApiClient<'_> {
+    /// Sends the request, or fails it if an injected failure matches.
     fn ask(&mut self, request: Request, _: bool, effects: &mut Effects) -> Response {
         let failure_index = self
             .injected_failures

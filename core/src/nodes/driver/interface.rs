@@ -1,4 +1,4 @@
-//! Connects [`Nodes`] to the world's [`Controller`] interface.
+//! Implements [`Controller`], the trait through which the simulation runs a controller, for [`Nodes`].
 
 use super::Nodes;
 use crate::informer::Delivery;
@@ -34,7 +34,7 @@ impl Controller for Option<Box<Nodes>> {
 
     fn actions(&self, now: Time, limit: usize) -> Vec<Action> {
         self.iter()
-            .flat_map(|nodes| nodes.ready(now))
+            .flat_map(|nodes| nodes.ready_actions(now))
             .take(limit)
             .map(Action::Nodes)
             .collect()

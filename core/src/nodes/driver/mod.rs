@@ -1,4 +1,4 @@
-//! Runs the node controllers and kubelets as part of a world.
+//! Runs the node controllers and kubelets as part of a simulation.
 
 mod choice;
 mod environment;
@@ -22,7 +22,7 @@ use alloc::vec::Vec;
 use environment::with_context;
 use pass::PassProgress;
 
-/// Drives the node lifecycle controller, the taint eviction controller and the kubelets of one world.
+/// Drives the node lifecycle controller, the taint eviction controller and the kubelets of one simulation.
 #[derive(Clone, Debug)]
 pub struct Nodes {
     config: NodesConfig,
@@ -45,8 +45,9 @@ pub struct Nodes {
     last_executed_tick: Option<Time>,
     /// The zones that the current run of the taint loop has yet to process.
     pending_zones: Vec<ZoneKey>,
+    /// When the next monitor pass (the periodic health check of all nodes) starts.
     next_pass_at: Time,
-    /// The current monitor pass (the periodic health check of all nodes), if one is in progress.
+    /// The current monitor pass, if one is in progress.
     pass_progress: Option<PassProgress>,
     /// Whether the taint loop may taint one node during the monitor pass that stops its zone's evictions
     /// ([`Config::taint_during_pass`]).
@@ -133,7 +134,7 @@ impl Nodes {
     }
 
     /// The informers that a [`NodeFault::Cache`] has stalled.
-    pub fn stalled(&self) -> impl Iterator<Item = InformerId> {
+    pub fn stalled_informers(&self) -> impl Iterator<Item = InformerId> {
         self.stalled_kinds.iter().map(|&kind| InformerId {
             watcher: Watcher::NodeLifecycle,
             kind,
@@ -395,7 +396,7 @@ impl Nodes {
     }
 
     /// The start time of the next monitor pass, and the number of completed passes.
-    pub fn passes(&self) -> (Time, u64) {
+    pub fn next_pass_time_and_count(&self) -> (Time, u64) {
         (self.next_pass_at, self.completed_passes)
     }
 

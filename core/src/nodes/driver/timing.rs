@@ -9,18 +9,19 @@ use crate::object::{Duration, Time};
 pub(super) const TAINT_LOOP_PERIOD: Duration = Duration::from_millis(100);
 
 /// The time allowed after a node's grace period for the controller to detect the missing heartbeat. Detection takes one
-/// monitor pass, or two if an old Lease is counted again as a heartbeat (NL-11a).
-const GRACE_MARGIN: Duration = Duration::from_secs(30);
+/// monitor pass (the periodic health check of all nodes), or two if an old Lease is counted again as a heartbeat
+/// (NL-11a).
+const DETECTION_MARGIN: Duration = Duration::from_secs(30);
 
 impl Nodes {
-    /// The first action of [`Nodes::ready`].
+    /// The first of the [`Nodes::ready_actions`].
     pub fn next_ready_action(&self, now: Time) -> Option<NodeAction> {
-        self.ready(now).next()
+        self.ready_actions(now).next()
     }
 
     /// The actions that are possible at `now`, in the default order: heartbeats, queued work, eviction timers, the
     /// taint loop and the monitor pass (ND-4).
-    pub fn ready(&self, now: Time) -> impl Iterator<Item = NodeAction> {
+    pub fn ready_actions(&self, now: Time) -> impl Iterator<Item = NodeAction> {
         let is_due = |due: Option<Time>| due.is_some_and(|due| due <= now);
         let next_heartbeat = self.kubelets.as_ref().and_then(Kubelets::next_due);
         let eviction = self.eviction.as_ref();
@@ -53,7 +54,7 @@ impl Nodes {
             ),
         ]
         .into_iter()
-        .filter_map(|(ready, action)| ready.then_some(action))
+        .filter_map(|(is_ready, action)| is_ready.then_some(action))
     }
 
     /// The first time after `now` at which an action becomes due.
@@ -84,7 +85,7 @@ impl Nodes {
     pub(super) fn next_tick(&self, now: Time) -> Option<Time> {
         let earliest_tick = self
             .last_tick
-            .map_or(self.started_at, |last| last + TAINT_LOOP_PERIOD);
+            .map_or(self.started_at, |last_tick| last_tick + TAINT_LOOP_PERIOD);
         let token_time = self.lifecycle.as_ref()?.next_token(now.max(earliest_tick))?;
         let since_start_ns = (token_time.max(earliest_tick) - self.started_at).0;
         let tick_count = since_start_ns.div_euclid(TAINT_LOOP_PERIOD.0)
@@ -119,8 +120,8 @@ impl Nodes {
     /// passed since the last change for the controller to have detected any missing heartbeat.
     pub fn is_quiescent(&self, now: Time) -> bool {
         let flags = &self.config.flags;
-        let grace = flags.monitor_grace_period.max(flags.startup_grace_period);
-        let max_detection_delay = Duration(grace.0.saturating_add(GRACE_MARGIN.0))
+        let grace_period = flags.monitor_grace_period.max(flags.startup_grace_period);
+        let max_detection_delay = Duration(grace_period.0.saturating_add(DETECTION_MARGIN.0))
             .max(Duration(2 * self.config.flags.monitor_period.0));
         let eviction_pending = self.eviction.as_ref().is_some_and(|eviction| {
             eviction.next_due().is_some() || eviction.queued_nodes().len() + eviction.queued_pods().len() > 0

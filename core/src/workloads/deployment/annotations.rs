@@ -23,7 +23,7 @@ const NOT_COPIED: [&str; 6] = [
 ];
 
 /// The maximum length of the revision history annotation, in bytes (DP-4).
-const HISTORY_LIMIT: usize = 2000;
+const MAX_HISTORY_BYTES: usize = 2000;
 
 /// Key-value pairs, sorted alphabetically by key.
 pub(super) type Annotations = List<(Name, Name)>;
@@ -155,11 +155,11 @@ fn append_to_history(cluster: &mut Cluster, annotations: &mut Annotations, old_r
     }
     let mut length = history.len() + old_revision.len() + 1;
     let mut start = 0;
-    while length > HISTORY_LIMIT && start < entries.len() {
+    while length > MAX_HISTORY_BYTES && start < entries.len() {
         length -= entries[start].len() + 1;
         start += 1;
     }
-    if length > HISTORY_LIMIT {
+    if length > MAX_HISTORY_BYTES {
         return;
     }
     let retained_history = entries[start..].join(",");

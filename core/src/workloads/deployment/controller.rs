@@ -187,6 +187,7 @@ impl DeploymentController {
                 SyncAction::EnqueuesRateLimited => {
                     self.syncs.queue.add_rate_limited(key, now);
                 }
+                // These actions are only reported, and do not change the queue here.
                 SyncAction::Names { .. }
                 | SyncAction::Collides { .. }
                 | SyncAction::Records(_)
@@ -201,6 +202,7 @@ impl DeploymentController {
 
     /// Captures the cache contents that the sync of `key` reads.
     fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> SyncInput {
+        // `sets` holds ReplicaSets. `namesake` is the one that already has the name computed for the new ReplicaSet.
         let mut input = SyncInput {
             key,
             deployment: None,

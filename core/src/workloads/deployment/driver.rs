@@ -36,7 +36,7 @@ impl Driver for DeploymentController {
             (Change::Deleted, _) => self.deployment_deleted(cluster, payload),
             _ => self.deployment_changed(cluster, object),
         };
-        report(events, self.queue(), cx);
+        report_events(events, self.queue(), cx);
     }
 
     fn run_worker(&mut self, worker: u32, response: Option<&Response>, cx: &mut DriverContext<'_>) {
@@ -48,20 +48,21 @@ impl Driver for DeploymentController {
                     .1
             }
         };
+        // `Did` holds a side effect of the sync. If the sync has finished, the last one is `Ends`.
         let sync_result = match events.last() {
             Some(ControllerEvent::Did(key, SyncAction::Ends(error))) => Some((*key, error.clone())),
             _ => None,
         };
         // Report first, because `finish_sync` changes the key's failure count in the work queue.
-        report(events, self.queue(), cx);
+        report_events(events, self.queue(), cx);
         if let Some((key, error)) = sync_result {
             let events = self.finish_sync(worker, key, error, cx.now);
-            report(events, self.queue(), cx);
+            report_events(events, self.queue(), cx);
         }
     }
 }
 
-fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
+fn report_events(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
     use WorkloadEffectKind as EffectKind;
     let rule = Rule("DP-15");
     for event in events {
@@ -108,6 +109,7 @@ fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mu
             },
             Rule("HS-9"),
         ),
+        // The sync recorded a Kubernetes Event.
         SyncAction::Records(event) => cx.report(
             key,
             EffectKind::Event(WorkloadEvent::Deployment(event)),
@@ -119,7 +121,7 @@ fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mu
             let delay = delayed_entry.map_or(Duration::ZERO, |delayed| delayed.due - cx.now);
             cx.report_enqueued(key, Some(delay), Some(queue.failures(key)), reason, Rule("DP-14"));
         }
-        // The end of a sync is reported as a queue operation.
+        // Not reported here. `finish_sync` returns the events that requeue or forget the key.
         SyncAction::Ends(_) => {}
     }
 }

@@ -18,7 +18,7 @@ mod tests {
         let state = 0x811c_9dc5;
         let (hash_without_count, hash_with_zero) =
             (pod_template_hash(state, None), pod_template_hash(state, Some(0)));
-        // The digits of 2166136261, each mapped to the safe alphabet.
+        // The decimal digits of `state` (2166136261), encoded as by upstream's `rand.SafeEncodeString`.
         assert_eq!(hash_without_count, "65bb57b6b5");
         assert_ne!(hash_without_count, hash_with_zero);
         assert_ne!(hash_with_zero, pod_template_hash(state, Some(1)));

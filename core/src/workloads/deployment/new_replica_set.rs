@@ -22,10 +22,11 @@ pub(super) use crate::hash::HASH_LABEL;
 pub(super) type NewAndOldReplicaSets = (Option<Arc<Object>>, Vec<Arc<Object>>);
 
 impl DeploymentSync<'_, '_> {
-    /// `getAllReplicaSetsAndSyncRevision` (DP-3). A missing new ReplicaSet is created only if `create` is true.
+    /// `getAllReplicaSetsAndSyncRevision` (DP-3): returns the new and old ReplicaSets, and updates the revision
+    /// annotation of the new one.
     pub(super) fn sync_replica_sets_and_revision(
         &mut self,
-        create: bool,
+        create_if_missing: bool,
     ) -> Result<NewAndOldReplicaSets, Stop> {
         let new_replica_set = self.find_new_replica_set();
         let is_old = |replica_set: &&Arc<Object>| {
@@ -37,7 +38,7 @@ impl DeploymentSync<'_, '_> {
         let next_revision = 1 + self.highest_revision(&old_replica_sets);
         let new_replica_set = match new_replica_set {
             Some(new_replica_set) => Some(self.update_new_replica_set(&new_replica_set, next_revision)?),
-            None if create => Some(self.create_new_replica_set(&old_replica_sets, next_revision)?),
+            None if create_if_missing => Some(self.create_new_replica_set(&old_replica_sets, next_revision)?),
             None => None,
         };
         Ok((new_replica_set, old_replica_sets))
@@ -156,6 +157,7 @@ impl DeploymentSync<'_, '_> {
             Err(error) => return Err(self.report_creation_failure(name, error.into())),
         };
         if was_created && replicas > 0 {
+            // Record a Kubernetes Event. `set` is the name of the ReplicaSet.
             self.cx.emit(SyncAction::Records(DeploymentEvent::Scaled {
                 set: name,
                 from: 0,
@@ -184,6 +186,7 @@ impl DeploymentSync<'_, '_> {
     ) -> Result<Object, Stop> {
         let hash = pod_template_hash(self.spec().template.hash_state, self.facts.status.collision_count);
         let deployment_name = self.cx.cluster.names.text(self.deployment.meta.name);
+        // `cut_names` truncates a name that would be too long.
         let name = replica_set_name(deployment_name, &hash, self.config.cut_names);
         let (name, hash, hash_label) = (
             self.cx.intern(&name),
@@ -273,6 +276,7 @@ impl DeploymentSync<'_, '_> {
             collision_count: count,
         });
         match self.update_status() {
+            // The sync is still waiting for the response.
             Err(Stop::Pending) => Stop::Pending,
             Ok(()) | Err(Stop::Failed(_)) => error.into(),
         }

@@ -23,6 +23,7 @@ impl DeploymentSync<'_, '_> {
         if target_revision == 0 {
             target_revision = self.last_revision(&replica_sets);
             if target_revision == 0 {
+                // `Records` records a Kubernetes Event on the Deployment.
                 self.cx.emit(SyncAction::Records(DeploymentEvent::NoLastRevision));
                 return self.update_and_clear_rollback();
             }
@@ -60,6 +61,7 @@ impl DeploymentSync<'_, '_> {
         Ok(())
     }
 
+    /// Copies the ReplicaSet's template, without its hash label, and its annotations to the Deployment.
     fn restore_from(&mut self, replica_set: &ReplicaSetFacts) {
         let hash_label = self.cx.intern(HASH_LABEL);
         let template = &replica_set.spec.template;

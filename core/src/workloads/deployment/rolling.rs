@@ -30,7 +30,7 @@ impl DeploymentSync<'_, '_> {
         }
         let scaled = match self.scale_old(new_replica_set, old_replica_sets) {
             // An error while scaling down old ReplicaSets is treated as if nothing was scaled (HS-10a).
-            Err(Stop::Failed(_)) if !self.writes_status_after_failure() => false,
+            Err(Stop::Failed(_)) if !self.writes_status_after_failed_scale() => false,
             result => result?,
         };
         if !scaled && is_complete(self.spec(), self.deployment.meta.generation, &self.facts.status) {
@@ -39,7 +39,7 @@ impl DeploymentSync<'_, '_> {
         Ok(())
     }
 
-    fn writes_status_after_failure(&self) -> bool {
+    fn writes_status_after_failed_scale(&self) -> bool {
         FixedSwitch::DeploymentStatusAfterFailedScale.is_on_in(self.cx.cluster.minor)
     }
 
@@ -51,10 +51,11 @@ impl DeploymentSync<'_, '_> {
         old_replica_sets: &[Arc<Object>],
         new_replica_set: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
-        if !matches!(scale_result, Err(Stop::Failed(_)) if self.writes_status_after_failure()) {
+        if !matches!(scale_result, Err(Stop::Failed(_)) if self.writes_status_after_failed_scale()) {
             scale_result.clone()?;
         }
         match self.write_rollout_status(old_replica_sets, new_replica_set) {
+            // The sync is still waiting for the response.
             Err(Stop::Pending) => Err(Stop::Pending),
             write_result => scale_result.and(write_result),
         }

@@ -58,6 +58,7 @@ pub(super) fn new_replica_set_size(
             let Some(max_surge_pods) =
                 surge.and_then(|surge| resolve_int_or_percent(names, surge, spec.replicas, true))
             else {
+                // `maxSurge` is missing or invalid.
                 return Err(SyncError::Surge(surge));
             };
             let max_total = spec.replicas.wrapping_add(max_surge_pods);

@@ -49,7 +49,8 @@ impl DeploymentSync<'_, '_> {
         Ok(())
     }
 
-    /// Whether the new ReplicaSet was scaled for the current `spec.replicas`, and has that many available pods.
+    /// `IsSaturated`: whether the new ReplicaSet was scaled for the current `spec.replicas`, and has that many
+    /// available pods.
     fn is_saturated(&self, new_replica_set: Option<&Arc<Object>>) -> bool {
         let Some((replica_set, facts)) = new_replica_set
             .and_then(|new_replica_set| Some((new_replica_set, replica_set_facts(new_replica_set)?)))
@@ -174,6 +175,7 @@ impl DeploymentSync<'_, '_> {
         facts.spec.replicas = new_size;
         let updated_replica_set = self.update_replica_set(replica_set, facts)?;
         if old_size != new_size {
+            // Record a Kubernetes Event. `set` is the name of the ReplicaSet.
             self.cx.emit(SyncAction::Records(DeploymentEvent::Scaled {
                 set: replica_set.meta.name,
                 from: old_size,

@@ -1,4 +1,4 @@
-//! The API calls that the revision logic makes, and their results. The parent of a revision is its StatefulSet or
+//! The API calls that manage ControllerRevisions, and their results. The parent of a revision is its StatefulSet or
 //! DaemonSet.
 
 use super::Revision;

@@ -1,6 +1,6 @@
 use super::call::{HistoryCall, HistoryContext, HistoryResponse};
 use super::convert::{self, KnownObjects};
-use super::sync::{SyncInput, sync_daemon_set, sync_error, sync_stateful_set};
+use super::sync::{SyncInput, sync_daemon_set, sync_stateful_set, to_sync_error};
 use crate::informer::Delivery;
 use crate::model::{Change, Cluster, Digester, Request, Response};
 use crate::object::{
@@ -155,7 +155,7 @@ impl HistoryController {
                 target.namespace,
                 name,
             ));
-            let response = convert::response(cluster, &call, response, &mut input.objects);
+            let response = convert::to_history_response(cluster, &call, response, &mut input.objects);
             state.responses.push(response);
         }
         self.run(cluster, worker)
@@ -202,13 +202,13 @@ impl HistoryController {
             events.push(ControllerEvent::Did(key, SyncAction::Chooses { name, number }));
         }
         if let Some(call) = pending_call {
-            sync.requests = [convert::request(cluster, self.config, &call, &input.objects)].into();
+            sync.requests = [convert::to_request(cluster, self.config, &call, &input.objects)].into();
             state.pending_call = Some(call);
             return events;
         }
         let error = result
             .err()
-            .map(|error| sync_error(&state.api_errors, &input.objects, error));
+            .map(|error| to_sync_error(&state.api_errors, &input.objects, error));
         events.push(ControllerEvent::Did(key, SyncAction::Ends(error)));
         events
     }
@@ -217,7 +217,7 @@ impl HistoryController {
     fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> Option<SyncInput> {
         let (namespace, name) = split_key(cluster, key)?;
         let workload = self.parent_cache(cache).get(namespace, name)?.clone();
-        // A StatefulSet or DaemonSet.
+        // `RevisedSet` holds the fields of a StatefulSet or DaemonSet.
         let Facts::RevisedSet(facts) = &workload.facts else {
             return None;
         };
@@ -226,8 +226,8 @@ impl HistoryController {
         if is_deleted_daemon_set || selector.is_empty() || selector.invalid_expression().is_some() {
             return None;
         }
-        let parent = convert::parent(cluster, &workload, facts);
-        // The revision logic checks only `matchLabels`, so drop the revisions that `matchExpressions` exclude.
+        let parent = convert::to_parent(cluster, &workload, facts);
+        // The sync matches revisions only by `matchLabels`, so drop the revisions that `matchExpressions` exclude.
         let is_excluded = |object: &Object| {
             selector
                 .labels
@@ -237,7 +237,7 @@ impl HistoryController {
         };
         let revisions = cache.revisions.in_namespace(namespace);
         let revisions = revisions.filter(|revision| !is_excluded(revision));
-        let revisions = revisions.filter_map(|revision| convert::revision(cluster, revision));
+        let revisions = revisions.filter_map(|revision| convert::to_revision(cluster, revision));
         let revisions = revisions.collect();
         let pods: Vec<&Arc<Object>> = cache
             .pods
@@ -249,9 +249,12 @@ impl HistoryController {
         Some(SyncInput {
             parent,
             revisions,
-            all_ready: pods.iter().all(|pod| convert::is_ready(cluster, pod)),
-            pods: pods.iter().map(|pod| convert::pod(cluster, pod)).collect(),
-            on_delete: facts.spec.on_delete,
+            all_pods_ready: pods.iter().all(|pod| convert::is_ready(cluster, pod)),
+            pods: pods
+                .iter()
+                .map(|pod| convert::to_labelled_pod(cluster, pod))
+                .collect(),
+            uses_on_delete_strategy: facts.spec.on_delete,
             status: (
                 text(status.current_revision),
                 text(status.update_revision),

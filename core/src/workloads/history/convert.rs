@@ -1,4 +1,5 @@
-//! Converts between the plain data of the revision logic and the simulated cluster's objects and requests.
+//! Converts between the simulated cluster's objects and requests, and the plain types that the history functions use,
+//! such as [`Revision`] and [`HistoryCall`].
 
 use super::call::{FailureReason, HistoryCall, HistoryResponse, LiveParent};
 use super::controller::HistoryConfig;
@@ -75,7 +76,7 @@ fn intern_labels(cluster: &mut Cluster, string_map: &BTreeMap<String, String>) -
 }
 
 /// Returns `None` if the object is not a ControllerRevision.
-pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
+pub(super) fn to_revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
     let Facts::Revision(facts) = &object.facts else {
         return None;
     };
@@ -93,12 +94,13 @@ pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
         created_s: meta.creation_timestamp.map(unix_seconds),
         is_deleting: meta.is_deleting(),
         data: facts.data.clone(),
+        // `rebuilt` is `data` with the API server's defaults applied to its template.
         rebuilt: facts.rebuilt.clone(),
         number: facts.number,
     })
 }
 
-pub(super) fn parent(cluster: &Cluster, parent: &Object, facts: &RevisionOwnerFacts) -> Parent {
+pub(super) fn to_parent(cluster: &Cluster, parent: &Object, facts: &RevisionOwnerFacts) -> Parent {
     let (meta, spec, status) = (&parent.meta, &facts.spec, &facts.status);
     let text = |name: Name| String::from(cluster.names.text(name));
     Parent {
@@ -116,14 +118,16 @@ pub(super) fn parent(cluster: &Cluster, parent: &Object, facts: &RevisionOwnerFa
         current_revision: text(status.current_revision),
         history_limit: spec.history_limit,
         is_deleting: meta.is_deleting(),
+        // The behaviours that depend on the Kubernetes version.
         switches: cluster.overrides.effective_switches(cluster.minor),
     }
 }
 
-pub(super) fn pod(cluster: &Cluster, pod: &Object) -> LabelledPod {
+pub(super) fn to_labelled_pod(cluster: &Cluster, pod: &Object) -> LabelledPod {
     LabelledPod {
         name: String::from(cluster.names.text(pod.meta.name)),
         hash: string_map(cluster, &pod.meta.labels).remove(CONTROLLER_REVISION_HASH_LABEL),
+        // Whether the pod is assigned to a node.
         has_target: matches!(&pod.facts, Facts::Pod(facts) if facts.node != Name::EMPTY),
     }
 }
@@ -137,7 +141,7 @@ pub(super) fn is_ready(cluster: &Cluster, pod: &Object) -> bool {
     ready.any(|condition| condition.status == ConditionStatus::True)
 }
 
-pub(super) fn request(
+pub(super) fn to_request(
     cluster: &mut Cluster,
     config: HistoryConfig,
     call: &HistoryCall,
@@ -149,9 +153,9 @@ pub(super) fn request(
     let (kind, name, verb) = match call {
         HistoryCall::GetParent => (config.sets, meta.name, Verb::Get),
         HistoryCall::WriteCount(count) => {
-            let live = objects.live_parent.as_deref().unwrap_or(parent);
+            let live_parent = objects.live_parent.as_deref().unwrap_or(parent);
             let mutate = |status: &mut RevisionOwnerStatus| status.collision_count = Some(*count);
-            (config.sets, meta.name, status_update(live, mutate))
+            (config.sets, meta.name, update_status_verb(live_parent, mutate))
         }
         HistoryCall::WriteStatus {
             current,
@@ -167,7 +171,7 @@ pub(super) fn request(
                     collision_count: Some(*count),
                 };
             };
-            (config.sets, meta.name, status_update(parent, mutate))
+            (config.sets, meta.name, update_status_verb(parent, mutate))
         }
         HistoryCall::Adopt { name, uid } => {
             let reference = controller_reference(cluster, parent);
@@ -252,13 +256,13 @@ pub(super) fn request(
 fn revision_facts(revision: &Revision) -> Facts {
     Facts::Revision(Arc::new(RevisionFacts {
         data: revision.data.clone(),
-        // Data built from a stored template is already defaulted, so rebuilding it changes nothing.
+        // Data built from a stored template is already defaulted, so applying the defaults again changes nothing.
         rebuilt: revision.rebuilt.clone().or_else(|| Some(revision.data.clone())),
         number: revision.number,
     }))
 }
 
-fn status_update(parent: &Object, mutate: impl FnOnce(&mut RevisionOwnerStatus)) -> Verb {
+fn update_status_verb(parent: &Object, mutate: impl FnOnce(&mut RevisionOwnerStatus)) -> Verb {
     let mut object = parent.clone();
     // The object is a StatefulSet or DaemonSet.
     if let Facts::RevisedSet(facts) = &mut object.facts {
@@ -268,7 +272,7 @@ fn status_update(parent: &Object, mutate: impl FnOnce(&mut RevisionOwnerStatus))
 }
 
 /// Converts a response, and stores the returned object in `objects` if later writes need it.
-pub(super) fn response(
+pub(super) fn to_history_response(
     cluster: &Cluster,
     call: &HistoryCall,
     response: &Response,
@@ -300,7 +304,7 @@ pub(super) fn response(
             })
         }
         HistoryCall::Create(_) | HistoryCall::Get(_) | HistoryCall::Update(_) => {
-            match revision(cluster, object) {
+            match to_revision(cluster, object) {
                 Some(revision) => {
                     objects.revisions.insert(revision.name.clone(), object.clone());
                     HistoryResponse::Revision(revision)

@@ -18,7 +18,8 @@ pub struct DaemonSetHistory {
     pub old: Vec<Revision>,
 }
 
-/// `constructHistory` (HS-14): finds or creates the revision for the template. `pods` are the DaemonSet's pods.
+/// `constructHistory` (HS-14): finds or creates the revision for the DaemonSet's pod template. `pods` are the
+/// DaemonSet's pods.
 ///
 /// # Errors
 /// Fails if a call fails, or if the live DaemonSet's `collisionCount` differs from the cached one.
@@ -70,7 +71,7 @@ fn claim_revisions(
 ) -> Result<Vec<Revision>, HistoryError> {
     let mut claimed = Vec::new();
     let mut errors = Vec::new();
-    let mut cached_recheck: Option<Result<(), HistoryError>> = None;
+    let mut cached_parent_check: Option<Result<(), HistoryError>> = None;
     for revision in cached_revisions {
         let is_selected = parent.selects(&revision.labels);
         let controller_uid = revision.controller.as_ref().map(|controller| &controller.uid);
@@ -92,14 +93,15 @@ fn claim_revisions(
             }
             None if !is_selected || parent.is_deleting || revision.is_deleting => {}
             None => {
-                let recheck_result = match &cached_recheck {
+                // Before the first adoption, check with the API server that the DaemonSet still exists and is not being deleted.
+                let parent_check = match &cached_parent_check {
                     Some(previous) => previous.clone(),
                     None => match cx.recheck_parent(&parent.reference.uid) {
                         Err(HistoryError::Pending) => return Err(HistoryError::Pending),
-                        result => cached_recheck.insert(result).clone(),
+                        result => cached_parent_check.insert(result).clone(),
                     },
                 };
-                if let Err(error) = recheck_result {
+                if let Err(error) = parent_check {
                     errors.push(error);
                     continue;
                 }
@@ -215,13 +217,13 @@ fn create_revision(
     if existing.data == parent.data {
         return Ok(existing.clone());
     }
-    let live_count = match cx.call(|| HistoryCall::GetParent)? {
+    let live_collision_count = match cx.call(|| HistoryCall::GetParent)? {
         HistoryResponse::Parent(live) => live.collision_count,
         _ => None,
     };
     // The name is taken by a revision with different data. Raise `collisionCount` and fail the sync, so that the
     // retry computes another name. If the cached count is stale, fail without raising it.
-    match daemon_set_collision(parent.collision_count, live_count, false) {
+    match daemon_set_collision(parent.collision_count, live_collision_count, false) {
         DaemonSetCollision::Use => Ok(existing.clone()),
         DaemonSetCollision::Stale => Err(HistoryError::StaleCount),
         DaemonSetCollision::Count(count) => {

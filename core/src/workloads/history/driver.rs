@@ -25,7 +25,7 @@ impl Driver for HistoryController {
 
     fn handle_event(&mut self, delivery: &Delivery, _: &Payload, cx: &mut DriverContext<'_>) {
         let events = self.observe(cx.cluster, cx.cache, delivery);
-        report(events, cx);
+        report_events(events, cx);
     }
 
     fn run_worker(&mut self, worker: u32, response: Option<&Response>, cx: &mut DriverContext<'_>) {
@@ -33,15 +33,16 @@ impl Driver for HistoryController {
             Some(response) => self.respond(cx.cluster, worker, response),
             None => self.take(cx.cluster, cx.cache, worker).unwrap_or_default(),
         };
-        // If the last event is the end of the sync, requeue or forget its key.
+        // If the last event is the end of the sync, requeue its key or reset the key's failure count.
         if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
             events.push(self.finish_sync(worker, *key, error.clone(), cx.now));
         }
-        report(events, cx);
+        report_events(events, cx);
     }
 }
 
-fn report(events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
+fn report_events(events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
+    // The id of the documented behaviour that the effects cite.
     let rule = match cx.queue {
         QueueName::DaemonSet => Rule("HS-14"),
         _ => Rule("HS-24"),

@@ -1,7 +1,7 @@
 //! The ControllerRevisions of StatefulSets and DaemonSets (HS-13 to HS-16a, HS-22 to HS-26).
 //!
-//! The functions select the current revision and prune old ones. They work on plain data and make API calls through a
-//! [`HistoryContext`], for which the caller supplies the responses.
+//! The functions select the current revision and prune old ones. They work on plain structs such as [`Revision`], and
+//! make API calls through a [`HistoryContext`], for which the caller supplies the responses.
 
 mod call;
 mod controller;

@@ -19,8 +19,8 @@ pub struct Revision {
     pub is_deleting: bool,
     /// `data`, byte for byte.
     pub data: Arc<str>,
-    /// `data` as it would be if its template had the API server's defaults filled in. `None` if `data` is not a
-    /// template patch (HS-24).
+    /// `data` with the API server's defaults applied to its pod template. `None` if `data` is not a template patch
+    /// (HS-24).
     pub rebuilt: Option<Arc<str>>,
     /// The `revision` field.
     pub number: i64,
@@ -56,11 +56,11 @@ pub struct Parent {
     /// `spec.revisionHistoryLimit`, which the API server always sets.
     pub history_limit: i32,
     pub is_deleting: bool,
-    /// The version-dependent behaviour of the controller.
+    /// The behaviours that depend on the Kubernetes version.
     pub switches: Switches,
 }
 
-/// A pod of a StatefulSet or DaemonSet.
+/// A pod of a StatefulSet or DaemonSet, with its revision hash label.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LabelledPod {
     pub name: String,

@@ -40,11 +40,11 @@ pub fn adopt_orphans(
     revisions: &[Revision],
     cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
-    let mut rechecked = false;
+    let mut is_parent_checked = false;
     for orphan in revisions.iter().filter(|revision| revision.controller.is_none()) {
-        if !rechecked {
+        if !is_parent_checked {
             cx.recheck_parent(&parent.reference.uid)?;
-            rechecked = true;
+            is_parent_checked = true;
         }
         cx.call(|| HistoryCall::Adopt {
             name: orphan.name.clone(),
@@ -74,7 +74,7 @@ pub fn select_revisions(
         .iter()
         .rfind(|revision| parent.revisions_equal(desired, revision));
     let latest = revisions.last();
-    let is_equal_to = |equal_revision: &Revision, latest: &Revision| {
+    let is_same_revision = |equal_revision: &Revision, latest: &Revision| {
         parent.revisions_equal(
             (
                 &equal_revision.data,
@@ -84,8 +84,9 @@ pub fn select_revisions(
         )
     };
     let update = match (equal_revision, latest) {
-        (Some(equal_revision), Some(latest)) if is_equal_to(equal_revision, latest) => latest.clone(),
+        (Some(equal_revision), Some(latest)) if is_same_revision(equal_revision, latest) => latest.clone(),
         (Some(equal_revision), _) => renumber(equal_revision, next_number, cx)?,
+        // `rebuilt` is the revision's data with the API server's defaults applied.
         (None, Some(latest)) if semantic_comparison && latest.rebuilt.as_ref() == Some(&parent.data) => {
             latest.clone()
         }

@@ -19,10 +19,8 @@ pub(super) struct SyncInput {
     pub(super) parent: Parent,
     pub(super) revisions: Vec<Revision>,
     pub(super) pods: Vec<LabelledPod>,
-    /// Whether all of `pods` are ready.
-    pub(super) all_ready: bool,
-    /// Whether the update strategy is `OnDelete`.
-    pub(super) on_delete: bool,
+    pub(super) all_pods_ready: bool,
+    pub(super) uses_on_delete_strategy: bool,
     /// `currentRevision`, `updateRevision` and `collisionCount`.
     pub(super) status: (String, String, Option<i32>),
     /// Whether `status.observedGeneration` is up to date.
@@ -62,7 +60,8 @@ fn write_status(
     cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
     let is_updated = |pod: &LabelledPod| pod.hash.as_ref() == Some(&selection.update.name);
-    let is_complete = !input.on_delete && input.all_ready && input.pods.iter().all(is_updated);
+    let is_complete =
+        !input.uses_on_delete_strategy && input.all_pods_ready && input.pods.iter().all(is_updated);
     let (current, update) = if is_complete {
         completed_revision_names(selection)
     } else {
@@ -97,8 +96,8 @@ pub(super) fn sync_daemon_set(
     clean_up(&input.parent, &history.old, &input.pods, cx)
 }
 
-/// Converts an error of the revision logic. `api_errors` has one entry per call.
-pub(super) fn sync_error(
+/// Converts a [`HistoryError`]. `api_errors` has one entry per API call of the sync, which is `None` unless it failed.
+pub(super) fn to_sync_error(
     api_errors: &[Option<ApiError>],
     objects: &KnownObjects,
     error: HistoryError,
@@ -119,13 +118,13 @@ pub(super) fn sync_error(
             let errors = errors.into_iter();
             SyncError::Claim(
                 errors
-                    .map(|error| sync_error(api_errors, objects, error))
+                    .map(|error| to_sync_error(api_errors, objects, error))
                     .collect(),
             )
         }
         HistoryError::CannotAdopt(cause) => {
-            let live = objects.live_parent.as_ref();
-            let deletion_timestamp = live.and_then(|live| live.meta.deletion_timestamp);
+            let live_parent = objects.live_parent.as_ref();
+            let deletion_timestamp = live_parent.and_then(|live| live.meta.deletion_timestamp);
             let cause = match cause {
                 HistoryCannotAdopt::JustDeleted(_) => CannotAdopt::JustDeleted {
                     namespace: meta.namespace,
@@ -136,7 +135,8 @@ pub(super) fn sync_error(
                     kind: parent.kind,
                     namespace: meta.namespace,
                     name: meta.name,
-                    got: live.map_or(Name::EMPTY, |live| live.meta.uid),
+                    // The UID of the live object, and the expected UID.
+                    got: live_parent.map_or(Name::EMPTY, |live| live.meta.uid),
                     wanted: meta.uid,
                 },
                 HistoryCannotAdopt::Get(call_index) => match api_error(call_index) {

@@ -40,7 +40,7 @@ pub struct ReplicaSetConfig {
     pub owner_index: bool,
 }
 
-/// An action of an event handler or a worker, reported to the caller for tracing.
+/// An action of an event handler or a worker, reported to the caller for tracing. This is not a Kubernetes Event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ControllerEvent {
     /// A key was added to the queue.
@@ -140,7 +140,7 @@ impl ReplicaSetController {
     ) -> Vec<ControllerEvent> {
         let input = self.read_input(cluster, cache, key, now);
         self.syncs.start(worker, key, Replay::new(input, now));
-        self.run(cluster, worker)
+        self.run_sync(cluster, worker)
     }
 
     /// The worker's next request.
@@ -154,7 +154,7 @@ impl ReplicaSetController {
         sync.is_none_or(|sync| sync.responses.is_empty())
     }
 
-    /// Adds the in-flight syncs to a digest.
+    /// Adds the in-flight syncs to a digest, which is a hash of the simulation's state.
     pub fn digest_attempts(&self, names: &Names, digester: &mut Digester) {
         self.syncs.digest_in_flight(names, digester, |sync, digester| {
             sync.state.digest(digester);
@@ -183,11 +183,11 @@ impl ReplicaSetController {
         if !self.syncs.receive(worker, response, now) {
             return Vec::new();
         }
-        self.run(cluster, worker)
+        self.run_sync(cluster, worker)
     }
 
-    /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it
-    /// (RS-10).
+    /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise resets its failure
+    /// count (RS-10).
     pub fn finish_sync(
         &mut self,
         worker: u32,
@@ -211,7 +211,7 @@ impl ReplicaSetController {
         self.syncs.in_flight.remove(&worker);
     }
 
-    fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
+    fn run_sync(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
         let config = &self.config;
         let Some((key, now, actions)) = self
             .syncs
@@ -220,7 +220,7 @@ impl ReplicaSetController {
             return Vec::new();
         };
         for action in &actions {
-            self.apply(key, action, now);
+            self.apply_action(key, action, now);
         }
         actions
             .into_iter()
@@ -228,7 +228,7 @@ impl ReplicaSetController {
             .collect()
     }
 
-    fn apply(&mut self, key: Name, action: &SyncAction, now: Time) {
+    fn apply_action(&mut self, key: Name, action: &SyncAction, now: Time) {
         let expectations = &mut self.expectations;
         match action {
             SyncAction::ExpectsCreations(count) => {
@@ -280,6 +280,7 @@ impl ReplicaSetController {
             key,
             stale: None,
             set: None,
+            // The result of the expectations check.
             verdict: crate::model::Verdict::NothingExpected,
             pods: Vec::new(),
             related: None,
@@ -291,19 +292,20 @@ impl ReplicaSetController {
         if input.stale.is_some() {
             return input;
         }
-        let Some(set) = cache.replica_sets.get(namespace, name) else {
+        let Some(replica_set) = cache.replica_sets.get(namespace, name) else {
             return input;
         };
-        input.set = Some(set.clone());
+        input.set = Some(replica_set.clone());
         if self.config.expectations {
             input.verdict = self.expectations.counters().verdict(key, now);
         }
-        if self.lists_pods_while_terminating || !set.meta.is_deleting() {
-            input.pods = self.pods_of(cluster, cache, set);
+        if self.lists_pods_while_terminating || !replica_set.meta.is_deleting() {
+            input.pods = self.pods_of(cluster, cache, replica_set);
         }
-        let desired = replica_set_facts(set).map_or(0, |facts| i64::from(facts.spec.replicas));
-        if i64::try_from(input.pods.len()).unwrap_or(i64::MAX) > desired {
-            input.related = related_pods_per_node(cache, set);
+        let desired_replicas =
+            replica_set_facts(replica_set).map_or(0, |facts| i64::from(facts.spec.replicas));
+        if i64::try_from(input.pods.len()).unwrap_or(i64::MAX) > desired_replicas {
+            input.related = related_pods_per_node(cache, replica_set);
         }
         input
     }
@@ -321,17 +323,18 @@ impl ReplicaSetController {
     }
 
     /// Lists the ReplicaSet's pods and the orphaned pods in its namespace (RS-11 step 6).
-    fn pods_of(&self, cluster: &Cluster, cache: &WorkloadCache, set: &Object) -> Vec<Arc<Object>> {
-        let kind = cluster.kinds.get(set.kind).kind;
+    fn pods_of(&self, cluster: &Cluster, cache: &WorkloadCache, replica_set: &Object) -> Vec<Arc<Object>> {
+        let kind = cluster.kinds.get(replica_set.kind).kind;
         let is_owned = |pod: &&Arc<Object>| {
             let reference = controller_of(pod);
-            pod.meta.namespace == set.meta.namespace
+            pod.meta.namespace == replica_set.meta.namespace
                 && (!self.config.owner_index
-                    || reference.is_some_and(|owner| owner.kind == kind && owner.name == set.meta.name))
+                    || reference
+                        .is_some_and(|owner| owner.kind == kind && owner.name == replica_set.meta.name))
         };
-        let owned = cache.pods.controlled_by(set.meta.uid).filter(is_owned);
+        let owned = cache.pods.controlled_by(replica_set.meta.uid).filter(is_owned);
         let mut pods: Vec<Arc<Object>> = owned
-            .chain(cache.pods.orphans(set.meta.namespace))
+            .chain(cache.pods.orphans(replica_set.meta.namespace))
             .cloned()
             .collect();
         sort_by_key(&mut pods, |pod| pod.meta.name);
@@ -343,12 +346,12 @@ impl ReplicaSetController {
     }
 }
 
-/// Counts, per node, the active pods of all ReplicaSets that have the same controller as `set` (RS-21, RS-22).
-fn related_pods_per_node(cache: &WorkloadCache, set: &Object) -> Option<Map<Name, u32>> {
-    let controller = controller_of(set)?.uid;
+/// Counts, per node, the active pods of all ReplicaSets that have the same controller as `replica_set` (RS-21, RS-22).
+fn related_pods_per_node(cache: &WorkloadCache, replica_set: &Object) -> Option<Map<Name, u32>> {
+    let controller_uid = controller_of(replica_set)?.uid;
     let mut pods_per_node: Map<Name, u32> = Map::default();
     let mut seen = crate::sorted::SortedSet::new();
-    for sibling in cache.replica_sets.controlled_by(controller) {
+    for sibling in cache.replica_sets.controlled_by(controller_uid) {
         let selector = replica_set_facts(sibling).and_then(|facts| facts.spec.selector.as_deref());
         let Some(selector) = selector.filter(|selector| selector.invalid_expression().is_none()) else {
             continue;

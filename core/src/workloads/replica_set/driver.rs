@@ -39,7 +39,7 @@ impl Driver for ReplicaSetController {
             (_, None) if is_pod => self.pod_added(cluster, cx.cache, object),
             (_, None) => self.replica_set_added(cluster, object),
         };
-        report(self, events, cx);
+        report_events(self, events, cx);
     }
 
     fn run_worker(&mut self, worker: u32, response: Option<&Response>, cx: &mut DriverContext<'_>) {
@@ -51,15 +51,19 @@ impl Driver for ReplicaSetController {
                     .1
             }
         };
-        // If the last event is the end of the sync, requeue or forget its key.
+        // If the last event is the end of the sync, requeue its key or reset the key's failure count.
         if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
             events.extend(self.finish_sync(worker, *key, error.clone(), cx.now));
         }
-        report(self, events, cx);
+        report_events(self, events, cx);
     }
 }
 
-fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
+fn report_events(
+    controller: &ReplicaSetController,
+    events: Vec<ControllerEvent>,
+    cx: &mut DriverContext<'_>,
+) {
     use WorkloadEffectKind as EffectKind;
     if !cx.effects.is_on() {
         return;
@@ -110,11 +114,11 @@ fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &
     }
 }
 
-/// `remaining` is the key's expectations after the action was applied.
+/// `remaining_expectations` holds the key's expectations after the action was applied.
 fn report_action(
     key: Name,
     action: SyncAction,
-    remaining: Option<ControlleeExpectations>,
+    remaining_expectations: Option<ControlleeExpectations>,
     cx: &mut DriverContext<'_>,
 ) {
     use WorkloadEffectKind as EffectKind;
@@ -123,7 +127,7 @@ fn report_action(
         SyncAction::Gate(verdict) => (
             EffectKind::Gate {
                 verdict,
-                expected: remaining,
+                expected: remaining_expectations,
             },
             Rule("EX-7"),
         ),
@@ -146,14 +150,19 @@ fn report_action(
         SyncAction::Skips(count) => (
             EffectKind::Skipped {
                 number: count,
-                left: remaining,
+                left: remaining_expectations,
             },
             Rule("RS-15"),
         ),
-        SyncAction::DeletionFailed(pod) => {
-            (EffectKind::DeletionFailed { pod, left: remaining }, Rule("RS-17"))
-        }
+        SyncAction::DeletionFailed(pod) => (
+            EffectKind::DeletionFailed {
+                pod,
+                left: remaining_expectations,
+            },
+            Rule("RS-17"),
+        ),
         SyncAction::Records(event) => (EffectKind::Event(WorkloadEvent::Pod(event)), Rule("RS-19a")),
+        // The ReplicaSet no longer exists.
         SyncAction::Forgets => (EffectKind::ExpectationsDeleted, Rule("RS-11")),
         SyncAction::EnqueuesAfter(delay) => {
             return cx.report_enqueued(key, Some(delay), None, QueueReason::Availability, Rule("RS-11"));

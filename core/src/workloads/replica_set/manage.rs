@@ -16,17 +16,17 @@ pub(super) fn manage_replicas(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     input: &SyncInput,
-    set: &Arc<Object>,
+    replica_set: &Arc<Object>,
     facts: &ReplicaSetFacts,
-    active: &[Arc<Object>],
+    active_pods: &[Arc<Object>],
 ) -> Result<(), Stop> {
-    let difference = i64::try_from(active.len()).unwrap_or(i64::MAX) - i64::from(facts.spec.replicas);
-    let count = difference.unsigned_abs().min(u64::from(config.burst));
+    let surplus = i64::try_from(active_pods.len()).unwrap_or(i64::MAX) - i64::from(facts.spec.replicas);
+    let count = surplus.unsigned_abs().min(u64::from(config.burst));
     let count = u32::try_from(count).unwrap_or(config.burst);
-    if difference < 0 {
-        create_pods(cx, config, set, facts, count)
-    } else if difference > 0 {
-        delete_pods(cx, config, input, set, active, count)
+    if surplus < 0 {
+        create_pods(cx, config, replica_set, facts, count)
+    } else if surplus > 0 {
+        delete_pods(cx, config, input, replica_set, active_pods, count)
     } else {
         Ok(())
     }
@@ -37,16 +37,16 @@ pub(super) fn manage_replicas(
 fn create_pods(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
-    set: &Arc<Object>,
+    replica_set: &Arc<Object>,
     facts: &ReplicaSetFacts,
     count: u32,
 ) -> Result<(), Stop> {
     cx.emit(SyncAction::ExpectsCreations(count));
-    let mut batches = SlowStart::new(count, SLOW_START_INITIAL_BATCH);
+    let mut slow_start = SlowStart::new(count, SLOW_START_INITIAL_BATCH);
     let mut first_error = None;
     let mut batch_number = 0;
-    while batches.batch() > 0 {
-        let size = batches.batch();
+    while slow_start.batch() > 0 {
+        let size = slow_start.batch();
         batch_number += 1;
         cx.emit(SyncAction::StartsBatch {
             number: batch_number,
@@ -55,16 +55,16 @@ fn create_pods(
         if facts.spec.template.labels.is_empty() {
             // A template without labels fails the batch without sending a request or recording an Event (RS-19a).
             first_error.get_or_insert(SyncError::NoTemplateLabels);
-            batches.batch_done(size);
+            slow_start.batch_done(size);
             continue;
         }
-        let pod = new_pod(cx, config, set, facts);
+        let pod = new_pod(cx, config, replica_set, facts);
         let responses = cx.call_all(|cluster| {
             let request = Request {
                 target: Target {
                     kind: config.pods,
                     api_version: cluster.kinds.get(config.pods).preferred_api_version(),
-                    namespace: set.meta.namespace,
+                    namespace: replica_set.meta.namespace,
                     name: Name::EMPTY,
                 },
                 verb: Verb::Create(Box::new(pod)),
@@ -73,12 +73,12 @@ fn create_pods(
         })?;
         let mut failures = 0;
         for response in responses {
-            match ApiError::from_response(response, config.pods, set.meta.namespace, Name::EMPTY) {
+            match ApiError::from_response(response, config.pods, replica_set.meta.namespace, Name::EMPTY) {
                 None => {
                     if let Some(pod) = response.as_object() {
                         cx.emit(SyncAction::Wrote {
                             kind: config.pods,
-                            uid: set.meta.uid,
+                            uid: replica_set.meta.uid,
                             version: pod.meta.resource_version,
                         });
                         cx.emit(SyncAction::Records(PodEvent::Created(pod.meta.name)));
@@ -97,11 +97,11 @@ fn create_pods(
                 }
             }
         }
-        batches.batch_done(failures);
+        slow_start.batch_done(failures);
     }
-    let skipped = count - batches.successes();
+    let skipped = count - slow_start.successes();
     if skipped > 0 {
-        // Lower the expectations.
+        // Lower the expectations by the creations that failed or were never sent.
         cx.emit(SyncAction::Skips(skipped));
     }
     first_error.map_or(Ok(()), |error| Err(error.into()))
@@ -111,20 +111,20 @@ fn create_pods(
 fn new_pod(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
-    set: &Object,
+    replica_set: &Object,
     facts: &ReplicaSetFacts,
 ) -> Create {
-    let prefix = crate::hash::pod_generate_name(cx.cluster.names.text(set.meta.name));
+    let prefix = crate::hash::pod_generate_name(cx.cluster.names.text(replica_set.meta.name));
     let template = &facts.spec.template;
     Create {
         generate_name: cx.intern(&prefix),
         ..Create::new(Object {
             kind: config.pods,
             meta: ObjectMeta {
-                namespace: set.meta.namespace,
+                namespace: replica_set.meta.namespace,
                 labels: template.labels.clone(),
                 finalizers: template.finalizers.clone(),
-                owner_references: List::from(alloc::vec![controller_reference(cx.cluster, set)]),
+                owner_references: List::from(alloc::vec![controller_reference(cx.cluster, replica_set)]),
                 ..ObjectMeta::default()
             },
             facts: Facts::Pod(template.pod.clone()),
@@ -137,19 +137,19 @@ fn delete_pods(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     input: &SyncInput,
-    set: &Arc<Object>,
-    active: &[Arc<Object>],
+    replica_set: &Arc<Object>,
+    active_pods: &[Arc<Object>],
     count: u32,
 ) -> Result<(), Stop> {
     // `related` counts the pods per node across the ReplicaSets with the same controller. With surplus pods, it is
     // `None` only if this ReplicaSet has no controller (RS-21).
     if input.related.is_none() {
         cx.emit(SyncAction::Reports(SyncError::NoController {
-            namespace: set.meta.namespace,
-            name: set.meta.name,
+            namespace: replica_set.meta.namespace,
+            name: replica_set.meta.name,
         }));
     }
-    let to_delete = pods_to_delete(cx, config, input, active, count as usize);
+    let to_delete = pods_to_delete(cx, config, input, active_pods, count as usize);
     let pod_key = |pod: &Object| PodKey {
         namespace: pod.meta.namespace,
         name: pod.meta.name,
@@ -193,21 +193,21 @@ fn pods_to_delete(
     cx: &SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     input: &SyncInput,
-    active: &[Arc<Object>],
+    active_pods: &[Arc<Object>],
     count: usize,
 ) -> Vec<Arc<Object>> {
-    if count >= active.len() {
-        return active.to_vec();
+    if count >= active_pods.len() {
+        return active_pods.to_vec();
     }
     let node_of = |pod: &Object| match &pod.facts {
         Facts::Pod(facts) => facts.node,
         _ => Name::EMPTY,
     };
     let rank_of = |pod: &Object| {
-        let related = input.related.as_ref()?;
-        related.get(&node_of(pod)).copied()
+        let pods_per_node = input.related.as_ref()?;
+        pods_per_node.get(&node_of(pod)).copied()
     };
-    let mut ranked: Vec<RankedPod> = active
+    let mut ranked: Vec<RankedPod> = active_pods
         .iter()
         .map(|pod| RankedPod {
             rank: rank_of(pod).unwrap_or(0),

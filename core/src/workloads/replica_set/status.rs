@@ -14,42 +14,43 @@ use alloc::vec::Vec;
 const MAX_STATUS_ATTEMPTS: u32 = 2;
 
 /// Computes the status from the pods listed before any creation or deletion (RS-13), and writes it if it changed
-/// (RS-25). Returns the stored object, or the cached one if nothing was written.
+/// (RS-25). `manage_error` is the error from creating or deleting pods. Returns the stored object, or the cached one if
+/// nothing was written.
 pub(super) fn update_status(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
-    set: &Arc<Object>,
+    replica_set: &Arc<Object>,
     facts: &ReplicaSetFacts,
-    active: &[Arc<Object>],
-    terminating: Option<usize>,
-    failure: Option<&SyncError>,
+    active_pods: &[Arc<Object>],
+    terminating_count: Option<usize>,
+    manage_error: Option<&SyncError>,
 ) -> Result<Arc<Object>, Stop> {
-    let mut status = calculate_status(cx, config, facts, active, terminating, failure);
-    let generation = set.meta.generation;
+    let mut status = calculate_status(cx, config, facts, active_pods, terminating_count, manage_error);
+    let generation = replica_set.meta.generation;
     if status == facts.status && generation == facts.status.observed_generation {
-        return Ok(set.clone());
+        return Ok(replica_set.clone());
     }
     status.observed_generation = generation;
-    let (namespace, name) = (set.meta.namespace, set.meta.name);
-    let mut base = set.clone();
+    let (namespace, name) = (replica_set.meta.namespace, replica_set.meta.name);
+    let mut latest = replica_set.clone();
     let mut attempt = 1;
     loop {
-        let result = cx.call_for_object(set.kind, namespace, name, || {
-            Verb::UpdateStatus(Box::new(with_status(&base, facts, status.clone())))
+        let result = cx.call_for_object(replica_set.kind, namespace, name, || {
+            Verb::UpdateStatus(Box::new(with_status(&latest, facts, status.clone())))
         })?;
         match result {
             Ok(object) => return Ok(object),
             Err(error) if attempt >= MAX_STATUS_ATTEMPTS => return Err(error.into()),
             Err(_) => {
                 attempt += 1;
-                base = cx.call_for_object(set.kind, namespace, name, || Verb::Get)??;
+                latest = cx.call_for_object(replica_set.kind, namespace, name, || Verb::Get)??;
             }
         }
     }
 }
 
-fn with_status(base: &Object, cached_facts: &ReplicaSetFacts, status: ReplicaSetStatus) -> Object {
-    let facts = match &base.facts {
+fn with_status(replica_set: &Object, cached_facts: &ReplicaSetFacts, status: ReplicaSetStatus) -> Object {
+    let facts = match &replica_set.facts {
         Facts::ReplicaSet(facts) => facts,
         _ => cached_facts,
     };
@@ -58,7 +59,7 @@ fn with_status(base: &Object, cached_facts: &ReplicaSetFacts, status: ReplicaSet
             status,
             ..ReplicaSetFacts::clone(facts)
         })),
-        ..base.clone()
+        ..replica_set.clone()
     }
 }
 
@@ -67,19 +68,19 @@ fn calculate_status(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     facts: &ReplicaSetFacts,
-    active: &[Arc<Object>],
-    terminating: Option<usize>,
-    failure: Option<&SyncError>,
+    active_pods: &[Arc<Object>],
+    terminating_count: Option<usize>,
+    manage_error: Option<&SyncError>,
 ) -> ReplicaSetStatus {
     let now = cx.now();
     let mut status = ReplicaSetStatus {
-        replicas: saturating_i32(active.len()),
-        terminating_replicas: terminating.map(saturating_i32),
+        replicas: saturating_i32(active_pods.len()),
+        terminating_replicas: terminating_count.map(saturating_i32),
         observed_generation: facts.status.observed_generation,
         conditions: facts.status.conditions.clone(),
         ..ReplicaSetStatus::default()
     };
-    for pod in active {
+    for pod in active_pods {
         let labels = &pod.meta.labels;
         let has_label = |label| labels.contains(label);
         status.fully_labeled_replicas += i32::from(facts.spec.template.labels.iter().all(has_label));
@@ -94,9 +95,9 @@ fn calculate_status(
         .conditions
         .iter()
         .any(|condition| condition.kind == condition_type);
-    match failure {
+    match manage_error {
         Some(error) if !has_condition => {
-            let reason = match saturating_i32(active.len()).cmp(&facts.spec.replicas) {
+            let reason = match saturating_i32(active_pods.len()).cmp(&facts.spec.replicas) {
                 core::cmp::Ordering::Less => "FailedCreate",
                 core::cmp::Ordering::Greater => "FailedDelete",
                 core::cmp::Ordering::Equal => "",
@@ -135,23 +136,23 @@ fn is_available(config: &ReplicaSetConfig, pod: &Object, min_ready_seconds: i32,
         None => false,
         Some(_) if min_ready_seconds == 0 => true,
         Some(None) => false,
-        Some(Some(since)) => {
-            let available_at = since + Duration::from_secs(i64::from(min_ready_seconds));
+        Some(Some(ready_time)) => {
+            let available_at = ready_time + Duration::from_secs(i64::from(min_ready_seconds));
             available_at < now || available_at == now && config.available_at_boundary
         }
     }
 }
 
 /// The time until the next ready pod becomes available (RS-11 step 14).
-pub(super) fn next_availability(
+pub(super) fn time_until_next_available(
     config: &ReplicaSetConfig,
-    active: &[Arc<Object>],
+    active_pods: &[Arc<Object>],
     min_ready_seconds: i32,
     now: Time,
 ) -> Option<Duration> {
     let min_ready = Duration::from_secs(i64::from(min_ready_seconds));
     let time_until_available = |pod: &Arc<Object>| Some(ready_since(pod, config.ready)?? + min_ready - now);
-    active
+    active_pods
         .iter()
         .filter_map(time_until_available)
         .filter(|remaining| *remaining > Duration::ZERO)

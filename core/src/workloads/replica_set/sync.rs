@@ -1,6 +1,6 @@
 use super::ReplicaSetConfig;
 use super::manage::manage_replicas;
-use super::status::{next_availability, update_status};
+use super::status::{time_until_next_available, update_status};
 use crate::Map;
 use crate::model::{PodEvent, PodKey, Verdict};
 use crate::object::{
@@ -37,7 +37,7 @@ pub enum SyncAction {
     Gate(Verdict),
     /// Logs an error without failing the sync.
     Reports(SyncError),
-    /// Reports the pod counts after claiming.
+    /// Reports the pod counts after pods have been adopted and released.
     Counts {
         /// Active pods that the ReplicaSet owns.
         active: u32,
@@ -100,12 +100,12 @@ fn try_sync(
     if let Some(stale) = input.stale {
         return Err(SyncError::Stale(stale).into());
     }
-    let Some(set) = &input.set else {
+    let Some(replica_set) = &input.set else {
         cx.emit(SyncAction::Forgets);
         return Ok(());
     };
     cx.emit(SyncAction::Gate(input.verdict));
-    let Some(facts) = replica_set_facts(set) else {
+    let Some(facts) = replica_set_facts(replica_set) else {
         return Ok(());
     };
     if let Some(expression) = facts
@@ -115,57 +115,58 @@ fn try_sync(
         .and_then(LabelSelector::invalid_expression)
     {
         cx.emit(SyncAction::Reports(SyncError::Selector {
-            kind: set.kind,
-            namespace: set.meta.namespace,
-            name: set.meta.name,
+            kind: replica_set.kind,
+            namespace: replica_set.meta.namespace,
+            name: replica_set.meta.name,
             expression: expression.clone(),
         }));
         return Ok(());
     }
     let selector = facts.spec.selector.as_deref();
-    let active = claim_pods(cx, config, set, selector, &input.pods)?;
-    let terminating = config.terminating_replicas.then(|| {
+    let active_pods = claim_pods(cx, config, replica_set, selector, &input.pods)?;
+    let terminating_count = config.terminating_replicas.then(|| {
         let is_selected = |pod: &Object| selector.is_some_and(|selector| selector.matches(&pod.meta.labels));
-        let is_owned = |pod: &Object| controller_of(pod).is_some_and(|owner| owner.uid == set.meta.uid);
+        let is_owned =
+            |pod: &Object| controller_of(pod).is_some_and(|owner| owner.uid == replica_set.meta.uid);
         let is_counted = |pod: &&Arc<Object>| is_terminating(pod) && is_owned(pod) && is_selected(pod);
         input.pods.iter().filter(is_counted).count()
     });
     cx.emit(SyncAction::Counts {
-        active: u32::try_from(active.len()).unwrap_or(u32::MAX),
+        active: u32::try_from(active_pods.len()).unwrap_or(u32::MAX),
         desired: facts.spec.replicas,
-        terminating: u32::try_from(terminating.unwrap_or(0)).unwrap_or(u32::MAX),
+        terminating: u32::try_from(terminating_count.unwrap_or(0)).unwrap_or(u32::MAX),
     });
     let mut manage_result = Ok(());
-    if input.verdict.is_satisfied() && !set.meta.is_deleting() {
-        manage_result = match manage_replicas(cx, config, input, set, facts, &active) {
+    if input.verdict.is_satisfied() && !replica_set.meta.is_deleting() {
+        manage_result = match manage_replicas(cx, config, input, replica_set, facts, &active_pods) {
             Err(Stop::Pending) => return Err(Stop::Pending),
             Err(Stop::Failed(error)) => Err(error),
             Ok(()) => Ok(()),
         };
     }
     let now = cx.now();
-    let updated = update_status(
+    let updated_replica_set = update_status(
         cx,
         config,
-        set,
+        replica_set,
         facts,
-        &active,
-        terminating,
+        &active_pods,
+        terminating_count,
         manage_result.as_ref().err(),
     )?;
     cx.emit(SyncAction::Wrote {
-        kind: set.kind,
-        uid: set.meta.uid,
-        version: updated.meta.resource_version,
+        kind: replica_set.kind,
+        uid: replica_set.meta.uid,
+        version: updated_replica_set.meta.resource_version,
     });
     manage_result?;
     let exact_requeue = config.exact_availability;
-    let updated_facts = self::replica_set_facts(&updated).unwrap_or(facts);
+    let updated_facts = self::replica_set_facts(&updated_replica_set).unwrap_or(facts);
     let (spec, status) = (&updated_facts.spec, &updated_facts.status);
     if spec.min_ready_seconds > 0 {
         let min_ready = Duration::from_secs(i64::from(spec.min_ready_seconds));
         if exact_requeue && status.ready_replicas != status.available_replicas {
-            let remaining = next_availability(config, &active, spec.min_ready_seconds, now);
+            let remaining = time_until_next_available(config, &active_pods, spec.min_ready_seconds, now);
             cx.emit(SyncAction::EnqueuesAfter(remaining.unwrap_or(min_ready)));
         } else if !exact_requeue
             && status.ready_replicas == spec.replicas
@@ -181,22 +182,23 @@ fn try_sync(
 fn claim_pods(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
-    set: &Arc<Object>,
+    replica_set: &Arc<Object>,
     selector: Option<&LabelSelector>,
     pods: &[Arc<Object>],
 ) -> Result<Vec<Arc<Object>>, Stop> {
     let claimer = Claimer {
-        controller: set,
+        controller: replica_set,
         selector,
-        reference: controller_reference(cx.cluster, set),
+        reference: controller_reference(cx.cluster, replica_set),
         finalizers: crate::object::List::EMPTY,
+        // Fetch the ReplicaSet from the API server before the first adoption.
         rechecks: true,
     };
-    let active = pods.iter().filter(|pod| is_active(pod)).cloned();
-    let (kind, uid) = (config.pods, set.meta.uid);
+    let active_pods = pods.iter().filter(|pod| is_active(pod)).cloned();
+    let (kind, uid) = (config.pods, replica_set.meta.uid);
     let claimed = claimer.claim(
         cx,
-        active,
+        active_pods,
         |_| true,
         |pod| {
             let version = pod.meta.resource_version;
@@ -210,8 +212,8 @@ fn claim_pods(
     }
 }
 
-pub(super) fn replica_set_facts(set: &Object) -> Option<&ReplicaSetFacts> {
-    match &set.facts {
+pub(super) fn replica_set_facts(replica_set: &Object) -> Option<&ReplicaSetFacts> {
+    match &replica_set.facts {
         Facts::ReplicaSet(facts) => Some(facts),
         _ => None,
     }

@@ -9,6 +9,12 @@ use std::sync::Arc;
 
 impl<R: Recorder> Run<R> {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `position_after_clock_advance`")]
+    pub fn next_due(&self) -> usize {
+        self.position_after_clock_advance()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `apply_discarding_later_steps`")]
     pub fn overwrite(&mut self, action: &Action) -> Result<(), HistoryError> {
         self.apply_discarding_later_steps(action)

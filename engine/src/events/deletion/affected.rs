@@ -10,7 +10,7 @@ use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use std::sync::Arc;
 
-/// The maximum number of records. It is several times the number of objects that a picture can show.
+/// The maximum number of records. It is several times the number of objects that the ownership graph can show.
 const MAX_RECORDS: usize = 1_000;
 
 /// An object with the relations (owners, node and storage) that it has from step `position` onwards.
@@ -64,7 +64,8 @@ impl ObjectRecord {
     }
 }
 
-/// Whether a write creates or removes an object, starts its deletion, or changes its finalizers or owners.
+/// Whether a write changes the ownership graph: it creates or removes an object, starts its deletion, or changes its
+/// finalizers or owners.
 pub(crate) fn is_visible_write(change: Change, before: Option<&Object>, after: &Object) -> bool {
     change != Change::Modified
         || before.is_some_and(|before| {

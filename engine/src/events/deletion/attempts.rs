@@ -15,7 +15,7 @@ const MAX_ENTRIES: usize = 50_000;
 /// How many entries a lookup searches, from the newest.
 const SEARCH_LIMIT: usize = 2_000;
 
-/// One operation of a worker during an attempt. The picture lists them as lines in the worker's box.
+/// One operation of a worker during an attempt. The deletion view draws each as a line in the worker's box.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Operation {
     /// The worker takes an item from a queue. Every attempt starts with this.
@@ -35,8 +35,7 @@ pub(crate) enum Operation {
     Requeued,
 }
 
-/// The HTTP method of a request.
-pub(crate) fn verb_name(verb: &Verb) -> &'static str {
+pub(crate) fn http_method(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get | Verb::List => "GET",
         Verb::Create(_) => "POST",
@@ -46,6 +45,7 @@ pub(crate) fn verb_name(verb: &Verb) -> &'static str {
     }
 }
 
+/// The propagation policy of a DELETE, or the field that a PATCH changes. Empty for other requests.
 fn request_detail(verb: &Verb) -> &'static str {
     match verb {
         Verb::Delete(options) => match options.policy {
@@ -85,7 +85,7 @@ impl Operation {
                 item: Item::Node { identity, .. },
             } => Operation::Take(*queue, *identity),
             Effect::Call(call) => Operation::Request {
-                verb: verb_name(&call.request.verb),
+                verb: http_method(&call.request.verb),
                 detail: request_detail(&call.request.verb),
                 key: call.request.target.key(),
                 code: call.response.code,
@@ -133,7 +133,7 @@ impl AttemptLog {
         self.0.truncate(self.0.partition_point(|entry| entry.0 <= length));
     }
 
-    /// The entries before `position`, newest first.
+    /// The entries before step number `position`, newest first.
     fn entries_before(&self, position: usize) -> impl Iterator<Item = &(usize, WorkerId, Operation)> {
         let end = self.0.partition_point(|entry| entry.0 < position);
         self.0[..end]

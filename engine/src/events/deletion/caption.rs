@@ -6,7 +6,7 @@ use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::{Actor, ClassReason, QueueName, QueueReason};
 use kubeloupe_formats::text::Lang;
 
-pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
+pub(super) const PVC_PROTECTION_FINALIZER: &str = "kubernetes.io/pvc-protection";
 
 /// A sentence that describes an event, and a second one for its consequence if it has one.
 pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
@@ -15,14 +15,18 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
         kind if kind == event.other.kind => tr!(lang, event_dependent),
         kind => names.text(kind),
     };
-    let second = match event.consequence {
-        Consequence::OwnerRemoved => tr!(lang, event_then_owner_gone).to_owned(),
+    let consequence_sentence = match event.consequence {
+        Consequence::OwnerRemoved => tr!(lang, event_then_owner_removed).to_owned(),
         _ if event.similar_count > 0 => return first,
         Consequence::None => return first,
         Consequence::Unchanged => tr!(lang, event_then_unchanged).to_owned(),
-        Consequence::Removed => tr!(lang, event_then_gone, kind = kind),
+        Consequence::Removed => tr!(lang, event_then_removed, kind = kind),
         Consequence::BlockedByFinalizer(finalizer) => {
-            tr!(lang, event_then_held, finalizer = names.text(finalizer))
+            tr!(
+                lang,
+                event_then_blocked_by_finalizer,
+                finalizer = names.text(finalizer)
+            )
         }
         Consequence::GracePeriod(seconds) => tr!(lang, event_then_grace_period, seconds = seconds),
         Consequence::Collected(policy) => tr!(
@@ -32,15 +36,25 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
             foreground = (policy == Policy::Foreground)
         ),
         Consequence::Kept => tr!(lang, event_then_kept, kind = kind),
-        Consequence::OwnerReferencesRemoved => tr!(lang, event_then_stripped, kind = kind),
+        Consequence::OwnerReferencesRemoved => tr!(lang, event_then_references_removed, kind = kind),
     };
-    tr!(lang, event_sentences, first = first, second = second)
+    tr!(
+        lang,
+        event_sentences,
+        first = first,
+        second = consequence_sentence
+    )
 }
 
 fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
     let mut object = short_name(names, event.subject);
     if event.similar_count > 0 {
-        object = tr!(lang, event_objects, object = object, count = event.similar_count);
+        object = tr!(
+            lang,
+            event_object_and_others,
+            object = object,
+            count = event.similar_count
+        );
     }
     let other_object = short_name(names, event.other);
     let (_, detail) = event.name_and_detail(names);
@@ -55,9 +69,9 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
             tr!(lang, event_delete, object = object, policy = policy)
         }
         EventKind::Request(verb) => tr!(lang, event_request, object = object, verb = verb),
-        EventKind::Rejected(_) => tr!(lang, event_refused, object = object, code = detail),
+        EventKind::Rejected(_) => tr!(lang, event_rejected, object = object, code = detail),
         EventKind::Created => tr!(lang, event_created, object = object),
-        EventKind::Removed(Actor::Kubelet) => tr!(lang, event_stopped, object = object),
+        EventKind::Removed(Actor::Kubelet) => tr!(lang, event_removed_by_kubelet, object = object),
         EventKind::Removed(Actor::NamespaceController) if event.subject.namespace != Name::EMPTY => {
             tr!(lang, event_deleted_by, object = object, actor = "namespace")
         }
@@ -79,7 +93,7 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 _ if actor == Actor::Client => "user",
                 Name::FOREGROUND_DELETION => "foreground",
                 Name::ORPHAN => "orphan",
-                _ if detail == CLAIM_PROTECTION => "claim",
+                _ if detail == PVC_PROTECTION_FINALIZER => "claim",
                 _ => "other",
             };
             tr!(

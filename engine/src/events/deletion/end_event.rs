@@ -1,6 +1,6 @@
 //! The `end` event, which summarizes a run or explains why a deletion is stuck.
 
-use super::caption::CLAIM_PROTECTION;
+use super::caption::PVC_PROTECTION_FINALIZER;
 use super::event::{EventKind, full_name, identity_of, short_name};
 use super::extract::finalizers;
 use super::{ObjectRecord, awaited_disabled_controller};
@@ -32,19 +32,19 @@ impl Change {
     }
 }
 
-/// The `end` event. If objects are still Terminating, it explains the one whose UID has the lowest `order`; objects
-/// without an order are ignored.
+/// The `end` event. If objects are still Terminating, it explains the one whose UID has the lowest `sort_key`; objects
+/// without a key are ignored.
 pub(super) fn end_event(
     world: &World,
     position: usize,
     changes: impl Iterator<Item = (Change, Name)>,
-    order: impl Fn(Name) -> Option<usize>,
+    sort_key: impl Fn(Name) -> Option<usize>,
 ) -> KeyEvent {
     let names = &world.cluster().names;
     let terminating = world.api().objects().filter(|object| object.meta.is_deleting());
     let first_terminating = terminating
-        .filter_map(|object| Some((order(object.meta.uid)?, object)))
-        .min_by_key(|(order, object)| (*order, object.meta.resource_version));
+        .filter_map(|object| Some((sort_key(object.meta.uid)?, object)))
+        .min_by_key(|(sort_key, object)| (*sort_key, object.meta.resource_version));
     let Some((_, object)) = first_terminating else {
         let counts = count_changes(changes);
         return KeyEvent::new(
@@ -62,17 +62,17 @@ pub(super) fn end_event(
     let is_stuck = world.is_quiescent();
     let detail = if is_stuck { "stuck" } else { "running" };
     let caption = |lang| {
-        let first = tr!(
+        let state_sentence = tr!(
             lang,
             event_end_terminating,
             object = short_name(names, object),
             stuck = is_stuck
         );
         let (blocker, finalizer) = (short_name(names, blocker), names.text(finalizer));
-        let second = match disabled_controller {
+        let blocker_sentence = match disabled_controller {
             Some(controller) => tr!(
                 lang,
-                event_end_switched_off,
+                event_end_controller_disabled,
                 blocker = blocker,
                 controller = controller
             ),
@@ -84,7 +84,12 @@ pub(super) fn end_event(
                 finalizer = finalizer
             ),
         };
-        tr!(lang, event_sentences, first = first, second = second)
+        tr!(
+            lang,
+            event_sentences,
+            first = state_sentence,
+            second = blocker_sentence
+        )
     };
     KeyEvent {
         uid: Some(blocker.uid),
@@ -170,7 +175,7 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
                 _ if !object.meta.grace_period_is_zero() => "kubelet",
                 Name::EMPTY => "remains",
                 Name::KUBERNETES if world.cluster().discovery_failure.is_some() => "discovery",
-                _ if names.text(finalizer) == CLAIM_PROTECTION => "claim",
+                _ if names.text(finalizer) == PVC_PROTECTION_FINALIZER => "claim",
                 _ => "finalizer",
             };
             return (object, reason, finalizer);

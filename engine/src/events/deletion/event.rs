@@ -41,8 +41,8 @@ pub(super) struct Event {
     /// The other object in the caption, such as an owner.
     pub(super) other: Identity,
     pub(super) consequence: Consequence,
-    /// If this is the important event of its step, the number of other objects that the step affects in the same way as
-    /// `subject`.
+    /// The number of other objects that the step affects in the same way as `subject`. It is set only on the event that
+    /// represents the step in playback.
     pub(super) similar_count: usize,
 }
 
@@ -58,19 +58,23 @@ pub(super) enum EventKind {
     Terminating(Actor),
     FinalizerAdded(Name),
     FinalizerRemoved(Name, Actor),
-    /// A finalizer is removed by the controller that is responsible for it. Unlike `FinalizerRemoved`, this excludes a
-    /// removal by the user.
+    /// A custom finalizer is removed by the controller that is responsible for it. Unlike `FinalizerRemoved`, this excludes
+    /// a removal by the user.
     CleanedUp(Name),
     Removed(Actor),
     Queued(QueueName, QueueReason),
     Dequeued(QueueName),
     Requeued(QueueName),
+    /// The garbage collector classifies an owner reference as solid, dangling or waiting.
     Classified(EdgeState, ClassReason),
     /// The garbage collector keeps the object, because one of its owners exists.
     Kept,
     /// A foreground deletion waits for this many blocking dependents.
     Blocked(u32),
+    /// The garbage collector's graph node for an owner that is known only from references is `added`, `observed` or
+    /// `removed`.
     VirtualNode(&'static str),
+    /// An owner is added to the garbage collector's absent-owner cache (`cached`), or is found there (`hit`).
     AbsentOwner(&'static str),
     ReferenceAdded,
     ReferenceRemoved,
@@ -79,6 +83,7 @@ pub(super) enum EventKind {
     InvalidReference(&'static str),
     Namespace(&'static str),
     Volume(&'static str),
+    /// An injected failure starts or ends.
     Fault(&'static str),
 }
 

@@ -12,7 +12,7 @@ use kubeloupe_core::sim::{
 };
 
 /// The events of a step, in order.
-pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
+pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
     let mut events = Vec::from_iter(user_action_event(step));
     let decision_consequence = step.effects.iter().find_map(|effect| match effect {
         Effect::Decided { decision, .. } => match decision {
@@ -34,6 +34,7 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
             } => {
                 let subject = identity_of(step.world.cluster(), after);
                 match rule.0 {
+                    // These rule ids belong to the PersistentVolume controller's writes that release and delete a volume.
                     "CTL-14" => events.push(Event::new(EventKind::Volume("released"), subject)),
                     "CTL-15" => events.push(Event::new(EventKind::Volume("deleted"), subject)),
                     _ => {}
@@ -286,6 +287,7 @@ fn graph_event(effect: &Effect) -> Option<Event> {
         Effect::NodeObserved { node, .. } => Event::new(EventKind::VirtualNode("observed"), node),
         Effect::NodeRemoved {
             node,
+            // The graph builder removed the node because of a virtual delete event.
             rule: Rule("GC-18"),
         } => Event::new(EventKind::VirtualNode("removed"), node),
         Effect::CacheAdded { owner, .. } => Event::new(EventKind::AbsentOwner("cached"), owner),

@@ -11,15 +11,15 @@ use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, QueueReason, World
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 
-/// Finds the key steps of one branch of a run: those with an important deletion event, at which playback stops. It
-/// formats captions only on request.
+/// Finds the key steps of a run: those with an important deletion event, at which playback stops. It follows one branch
+/// of the run's history, and formats captions only on request. A *position* is the number of steps taken.
 #[derive(Clone, Debug, Default)]
 pub struct KeySteps {
     /// Whether to ignore the work that was in progress before the run. See [`Self::ignoring_earlier_work`].
     ignores_earlier_work: bool,
     /// The position and the important event of each key step.
     steps: Vec<(usize, Event)>,
-    edges: Arc<EdgeStates>,
+    edge_states: Arc<EdgeStates>,
     /// The UIDs that the run has affected, each with the position at which it was first affected.
     first_affected_at: Map<Name, usize>,
     /// Events already reported as key steps, with their positions, so that a retry does not report them again.
@@ -59,7 +59,7 @@ impl KeySteps {
 
     /// The classifications of owner references.
     pub fn edges(&self) -> &Arc<EdgeStates> {
-        &self.edges
+        &self.edge_states
     }
 
     /// Whether the run has affected this UID at or before `position`. The informers' initial list and unrelated
@@ -79,7 +79,7 @@ impl KeySteps {
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
     pub fn end_event(&self, world: &World, position: usize) -> KeyEvent {
         let changes = self.changes.iter().take_while(|change| change.0 <= position);
-        let affected_order = |uid| {
+        let sort_key = |uid| {
             self.first_affected_at
                 .get(&uid)
                 .copied()
@@ -89,7 +89,7 @@ impl KeySteps {
             world,
             position,
             changes.map(|&(_, change, uid)| (change, uid)),
-            affected_order,
+            sort_key,
         )
     }
 
@@ -116,16 +116,16 @@ impl KeySteps {
 
     /// Records a step. Returns its events and the index of the important one.
     fn observe(&mut self, step: &RecordedStep<'_>) -> (Vec<Event>, Option<usize>) {
-        let mut events = extract::events(step);
+        let mut events = extract::step_events(step);
         events.retain(|event| !self.is_routine(event, step.world));
         let is_caused_by_user =
             !self.ignores_earlier_work || events.iter().any(|event| self.is_caused_by_user(event));
-        let mut best: Option<(u8, usize)> = None;
+        let mut best_rank_and_index: Option<(u8, usize)> = None;
         for (index, event) in events.iter().enumerate() {
             let uid = event.subject.uid;
             let is_new = match event.kind {
                 EventKind::Classified(state, _) => {
-                    Arc::make_mut(&mut self.edges).set(step.position, uid, event.other.uid, state)
+                    Arc::make_mut(&mut self.edge_states).set(step.position, uid, event.other.uid, state)
                 }
                 _ => repeat_key(event).is_none_or(|key| !self.reported_at.contains_key(&key)),
             };
@@ -145,12 +145,12 @@ impl KeySteps {
             );
             if is_new
                 && let Some(rank) = self.rank(event, step)
-                && best.is_none_or(|best| rank < best.0)
+                && best_rank_and_index.is_none_or(|best| rank < best.0)
             {
-                best = Some((rank, index));
+                best_rank_and_index = Some((rank, index));
             }
         }
-        if let Some((_, index)) = best {
+        if let Some((_, index)) = best_rank_and_index {
             let important_event = events[index];
             events[index].similar_count = events
                 .iter()
@@ -162,7 +162,7 @@ impl KeySteps {
         }
         self.affected_objects.record(step, &self.first_affected_at);
         self.attempt_log.record(step);
-        (events, best.map(|best| best.1))
+        (events, best_rank_and_index.map(|best| best.1))
     }
 
     /// Whether the event only updates the garbage collector's graph for an object that the run has not affected, as
@@ -235,11 +235,11 @@ impl KeySteps {
             | EventKind::VirtualNode(_)
             | EventKind::Namespace(_) => Some(5),
             EventKind::Queued(QueueName::GraphChanges, QueueReason::Observed) => {
-                let (_, last) = self.steps.last()?;
+                let (_, last_key_event) = self.steps.last()?;
                 let has_dependents = graph.dependents_len(graph.find(event.subject.uid)?) > 0;
                 (has_dependents
-                    && matches!(last.kind, EventKind::Delete(_))
-                    && last.subject.uid == event.subject.uid)
+                    && matches!(last_key_event.kind, EventKind::Delete(_))
+                    && last_key_event.subject.uid == event.subject.uid)
                     .then_some(6)
             }
             EventKind::Queued(QueueName::GraphChanges, _) => graph
@@ -268,7 +268,7 @@ impl Recorder for KeySteps {
 
     fn truncate(&mut self, _branch: BranchId, length: usize) {
         self.steps.truncate(self.count(length));
-        Arc::make_mut(&mut self.edges).truncate(length);
+        Arc::make_mut(&mut self.edge_states).truncate(length);
         self.first_affected_at.retain(|_, position| *position <= length);
         self.reported_at.retain(|_, position| *position <= length);
         self.changes.retain(|change| change.0 <= length);

@@ -1,6 +1,6 @@
 //! Deletion events. `extract` finds them in a step, `key_steps` picks the important ones, and `caption` and `end_event`
-//! describe them. `attempts` and `affected` store data from across the run, which the picture needs to draw a single
-//! step.
+//! describe them. `attempts` and `affected` store data from across the run, which the deletion view needs to draw a
+//! single step.
 
 mod affected;
 mod attempts;
@@ -12,7 +12,7 @@ mod extract;
 mod key_steps;
 
 pub(crate) use affected::{ObjectRecord, is_visible_write};
-pub(crate) use attempts::{Operation, verb_name};
+pub(crate) use attempts::{Operation, http_method};
 pub(crate) use disabled_controller::awaited_disabled_controller;
 pub(super) use event::{NAMES, full_name};
 pub(crate) use extract::finalizers;

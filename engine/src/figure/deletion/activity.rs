@@ -2,7 +2,7 @@
 
 use super::Step;
 use super::model::Model;
-use crate::events::{Operation, is_visible_write, verb_name};
+use crate::events::{Operation, http_method, is_visible_write};
 use crate::text::short_kind;
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::gc::{GraphChangeKind, Identity};
@@ -60,7 +60,8 @@ fn short_name(world: &World, kind: Name, name: Name) -> String {
     format!("{}/{}", short_kind(names.text(kind)), names.text(name))
 }
 
-/// The items of each [`Lane`], starting with the next one to be processed.
+/// The items of each [`Lane`], starting with the next one to be processed. The two predicates select, by UID, the queue
+/// items and the entries of the absent-owner cache to include.
 pub(super) fn read_queues(
     world: &World,
     shows_item: &dyn Fn(Name) -> bool,
@@ -141,7 +142,8 @@ pub(super) struct Activity {
     pub requests: Vec<Request>,
     /// Whether the latest requests are drawn as still travelling to their objects.
     pub requests_in_flight: bool,
-    /// The indexes of the entities to highlight: the targets of the requests, or else the item being processed.
+    /// The objects to highlight, as indexes into [`Model::entities`]: the targets of the requests, or else the item being
+    /// processed.
     pub highlighted_entities: Vec<usize>,
 }
 
@@ -251,7 +253,7 @@ impl Activity {
                 sender: call.by,
                 controller,
                 omits_policy,
-                verb: verb_name(&call.request.verb),
+                verb: http_method(&call.request.verb),
                 code: call.response.code,
                 target,
             });

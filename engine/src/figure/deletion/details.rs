@@ -25,7 +25,7 @@ pub(crate) enum Detail {
     Status,
 }
 
-/// Adds text rows to each [`State`] of one run. The states must be passed to it in step order.
+/// Adds text rows to each [`State`] of one run. The states must be passed to [`Self::annotate`] in step order.
 pub(super) struct Annotator<'a> {
     details: &'a [Detail],
     /// The UIDs of the objects that have an `OwnerRefInvalidNamespace` Event.
@@ -54,14 +54,14 @@ impl<'a> Annotator<'a> {
         }
         let world = step.world;
         if let Some(nodes) = world.nodes() {
-            let is_stored = |name| {
+            let node_exists = |name| {
                 world
                     .api()
                     .of_kind(nodes.kinds().node)
                     .any(|node| node.meta.name == name)
             };
             self.pods_on_down_nodes
-                .retain(|&(_, node)| world.is_kubelet_down(node) || !is_stored(node));
+                .retain(|&(_, node)| world.is_kubelet_down(node) || !node_exists(node));
         }
         for (index, (entity, object_state)) in model.entities.iter().zip(&mut state.objects).enumerate() {
             let mut edges = model.edges.iter();
@@ -76,9 +76,10 @@ impl<'a> Annotator<'a> {
             let Some(key) = entity.key else { continue };
             let object = world.api().get(&key);
             if let Some(object) = object.filter(|_| object_state.presence == Presence::Stored) {
-                self.add_fields(world, object, object_state);
-                self.add_node_state(index, world, object, object_state);
+                self.add_detail_rows(world, object, object_state);
+                self.add_node_failure_rows(index, world, object, object_state);
             } else if self.pods_on_down_nodes.iter().any(|&(pod, _)| pod == index) {
+                // The argument of `Row::Warning` selects the text in the Fluent message `deletion_warning`.
                 object_state.rows.push(Row::Warning("unconfirmed"));
             }
             let monitor = world.informers().get(InformerId {
@@ -98,7 +99,7 @@ impl<'a> Annotator<'a> {
         }
     }
 
-    fn add_fields(&self, world: &World, object: &Object, object_state: &mut ObjectState) {
+    fn add_detail_rows(&self, world: &World, object: &Object, object_state: &mut ObjectState) {
         let text = |name| world.cluster().names.text(name);
         let format_label = |&(key, value): &(Name, Name)| format!("{}={}", text(key), text(value));
         let mut rows = Vec::new();
@@ -179,7 +180,7 @@ impl<'a> Annotator<'a> {
     }
 
     /// Adds a warning to a Node whose kubelet is down, or a countdown to a Pod whose toleration will expire.
-    fn add_node_state(
+    fn add_node_failure_rows(
         &mut self,
         index: usize,
         world: &World,
@@ -200,6 +201,7 @@ impl<'a> Annotator<'a> {
                     .into_iter()
                     .flat_map(|eviction| eviction.timers());
                 let timer = timers.find(|timer| timer.pod == PodId::of(object));
+                // `waiting` holds the times at which the eviction timer started and will fire.
                 if let Some((start, end)) = timer.and_then(|timer| timer.waiting)
                     && !object.meta.is_deleting()
                 {

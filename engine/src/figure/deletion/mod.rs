@@ -2,7 +2,8 @@
 //!
 //! `select` and `model` choose the objects, and `layout` places them. `state` reads one step of the simulation, which
 //! `draw` turns into a drawing. `motion` derives the states between two steps. [`DeletionPicture`] does this for a
-//! live run, and `story` for a finished one. `details` adds the text that only figures and lessons show.
+//! live run, and `story` for the finished run of a figure or lesson. `details` adds the text that only figures and
+//! lessons show.
 
 mod activity;
 mod details;
@@ -15,7 +16,7 @@ mod state;
 mod story;
 
 pub(crate) use details::Detail;
-pub(super) use story::{MAX_BOXES, painter};
+pub(super) use story::{MAX_BOXES, new_painter};
 
 use super::Viewport;
 use crate::events::KeySteps;
@@ -163,7 +164,7 @@ impl DeletionPicture {
         self.scene(overlays, viewport, lang).draw(&state)
     }
 
-    /// Animates the steps from the position `from` to `to`. The clip ends with the drawing of `to`, and `playback` is
+    /// Animates the steps from the position `from` to `to`. The animation ends with the drawing of `to`, and `playback` is
     /// left at that position.
     pub fn animate(
         &self,

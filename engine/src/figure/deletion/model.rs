@@ -11,7 +11,7 @@ use kubeloupe_core::sim::World;
 use kubeloupe_formats::reference::ObjectRef;
 
 /// The width of a countdown or a status at a font size of 1.
-const STATUS_WIDTH: f64 = 8.6;
+const STATUS_WIDTH_EM: f64 = 8.6;
 
 /// An object that exists at some step of the run, or an owner that appears only in references.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -20,7 +20,7 @@ pub(super) struct Entity {
     /// Identifies its box in a drawing, for animations and clicks.
     pub id: String,
     pub object_ref: ObjectRef,
-    /// `None` for an absent owner.
+    /// `None` for an owner that appears only in references.
     pub key: Option<ObjectKey>,
     /// The simulation step from which it is drawn.
     pub first_position: usize,
@@ -70,20 +70,20 @@ impl Model {
         let cluster = world.cluster();
         for ObjectRecord { object, position, .. } in &records {
             let is_kind = |kind| cluster.is_kind(object.kind, kind);
-            let names = finalizers(object).map(|name| cluster.names.text(name));
+            let finalizer_names = finalizers(object).map(|name| cluster.names.text(name));
             // Pods and Namespaces get a countdown, and volumes and Nodes a status.
             let extra_rows =
                 usize::from(is_kind(POD) || is_kind(NAMESPACE) || is_kind(VOLUME) || is_kind(NODE));
-            model.add(world, object.meta.uid, || Entity {
+            model.add_entity(world, object.meta.uid, || Entity {
                 object_ref: ObjectRef::of(cluster, object),
                 key: Some(object.key()),
                 first_position: *position,
                 is_namespace: is_kind(NAMESPACE),
                 is_volume: is_kind(VOLUME),
                 text_row_count: finalizers(object).count() + extra_rows,
-                text_row_width_em: names
+                text_row_width_em: finalizer_names
                     .map(|name| text_width(name, 1.0))
-                    .fold(extra_rows as f64 * STATUS_WIDTH, f64::max),
+                    .fold(extra_rows as f64 * STATUS_WIDTH_EM, f64::max),
                 ..Entity::default()
             });
         }
@@ -94,7 +94,7 @@ impl Model {
             }
         }
         for record in &records {
-            model.add_other_edges(world, record);
+            model.add_non_owner_edges(world, record);
         }
         model.add_notes(world);
         Some(Model { records, ..model })
@@ -166,7 +166,7 @@ impl Model {
         entity.object_ref.namespace == self.entities[namespace].object_ref.name
     }
 
-    fn add(&mut self, world: &World, uid: Name, entity: impl FnOnce() -> Entity) -> usize {
+    fn add_entity(&mut self, world: &World, uid: Name, entity: impl FnOnce() -> Entity) -> usize {
         *self.by_uid.entry(uid).or_insert_with(|| {
             let id = format!("object:{}", world.cluster().names.text(uid));
             self.entities.push(Entity { uid, id, ..entity() });
@@ -196,7 +196,7 @@ impl Model {
         };
         let text = |name| world.cluster().names.text(name).to_owned();
         for reference in &meta.owner_references {
-            let owner = self.add(world, reference.uid, || Entity {
+            let owner = self.add_entity(world, reference.uid, || Entity {
                 object_ref: ObjectRef {
                     kind: text(reference.kind),
                     namespace: text(meta.namespace),
@@ -215,12 +215,12 @@ impl Model {
         }
     }
 
-    fn add_other_edges(&mut self, world: &World, record: &ObjectRecord) {
+    fn add_non_owner_edges(&mut self, world: &World, record: &ObjectRecord) {
         let (cluster, meta) = (world.cluster(), &record.object.meta);
         let Some(entity) = self.entity_index(meta.uid) else {
             return;
         };
-        let mut link = |relation, kind, namespace: Name, name: &str| {
+        let mut add_edges_to = |relation, kind, namespace: Name, name: &str| {
             for other in 0..self.entities.len() {
                 let Entity { key, object_ref, .. } = &self.entities[other];
                 if object_ref.name == name
@@ -237,7 +237,7 @@ impl Model {
             }
         };
         if meta.owner_references.is_empty() {
-            link(
+            add_edges_to(
                 Relation::Contains,
                 NAMESPACE,
                 Name::EMPTY,
@@ -245,16 +245,17 @@ impl Model {
             );
         }
         if let Some(node) = record.node() {
-            link(Relation::Runs, NODE, Name::EMPTY, cluster.names.text(node));
+            add_edges_to(Relation::Runs, NODE, Name::EMPTY, cluster.names.text(node));
         }
         for name in &record.storage_names {
             match record.node() {
-                Some(_) => link(Relation::Uses, CLAIM, meta.namespace, name),
-                None => link(Relation::BoundTo, VOLUME, Name::EMPTY, name),
+                Some(_) => add_edges_to(Relation::Uses, CLAIM, meta.namespace, name),
+                None => add_edges_to(Relation::BoundTo, VOLUME, Name::EMPTY, name),
             }
         }
     }
 
+    /// Fills in [`Entity::notes`].
     fn add_notes(&mut self, world: &World) {
         for index in 0..self.entities.len() {
             let Entity { uid, object_ref, .. } = &self.entities[index];

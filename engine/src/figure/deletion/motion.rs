@@ -10,23 +10,24 @@ use crate::events::Operation;
 use crate::picture::{Clip, Transition};
 use kubeloupe_core::object::{Duration, Time};
 
-/// An item or a request crosses the picture.
+/// The time for an item or a request to cross the drawing.
 const TRAVEL_MS: u32 = 700;
-/// An item moves within the collector.
+/// The time for an item to move within the garbage collector's panel.
 const MOVE_MS: u32 = 450;
-/// An operation appears in the worker's box, or an object changes.
+/// The time for an operation to appear in the worker's box, or for an object to change.
 const CHANGE_MS: u32 = 350;
-/// The previous step's requests and highlights fade out.
+/// The time for the previous step's requests and highlights to fade out.
 const FADE_OUT_MS: u32 = 180;
-/// The maximum length of the whole animation. `MAX_IDLE_MS` limits the part in which virtual time elapses.
+/// The maximum length of the whole animation.
 const MAX_CLIP_MS: u32 = 5_500;
+/// The maximum length of the part of the animation in which virtual time elapses.
 const MAX_IDLE_MS: u32 = 3_300;
 /// A long clip is sped up by at most this factor. If it is still too long, keyframes are dropped.
 const MAX_SPEED_UP: u32 = 2;
 /// The maximum number of *brief* steps, which are shown as one keyframe each instead of being split.
 const MAX_BRIEF_STEPS: usize = 14;
 /// The shortest interval of virtual time between two steps that is animated.
-const MIN_IDLE: Duration = Duration::from_millis(500);
+const MIN_IDLE_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Appends the animation from the first state to the last to `clip`.
 pub(super) fn animate(scene: &Scene<'_>, states: &[State], time_origin: Time, clip: &mut Clip) {
@@ -72,7 +73,7 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], time_origin: Time, cl
 /// deliver events, or only run the graph builder, just the last is kept.
 fn visible_steps(states: &[State]) -> Vec<&State> {
     let mut steps: Vec<&State> = Vec::new();
-    let mut last_queue_step = None;
+    let mut last_queue_step_kind = None;
     for (index, state) in states.iter().enumerate() {
         let is_last = index + 1 == states.len();
 
@@ -85,12 +86,15 @@ fn visible_steps(states: &[State]) -> Vec<&State> {
         }
         let changes_only_queues = state.objects == previous.objects && state.activity.requests.is_empty();
         // `Some(true)` if the step only runs the graph builder, and `Some(false)` if it only delivers events.
-        let queue_step = (changes_only_queues && state.activity.attempt.is_none())
+        let queue_step_kind = (changes_only_queues && state.activity.attempt.is_none())
             .then_some(state.activity.graph_change.is_some());
-        if queue_step.is_some() && queue_step == last_queue_step && state.time - previous.time < MIN_IDLE {
+        if queue_step_kind.is_some()
+            && queue_step_kind == last_queue_step_kind
+            && state.time - previous.time < MIN_IDLE_INTERVAL
+        {
             steps.pop();
         }
-        last_queue_step = queue_step;
+        last_queue_step_kind = queue_step_kind;
         steps.push(state);
     }
     steps
@@ -118,7 +122,7 @@ impl<'a> KeyframePlan<'a> {
                 plan.add_idle_keyframes(step);
                 plan.add_step(step);
             } else if (brief_count - 1 - index).is_multiple_of(stride)
-                || step.time - plan.current.time >= MIN_IDLE
+                || step.time - plan.current.time >= MIN_IDLE_INTERVAL
             {
                 plan.add_idle_keyframes(step);
                 plan.add_keyframe(step.clone(), MOVE_MS);
@@ -154,12 +158,12 @@ impl<'a> KeyframePlan<'a> {
     /// Adds the keyframes in which virtual time elapses before `step`.
     fn add_idle_keyframes(&mut self, step: &State) {
         let idle_time = step.time - self.current.time;
-        if idle_time < MIN_IDLE {
+        if idle_time < MIN_IDLE_INTERVAL {
             return;
         }
         self.add_keyframe(self.current.between_steps(), FADE_OUT_MS);
         let transition = match self.current.has_countdown() {
-            true => Transition::elapse(idle_time),
+            true => Transition::for_idle_period(idle_time),
             false => Transition::Elapse(TRAVEL_MS),
         };
         self.current.time = step.time;
@@ -216,12 +220,12 @@ impl<'a> KeyframePlan<'a> {
             self.add_keyframe(state.clone(), MOVE_MS);
         }
         // Similar requests, such as the patches that orphan dependents, travel together.
-        let as_write = |operation: &Operation| match *operation {
+        let write_kind = |operation: &Operation| match *operation {
             Operation::Request { verb, detail, .. } if verb != "GET" => Some((verb, detail)),
             _ => None,
         };
         let is_similar = |a: &(Operation, String), b: &(Operation, String)| {
-            as_write(&a.0).is_some() && as_write(&a.0) == as_write(&b.0)
+            write_kind(&a.0).is_some() && write_kind(&a.0) == write_kind(&b.0)
         };
         for batch in attempt.operations[count..].chunk_by(is_similar) {
             count += batch.len();

@@ -20,8 +20,8 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
     } else {
         let index = ObjectIndex::new(world);
         index
-            .related(roots, true, limit)
-            .or_else(|| index.related(roots, false, limit))?
+            .related_objects(roots, true, limit)
+            .or_else(|| index.related_objects(roots, false, limit))?
     };
     // Add the omitted Namespaces and Leases that own a selected object.
     if roots.is_empty() && objects.len() <= limit {
@@ -65,7 +65,12 @@ impl<'a> ObjectIndex<'a> {
 
     /// The roots, the objects that they contain, own or use, and the owners of all of these. `with_siblings` adds the
     /// other dependents of the roots' owners.
-    fn related(&self, roots: &[Name], with_siblings: bool, limit: usize) -> Option<Vec<&'a Arc<Object>>> {
+    fn related_objects(
+        &self,
+        roots: &[Name],
+        with_siblings: bool,
+        limit: usize,
+    ) -> Option<Vec<&'a Arc<Object>>> {
         let mut selected_uids: Set<Name> = roots.iter().copied().collect();
         if with_siblings {
             self.add_owners(&mut selected_uids);
@@ -97,21 +102,21 @@ impl<'a> ObjectIndex<'a> {
             }
         }
         for kind in [CLAIM, VOLUME] {
-            let storage_users: Vec<_> = selected_uids
+            let selected_objects: Vec<_> = selected_uids
                 .iter()
                 .filter_map(|uid| self.by_uid.get(uid))
                 .collect();
-            for user in storage_users {
+            for object in selected_objects {
                 let namespace = if kind == CLAIM {
-                    user.meta.namespace
+                    object.meta.namespace
                 } else {
                     Name::EMPTY
                 };
-                let is_pod = self.world.cluster().is_kind(user.kind, POD);
+                let is_pod = self.world.cluster().is_kind(object.kind, POD);
                 if is_pod == (kind == CLAIM) {
-                    let names = ObjectRecord::new(self.world, user, 0).storage_names;
+                    let storage_names = ObjectRecord::new(self.world, object, 0).storage_names;
                     selected_uids.extend(
-                        names
+                        storage_names
                             .iter()
                             .filter_map(|name| self.find_uid(kind, namespace, name)),
                     );
@@ -152,7 +157,7 @@ impl<'a> ObjectIndex<'a> {
         Some(self.world.api().get(&key)?.meta.uid)
     }
 
-    /// The objects in a Namespace, the Pods on a Node, or the users of a claim or volume.
+    /// The objects in a Namespace, the Pods on a Node, the Pods that use a claim, or the claims that name a volume.
     fn contents(&self, root: &Object) -> Vec<Name> {
         let cluster = self.world.cluster();
         let [is_namespace, is_node, is_claim, is_volume] =
@@ -161,8 +166,8 @@ impl<'a> ObjectIndex<'a> {
             return Vec::new();
         }
         let uses_root = |object: &Arc<Object>| {
-            let names = ObjectRecord::new(self.world, object, 0).storage_names;
-            names
+            let storage_names = ObjectRecord::new(self.world, object, 0).storage_names;
+            storage_names
                 .iter()
                 .any(|name| name == cluster.names.text(root.meta.name))
         };

@@ -47,6 +47,7 @@ pub(super) struct Countdown {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct ObjectState {
     pub presence: Presence,
+    /// Selects the colours of the object's box.
     pub tone: Tone,
     /// `Terminating` or `NotReady`.
     pub status: Option<&'static str>,
@@ -59,7 +60,7 @@ pub(super) struct ObjectState {
     reclaim_row: Option<Row>,
     /// The UID of each owner, and whether the reference blocks its deletion.
     pub owners: Vec<(Name, bool)>,
-    /// The owner whose reference is labelled `controller`.
+    /// The UID of the owner whose edge is drawn with the label `controller`.
     pub controller: Option<Name>,
 }
 
@@ -211,8 +212,7 @@ impl ObjectState {
             self.status = Some("Terminating");
             self.waits_for_dependents = meta.has_finalizer(Name::FOREGROUND_DELETION);
             self.rows
-                .extend(countdown(entity, world, object).map(Row::Countdown));
-            // The tone selects the colours of the object's box.
+                .extend(termination_countdown(entity, world, object).map(Row::Countdown));
             self.tone = if !meta.grace_period_is_zero() {
                 Tone::Stopping
             } else if self.waits_for_dependents || meta.has_finalizer(Name::ORPHAN) {
@@ -243,7 +243,7 @@ fn mark_released_volumes(model: &Model, objects: &mut [ObjectState]) {
 
 /// The rest of a terminating object's grace period, or the time until the namespace controller's next sync of a
 /// Namespace.
-fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdown> {
+fn termination_countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdown> {
     let meta = &object.meta;
     let (purpose, end, total) = if !meta.grace_period_is_zero() {
         (
@@ -267,14 +267,15 @@ fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdow
 /// The time left until an operator finishes its cleanup and removes `finalizer`.
 fn cleanup_countdown(world: &World, object: &Object, finalizer: Name) -> Option<Countdown> {
     let mut controllers = world.config().finalizer_controllers.iter();
-    let &(_, total) = controllers.find(|(name, _)| *name == finalizer)?;
+    let &(_, cleanup_delay) = controllers.find(|(name, _)| *name == finalizer)?;
     let key = object.key();
+    // `agents` lists the pending timers, each with the actor that runs when it expires.
     let mut timers = world.agents().iter();
-    let (end, _) = timers.find(|&(_, agent)| agent == Agent::Finalizer { key, finalizer })?;
+    let (end, _) = timers.find(|&(_, timer_owner)| timer_owner == Agent::Finalizer { key, finalizer })?;
     Some(Countdown {
         purpose: "cleanup",
         end,
-        total: Some(total),
+        total: Some(cleanup_delay),
     })
 }
 

@@ -1,4 +1,5 @@
-//! Draws the deletion view in figures and lessons. It reads the states of a finished run once, and draws from them.
+//! Draws the deletion view for a story: a scenario that was simulated to its end for a figure or lesson. It reads the
+//! states of the run once, and draws from them.
 
 use super::activity::Lane;
 use super::details::{Annotator, Detail};
@@ -29,7 +30,7 @@ struct StoryPainter {
 }
 
 /// Reads the run's states and returns the [`Painter`] that draws its events. `details` selects extra text rows.
-pub(in crate::figure) fn painter(
+pub(in crate::figure) fn new_painter(
     mut finished_run: FinishedRun<'_>,
     details: &[Detail],
 ) -> Result<impl Painter + use<>, FigureError> {
@@ -50,7 +51,9 @@ pub(in crate::figure) fn painter(
     }
     reserve_rows(&mut model, &states);
     let parts = used_parts(&states, finished_run.options);
-    states.iter_mut().for_each(|state| parts.hide_unused(state));
+    states
+        .iter_mut()
+        .for_each(|state| parts.clear_hidden_parts(state));
     Ok(StoryPainter {
         parts,
         model,
@@ -62,8 +65,8 @@ pub(in crate::figure) fn painter(
 fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
     let (run, scenario_objects) = (&mut *finished_run.run, &finished_run.scenario.objects);
     run.seek(0)?;
-    let too_many_error = || FigureError::TooManyObjects(MAX_BOXES);
-    let mut model = select::select(run.world(), &[], 4 * MAX_BOXES).ok_or_else(too_many_error)?;
+    let too_many_objects_error = || FigureError::TooManyObjects(MAX_BOXES);
+    let mut model = select::select(run.world(), &[], 4 * MAX_BOXES).ok_or_else(too_many_objects_error)?;
     let uids: Vec<_> = scenario_objects.iter().map(|object| object.meta.uid).collect();
     for (index, object) in scenario_objects.iter().enumerate() {
         if let Some(first_index) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
@@ -83,7 +86,7 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     match model
         .with_run(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
         .and_then(|model| model.without_hidden(run.world(), &is_hidden, MAX_BOXES))
-        .ok_or_else(too_many_error)?
+        .ok_or_else(too_many_objects_error)?
     {
         model if model.entities.is_empty() => Err(FigureError::NothingToShow(Lens::Deletion)),
         model if model.edges.len() > MAX_EDGES => Err(FigureError::TooManyEdges(MAX_EDGES)),
@@ -120,13 +123,13 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
 /// The parts of the garbage collector to draw: those that are enabled in `options` and used during the run.
 fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
     let is_used = |lane: Lane| states.iter().any(|state| !state.queues[lane as usize].is_empty());
-    let [shows_delete, shows_orphan] =
+    let [shows_delete_queue, shows_orphan_queue] =
         [Lane::AttemptToDelete, Lane::AttemptToOrphan].map(|lane| options.queues && is_used(lane));
     CollectorParts {
         lanes: [
-            shows_delete || shows_orphan,
-            shows_delete,
-            shows_orphan,
+            shows_delete_queue || shows_orphan_queue,
+            shows_delete_queue,
+            shows_orphan_queue,
             options.cache && is_used(Lane::AbsentOwnerCache),
         ],
         collector_only: false,
@@ -135,7 +138,7 @@ fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
 
 /// Adds the events that explain an eviction. They replace the generic `fault` event of the same step.
 fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError> {
-    const NAMES: [&str; 8] = [
+    const NODE_EVENT_NAMES: [&str; 8] = [
         "nodeDown",
         "nodeUp",
         "nodeNotReady",
@@ -150,7 +153,7 @@ fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError
     let node_events: Vec<KeyEvent> = node_recorder
         .timeline
         .events()
-        .filter(|event| NAMES.contains(&event.name))
+        .filter(|event| NODE_EVENT_NAMES.contains(&event.name))
         .collect();
     let is_replaced = |event: &KeyEvent| {
         event.name == "fault"

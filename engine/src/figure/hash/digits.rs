@@ -1,7 +1,7 @@
 //! Draws how the decimal digits of the 32-bit FNV sum become the characters of the pod template hash (upstream:
 //! `SafeEncodeString`).
 
-use super::layout::{DIGITS, Layout};
+use super::layout::{Layout, MAX_SUM_DIGITS};
 use super::shapes::{Style, add_card, label};
 use super::steps::{PipelineScene, Progress, RADIUS};
 use crate::picture::{Drawing, Ink, Pen, Rect};
@@ -32,10 +32,10 @@ impl PipelineScene<'_> {
                 tr!(lang, hash_figure_hash),
             ),
         ];
-        for (key, row, text, step, heading) in rows {
+        for (key, row, text, stage, heading) in rows {
             let group = drawing.group(key, 0.0, 0.0);
-            if self.progress < step {
-                for index in 0..DIGITS {
+            if self.progress < stage {
+                for index in 0..MAX_SUM_DIGITS {
                     group.rect(Layout::tile(row, index), 6.0, None, Some(Style::EMPTY.border));
                 }
                 continue;
@@ -45,8 +45,8 @@ impl PipelineScene<'_> {
             group.rect(row, 0.0, None, None);
             for index in 0..text.len() {
                 let (rect, character) = (Layout::tile(row, index), &text[index..=index]);
-                let (style, animation_source) = match step {
-                    Progress::Hashed => (self.style(step), "text".to_owned()),
+                let (style, animation_source) = match stage {
+                    Progress::Hashed => (self.style(stage), "text".to_owned()),
                     _ => (Style::ACCENT, format!("sum {index} {}", &sum[index..=index])),
                 };
                 let tile = add_card(drawing, &format!("{key} {index} {character}"), rect, 6.0, style);
@@ -65,10 +65,10 @@ impl PipelineScene<'_> {
 
     /// Draws the table that maps each digit to its character, if it fits.
     pub(super) fn draw_digit_table(&self, drawing: &mut Drawing) {
-        let (layout, size) = (self.layout, self.layout.font_size);
+        let (layout, font_size) = (self.layout, self.layout.font_size);
         let right = layout.text.x + layout.text.width;
-        let width = (right - layout.sum.x - layout.sum.width - 16.0).min(size * 17.0);
-        if width < size * 12.5 {
+        let width = (right - layout.sum.x - layout.sum.width - 16.0).min(font_size * 17.0);
+        if width < font_size * 12.5 {
             return;
         }
         let height = layout.hash.y + layout.hash.height - layout.sum.y;
@@ -77,16 +77,16 @@ impl PipelineScene<'_> {
         let group = add_card(drawing, "mapping", rect, RADIUS, Style::PLAIN);
         group.describe("", format!("{heading}: {ALL_DIGITS} → {characters}"));
         let row_y = |index: f64| height / 2.0 + index * (height / 4.0).max(layout.line_height);
-        group.text(label(heading, width / 2.0, row_y(-1.0), size, Ink::Kind).centred());
+        group.text(label(heading, width / 2.0, row_y(-1.0), font_size, Ink::Kind).centred());
         for index in 0..ALL_DIGITS.len() {
             let x = width * (index as f64 + 1.0) / 11.0;
             group.text(
-                label(&ALL_DIGITS[index..=index], x, row_y(0.1), size, Ink::Text)
+                label(&ALL_DIGITS[index..=index], x, row_y(0.1), font_size, Ink::Text)
                     .mono()
                     .centred(),
             );
             group.text(
-                label(&characters[index..=index], x, row_y(1.0), size, Ink::Accent)
+                label(&characters[index..=index], x, row_y(1.0), font_size, Ink::Accent)
                     .mono()
                     .bold()
                     .centred(),

@@ -56,7 +56,7 @@ pub(super) struct HashEvents {
     is_rolling_out: bool,
 }
 
-/// A number of steps, and the world after them.
+/// The number of simulation steps so far, and the simulated cluster after them.
 type WorldAt<'w> = (usize, &'w World);
 
 impl HashEvents {
@@ -84,7 +84,7 @@ impl HashEvents {
                     .cloned()
             {
                 self.frame.progress = Progress::Created;
-                self.add(world_at, "created", "", |lang| {
+                self.add_event(world_at, "created", "", |lang| {
                     tr!(lang, hash_event_created, name = replica_set.name)
                 })
                 .subject = subject;
@@ -123,13 +123,13 @@ impl HashEvents {
                     let name = self.frame.pipeline.name.clone();
                     self.frame.progress = Progress::Collided;
                     self.frame.pipeline.collision_count = Some(count);
-                    self.add(world_at, "collision", count, |lang| {
+                    self.add_event(world_at, "collision", count, |lang| {
                         tr!(lang, hash_event_collision, name = name, count = count)
                     });
                     self.add_hash_events(world_at, object, new);
                 } else if replicas != old.spec.replicas {
                     self.is_rolling_out = true;
-                    self.add(world_at, "scaled", replicas, |lang| {
+                    self.add_event(world_at, "scaled", replicas, |lang| {
                         tr!(lang, hash_event_scaled, count = replicas)
                     });
                 }
@@ -155,18 +155,18 @@ impl HashEvents {
                 };
                 let changed = old.is_some();
                 self.is_rolling_out = changed;
-                self.add(world_at, "template", "", |lang| {
+                self.add_event(world_at, "template", "", |lang| {
                     tr!(lang, hash_event_template, changed = changed)
                 })
                 .important = world_at.0 > 0;
                 if let Some(replica_set) = current_replica_set.clone().filter(|_| changed) {
-                    self.add(world_at, "reused", "", |lang| {
+                    self.add_event(world_at, "reused", "", |lang| {
                         tr!(lang, hash_event_reused, name = replica_set.name)
                     })
                     .subject = replica_set.subject;
                 } else {
                     self.frame.progress = Progress::Serialized;
-                    self.add(world_at, "serialized", "", |lang| {
+                    self.add_event(world_at, "serialized", "", |lang| {
                         tr!(lang, hash_event_serialized).into()
                     })
                     .important = !changed;
@@ -186,7 +186,7 @@ impl HashEvents {
             && total_replicas == i64::from(replicas)
             && std::mem::take(&mut self.is_rolling_out)
         {
-            self.add(world_at, "rolledOut", "", |lang| {
+            self.add_event(world_at, "rolledOut", "", |lang| {
                 tr!(lang, hash_event_rolled_out, name = replica_set.name)
             })
             .subject = replica_set.subject;
@@ -211,22 +211,22 @@ impl HashEvents {
         );
         (self.frame.progress, self.frame.pipeline.sum) = (Progress::Hashed, hash.sum);
         let sum = hash.sum.to_string();
-        self.add(world_at, "hashed", &sum, |lang| {
+        self.add_event(world_at, "hashed", &sum, |lang| {
             tr!(
                 lang,
                 hash_event_hashed,
-                counted = collision_count.is_some(),
+                has_collision_count = collision_count.is_some(),
                 sum = sum
             )
         });
         (self.frame.progress, self.frame.pipeline.name) = (Progress::Named, name.clone());
         self.frame.pipeline.note = format!("{HASH_LABEL}: {}", hash.label(world.config().minor));
-        self.add(world_at, "named", &name, |lang| {
+        self.add_event(world_at, "named", &name, |lang| {
             tr!(lang, hash_event_named, name = name)
         });
     }
 
-    fn add(
+    fn add_event(
         &mut self,
         (position, world): WorldAt<'_>,
         name: &'static str,
@@ -239,6 +239,7 @@ impl HashEvents {
         &mut self.events[index].0
     }
 
+    /// Finds the template whose digest (`content`) and hash state match those of a template in the simulated cluster.
     fn find_template(&self, stored: &PodTemplate) -> Option<&KnownTemplate> {
         let mut candidates = self
             .templates

@@ -4,13 +4,13 @@ use crate::figure::Viewport;
 use crate::picture::Rect;
 
 /// The most digits that a 32-bit sum has.
-pub(super) const DIGITS: usize = 10;
+pub(super) const MAX_SUM_DIGITS: usize = 10;
 /// In a viewport at least this wide, headings have a column of their own.
 const MIN_WIDTH_FOR_HEADING_COLUMN: f64 = 540.0;
 const MAX_ZOOM: f64 = 1.8;
 const MIN_REPLICA_SET_WIDTH: f64 = 200.0;
 
-/// The places and text sizes of everything in the picture. They do not depend on the content.
+/// The positions and text sizes of everything in the picture. They do not depend on the content.
 pub(super) struct Layout {
     pub width: f64,
     pub height: f64,
@@ -102,16 +102,16 @@ impl Layout {
         };
         let text_rows = 2.0 + (2.0 * zoom + 0.2).floor();
         let text = next_rect(gap, card_width, text_rows * line_height + 2.0 * padding);
-        // The tiles leave space for the table of digits, unless that would make them too small.
-        let tile_size_beside_table = (card_width - font_size * 14.0 - 16.0) / DIGITS as f64 - 4.0;
+        // The tiles leave space for the table that maps digits to characters, unless that would make them too small.
+        let tile_size_beside_table = (card_width - font_size * 14.0 - 16.0) / MAX_SUM_DIGITS as f64 - 4.0;
         let max_tile_size = if tile_size_beside_table >= font_size * 2.0 {
             tile_size_beside_table
         } else {
-            card_width / DIGITS as f64
+            card_width / MAX_SUM_DIGITS as f64
         };
         let tile_size = zoomed_size(24.0, 22.0).min(max_tile_size.floor());
         let row_width = match is_wide {
-            true => card_width.min((tile_size + 4.0) * DIGITS as f64),
+            true => card_width.min((tile_size + 4.0) * MAX_SUM_DIGITS as f64),
             false => card_width,
         };
         let sum = next_rect(gap, row_width, tile_size);
@@ -164,7 +164,7 @@ impl Layout {
 
     /// The tile with this index in a row.
     pub(super) fn tile(row: Rect, index: usize) -> Rect {
-        let pitch = (row.width + 4.0) / DIGITS as f64;
+        let pitch = (row.width + 4.0) / MAX_SUM_DIGITS as f64;
         Rect::new(
             (row.x + index as f64 * pitch).round(),
             row.y,

@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn collision_clip_sends_the_request_and_ends_with_the_event() {
+    fn collision_animation_shows_the_create_request_and_then_the_collision() {
         let (story, viewport, mut clip) = (collision_story(), viewport(860.0, 600.0), Clip::default());
         let collision = story
             .events()

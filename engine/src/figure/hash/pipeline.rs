@@ -22,10 +22,10 @@ pub struct HashPipeline {
     pub(super) fields: Vec<(String, bool)>,
     pub(super) field_count: usize,
     /// The start of the hashed text.
-    pub(super) head: String,
+    pub(super) text_start: String,
     /// The part of the hashed text to highlight, and the text that follows it. That part is a changed field or, if no
     /// field changed, the first image.
-    pub(super) focus: Option<(String, String)>,
+    pub(super) highlight: Option<(String, String)>,
     pub(super) byte_count: usize,
     /// `status.collisionCount`.
     pub collision_count: Option<i32>,
@@ -51,7 +51,7 @@ impl HashPipeline {
         let field_count = fields.len();
         fields.sort_by_key(|field| (!is_changed(field), field.0 != "image"));
         fields.truncate(MAX_FIELDS);
-        let focus = fields
+        let highlight = fields
             .iter()
             .find_map(|(key, value)| find_field(text, key, value));
         let describe =
@@ -59,8 +59,8 @@ impl HashPipeline {
         HashPipeline {
             fields: fields.iter().map(describe).collect(),
             field_count,
-            head: excerpt(text),
-            focus: focus.map(|(start, end)| (excerpt(&text[start..end]), excerpt(&text[end..]))),
+            text_start: excerpt(text),
+            highlight: highlight.map(|(start, end)| (excerpt(&text[start..end]), excerpt(&text[end..]))),
             byte_count: text.len(),
             ..HashPipeline::default()
         }
@@ -82,7 +82,7 @@ impl HashPipeline {
 
     /// Whether the text is the JSON of a StatefulSet's revision, which is hashed with FNV-1 instead of FNV-1a.
     pub(super) fn is_revision_data(&self) -> bool {
-        self.head.starts_with('{')
+        self.text_start.starts_with('{')
     }
 }
 

@@ -85,7 +85,7 @@ impl PipelineScene<'_> {
         // In the wide layout, the kind goes on a second line of the heading, because it can be long.
         let name = self.name_heading();
         let (name, kind) = match self.pipeline.kind {
-            Some(kind) if layout.is_wide => (tr!(lang, hash_figure_name_only), kind),
+            Some(kind) if layout.is_wide => (tr!(lang, hash_figure_name_without_kind), kind),
             _ => (name.as_str(), ""),
         };
         let steps = [
@@ -187,18 +187,24 @@ impl PipelineScene<'_> {
         let size_label = tr!(self.lang, hash_figure_bytes, count = pipeline.byte_count);
         group.describe("", format!("{}: {size_label}", tr!(self.lang, hash_figure_text)));
         let rows = ((layout.text.height - 2.0 * layout.padding) / layout.line_height).round() as usize;
-        let focus_row = if pipeline.focus.is_some() { rows / 2 } else { rows };
-        let (left, mut rest) = (layout.padding + 4.0, pipeline.head.as_str());
+        let highlight_row = if pipeline.highlight.is_some() {
+            rows / 2
+        } else {
+            rows
+        };
+        let (left, mut rest) = (layout.padding + 4.0, pipeline.text_start.as_str());
         for row in 0..rows {
             let (mut x, middle) = (left, layout.padding + (row as f64 + 0.5) * layout.line_height);
             let remaining_width = |x: f64| layout.text.width - left - x;
-            if let Some((field, following_text)) = pipeline.focus.as_ref().filter(|_| row == focus_row) {
+            if let Some((field, following_text)) =
+                pipeline.highlight.as_ref().filter(|_| row == highlight_row)
+            {
                 let field = truncate_mono(field, size, remaining_width(x) - size);
                 group.text(label(&field, x, middle, size, Ink::Accent).mono().bold());
                 (x, rest) = (x + mono_width(&field, size), following_text.as_str());
             }
             let (line, remainder) = split_mono(rest, size, remaining_width(x));
-            let is_last = row + 1 == rows || row + 1 == focus_row;
+            let is_last = row + 1 == rows || row + 1 == highlight_row;
             let line = if is_last {
                 truncate_mono(rest, size, remaining_width(x))
             } else {
@@ -213,7 +219,7 @@ impl PipelineScene<'_> {
     fn draw_name(&self, drawing: &mut Drawing) {
         let (layout, name, size) = (self.layout, &self.pipeline.name, self.layout.large_font_size);
         let (style, ink, note) = match self.progress {
-            Progress::Collided => (Style::ERROR, Ink::Deleted, tr!(self.lang, hash_figure_taken)),
+            Progress::Collided => (Style::ERROR, Ink::Deleted, tr!(self.lang, hash_figure_name_taken)),
             _ => (
                 self.style(Progress::Named),
                 Ink::Accent,
@@ -247,9 +253,9 @@ impl PipelineScene<'_> {
     /// Draws the Kubernetes version and `collisionCount` beside the arrows that they affect.
     fn draw_parameters(&self, drawing: &mut Drawing) {
         let (pipeline, lang) = (self.pipeline, self.lang);
-        let (format, function) = match pipeline.is_revision_data() {
-            true => (tr!(lang, hash_figure_json), "FNV-1"),
-            false => (tr!(lang, hash_figure_go), "FNV-1a"),
+        let (format_explanation, hash_function) = match pipeline.is_revision_data() {
+            true => (tr!(lang, hash_figure_json_format), "FNV-1"),
+            false => (tr!(lang, hash_figure_go_format), "FNV-1a"),
         };
         if let Some(minor) = pipeline.minor {
             let version = format!("Kubernetes 1.{minor}");
@@ -258,22 +264,23 @@ impl PipelineScene<'_> {
                 "version",
                 self.layout.text,
                 &version,
-                format,
+                format_explanation,
                 Style::PLAIN,
             );
             self.add_pill_control(group, "versions", version);
         }
         let (count_text, explanation) = match pipeline.collision_count {
-            Some(count) if self.progress == Progress::Collided => {
-                (count.to_string(), tr!(lang, hash_figure_retry).into())
-            }
+            Some(count) if self.progress == Progress::Collided => (
+                count.to_string(),
+                tr!(lang, hash_figure_retry_hashes_count).into(),
+            ),
             Some(count) => (
                 count.to_string(),
-                tr!(lang, hash_figure_counted, function = function),
+                tr!(lang, hash_figure_hashes_text_and_count, function = hash_function),
             ),
             None => (
                 tr!(lang, hash_figure_unset).into(),
-                tr!(lang, hash_figure_uncounted, function = function),
+                tr!(lang, hash_figure_hashes_text, function = hash_function),
             ),
         };
         let count_label = format!("collisionCount: {count_text}");

@@ -53,7 +53,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         .at(scene.frame.zones_step)
         .copied()
         .unwrap_or_default();
-    let (state, colours) = match (cache.is_paused, history.has_breaker) {
+    let (state, colours) = match (cache.is_breaker_open, history.has_circuit_breaker) {
         (true, _) => ("open", PAUSED),
         (false, true) => ("closed", GOOD),
         (false, false) => ("disabled", NEUTRAL),

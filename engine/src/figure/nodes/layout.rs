@@ -51,7 +51,7 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn new(history: &NodeHistory, viewport: Viewport, lang: Lang) -> Self {
         // Try the levels of detail from high to low, each with its own legend. Less detail needs a longer legend, which
-        // leaves less room for the tiles.
+        // leaves less space for the tiles.
         let has_enough_detail = |&(detail, ref layout): &(Detail, Layout)| {
             layout.tiles.as_ref().is_none_or(|tiles| tiles.detail >= detail)
         };
@@ -103,14 +103,14 @@ impl Layout {
             .unwrap_or(1);
         let has_tiles = max_zone_nodes <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
         let detail = if has_tiles { detail } else { Detail::Labelled };
-        let legend = |has_leases_and_pods| {
+        let build_legend = |has_leases_and_pods| {
             Legend::new(history, lang, detail, has_leases_and_pods, font_size, inner_width)
         };
         let top = header::height(history, is_interactive, inner_width);
         let bottom = if is_interactive { 6.0 } else { 1.0 };
-        let available_height = viewport
-            .height
-            .map_or(0.0, |height| height - top - legend((true, true)).height - bottom);
+        let available_height = viewport.height.map_or(0.0, |height| {
+            height - top - build_legend((true, true)).height - bottom
+        });
         let zone_max_height = ((available_height + gap) / rows as f64 - gap).floor();
 
         let arrange = |density: Density| {
@@ -154,7 +154,7 @@ impl Layout {
         let has_leases_and_pods = tiles
             .as_ref()
             .map(|tiles| (!tiles.lease_bars.is_empty(), tiles.pods.is_some()));
-        let mut legend = legend(has_leases_and_pods.unwrap_or_default());
+        let mut legend = build_legend(has_leases_and_pods.unwrap_or_default());
         legend.origin = Point::new(margin + 2.0, zones_bottom);
         Layout {
             width,

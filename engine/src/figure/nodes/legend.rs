@@ -19,7 +19,10 @@ pub(super) struct Legend {
 #[derive(Clone, Copy)]
 enum Symbol {
     Lease(Ink),
-    Pod { is_new: bool },
+    Pod {
+        is_new: bool,
+    },
+    /// The symbol of a node state, such as Unknown.
     Mark(Mark),
 }
 

@@ -1,17 +1,17 @@
-//! Draws a zone's taint queue, its rate limiter and the reason for its rate. The limiter is drawn as a ring, the
-//! *gate*. Each token lets one queued node pass through the gate.
+//! Draws a zone's taint queue, its rate limiter and the reason for its rate. The limiter is drawn as a ring. Each token
+//! lets one queued node pass through the ring.
 
 use super::layout::Density;
 use super::scene::{BOLD_WIDTH_FACTOR, Scene, WARNING, draw_circle};
 use super::{pods, tile, zone};
-use crate::nodes::{Mark, ZoneSample, describe_rate, taint_rate, whole_seconds};
+use crate::nodes::{Mark, ZoneSample, describe_rate, round_to_seconds, taint_rate};
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::nodes::{Limiter, ZoneState};
 
-/// The rectangle of the queue and the circle of the gate, in the drawing's coordinates.
+/// The rectangle of the queue and the ring of the rate limiter, in the drawing's coordinates.
 struct Geometry {
     queue_rect: Rect,
-    gate: Point,
+    ring_centre: Point,
     radius: f64,
 }
 
@@ -34,7 +34,7 @@ impl Geometry {
                 layout.inner_width() - 2.0 * radius - arrow_width - 2.0,
                 height,
             ),
-            gate: Point::new(x + layout.inner_width() - radius - 2.0, y + height / 2.0),
+            ring_centre: Point::new(x + layout.inner_width() - radius - 2.0, y + height / 2.0),
             radius,
         }
     }
@@ -46,7 +46,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         lang,
         Geometry {
             queue_rect,
-            gate,
+            ring_centre,
             radius,
         },
     ) = (scene.layout, scene.lang, Geometry::new(scene, zone));
@@ -58,17 +58,20 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let limiter = sample
         .limiter
         .clone()
-        .unwrap_or_else(|| Limiter::bucket(scene.history.flags.eviction_rate.get()));
+        .unwrap_or_else(|| Limiter::bucket(scene.history.controller_flags.eviction_rate.get()));
 
     let group = drawing.group(format!("queue:{zone}"), queue_rect.x, queue_rect.y);
-    group.describe("", tr!(lang, node_queue_described, count = queued_count));
+    group.describe("", tr!(lang, node_queue_description, count = queued_count));
     group.rect(
         Rect::new(0.0, 0.0, queue_rect.width, queue_rect.height),
         9.0,
         Some(Ink::Sunk),
         Some(Stroke::new(Ink::Line, 1.0)),
     );
-    let (tip_x, middle_y) = (gate.x - radius - queue_rect.x - 5.0, queue_rect.height / 2.0);
+    let (tip_x, middle_y) = (
+        ring_centre.x - radius - queue_rect.x - 5.0,
+        queue_rect.height / 2.0,
+    );
     let arrow = [
         PathSegment::Move(Point::new(tip_x - 8.0, middle_y - 4.5)),
         PathSegment::Line(Point::new(tip_x, middle_y)),
@@ -81,9 +84,9 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     } else if queued_count == 0 {
         group.text(scene.text_line(tr!(lang, node_queue_short_title), 9.0, middle_y + 4.5, Ink::Kind));
     }
-    draw_gate(
+    draw_limiter_ring(
         scene,
-        drawing.group(format!("gate:{zone}"), gate.x, gate.y),
+        drawing.group(format!("gate:{zone}"), ring_centre.x, ring_centre.y),
         &limiter,
         radius,
     );
@@ -109,7 +112,10 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     group.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
     if layout.is_spacious() {
         let reason = explain_rate(scene, &sample, rate, queued_count);
-        group.describe("", tr!(lang, nodes_described, name = title, detail = reason));
+        group.describe(
+            "",
+            tr!(lang, nodes_name_with_detail, name = title, detail = reason),
+        );
         group.text(scene.text_line(
             &fit(&reason, layout.font_size * 0.94, width),
             0.0,
@@ -133,9 +139,16 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     }
 }
 
-/// Draws the nodes in the queue, from right to left, starting with its head next to the gate.
+/// Draws the nodes in the queue, from right to left, starting with its head next to the rate limiter's ring.
 pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
-    let (layout, Geometry { queue_rect, gate, .. }) = (scene.layout, Geometry::new(scene, zone));
+    let (
+        layout,
+        Geometry {
+            queue_rect,
+            ring_centre,
+            ..
+        },
+    ) = (scene.layout, Geometry::new(scene, zone));
     let (sample, roster) = (
         scene.zone_sample(zone, scene.frame.queues_step),
         &scene.history.roster,
@@ -165,15 +178,15 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
         let counter_width = text_width(&format!("+{}", sample.queue_length), layout.font_size);
         visible_count = visible_count.min(((queue_rect.width - 14.0 - counter_width) / pitch) as usize);
         let text = format!("+{}", sample.queue_length - visible_count);
-        let group = drawing.group(format!("more:{zone}"), queue_rect.x + 8.0, gate.y + 4.5);
+        let group = drawing.group(format!("more:{zone}"), queue_rect.x + 8.0, ring_centre.y + 4.5);
         group.text(scene.text_line(&text, 0.0, 0.0, WARNING.0).bold());
     }
     for (queue_index, (&node, label)) in sample.queue.iter().zip(&labels).enumerate().take(visible_count) {
         let x = match queue_index {
-            0 if is_passing_limiter => gate.x,
+            0 if is_passing_limiter => ring_centre.x,
             _ => queue_rect.x + queue_rect.width - 5.0 - width / 2.0 - queue_index as f64 * pitch,
         };
-        let (from, to) = match layout.tiles {
+        let (source_key, destination_key) = match layout.tiles {
             Some(_) => (tile::key(scene, node), tile::key(scene, node)),
             None => (
                 zone::count_key(zone, Mark::Unknown),
@@ -181,9 +194,9 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
             ),
         };
         let group = drawing
-            .group(format!("queued:{node}"), x, gate.y)
-            .enter_from(from)
-            .exit_to(to);
+            .group(format!("queued:{node}"), x, ring_centre.y)
+            .enter_from(source_key)
+            .exit_to(destination_key);
         let rect = Rect::new(-width / 2.0, -height / 2.0, width, height);
         group.rect(
             rect,
@@ -197,7 +210,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
 
 /// Draws the rate limiter as a ring that fills up as the next token approaches. An available token is drawn inside the
 /// ring.
-fn draw_gate(scene: &Scene<'_>, group: &mut Group, limiter: &Limiter, radius: f64) {
+fn draw_limiter_ring(scene: &Scene<'_>, group: &mut Group, limiter: &Limiter, radius: f64) {
     let (lang, time, centre) = (scene.lang, scene.frame.moment.time, Point::default());
     let width = if scene.layout.is_spacious() { 5.0 } else { 3.5 };
     draw_circle(
@@ -207,16 +220,16 @@ fn draw_gate(scene: &Scene<'_>, group: &mut Group, limiter: &Limiter, radius: f6
         Some(Ink::Panel),
         Some(Stroke::new(Ink::Line, width)),
     );
-    let wait = limiter.next_token(time).map(whole_seconds);
+    let wait = limiter.next_token(time).map(round_to_seconds);
     let fill_level = wait.map_or(0.0, |_| limiter.level(time).unwrap_or(1.0));
-    group.gauge(centre, radius, fill_level, Stroke::new(Ink::Accent, width));
+    group.add_dial(centre, radius, fill_level, Stroke::new(Ink::Accent, width));
     let text = match wait {
-        None => tr!(lang, node_gate_closed).to_owned(),
-        Some(_) if fill_level >= 0.999 => tr!(lang, node_gate_token).to_owned(),
+        None => tr!(lang, node_limiter_closed).to_owned(),
+        Some(_) if fill_level >= 0.999 => tr!(lang, node_limiter_token).to_owned(),
         Some(seconds) if scene.layout.density == Density::Tight => seconds.to_string(),
         Some(seconds) => tr!(lang, node_seconds, seconds = seconds.to_string()),
     };
-    group.describe("", tr!(lang, node_gate_described, state = text));
+    group.describe("", tr!(lang, node_limiter_description, state = text));
     match wait {
         None if !scene.layout.is_spacious() => {
             group.rect(Rect::new(-8.0, -2.0, 16.0, 4.0), 2.0, Some(Ink::Heading), None)
@@ -236,8 +249,8 @@ fn draw_gate(scene: &Scene<'_>, group: &mut Group, limiter: &Limiter, radius: f6
 
 /// A sentence that explains the zone's eviction rate (ZN-3, ZN-4, ZN-7, ZN-8, RQ-6).
 fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued_count: usize) -> String {
-    let (flags, counts) = (scene.history.flags, sample.counts);
-    let states = scene
+    let (flags, counts) = (scene.history.controller_flags, sample.counts);
+    let zone_states = scene
         .history
         .zones
         .iter()
@@ -246,7 +259,11 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued_count:
     let is_below_threshold =
         (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted_for_health as f32;
     let cause = match sample.state {
-        Some(ZoneState::FullDisruption) if states.clone().all(|state| state == ZoneState::FullDisruption) => {
+        Some(ZoneState::FullDisruption)
+            if zone_states
+                .clone()
+                .all(|state| state == ZoneState::FullDisruption) =>
+        {
             "all"
         }
         Some(ZoneState::PartialDisruption) if is_large => "large",
@@ -285,7 +302,7 @@ fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
         (pending_count > 0).then(|| {
             tr!(
                 scene.lang,
-                node_zone_pending,
+                node_zone_evicted_and_pending,
                 count = evicted_count,
                 pending = pending_count
             )

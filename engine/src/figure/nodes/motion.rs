@@ -28,7 +28,8 @@ struct Plan<'a> {
     min_drawing_millis: u32,
 }
 
-/// Appends the animation from `from` to `to`. It ends with the drawing of `to`.
+/// Appends the animation from `from` to `to`. It ends with the drawing of `to`. `position` converts a moment to a
+/// position on the caller's timeline.
 pub(super) fn animate(
     picture: &ZonePicture<'_>,
     clip: &mut Clip,
@@ -45,14 +46,14 @@ pub(super) fn animate(
     let stride = changes.len().div_ceil(MAX_SINGLE_KEYFRAME_CHANGES);
     for (index, &(moment, layers)) in changes.iter().enumerate() {
         if changes.len() <= MAX_LAYERED_CHANGES || index + 1 == changes.len() {
-            plan.elapse(moment);
+            plan.advance_clock(moment);
             plan.show_layers(moment, layers);
         } else if (changes.len() - 2 - index).is_multiple_of(stride) {
-            plan.elapse(moment);
-            plan.push(Frame::at(moment), Transition::TRAVEL);
+            plan.advance_clock(moment);
+            plan.push(Frame::at(moment), Transition::MOVE);
         }
     }
-    plan.elapse(to);
+    plan.advance_clock(to);
     plan.push(Frame::at(to), Transition::CHANGE);
 
     let (mut keyframes, mut previous) = (
@@ -96,11 +97,11 @@ fn millis(transition: Transition) -> u32 {
 /// It is also longer in figures and lessons, whose animations are precomputed and downloaded.
 fn min_drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     let (history, layout) = (picture.history, &picture.layout);
-    let cost = (history.nodes.len() * 3 + history.pods.len() / 2).min(2_000) as u32;
+    let drawing_cost = (history.nodes.len() * 3 + history.pods.len() / 2).min(2_000) as u32;
     match (layout.is_figure, layout.is_interactive) {
-        (true, _) => (10 * cost).max(120),
-        (false, true) => (cost / 2).max(50),
-        (false, false) => (3 * cost).max(60),
+        (true, _) => (10 * drawing_cost).max(120),
+        (false, true) => (drawing_cost / 2).max(50),
+        (false, false) => (3 * drawing_cost).max(60),
     }
 }
 
@@ -130,13 +131,13 @@ impl Plan<'_> {
     }
 
     /// Runs the clock up to `end`. Leases age and are renewed, token buckets refill, and tolerations count down.
-    fn elapse(&mut self, end: Moment) {
+    fn advance_clock(&mut self, end: Moment) {
         let (start, duration) = (self.frame.moment.time, end.time - self.frame.moment.time);
         if duration < MIN_ELAPSED {
             self.frame.moment = end;
             return;
         }
-        let total_millis = millis(Transition::elapse(duration));
+        let total_millis = millis(Transition::for_idle_period(duration));
         let max_keyframe_count = if duration > MAX_INTERVAL_WITH_RENEWALS {
             10
         } else {
@@ -162,10 +163,10 @@ impl Plan<'_> {
     /// Shows the layers of a change one after the other.
     fn show_layers(&mut self, moment: Moment, layers: u8) {
         let (position, node_passes_limiter) = (moment.position, layers & layer::RATE_LIMITER != 0);
-        let mut add_keyframe = |applies: bool, transition: Transition, change: fn(&mut Frame, usize)| {
+        let mut add_keyframe = |is_needed: bool, transition: Transition, change: fn(&mut Frame, usize)| {
             let mut frame = self.frame;
             change(&mut frame, position);
-            if applies {
+            if is_needed {
                 self.push(frame, transition);
             }
         };
@@ -174,7 +175,7 @@ impl Plan<'_> {
         add_keyframe(node_passes_limiter, Transition::Change(450), |frame, position| {
             frame.limiter_step = position
         });
-        add_keyframe(node_passes_limiter, Transition::TRAVEL, |frame, position| {
+        add_keyframe(node_passes_limiter, Transition::MOVE, |frame, position| {
             (frame.zones_step, frame.queues_step) = (position, position)
         });
         add_keyframe(

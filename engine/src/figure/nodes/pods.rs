@@ -5,7 +5,7 @@ use super::scene::{Scene, draw_circle};
 use super::tile::Tile;
 use super::tile_layout::{Detail, TileLayout};
 use crate::nodes::history::{PodHistory, PodSample};
-use crate::nodes::whole_seconds;
+use crate::nodes::round_to_seconds;
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Stroke, fit};
 use kubeloupe_core::object::Time;
 
@@ -24,8 +24,8 @@ pub(super) fn visible_sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodS
 }
 
 /// The time until an eviction, in whole seconds so that the number can be animated.
-pub(super) fn format_countdown(scene: &Scene<'_>, due: Time, is_short: bool) -> String {
-    let seconds = whole_seconds(due - scene.frame.moment.time).to_string();
+pub(super) fn format_countdown(scene: &Scene<'_>, eviction_time: Time, is_short: bool) -> String {
+    let seconds = round_to_seconds(eviction_time - scene.frame.moment.time).to_string();
     match is_short {
         true => tr!(scene.lang, node_seconds, seconds = seconds),
         false => tr!(scene.lang, node_tile_eviction, seconds = seconds),
@@ -39,7 +39,7 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
         let slot = all_pods[index].node_and_slot.map_or(0, |slot| slot.1);
         (index, sample, grid.centre(slot))
     });
-    if !grid.has_groups {
+    if !grid.has_group_per_pod {
         let group = drawing.group(format!("pods:{node}"), tile.origin.x, tile.origin.y);
         return pods.for_each(|(index, sample, centre)| {
             draw_pod(
@@ -120,7 +120,7 @@ fn draw_pod(
                 Some(Stroke::new(Ink::Deleted, 0.5)),
             );
             let stroke = Stroke::new(Ink::Deleted, ring_width);
-            group.gauge(
+            group.add_dial(
                 centre,
                 radius + (outline_width - ring_width) / 2.0,
                 remaining as f64 / total as f64,

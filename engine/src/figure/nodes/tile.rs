@@ -4,7 +4,7 @@ use super::scene::{Colours, Scene, draw_bar, mark_colours};
 use super::tile_layout::{Detail, TileLayout};
 use super::{ZoneControl, pods};
 use crate::nodes::history::PodSample;
-use crate::nodes::{Mark, NodeStateFlags, whole_seconds};
+use crate::nodes::{Mark, NodeStateFlags, round_to_seconds};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit};
 
 pub(super) const CACHED_LEASE_INK: Ink = Ink::Orphaned;
@@ -105,7 +105,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
     let state = match layout.detail {
         Detail::Small => flags.mark().symbol(),
         _ if flags.has(NodeStateFlags::TAINTED) => "NoExecute",
-        _ => flags.status().label(scene.lang),
+        _ => flags.status_mark().label(scene.lang),
     };
     let state_line = Line::new(state, width - left, baseline, ink).size(layout.font_size);
     if layout.detail == Detail::Small && !layout.has_state_beside_name {
@@ -148,7 +148,7 @@ fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String>
             .map(|pod| pod.1)
             .filter(|_| layout.detail != Detail::Labelled)
     };
-    let due_times = samples().filter_map(|sample| match sample {
+    let eviction_times = samples().filter_map(|sample| match sample {
         PodSample::Tolerating { due, .. } => Some(due),
         _ => None,
     });
@@ -156,7 +156,7 @@ fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String>
         .filter(|sample| *sample == PodSample::Terminating)
         .count();
     let has_labels = layout.detail == Detail::Labelled;
-    Some(match due_times.min() {
+    Some(match eviction_times.min() {
         Some(due) => pods::format_countdown(scene, due, false),
         None if terminating_count > 0 => tr!(lang, node_tile_terminating, count = terminating_count),
         None if flags.has(NodeStateFlags::SILENT) && (has_labels || flags.is_ready()) => {
@@ -175,7 +175,7 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, group: &mut Group, node: 
     let (lang, moment, grace_period) = (
         scene.lang,
         scene.frame.moment,
-        scene.history.flags.monitor_grace_period,
+        scene.history.controller_flags.monitor_grace_period,
     );
     let rows = [
         (tr!(lang, node_tile_lease), tile.colours.0),
@@ -200,8 +200,8 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, group: &mut Group, node: 
         );
         if layout.detail == Detail::Labelled {
             let (age, grace) = (
-                whole_seconds(age).to_string(),
-                whole_seconds(grace_period).to_string(),
+                round_to_seconds(age).to_string(),
+                round_to_seconds(grace_period).to_string(),
             );
             let (value, y) = (
                 tr!(lang, node_tile_age, age = age, grace = grace),

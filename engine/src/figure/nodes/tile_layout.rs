@@ -50,7 +50,7 @@ pub(super) struct PodGrid {
     /// The space of one Pod.
     pub cell: Size,
     /// Whether each Pod has its own group in the drawing, so that it can move.
-    pub has_groups: bool,
+    pub has_group_per_pod: bool,
     first_centre: Point,
     columns: usize,
 }
@@ -136,9 +136,9 @@ impl TileLayout {
         } else {
             lease_bar_count(history)
         };
-        let slot_count = max_pods_per_node(history);
+        let pod_slot_count = max_pods_per_node(history);
 
-        let labelled_rows = slot_count.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
+        let labelled_rows = pod_slot_count.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
         let labelled_height = 54.0 + 20.0 * bar_count as f64 + LABELLED_POD_SIZE.1 * labelled_rows as f64;
         let detail = match () {
             () if width >= 240.0 && height >= labelled_height => Detail::Labelled,
@@ -214,7 +214,7 @@ impl TileLayout {
             lease_bars: (0..bar_count).map(bar).collect(),
             pods: PodGrid::new(
                 history,
-                slot_count,
+                pod_slot_count,
                 pod_area,
                 (detail == Detail::Labelled).then_some(font_size),
             ),
@@ -234,13 +234,18 @@ impl TileLayout {
 
 impl PodGrid {
     /// `label_size` is the font size of the two lines below each Pod, if it has them.
-    fn new(history: &NodeHistory, slot_count: usize, area: Rect, label_size: Option<f64>) -> Option<Self> {
+    fn new(
+        history: &NodeHistory,
+        pod_slot_count: usize,
+        area: Rect,
+        label_size: Option<f64>,
+    ) -> Option<Self> {
         let labels_height = label_size.map_or(0.0, |size| 2.5 * size);
         let score = |Size { width, height }| {
             let is_too_narrow = label_size.is_some() && width < LABELLED_POD_SIZE.0;
             width.min(height - labels_height) - if is_too_narrow { 1000.0 } else { 0.0 }
         };
-        let (columns, cell) = best_grid(slot_count, area, 0.0, &score);
+        let (columns, cell) = best_grid(pod_slot_count, area, 0.0, &score);
         let radius = (score(cell) * if score(cell) > 24.0 { 0.72 } else { 0.8 })
             .floor()
             .min(if label_size.is_some() { 64.0 } else { 32.0 })
@@ -248,18 +253,18 @@ impl PodGrid {
         // Pods that are created during the run can crowd a tile. If the initial Pods fit, allow a smaller radius
         // instead of omitting all Pods.
         let initial_pods = history.pods.iter().filter(|pod| !pod.is_new);
-        let initial_slot_count = initial_pods
+        let initial_pod_slot_count = initial_pods
             .filter_map(|pod| Some(pod.node_and_slot?.1 + 1))
             .max();
         let fits = |count| 0.8 * score(best_grid(count, area, 0.0, &score).1) >= 2.0 * MIN_POD_RADIUS;
-        let min_radius = match initial_slot_count.is_some_and(fits) {
+        let min_radius = match initial_pod_slot_count.is_some_and(fits) {
             true => MIN_POD_RADIUS / 2.0,
             false => MIN_POD_RADIUS,
         };
-        (slot_count > 0 && radius >= min_radius).then(|| PodGrid {
+        (pod_slot_count > 0 && radius >= min_radius).then(|| PodGrid {
             radius,
             cell,
-            has_groups: history.pods.len() <= MAX_POD_GROUPS,
+            has_group_per_pod: history.pods.len() <= MAX_POD_GROUPS,
             first_centre: Point::new(
                 area.x + cell.width / 2.0,
                 area.y + (cell.height - labels_height) / 2.0,
@@ -291,17 +296,20 @@ fn fit_node_names(
         short_names(&roster.nodes),
         nodes_by_zone.flat_map(short_names).collect(),
     ];
-    for (has_state, form) in [true, false]
+    for (has_state, form_index) in [true, false]
         .into_iter()
-        .flat_map(|has_state| [0, 1, 2].map(|form| (has_state, form)))
+        .flat_map(|has_state| [0, 1, 2].map(|form_index| (has_state, form_index)))
     {
         let max_width = width - if has_state { state_width } else { 0.0 };
-        if name_forms[form]
+        if name_forms[form_index]
             .iter()
             .all(|name| text_width(name, font_size) <= max_width + 2.0)
         {
             return (
-                name_forms[form].iter().map(|name| (*name).to_owned()).collect(),
+                name_forms[form_index]
+                    .iter()
+                    .map(|name| (*name).to_owned())
+                    .collect(),
                 has_state,
             );
         }

@@ -21,7 +21,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .history
         .cache
         .at(scene.frame.zones_step)
-        .is_some_and(|cache| cache.is_paused);
+        .is_some_and(|cache| cache.is_breaker_open);
     let (label, colours) = match state {
         Some(ZoneState::Normal) => (zone_state_label(lang, state), GOOD),
         Some(ZoneState::PartialDisruption) => (zone_state_label(lang, state), WARNING),
@@ -42,7 +42,10 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
             origin.x,
             origin.y,
         )
-        .describe(name, tr!(lang, nodes_described, name = name, detail = label))
+        .describe(
+            name,
+            tr!(lang, nodes_name_with_detail, name = name, detail = label),
+        )
         .rect(zone_rect, 12.0, None, Some(Stroke::new(border, 1.5)));
     draw_heading(scene, drawing, zone, label, colours);
     draw_unhealthy_fraction(scene, drawing, zone, colours);
@@ -68,7 +71,7 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     let (x, y, width) = (origin.x + layout.padding, origin.y + top, layout.inner_width());
     let name = scene.history.roster.zones[zone].name(lang);
     let button_labels = [tr!(lang, node_zone_fail), tr!(lang, node_zone_recover)];
-    let (button_width, arrow_width) = match layout.is_interactive {
+    let (button_width, chevron_width) = match layout.is_interactive {
         true => (
             button_labels
                 .map(|label| scene.pill_width(label))
@@ -83,7 +86,7 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     let title = fit(
         name,
         size * BOLD_WIDTH_FACTOR,
-        width - button_width - arrow_width - scene.pill_width(state) - 6.0,
+        width - button_width - chevron_width - scene.pill_width(state) - 6.0,
     );
     let title_width = text_width(&title, size * BOLD_WIDTH_FACTOR);
     let group = drawing.group(format!("name:{zone}"), x, y);
@@ -92,7 +95,7 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
             .make_button(ZoneControl::Zone(zone).id())
             .describe("", tr!(lang, node_zone_menu, name = name));
         group.rect(
-            Rect::new(-4.0, 0.0, title_width + arrow_width + 6.0, height),
+            Rect::new(-4.0, 0.0, title_width + chevron_width + 6.0, height),
             7.0,
             None,
             None,
@@ -111,9 +114,9 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
             .bold(),
     );
 
-    let spare_width = width - title_width - arrow_width - button_width - scene.pill_width(state);
+    let spare_width = width - title_width - chevron_width - button_width - scene.pill_width(state);
     let state_offset = title_width
-        + arrow_width
+        + chevron_width
         + if layout.is_interactive {
             (spare_width / 2.0).min(10.0)
         } else {
@@ -135,9 +138,10 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
             _ => (ZoneControl::RecoverZone(zone), button_labels[1]),
         };
         let group = drawing.group(format!("button:{zone}"), x + width - button_width, y);
-        group
-            .make_button(control.id())
-            .describe("", tr!(lang, nodes_described, name = button_label, detail = name));
+        group.make_button(control.id()).describe(
+            "",
+            tr!(lang, nodes_name_with_detail, name = button_label, detail = name),
+        );
         group.rect(
             Rect::new(0.0, 0.0, button_width, height),
             7.0,
@@ -159,13 +163,13 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
         scene.layout.origin(zone),
         scene.zone_sample(zone, scene.frame.nodes_step).counts,
     );
-    let threshold = f64::from(scene.history.flags.unhealthy_zone_threshold.get()).clamp(0.0, 1.0);
+    let threshold = f64::from(scene.history.controller_flags.unhealthy_zone_threshold.get()).clamp(0.0, 1.0);
     let describe = |count: usize| {
         tr!(
             scene.lang,
-            node_zone_share,
+            node_zone_not_ready_count,
             count = count,
-            size = counts.counted_for_health
+            total = counts.counted_for_health
         )
     };
     let (label, percent, width) = (
@@ -209,7 +213,7 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
 }
 
 pub(super) fn threshold_percent(scene: &Scene<'_>) -> String {
-    let threshold = scene.history.flags.unhealthy_zone_threshold.get();
+    let threshold = scene.history.controller_flags.unhealthy_zone_threshold.get();
     format!("{}%", (threshold * 1000.0).round() / 10.0)
 }
 
@@ -241,7 +245,7 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
             "",
             tr!(
                 scene.lang,
-                nodes_described,
+                nodes_name_with_detail,
                 name = label,
                 detail = count.to_string()
             ),

@@ -9,7 +9,7 @@ const BUTTON_SIZE: f64 = 28.0;
 
 pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
-    let (area, title) = (layout.api_server, tr!(lang, expectations_lane_api));
+    let (area, title) = (layout.api_server, tr!(lang, expectations_label_api_server));
     let y = area.y + layout.header_height / 2.0 + 1.0;
     canvas.add_card("api-server", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
     canvas.draw_title("api-server", title, area.x + layout.padding, y);
@@ -37,6 +37,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
 pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
     let (x, top, watch_bottom) = (layout.requests_x, layout.watch.y, bottom(layout.watch));
+    // `latest_group` is set while a batch of create requests, or the delete requests, are in flight.
     let ink = if requests.latest_group.is_some() {
         Ink::Accent
     } else {
@@ -55,7 +56,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
         let (text, size) = (tr!(lang, expectations_figure_requests), layout.small_font_size);
         draw_pill(group, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
     }
-    let Some((sent_count, group_size)) = requests.latest_group else {
+    let Some((sent_count, request_count)) = requests.latest_group else {
         return;
     };
     let with_count = |text: &str, count: usize| {
@@ -76,7 +77,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
             } else {
                 "DELETE"
             },
-            group_size,
+            request_count,
         ),
         canvas.key(&name),
     );
@@ -134,7 +135,7 @@ fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView
     let group = canvas.add_control(&name, Some(&name), x, y);
     let label = tr!(
         lang,
-        expectations_figure_set,
+        expectations_figure_replica_set_summary,
         name = replica_set.name,
         desired = counts.desired,
         stored = counts.stored,

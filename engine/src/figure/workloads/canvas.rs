@@ -8,7 +8,7 @@ use kubeloupe_formats::text::Lang;
 
 pub(super) struct Canvas<'a> {
     pub drawing: &'a mut Drawing,
-    /// The index of the run. All keys and control ids start with it.
+    /// The index of the run. It is the prefix of each group's key and each button's id.
     pub run_index: usize,
     pub scene: &'a Scene,
     pub layout: Layout,

@@ -27,7 +27,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
         cache.height / 2.0 - 0.6 * size
     };
     let title = if layout.is_wide {
-        tr!(lang, expectations_lane_cache)
+        tr!(lang, expectations_label_informer_cache)
     } else {
         tr!(lang, expectations_figure_cache)
     };
@@ -43,9 +43,9 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
             Point::new(x, expectations_rect.y - 2.0),
             Ink::Border,
         );
-        let ends = [expectations_rect.x - 2.0, right(layout.sync) + 2.0]
+        let endpoints = [expectations_rect.x - 2.0, right(layout.sync) + 2.0]
             .map(|x| Point::new(x, middle_y(expectations_rect)));
-        canvas.draw_arrow("gate", ends[0], ends[1], Ink::Border);
+        canvas.draw_arrow("gate", endpoints[0], endpoints[1], Ink::Border);
     }
     draw_expectations(canvas);
     draw_sync(canvas);
@@ -94,7 +94,7 @@ fn counter_position(canvas: &Canvas<'_>, index: usize) -> Point {
 fn title_with_replica_set(canvas: &Canvas<'_>, title: &str, width: f64) -> String {
     match canvas.scene.replica_sets.len() {
         2.. => fit(
-            &format!("{title}: {}", canvas.scene.counters.replica_set_name),
+            &format!("{title}: {}", canvas.scene.expectations.replica_set_name),
             canvas.layout.font_size,
             width,
         ),
@@ -104,7 +104,8 @@ fn title_with_replica_set(canvas: &Canvas<'_>, title: &str, width: f64) -> Strin
 
 fn draw_expectations(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
-    let (area, counters, small_font_size) = (layout.expectations, &scene.counters, layout.small_font_size);
+    let (area, counters, small_font_size) =
+        (layout.expectations, &scene.expectations, layout.small_font_size);
     let colours = match counters.verdict {
         Some(Verdict::Fulfilled) => (Ink::Kept, Ink::KeptBg),
         Some(Verdict::Waiting) => (Ink::Accent, Ink::AccentBg),
@@ -185,8 +186,8 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
             .group("expiry", position.x + 4.0, position.y)
             .describe("", format!("{text} {label}"));
         let centre = Point::new(radius + 2.0, 0.0);
-        group.gauge(centre, radius, 1.0, Stroke::new(Ink::Line, 4.0));
-        group.gauge(
+        group.add_dial(centre, radius, 1.0, Stroke::new(Ink::Line, 4.0));
+        group.add_dial(
             centre,
             radius,
             remaining.0 as f64 / EXPECTATIONS_TIMEOUT.0 as f64,
@@ -206,7 +207,7 @@ fn sync_row(area: Rect, row: usize) -> (f64, f64) {
 fn draw_sync(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, size, indent) = (layout.sync, layout.font_size, layout.padding);
-    let is_current = scene
+    let is_recent = scene
         .sync
         .is_some_and(|sync| scene.time - sync.time < SYNC_HIGHLIGHT_TIME)
         || scene.requests.latest_group.is_some();
@@ -214,7 +215,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     let group = canvas.add_card("sync", area, Ink::Panel, None);
     let (pitch, y) = sync_row(area, 0);
     group.text(centred_line(&title, indent, y - area.y, size, Ink::Text).bold());
-    if let Some(due) = scene.counters.retry_at {
+    if let Some(due) = scene.expectations.retry_at {
         let text = tr!(
             lang,
             expectations_figure_retry,
@@ -233,7 +234,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             Ink::Kind,
         ));
     };
-    let (mark, ink) = match sync.verdict {
+    let (symbol, ink) = match sync.verdict {
         Some(Verdict::Waiting) => ("✕", Ink::Deleted),
         Some(Verdict::Expired) => ("!", Ink::Stuck),
         Some(_) => ("✓", Ink::Kept),
@@ -246,7 +247,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     let count_text = sync.pod_counts.map(|(cached, desired)| {
         tr!(
             lang,
-            expectations_figure_counted,
+            expectations_figure_pod_counts,
             cached = cached,
             desired = desired
         )
@@ -261,15 +262,19 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     let rows = [
         (
             "check",
-            mark,
+            symbol,
             ink,
-            Some(tr!(lang, expectations_figure_check, verdict = check_result)),
+            Some(tr!(
+                lang,
+                expectations_figure_check_result,
+                verdict = check_result
+            )),
         ),
         ("count", "•", Ink::Kind, count_text),
         (
             "decision",
             "▸",
-            if is_current { Ink::Accent } else { Ink::Kind },
+            if is_recent { Ink::Accent } else { Ink::Kind },
             Some(tr!(
                 lang,
                 expectations_figure_decision,
@@ -278,7 +283,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             )),
         ),
     ];
-    for (row, (name, mark, ink, text)) in (1..).zip(rows) {
+    for (row, (name, symbol, ink, text)) in (1..).zip(rows) {
         let Some(text) = text else { continue };
         let group = canvas
             .group(name, area.x + indent, sync_row(area, row).1)
@@ -288,12 +293,12 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             size + 4.0,
             0.0,
             size,
-            if is_current { Ink::Text } else { Ink::Kind },
+            if is_recent { Ink::Text } else { Ink::Kind },
         );
         if name == "decision" && sync.decision != Decision::Nothing {
             let height = pitch.min(32.0);
             let highlight = Rect::new(5.0 - indent, -height / 2.0, area.width - 10.0, height);
-            let (ink, fill) = if is_current {
+            let (ink, fill) = if is_recent {
                 (Ink::Accent, Ink::AccentBg)
             } else {
                 (Ink::Heading, Ink::Bg)
@@ -301,7 +306,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             group.rect(highlight, 6.0, Some(fill), None);
             (line.ink, line.bold) = (ink, true);
         }
-        group.text(centred_line(mark, size / 2.0 - 1.0, 0.0, size, ink).centred());
+        group.text(centred_line(symbol, size / 2.0 - 1.0, 0.0, size, ink).centred());
         group.text(line);
     }
 }
@@ -316,7 +321,11 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         sync_row(area, 4),
     );
     if requests.deletion_count > 0 {
-        let text = tr!(lang, expectations_figure_deleted, count = requests.deletion_count);
+        let text = tr!(
+            lang,
+            expectations_figure_delete_requests,
+            count = requests.deletion_count
+        );
         let group = canvas.group("totals", left, y).describe("", &text);
         group.text(centred_line(&text, 0.0, 0.0, size, Ink::Kind));
     }
@@ -324,7 +333,7 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         return;
     }
     let (title, height) = (
-        tr!(lang, expectations_figure_batches),
+        tr!(lang, expectations_figure_slow_start),
         (pitch - 3.0).clamp(size + 3.0, 26.0),
     );
     let digits_width = |count: usize| 0.6 * size * count.to_string().len() as f64;
@@ -367,20 +376,20 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         }
         x += width + 3.0;
     }
-    let (sent, rejected) = (requests.sent_count(), requests.rejected_count());
-    let totals = match rejected {
+    let (sent_count, rejected_count) = (requests.sent_count(), requests.rejected_count());
+    let totals = match rejected_count {
         0 => tr!(
             lang,
             expectations_figure_created,
-            created = sent,
-            count = requests.planned_creations
+            created = sent_count,
+            planned = requests.planned_creations
         ),
         _ => tr!(
             lang,
             expectations_figure_totals,
-            created = sent - rejected,
-            rejected = rejected,
-            unsent = requests.planned_creations.saturating_sub(sent)
+            created = sent_count - rejected_count,
+            rejected = rejected_count,
+            unsent = requests.planned_creations.saturating_sub(sent_count)
         ),
     };
     let group = canvas
@@ -391,6 +400,10 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         0.0,
         0.0,
         size,
-        if rejected > 0 { Ink::Deleted } else { Ink::Kind },
+        if rejected_count > 0 {
+            Ink::Deleted
+        } else {
+            Ink::Kind
+        },
     ));
 }

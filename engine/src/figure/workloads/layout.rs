@@ -8,7 +8,7 @@ use crate::figure::Viewport;
 use crate::picture::Rect;
 
 /// In a picture narrower than this, the sync is below the expectations instead of beside them.
-const MIN_WIDE_WIDTH: f64 = 560.0;
+const MIN_WIDE_LAYOUT_WIDTH: f64 = 560.0;
 /// The most height that the picture uses beyond its minimum. More would only widen the gaps.
 const MAX_EXTRA_HEIGHT: f64 = 280.0;
 
@@ -37,10 +37,11 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// Fills `area`, or exceeds its height if the parts need more. It reserves space for `set_count` ReplicaSets.
-    pub(super) fn new(area: Rect, viewport: Viewport, set_count: usize) -> Self {
+    /// Fills `area`, or exceeds its height if the parts need more. It reserves space for `replica_set_count`
+    /// ReplicaSets.
+    pub(super) fn new(area: Rect, viewport: Viewport, replica_set_count: usize) -> Self {
         let Rect { x, y, width, .. } = area;
-        let (is_wide, is_compact) = (width >= MIN_WIDE_WIDTH, viewport.height.is_none());
+        let (is_wide, is_compact) = (width >= MIN_WIDE_LAYOUT_WIDTH, viewport.height.is_none());
         let (font_size, small_font_size) = match (is_compact, is_wide) {
             (true, false) => (12.0, 12.0),
             (true, true) => (13.0, 12.0),
@@ -54,15 +55,16 @@ impl Layout {
         } else {
             2.0 * font_size + padding - 5.0
         };
-        let set_height = match (is_wide, viewport.interactive) {
-            (true, _) if set_count > 1 => 34.0,
+        let replica_set_height = match (is_wide, viewport.interactive) {
+            (true, _) if replica_set_count > 1 => 34.0,
             (true, _) => 50.0,
             (false, true) => 56.0,
             (false, false) => 3.0 * font_size + 2.0,
         };
-        let api_height = header_height + set_count as f64 * (set_height + 4.0) - 4.0 + padding;
-        let (expectations_height, stacked_height) = (4.7 * font_size, 17.2 * font_size);
-        let (gap, track_height) = if is_wide {
+        let api_height =
+            header_height + replica_set_count as f64 * (replica_set_height + 4.0) - 4.0 + padding;
+        let (expectations_height, stacked_boxes_height) = (4.7 * font_size, 17.2 * font_size);
+        let (gap, watch_height) = if is_wide {
             (18.0, 72.0)
         } else {
             (5.0, header_height + 50.0)
@@ -70,22 +72,22 @@ impl Layout {
         let controller_height = if is_wide {
             13.0 * font_size
         } else {
-            header_height + stacked_height + 2.0 * gap
+            header_height + stacked_boxes_height + 2.0 * gap
         } + padding;
         let spare_height =
-            (area.height - api_height - track_height - controller_height).clamp(0.0, MAX_EXTRA_HEIGHT);
+            (area.height - api_height - watch_height - controller_height).clamp(0.0, MAX_EXTRA_HEIGHT);
 
         let api_server = Rect::new(x, y, width, (api_height + 0.1 * spare_height).round());
-        let top = bottom(api_server) + (track_height + 0.45 * spare_height).round();
+        let top = bottom(api_server) + (watch_height + 0.45 * spare_height).round();
         let controller = Rect::new(x, top, width, (controller_height + 0.45 * spare_height).floor());
         let (left, inner_width, content_bottom) =
             (x + padding, width - 2.0 * padding, bottom(controller) - padding);
-        let set_width = match (is_wide, viewport.interactive) {
+        let replica_set_width = match (is_wide, viewport.interactive) {
             (true, _) => (0.46 * inner_width).min(420.0).round(),
             (false, true) => 116.0,
             (false, false) => 8.4 * font_size,
         };
-        let right_column_x = left + set_width + if is_wide { gap } else { 0.0 };
+        let right_column_x = left + replica_set_width + if is_wide { gap } else { 0.0 };
         let (cache, expectations, sync);
         if is_wide {
             let (height, width) = (
@@ -97,7 +99,7 @@ impl Layout {
             sync = Rect::new(
                 left,
                 top + header_height,
-                set_width,
+                replica_set_width,
                 content_bottom - top - header_height,
             );
         } else {
@@ -131,10 +133,10 @@ impl Layout {
         let body = Rect::new(
             left,
             y + header_height,
-            set_width,
+            replica_set_width,
             api_server.height - header_height - padding,
         );
-        let names_height = if is_wide { small_font_size + 3.0 } else { 0.0 };
+        let pod_names_height = if is_wide { small_font_size + 3.0 } else { 0.0 };
         Layout {
             is_wide,
             font_size,
@@ -143,11 +145,11 @@ impl Layout {
             header_height,
             api_server,
             replica_set: Rect {
-                height: (body.height + 4.0) / set_count as f64 - 4.0,
+                height: (body.height + 4.0) / replica_set_count as f64 - 4.0,
                 ..body
             },
             pod_rows: [
-                row(body.y + names_height, body.height - names_height),
+                row(body.y + pod_names_height, body.height - pod_names_height),
                 row(
                     cache.y + 4.0,
                     cache.height - 8.0 - if is_wide { font_size + 8.0 } else { 0.0 },

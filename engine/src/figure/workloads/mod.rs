@@ -69,23 +69,23 @@ impl ExpectationsPicture {
         };
         let width = ((viewport.width - 2.0 * margin + GAP) / columns as f64 - GAP).floor();
         let height = viewport.height.unwrap_or(0.0) - heading_height - footer_height;
-        let set_count = scenes
+        let replica_set_count = scenes
             .iter()
             .map(|scene| scene.replica_sets.len())
             .fold(self.min_replica_sets.max(1), usize::max);
         let mut drawing = Drawing::new(viewport.width, 0.0);
-        for (run, scene) in scenes.iter().enumerate() {
-            let x = margin + (run % columns) as f64 * (width + GAP);
-            let y = if run < columns { 0.0 } else { drawing.height };
+        for (run_index, scene) in scenes.iter().enumerate() {
+            let x = margin + (run_index % columns) as f64 * (width + GAP);
+            let y = if run_index < columns { 0.0 } else { drawing.height };
             let layout = Layout::new(
                 Rect::new(x, y + heading_height, width, height),
                 viewport,
-                set_count,
+                replica_set_count,
             );
             drawing.height = (bottom(layout.controller) + footer_height).ceil();
             let canvas = &mut Canvas {
                 drawing: &mut drawing,
-                run_index: run,
+                run_index,
                 scene,
                 layout,
                 interactive,
@@ -119,11 +119,11 @@ fn draw_run_title(canvas: &mut Canvas<'_>, y: f64) {
     let (area, lang) = (canvas.layout.api_server, canvas.lang);
     let (title, note) = match canvas.run_index {
         0 => (
-            tr!(lang, expectations_figure_with),
-            tr!(lang, expectations_figure_real),
+            tr!(lang, expectations_figure_with_expectations),
+            tr!(lang, expectations_figure_real_kubernetes),
         ),
         _ => (
-            tr!(lang, expectations_figure_without),
+            tr!(lang, expectations_figure_without_expectations),
             tr!(lang, expectations_figure_hypothetical),
         ),
     };

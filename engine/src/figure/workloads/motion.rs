@@ -65,9 +65,9 @@ impl AnimationBuilder<'_> {
             .scenes
             .iter()
             .flat_map(Scene::pending_events)
-            .any(|(_, due)| time < due && due <= end);
+            .any(|(_, arrival_time)| time < arrival_time && arrival_time <= end);
         if has_arrival || end - time >= MIN_ELAPSED {
-            let transition = Transition::elapse((end - time).max(Duration::from_millis(600)));
+            let transition = Transition::for_idle_period((end - time).max(Duration::from_millis(600)));
             self.add_keyframe(transition, &|scene, target| scene.time = target.time);
         }
         self.scenes.iter_mut().for_each(|scene| scene.time = end);
@@ -75,17 +75,17 @@ impl AnimationBuilder<'_> {
         self.add_keyframe(Transition::Change(450), &show_observations);
         self.add_keyframe(Transition::Change(250), &lower_counters);
         self.add_keyframe(Transition::CHANGE, &show_decision);
-        let round_count = target
+        let batch_count = target
             .1
             .iter()
             .map(|scene| scene.requests.batches.len())
             .fold(1, usize::max);
-        for round in 0..round_count {
+        for batch_index in 0..batch_count {
             self.add_keyframe(Transition::Change(550), &|scene, target| {
-                send_requests(scene, target, round)
+                send_requests(scene, target, batch_index)
             });
             self.add_keyframe(Transition::Change(450), &|scene, target| {
-                apply_responses(scene, target, round)
+                apply_responses(scene, target, batch_index)
             });
             self.add_keyframe(Transition::Change(250), &send_watch_events);
         }
@@ -110,11 +110,11 @@ fn deliver_events(scene: &mut Scene, target: &Scene) {
     let pending_events: BTreeMap<_, _> = target
         .events
         .iter()
-        .map(|event| ((event.uid.clone(), event.version), event))
+        .map(|event| ((event.uid.clone(), event.resource_version), event))
         .collect();
     let mut delivered_uids = BTreeSet::new();
     scene.events.retain_mut(|event| {
-        let Some(&target_event) = pending_events.get(&(event.uid.clone(), event.version)) else {
+        let Some(&target_event) = pending_events.get(&(event.uid.clone(), event.resource_version)) else {
             delivered_uids.insert(event.uid.clone());
             return false;
         };
@@ -135,7 +135,7 @@ fn deliver_events(scene: &mut Scene, target: &Scene) {
 /// Shows the observed creations and deletions moving to the counters, unless a sync starts or sends requests before
 /// `target`. Such a sync also changes the counters.
 fn show_observations(scene: &mut Scene, target: &Scene) {
-    if let (Some(current), Some(next)) = (scene.counters.expected, target.counters.expected)
+    if let (Some(current), Some(next)) = (scene.expectations.expected, target.expectations.expected)
         && scene.requests.sync_start == target.requests.sync_start
         && scene.requests.sent_count() == target.requests.sent_count()
     {
@@ -145,7 +145,7 @@ fn show_observations(scene: &mut Scene, target: &Scene) {
 
 fn lower_counters(scene: &mut Scene, target: &Scene) {
     if std::mem::take(&mut scene.observed_counts) != [0; 2] {
-        scene.counters = target.counters.clone();
+        scene.expectations = target.expectations.clone();
     }
 }
 
@@ -157,7 +157,7 @@ fn show_decision(scene: &mut Scene, target: &Scene) {
         return;
     }
     scene.replica_sets.clone_from(&target.replica_sets);
-    scene.counters = target.counters.clone();
+    scene.expectations = target.expectations.clone();
     scene.requests = Requests {
         sync_start: requests.sync_start,
         planned_creations: requests.planned_creations,
@@ -165,23 +165,23 @@ fn show_decision(scene: &mut Scene, target: &Scene) {
     };
     scene.sync = target
         .sync
-        .filter(|sync| sync.start == requests.sync_start)
+        .filter(|sync| sync.start_position == requests.sync_start)
         .or(scene.sync);
     let (add, del) = match scene.sync.map(|sync| sync.decision) {
         Some(Decision::Delete(count)) if requests.planned_creations == 0 => (0, count as i64),
         _ => (requests.planned_creations as i64, requests.deletion_count as i64),
     };
-    if let Some(expected) = target.counters.expected.filter(|_| add + del > 0) {
-        scene.counters.expected = Some(ControlleeExpectations { add, del, ..expected });
-        (scene.counters.verdict, scene.counters.retry_at) = (Some(Verdict::Waiting), None);
+    if let Some(expected) = target.expectations.expected.filter(|_| add + del > 0) {
+        scene.expectations.expected = Some(ControlleeExpectations { add, del, ..expected });
+        (scene.expectations.verdict, scene.expectations.retry_at) = (Some(Verdict::Waiting), None);
     }
 }
 
-/// The requests of one batch travel to the API server. Deletions are not batched, and travel in the first round.
-fn send_requests(scene: &mut Scene, target: &Scene, round: usize) {
+/// The requests of one batch travel to the API server. Deletions are not batched, and travel at `batch_index` 0.
+fn send_requests(scene: &mut Scene, target: &Scene, batch_index: usize) {
     let requests = &mut scene.requests;
-    if let Some(&batch) = target.requests.batches.get(round) {
-        if requests.batches.len() <= round {
+    if let Some(&batch) = target.requests.batches.get(batch_index) {
+        if requests.batches.len() <= batch_index {
             requests.batches.push(Batch {
                 created: 0,
                 rejected: 0,
@@ -190,7 +190,7 @@ fn send_requests(scene: &mut Scene, target: &Scene, round: usize) {
         }
         let newly_sent = batch
             .sent_count()
-            .saturating_sub(requests.batches[round].sent_count());
+            .saturating_sub(requests.batches[batch_index].sent_count());
         if newly_sent > 0 {
             requests.latest_group = Some((requests.sent_count() + newly_sent, batch.sent_count()));
         }
@@ -200,18 +200,18 @@ fn send_requests(scene: &mut Scene, target: &Scene, round: usize) {
 }
 
 /// The API server creates or deletes the Pods.
-fn apply_responses(scene: &mut Scene, target: &Scene, round: usize) {
-    if let Some(&batch) = target.requests.batches.get(round) {
-        let created = batch
+fn apply_responses(scene: &mut Scene, target: &Scene, batch_index: usize) {
+    if let Some(&batch) = target.requests.batches.get(batch_index) {
+        let created_count = batch
             .created
-            .saturating_sub(scene.requests.batches[round].created);
-        scene.requests.batches[round] = batch;
+            .saturating_sub(scene.requests.batches[batch_index].created);
+        scene.requests.batches[batch_index] = batch;
         let known_uids: BTreeSet<_> = scene.pods.iter().map(|pod| pod.uid.clone()).collect();
         for pod in target
             .pods
             .iter()
             .filter(|pod| !known_uids.contains(&pod.uid))
-            .take(created)
+            .take(created_count)
         {
             scene.pods.push(pod.clone());
         }

@@ -6,7 +6,7 @@ use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_wid
 use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
 use kubeloupe_formats::text::Lang;
 
-/// The keys of the rows for the API server and for the cache, in the order of [`ScenePod::copies`].
+/// The keys of row 0 (the API server) and row 1 (the cache), in the order of [`ScenePod::copies`].
 const ROW_KEYS: [&str; 2] = ["stored", "cached"];
 /// The length of the random suffix of a Pod's name, which labels its column.
 const NAME_SUFFIX_LENGTH: usize = 5;
@@ -74,18 +74,18 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
 /// surplus first, and then the newest Pods.
 fn surplus_pods(scene: &Scene) -> Vec<bool> {
     let mut is_surplus = vec![false; scene.pods.len()];
-    for (index, set) in scene.replica_sets.iter().enumerate() {
+    for (index, replica_set) in scene.replica_sets.iter().enumerate() {
         let is_owned = |pod: &ScenePod| {
-            pod.copies[0].is_some_and(|copy| copy.is_active() && copy.replica_set == Some(index))
+            pod.copies[0].is_some_and(|copy| copy.is_active() && copy.owner_index == Some(index))
         };
         let owned_columns = (0..is_surplus.len())
             .rev()
             .filter(|&column| is_owned(&scene.pods[column]));
         // `tracked` lists the Pods whose deletion the controller expects.
         let (to_delete, others): (Vec<_>, Vec<_>) =
-            owned_columns.partition(|&column| set.tracked.contains(&scene.pods[column].name));
+            owned_columns.partition(|&column| replica_set.tracked.contains(&scene.pods[column].name));
         let surplus_count =
-            (to_delete.len() + others.len()).saturating_sub(set.counts.desired.max(0) as usize);
+            (to_delete.len() + others.len()).saturating_sub(replica_set.counts.desired.max(0) as usize);
         for column in to_delete.into_iter().chain(others).take(surplus_count) {
             is_surplus[column] = true;
         }
@@ -105,12 +105,12 @@ fn draw_column(
         .min(layout.pod_rows[0].height.min(layout.pod_rows[1].height) / 2.0 - 1.0)
         .floor();
     let group = canvas.group(&format!("column:{}", pod.uid), x, 0.0);
-    let ends = [layout.watch.y + 4.0, layout.column_end_y()].map(|y| Point::new(0.0, y));
-    let dotted = Stroke::new(Ink::Border, 1.5).dashed(3.0);
+    let endpoints = [layout.watch.y + 4.0, layout.column_end_y()].map(|y| Point::new(0.0, y));
+    let dotted_stroke = Stroke::new(Ink::Border, 1.5).dashed(3.0);
     group.path(
-        &[PathSegment::Move(ends[0]), PathSegment::Line(ends[1])],
+        &[PathSegment::Move(endpoints[0]), PathSegment::Line(endpoints[1])],
         None,
-        Some(dotted),
+        Some(dotted_stroke),
     );
     if layout.is_wide && column_width >= 3.2 * layout.small_font_size {
         let suffix: String = pod
@@ -140,7 +140,7 @@ fn draw_column(
         let subject = format!("Pod {}/{}", canvas.scene.namespace, pod.name);
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
         let group = canvas.add_control(&format!("{}:{}", ROW_KEYS[row], pod.uid), id.as_deref(), x, y);
-        pod_style.draw(group, 0.0, radius, copy.replica_set == Some(1));
+        pod_style.draw(group, 0.0, radius, copy.owner_index == Some(1));
         if row == 0 {
             group.describe(
                 subject,
@@ -152,7 +152,7 @@ fn draw_column(
                 ),
             );
         }
-        if row == 0 && copy.replica_set.is_some() {
+        if row == 0 && copy.owner_index.is_some() {
             group.enter_from(&inlet_key);
         }
     }
@@ -163,7 +163,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let (layout, lang) = (canvas.layout, canvas.lang);
     let count = |style: PodStyle| pod_styles.iter().filter(|pod_style| **pod_style == style).count();
     let active_count = count(PodStyle::Ready) + count(PodStyle::Pending) + count(PodStyle::Surplus);
-    let text = tr!(lang, expectations_figure_active, count = active_count);
+    let text = tr!(lang, expectations_figure_active_pods, count = active_count);
     let name = format!("{}-count", ROW_KEYS[row]);
     if row == 1 {
         let (cache, size) = (layout.cache, layout.font_size);
@@ -177,7 +177,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
                 Ink::Text,
             ),
         };
-        let label = format!("{}: {text}", tr!(lang, expectations_lane_cache));
+        let label = format!("{}: {text}", tr!(lang, expectations_label_informer_cache));
         return canvas.group(&name, 0.0, 0.0).describe("", label).text(line);
     }
     let (area, has_quota) = (layout.pod_rows[0], canvas.scene.quota.is_some());
@@ -187,7 +187,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
         layout.api_server.y + layout.header_height / 2.0 + 1.0,
     );
     group.text(centred_line(&text, 0.0, 0.0, layout.font_size, Ink::Text));
-    let mut label = format!("{}: {text}", tr!(lang, expectations_lane_api));
+    let mut label = format!("{}: {text}", tr!(lang, expectations_label_api_server));
     let mut notable_styles = [PodStyle::Surplus, PodStyle::Terminating, PodStyle::Unowned].into_iter();
     // In a narrow panel, omit this note if there is a quota, which is drawn in the same place.
     if let Some(pod_style) = notable_styles
@@ -196,7 +196,7 @@ fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     {
         let note = tr!(
             lang,
-            expectations_figure_others,
+            expectations_figure_pods_in_state,
             state = pod_style.id(),
             count = count(pod_style)
         );
@@ -232,7 +232,11 @@ fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
             pod_styles.iter().filter(|style| **style == pod_style).count(),
         )
     });
-    let desired: i64 = scene.replica_sets.iter().map(|set| set.counts.desired).sum();
+    let desired: i64 = scene
+        .replica_sets
+        .iter()
+        .map(|replica_set| replica_set.counts.desired)
+        .sum();
     let width_per_pod = area.width / (scene.pods.len() as f64).max(desired as f64);
     let id = (row == 0 && scene.pods.iter().any(|pod| pod.index.is_some())).then_some("pod:0");
     let nonzero_counts: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
@@ -296,7 +300,7 @@ impl PodStyle {
         match copy.state {
             PodState::Terminating => Self::Terminating,
             PodState::Finished => Self::Finished,
-            _ if copy.replica_set.is_none() => Self::Unowned,
+            _ if copy.owner_index.is_none() => Self::Unowned,
             _ if is_surplus => Self::Surplus,
             PodState::Ready => Self::Ready,
             _ => Self::Pending,
@@ -323,12 +327,12 @@ impl PodStyle {
         }
     }
 
-    /// Draws a Pod. `in_second_set` adds an outer ring, which marks the Pods of the second ReplicaSet.
-    fn draw(self, group: &mut Group, x: f64, radius: f64, in_second_set: bool) {
+    /// Draws a Pod. `in_second_replica_set` adds an outer ring, which marks the Pods of the second ReplicaSet.
+    fn draw(self, group: &mut Group, x: f64, radius: f64, in_second_replica_set: bool) {
         let (symbol, ink, fill) = self.symbol_and_colours();
         let dash = if self == Self::Terminating { 4.0 } else { 0.0 };
         draw_circle(group, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
-        if in_second_set {
+        if in_second_replica_set {
             draw_circle(group, x, radius + 2.0, None, Stroke::new(Ink::Orphaned, 1.5));
         }
         if !symbol.is_empty() {

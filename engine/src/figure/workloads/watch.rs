@@ -23,18 +23,20 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
             time = format_duration(lang, scene.watch_delays[0])
         )
     });
-    let next_arrival = scene.pending_events().next().map(|(event, due)| {
+    let next_arrival = scene.pending_events().next().map(|(event, arrival_time)| {
         tr!(
             lang,
             expectations_figure_arrival,
-            kind = event.type_name(),
-            time = format_countdown(lang, due - scene.time)
+            event_type = event.type_name(),
+            time = format_countdown(lang, arrival_time - scene.time)
         )
     });
     let loss = match scene.pending_losses.first() {
-        _ if scene.events_to_drop > 0 => {
-            Some(tr!(lang, expectations_figure_drops, count = scene.events_to_drop))
-        }
+        _ if scene.events_to_drop > 0 => Some(tr!(
+            lang,
+            expectations_figure_drops_events,
+            count = scene.events_to_drop
+        )),
         Some(EventLoss::Add) => Some(tr!(lang, expectations_figure_drops_add).to_owned()),
         Some(_) => Some(tr!(lang, expectations_figure_drops_deletion).to_owned()),
         None => None,
@@ -61,7 +63,7 @@ pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
         .filter_map(|(name, text, ink)| Some((name, text?, ink)));
     let (right_x, mut y, max_width, max_lines);
     if layout.is_wide {
-        let title = tr!(lang, expectations_lane_watch);
+        let title = tr!(lang, expectations_label_watch_events);
         (right_x, y, max_width, max_lines) =
             (x - 12.0, middle_y(area) - 18.0, x - layout.requests_x - 56.0, 2);
         canvas.draw_title("watch", title, right_x - canvas.title_width(title), y);
@@ -93,14 +95,15 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
     let (scene, size, lang) = (canvas.scene, canvas.layout.small_font_size, canvas.lang);
     for (column, pod) in scene.pods.iter().enumerate() {
         let mut pod_events: Vec<_> = scene.events.iter().filter(|event| event.uid == pod.uid).collect();
-        pod_events.dedup_by_key(|event| event.version);
+        pod_events.dedup_by_key(|event| event.resource_version);
         // The event that will arrive first is drawn in front, and is the only one that can be clicked.
         for (index, event) in pod_events.into_iter().enumerate().rev() {
             let (x, y) = (column_x(canvas, column_width, column), event_y(canvas, event));
-            let [from, to] = [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));
+            let [source_key, destination_key] =
+                [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));
             let id = (index == 0).then(|| format!("event:{column}"));
             let group = canvas.add_control(
-                &format!("event:{}:{}", pod.uid, event.version),
+                &format!("event:{}:{}", pod.uid, event.resource_version),
                 id.as_deref(),
                 x,
                 y,
@@ -112,7 +115,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             };
 
             if event.arrives_at.is_some() {
-                group.enter_from(from).exit_to(to);
+                group.enter_from(source_key).exit_to(destination_key);
             }
             let abbreviation: String = type_label.chars().take(3).collect();
             let candidates = [
@@ -131,7 +134,7 @@ fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
             let label = tr!(
                 lang,
                 expectations_figure_event,
-                kind = type_label,
+                event_type = type_label,
                 name = pod.name
             );
             draw_event(group, event, text, &label, width, size);
@@ -144,6 +147,7 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
     let (scene, layout, lang) = (canvas.scene, canvas.layout, canvas.lang);
     let mut groups: Vec<((usize, i64), &PodEvent, usize)> = Vec::new();
     for event in &scene.events {
+        // Each type of event has its own column, or lane.
         let lane = match event.event_type {
             PodState::Added => 0,
             PodState::Modified | PodState::Terminating => 1,
@@ -153,7 +157,7 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
         // the same for similar delays.
         let period_log2 = event
             .arrives_at
-            .map(|due| ((due - event.sent_at).0 / 3).max(1).ilog2());
+            .map(|arrival_time| ((arrival_time - event.sent_at).0 / 3).max(1).ilog2());
         let key = (lane, period_log2.map_or(-1, |shift| event.sent_at.0 >> shift));
         match groups.iter_mut().find(|group| group.0 == key) {
             Some(group) => group.2 += 1,
@@ -166,7 +170,7 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
         let type_label = event
             .arrives_at
             .map_or(tr!(lang, expectations_figure_lost), |_| event.type_name());
-        let (label, [from, to]) = (
+        let (label, [source_key, destination_key]) = (
             format!("{type_label} ×{count}"),
             ["stored", "cached"].map(|row| canvas.key(row)),
         );
@@ -182,7 +186,7 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
             x,
             y,
         );
-        label_group.enter_from(from).exit_to(to);
+        label_group.enter_from(source_key).exit_to(destination_key);
         draw_event(
             label_group,
             event,
@@ -199,8 +203,8 @@ fn draw_grouped_events(canvas: &mut Canvas<'_>) {
 fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     let (start, end) = (canvas.layout.watch.y + 4.0, canvas.layout.column_end_y());
     let progress = match event.arrives_at {
-        Some(due) if due > canvas.scene.time => {
-            (canvas.scene.time - event.sent_at).0 as f64 / (due - event.sent_at).0.max(1) as f64
+        Some(arrival_time) if arrival_time > canvas.scene.time => {
+            (canvas.scene.time - event.sent_at).0 as f64 / (arrival_time - event.sent_at).0.max(1) as f64
         }
         Some(_) => 1.0,
         None => 0.85,

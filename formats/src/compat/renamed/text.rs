@@ -3,10 +3,10 @@
 use crate::catalogue::Lang;
 use crate::epoch::Epoch;
 use crate::text::{
-    MessageContext, blocker_text, describe_switch, fix_goal_text, missing_data_text, node_effect_id,
-    object_outcome_text, rejection_note, sync_error_message,
+    MessageContext, blocker_text, describe_switch, finding_blocker_text, fix_goal_text, missing_data_text,
+    node_effect_id, object_outcome_text, rejection_note, sync_error_message,
 };
-use kubeloupe_core::analyse::diagnosis::{FixGoal, Missing};
+use kubeloupe_core::analyse::diagnosis::{Blocker, FixGoal, Missing};
 use kubeloupe_core::analyse::{ObjectOutcome, WaitsFor};
 use kubeloupe_core::model::Cluster;
 use kubeloupe_core::nodes::NodeEffect;
@@ -63,4 +63,10 @@ pub fn switch(switch: Switch, on: bool, lang: Lang) -> &'static str {
 #[deprecated(note = "renamed to `sync_error_message`")]
 pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &SyncError) -> String {
     sync_error_message(cx, epoch, error)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `finding_blocker_text`")]
+pub fn blocker(blocker: &Blocker, cluster: &Cluster, lang: Lang) -> String {
+    finding_blocker_text(blocker, cluster, lang)
 }

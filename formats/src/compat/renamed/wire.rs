@@ -2,13 +2,14 @@
 
 use crate::epoch::Epoch;
 use crate::wire::{
-    HashedTemplate, is_workload_annotation, kind_declaration, object_json, object_metadata_json,
+    HashedTemplate, field_path, is_workload_annotation, kind_declaration, object_json, object_metadata_json,
     resolve_kind, to_hashable_value,
 };
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash;
-use kubeloupe_core::object::{Kind, KindId, Name, Names, Object};
+use kubeloupe_core::object::{Field, Kind, KindId, Name, Names, Object};
 use serde_json::Value;
+use std::borrow::Cow;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `HashedTemplate`")]
@@ -52,4 +53,10 @@ pub fn resolve(
     matches: impl Fn(&Names, &kubeloupe_core::object::Kind) -> bool,
 ) -> Option<(KindId, Name)> {
     resolve_kind(cluster, api_version, matches)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `field_path`")]
+pub fn field(field: Field) -> Cow<'static, str> {
+    field_path(field)
 }

@@ -19,16 +19,15 @@ pub(in crate::diagnosis) fn webhook_cause(
     webhook: &Webhook,
     blocked_objects: &[Arc<Object>],
 ) -> RootCause {
-    let keys: kubeloupe_core::Set<_> = blocked_objects.iter().map(|object| object.key()).collect();
-    let namespaces: kubeloupe_core::Set<_> = blocked_objects
+    let blocked_keys: kubeloupe_core::Set<_> = blocked_objects.iter().map(|object| object.key()).collect();
+    let blocked_namespaces: kubeloupe_core::Set<_> = blocked_objects
         .iter()
         .filter(|object| object.meta.namespace == Name::EMPTY)
         .map(|object| object.meta.name)
         .collect();
-    let blocked_requests = obstacle
-        .blocked_requests
-        .iter()
-        .filter(|(object, _)| keys.contains(&object.key()) || namespaces.contains(&object.meta.namespace));
+    let blocked_requests = obstacle.blocked_requests.iter().filter(|(object, _)| {
+        blocked_keys.contains(&object.key()) || blocked_namespaces.contains(&object.meta.namespace)
+    });
     let condition_evidence = blocked_requests
         .clone()
         .map(|(object, _)| cx.condition_evidence(object))
@@ -44,7 +43,7 @@ pub(in crate::diagnosis) fn webhook_cause(
         );
         return cause.with_remedy(Remedy::manual(message!(advice_fix_webhook), Vec::new()));
     };
-    cause.confirm_commands = cx.check_commands("get", [configuration], "");
+    cause.confirm_commands = cx.read_only_commands("get", [configuration], "");
     cause.evidence.push(message!(
         advice_evidence_webhook,
         object = cx.display_name(configuration)
@@ -57,7 +56,7 @@ pub(in crate::diagnosis) fn webhook_cause(
             .evidence
             .extend(backend_evidence(webhook.backend_failure, namespace, name));
     }
-    let removals = blocked_requests
+    let finalizer_removals = blocked_requests
         .filter(|(_, request)| *request == FailingRequest::Update)
         .filter_map(|(object, _)| {
             let finalizers = object
@@ -65,7 +64,7 @@ pub(in crate::diagnosis) fn webhook_cause(
                 .finalizers
                 .iter()
                 .copied()
-                .filter(|finalizer| is_operator_finalizer(cx.view.text(*finalizer)));
+                .filter(|finalizer| is_operator_finalizer(cx.input.text(*finalizer)));
             let finalizers: Vec<Name> = finalizers.collect();
             cause.finalizers.extend(&finalizers);
             (!finalizers.is_empty()).then(|| Edit::RemoveFinalizers {
@@ -76,7 +75,7 @@ pub(in crate::diagnosis) fn webhook_cause(
     let removal_remedy = Remedy::forced(
         message!(advice_force_after_webhook),
         message!(advice_risk_finalizer),
-        removals.collect(),
+        finalizer_removals.collect(),
     );
     // Simulate a repaired webhook by deleting its configuration.
     let assume_repaired = |remedy| Remedy {
@@ -103,7 +102,7 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
     failure: GroupFailure,
     namespaces: &[Arc<Object>],
 ) -> RootCause {
-    let group_version = cx.view.text(failure.group_version);
+    let group_version = cx.input.text(failure.group_version);
     let name = api_service_name(group_version);
     let checks = vec![format!(
         "kubectl get {}",
@@ -111,7 +110,7 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
     )];
     let mut cause = RootCause::stuck(
         "api-unavailable",
-        message!(advice_cause_api, group = group_version),
+        message!(advice_cause_api_unavailable, group_version = group_version),
         message!(advice_confirm_backend),
         checks,
     );
@@ -121,25 +120,25 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
         message!(advice_risk_api),
         repair_edits.clone(),
     );
-    if let Some(object) = cx.view.get_by_name(API_SERVICE, "", &name) {
-        let service = &cx.view.fields(object)["spec"]["service"];
+    if let Some(object) = cx.input.get_by_name(API_SERVICE, "", &name) {
+        let service = &cx.input.fields(object)["spec"]["service"];
         let is_failing = cx
-            .view
+            .input
             .cluster
             .discovery_failure
             .as_ref()
-            .is_some_and(|current| current.affects(failure.group_version));
+            .is_some_and(|current_failure| current_failure.affects(failure.group_version));
         cause.evidence.push(if is_failing {
-            message!(advice_evidence_api, name = name)
+            message!(advice_evidence_api_unavailable, name = name)
         } else {
-            message!(advice_evidence_api_loses, name = name)
+            message!(advice_evidence_api_backend_deleted, name = name)
         });
         if let Some((namespace, name)) = service["namespace"].as_str().zip(service["name"].as_str()) {
             cause
                 .confirm_commands
                 .push(endpoint_slices_command(namespace, name));
             cause.evidence.extend(backend_evidence(
-                BackendFailure::detect(&cx.view, namespace, name),
+                BackendFailure::detect(&cx.input, namespace, name),
                 namespace,
                 name,
             ));
@@ -148,7 +147,7 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
             assumed_edits: vec![delete_edit(object, false)],
             ..remedy
         });
-    } else if let Some(namespace) = cx.view.get(namespaces[0].key()) {
+    } else if let Some(namespace) = cx.input.get(namespaces[0].key()) {
         cause.evidence.extend(cx.condition_evidence(namespace));
     }
     cause
@@ -158,7 +157,7 @@ pub(in crate::diagnosis) fn unavailable_api_cause(
 
 /// Explains namespace deletions that are blocked because discovery as a whole fails with `error`.
 pub(in crate::diagnosis) fn discovery_cause(cx: &Context<'_>, error: Name) -> RootCause {
-    let title = message!(advice_cause_discovery, error = cx.view.text(error));
+    let title = message!(advice_cause_discovery, error = cx.input.text(error));
     RootCause::stuck(
         "api-unavailable",
         title,

@@ -15,7 +15,7 @@ use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
 /// A pod that remains on a failed node.
-pub(in crate::diagnosis) struct StrandedPod {
+pub(in crate::diagnosis) struct UnevictedPod {
     pub(in crate::diagnosis) pod: Arc<Object>,
     pub(in crate::diagnosis) node: Arc<Object>,
     /// The ID of the rule that explains why the pod remains.
@@ -28,16 +28,16 @@ pub(in crate::diagnosis) struct StrandedPod {
 /// The numbers of ready and not ready nodes in each zone.
 type ZoneNodeCounts = Map<ZoneKey, [u32; 2]>;
 
-/// Finds the [`StrandedPod`]s, by node. Skips DaemonSet pods and mirror pods, which are meant to stay on their node.
-pub(in crate::diagnosis) async fn find_stranded_pods(
+/// Finds the [`UnevictedPod`]s, by node. Skips DaemonSet pods and mirror pods, which are meant to stay on their node.
+pub(in crate::diagnosis) async fn find_unevicted_pods(
     cx: &Context<'_>,
     work_budget: &mut WorkBudget,
-) -> Map<Name, Vec<StrandedPod>> {
+) -> Map<Name, Vec<UnevictedPod>> {
     let (mut zones, mut failed_nodes) = (ZoneNodeCounts::default(), Map::default());
-    for node in cx.view.list(NODE) {
+    for node in cx.input.list(NODE) {
         work_budget.record_work(FIELD_PARSING_COST).await;
         let is_failed = matches!(
-            cx.view.ready_condition(node)["status"].as_str(),
+            cx.input.ready_condition(node)["status"].as_str(),
             Some("False" | "Unknown")
         );
         if !node
@@ -52,26 +52,34 @@ pub(in crate::diagnosis) async fn find_stranded_pods(
             failed_nodes.insert(node.meta.name, node);
         }
     }
-    let mut by_node: Map<Name, Vec<StrandedPod>> = Map::default();
-    for pod in cx.view.list(POD) {
+    let mut pods_by_node: Map<Name, Vec<UnevictedPod>> = Map::default();
+    for pod in cx.input.list(POD) {
         work_budget.record_work(1).await;
         if let Facts::Pod(facts) = &pod.facts
             && let Some(&node) = failed_nodes.get(&facts.node)
             && !facts.phase.is_finished()
             && !controller_of(pod)
-                .is_some_and(|owner| ["DaemonSet", "Node"].contains(&cx.view.text(owner.kind)))
-            && cx.run.world().api().get(&pod.key()).is_some_and(|stored_pod| {
-                stored_pod.meta.uid == pod.meta.uid && !stored_pod.meta.is_deleting()
-            })
+                .is_some_and(|owner| ["DaemonSet", "Node"].contains(&cx.input.text(owner.kind)))
+            && cx
+                .baseline
+                .world()
+                .api()
+                .get(&pod.key())
+                .is_some_and(|stored_pod| {
+                    stored_pod.meta.uid == pod.meta.uid && !stored_pod.meta.is_deleting()
+                })
         {
             let (rule, (reason, tolerates_indefinitely)) = match reason_if_tainted(cx, pod, node) {
                 Some(reason) => ("TE-5", reason),
                 None => (
                     "ZN-3",
-                    (reason_if_untainted(&zones, node, cx.view.text(facts.node)), false),
+                    (
+                        reason_if_untainted(&zones, node, cx.input.text(facts.node)),
+                        false,
+                    ),
                 ),
             };
-            by_node.entry(facts.node).or_default().push(StrandedPod {
+            pods_by_node.entry(facts.node).or_default().push(UnevictedPod {
                 pod: pod.clone(),
                 node: node.clone(),
                 rule,
@@ -80,25 +88,29 @@ pub(in crate::diagnosis) async fn find_stranded_pods(
             });
         }
     }
-    by_node
+    pods_by_node
 }
 
 /// Explains why the pod remains on a tainted node, and returns whether it tolerates the taint indefinitely. Returns
 /// `None` if the node lifecycle controller has not added a NoExecute taint to the node.
 fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bool)> {
-    let fields = cx.view.fields(node);
+    let fields = cx.input.fields(node);
     let is_failure_taint = |key: &str| {
         [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE]
-            .map(|name| cx.view.text(name))
+            .map(|name| cx.input.text(name))
             .contains(&key)
     };
     let taint = array_items(&fields["spec"]["taints"])
         .iter()
         .find(|taint| taint["effect"] == "NoExecute" && is_failure_taint(str_or_empty(&taint["key"])))?;
-    let (name, taint_key) = (cx.view.text(node.meta.name), str_or_empty(&taint["key"]));
+    let (node_name, taint_key) = (cx.input.text(node.meta.name), str_or_empty(&taint["key"]));
     let (Facts::Pod(facts), Facts::Node(node_facts)) = (&pod.facts, &node.facts) else {
         return Some((
-            message!(advice_stays_unknown, node = name, taint = taint_key),
+            message!(
+                advice_not_evicted_tolerations_unknown,
+                node = node_name,
+                taint = taint_key
+            ),
             false,
         ));
     };
@@ -108,7 +120,11 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
         .filter(|detail| !detail.tolerations.is_empty())
     else {
         return Some((
-            message!(advice_stays_unknown, node = name, taint = taint_key),
+            message!(
+                advice_not_evicted_tolerations_unknown,
+                node = node_name,
+                taint = taint_key
+            ),
             false,
         ));
     };
@@ -121,13 +137,14 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
     let toleration_limit = tolerated_for(
         &detail.tolerations,
         &taints,
-        names_if_comparison_operators_enabled(cx.view.cluster),
+        names_if_comparison_operators_enabled(cx.input.cluster),
     )
     .unwrap_or_default();
+    // `Time::START` is the time of the snapshot.
     let pod_age = pod
         .meta
         .creation_timestamp
-        .map_or(Duration(i64::MAX), |created| Time::START - created);
+        .map_or(Duration(i64::MAX), |creation_time| Time::START - creation_time);
     let elapsed = cx
         .options
         .elapsed_since(&taint["timeAdded"])
@@ -135,13 +152,17 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
         .min(pod_age);
     match toleration_limit.0.saturating_sub(elapsed.0) {
         _ if toleration_limit < Duration::ZERO => Some((
-            message!(advice_stays_tolerates, node = name, taint = taint_key),
+            message!(
+                advice_not_evicted_tolerates_taint,
+                node = node_name,
+                taint = taint_key
+            ),
             true,
         )),
         remaining @ 0.. => Some((
             message!(
-                advice_stays_timer,
-                node = name,
+                advice_not_evicted_toleration_pending,
+                node = node_name,
                 taint = taint_key,
                 duration = short_duration(Duration(remaining))
             ),
@@ -149,8 +170,8 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
         )),
         remaining => Some((
             message!(
-                advice_stays_overdue,
-                node = name,
+                advice_not_evicted_toleration_expired,
+                node = node_name,
                 taint = taint_key,
                 duration = short_duration(Duration(remaining.saturating_neg()))
             ),
@@ -169,20 +190,20 @@ fn reason_if_untainted(zones: &ZoneNodeCounts, node: &Object, node_name: &str) -
             .values()
             .all(|counts| zone_state(counts) == ZoneState::FullDisruption) =>
         {
-            message!(advice_stays_all_zones_down, node = node_name)
+            message!(advice_not_evicted_all_zones_down, node = node_name)
         }
         ZoneState::PartialDisruption if flags.reduced_rate(ready + failed) == 0.0 => message!(
-            advice_stays_zone_stopped,
+            advice_not_evicted_zone_rate_zero,
             node = node_name,
-            not_ready = failed,
+            not_ready_count = failed,
             count = ready + failed
         ),
         ZoneState::PartialDisruption => message!(
-            advice_stays_zone_slowed,
+            advice_not_evicted_zone_rate_reduced,
             node = node_name,
-            not_ready = failed,
+            not_ready_count = failed,
             count = ready + failed
         ),
-        _ => message!(advice_stays_queued, node = node_name),
+        _ => message!(advice_not_evicted_taint_queued, node = node_name),
     }
 }

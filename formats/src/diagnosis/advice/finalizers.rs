@@ -25,7 +25,7 @@ pub(in crate::diagnosis) fn abandoned_finalizer_cause(
     });
     let removals: Vec<Edit> = removals.collect();
     // A repaired operator deletes the objects that it manages (its inventory), and then removes its finalizer.
-    let all_inventories = cx.inventories.get_or_init(|| cx.run.inventories());
+    let all_inventories = cx.inventories.get_or_init(|| cx.baseline.inventories());
     let inventories = || {
         objects
             .iter()
@@ -39,14 +39,14 @@ pub(in crate::diagnosis) fn abandoned_finalizer_cause(
     let risk = if inventories().all(|(_, is_complete)| *is_complete) {
         message!(advice_risk_cleanup)
     } else {
-        message!(advice_risk_inventory)
+        message!(advice_risk_incomplete_inventory)
     };
-    let title = message!(advice_cause_finalizer, finalizer = cx.view.text(finalizer));
+    let title = message!(advice_cause_finalizer, finalizer = cx.input.text(finalizer));
     let cause = RootCause::stuck(
         "finalizer",
         title,
         message!(advice_confirm_finalizer),
-        cx.check_commands("get", objects, METADATA_COLUMNS),
+        cx.read_only_commands("get", objects, METADATA_COLUMNS),
     );
     RootCause {
         finalizers: vec![finalizer],
@@ -72,7 +72,7 @@ pub(in crate::diagnosis) fn pending_finalizer_cause(
 ) -> RootCause {
     RootCause {
         id: "finalizing",
-        title: message!(advice_cause_finalizing, finalizer = cx.view.text(finalizer)),
+        title: message!(advice_cause_finalizing, finalizer = cx.input.text(finalizer)),
         finalizers: vec![finalizer],
         resolving_edits: abandoned_finalizer_cause(cx, finalizer, objects).resolving_edits,
         ..in_progress_cause(cx, objects)
@@ -81,7 +81,7 @@ pub(in crate::diagnosis) fn pending_finalizer_cause(
 
 /// Explains deletions that are proceeding normally.
 pub(in crate::diagnosis) fn in_progress_cause(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
-    let checks = cx.check_commands("get", objects, "--ignore-not-found");
+    let checks = cx.read_only_commands("get", objects, "--ignore-not-found");
     let cause = RootCause::stuck(
         "in-progress",
         if cx.options.time_is_known {
@@ -103,12 +103,12 @@ pub(in crate::diagnosis) fn unexplained_deletion_cause(
     cx: &Context<'_>,
     objects: &[Arc<Object>],
 ) -> RootCause {
-    let mut checks = cx.check_commands("get", objects, &format!("--ignore-not-found {METADATA_COLUMNS}"));
+    let mut checks = cx.read_only_commands("get", objects, &format!("--ignore-not-found {METADATA_COLUMNS}"));
     let crds = objects
         .iter()
-        .filter(|object| cx.view.is_kind(object, CRD))
+        .filter(|object| cx.input.is_kind(object, CRD))
         .take(MAX_EXAMPLES);
-    checks.extend(crds.map(|crd| format!("kubectl get {} -A", shell_word(cx.view.text(crd.meta.name)))));
+    checks.extend(crds.map(|crd| format!("kubectl get {} -A", shell_word(cx.input.text(crd.meta.name)))));
     let cause = RootCause::stuck(
         "unexplained",
         message!(advice_cause_unexplained),
@@ -139,7 +139,7 @@ pub(in crate::diagnosis) fn interrupted_deletion_cause(
         "interrupted",
         message!(advice_cause_interrupted),
         message!(advice_confirm_state),
-        cx.check_commands("get", objects, METADATA_COLUMNS),
+        cx.read_only_commands("get", objects, METADATA_COLUMNS),
     )
     .with_evidence(cx.age_evidence(objects))
     .with_remedy(Remedy::forced(

@@ -17,7 +17,7 @@ pub(in crate::diagnosis) fn job_retry_cause(
         "job-retry",
         message!(advice_cause_job_retry, job = cx.display_name(job)),
         message!(advice_confirm_state),
-        cx.check_commands("get", pods, METADATA_COLUMNS),
+        cx.read_only_commands("get", pods, METADATA_COLUMNS),
     )
     .with_evidence([message!(advice_evidence_job_retry)])
     .with_remedy(Remedy::from_edits(

@@ -32,9 +32,9 @@ const MAX_EXAMPLES: usize = 3;
 /// The input of a diagnosis.
 pub(super) struct Context<'a> {
     /// The objects as they are in the input, before any simulation.
-    pub(super) view: SnapshotView<'a>,
-    /// The finished baseline run, in which no deletion is requested.
-    pub(super) run: &'a ForecastRun,
+    pub(super) input: SnapshotView<'a>,
+    /// The finished simulation of the input, in which no further deletion is requested.
+    pub(super) baseline: &'a ForecastRun,
     pub(super) options: &'a DiagnosisOptions,
     /// The problems found in the input that make API requests fail, such as an unreachable webhook.
     pub(super) obstacles: &'a [Obstacle],
@@ -47,12 +47,13 @@ pub(super) struct Context<'a> {
 
 impl Context<'_> {
     pub(super) fn is_snapshot(&self) -> bool {
-        self.run.world().config().is_snapshot()
+        self.baseline.world().config().is_snapshot()
     }
 
-    /// The obstacles that remain at the end of the run, with their indexes.
+    /// The obstacles that remain at the end of the baseline run, with their indexes.
     pub(super) fn active_obstacles(&self) -> impl Iterator<Item = (usize, &Obstacle)> {
-        let exists = |source: &Arc<Object>| self.run.world().api().get(&source.key()).is_some();
+        let exists =
+            |configuration: &Arc<Object>| self.baseline.world().api().get(&configuration.key()).is_some();
         self.obstacles
             .iter()
             .enumerate()
@@ -68,7 +69,7 @@ impl Context<'_> {
     /// Whether the object's deletion is probably still in progress: when the snapshot was taken, the deletion was
     /// recent, had not started, or was in its grace period.
     pub(super) fn is_finalizing(&self, object: &Object) -> bool {
-        let input_object = self.view.get(object.key()).filter(|input_object| {
+        let input_object = self.input.get(object.key()).filter(|input_object| {
             input_object.meta.is_deleting() && deletion_age(input_object) >= Duration::ZERO
         });
         input_object.map_or(self.is_snapshot(), |input_object| {
@@ -78,25 +79,25 @@ impl Context<'_> {
 
     /// Formats the object as `Kind namespace/name`.
     fn display_name(&self, object: &Object) -> String {
-        object_display_name(self.view.cluster, object)
+        object_display_name(self.input.cluster, object)
     }
 
     /// Builds the read-only command `kubectl VERB OBJECT FLAGS` for each of the first few objects.
-    pub(super) fn check_commands<'o>(
+    pub(super) fn read_only_commands<'o>(
         &self,
         verb: &str,
         objects: impl IntoIterator<Item = &'o Arc<Object>>,
         flags: &str,
     ) -> Vec<String> {
         let mut seen = Set::default();
-        let distinct = objects
+        let distinct_objects = objects
             .into_iter()
             .filter(|object| seen.insert(object.key()))
             .take(MAX_EXAMPLES);
-        let commands = distinct.map(|object| {
+        let commands = distinct_objects.map(|object| {
             format!(
                 "kubectl {verb} {} {flags}",
-                object_args(self.view.cluster, object.key())
+                object_args(self.input.cluster, object.key())
             )
         });
         commands.map(|command| command.trim_end().to_owned()).collect()
@@ -106,13 +107,13 @@ impl Context<'_> {
     fn age_evidence<'o>(&self, objects: impl IntoIterator<Item = &'o Arc<Object>>) -> Option<Message> {
         let input_objects = objects
             .into_iter()
-            .filter_map(|object| self.view.get(object.key()));
+            .filter_map(|object| self.input.get(object.key()));
         let oldest = input_objects
             .filter(|object| object.meta.is_deleting())
             .min_by_key(|object| object.meta.deletion_timestamp)?;
         Some(
             if !self.options.time_is_known && deletion_age(oldest) < FINALIZER_TIMEOUT {
-                message!(advice_evidence_no_clock)
+                message!(advice_evidence_time_unknown)
             } else {
                 message!(
                     advice_evidence_terminating,
@@ -127,14 +128,14 @@ impl Context<'_> {
     fn condition_evidence(&self, namespace: &Object) -> Vec<Message> {
         let messages = true_conditions(namespace).map(|condition| {
             let text = crate::condition::message(
-                &self.view.cluster.names,
-                self.view.text(namespace.meta.name),
+                &self.input.cluster.names,
+                self.input.text(namespace.meta.name),
                 condition,
             );
             message!(
                 advice_evidence_condition,
                 namespace = self.display_name(namespace),
-                condition = self.view.text(condition.kind),
+                condition = self.input.text(condition.kind),
                 message = text
             )
         });

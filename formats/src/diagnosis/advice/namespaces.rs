@@ -17,15 +17,15 @@ pub(in crate::diagnosis) fn missing_content_cause(
     namespace: &Arc<Object>,
     resources: &[ResourceCount],
 ) -> RootCause {
-    let name = cx.view.text(namespace.meta.name);
+    let name = cx.input.text(namespace.meta.name);
     let resources: Vec<String> = resources
         .iter()
-        .map(|count| qualified_name(cx.view.cluster, count.resource, count.group))
+        .map(|resource_count| qualified_name(cx.input.cluster, resource_count.resource, resource_count.group))
         .collect();
     let finalizers: Vec<Name> = remaining_finalizers(namespace).collect();
     let finalizer_names: Vec<&str> = finalizers
         .iter()
-        .map(|finalizer| cx.view.text(*finalizer))
+        .map(|finalizer| cx.input.text(*finalizer))
         .collect();
     let finalizers_condition =
         true_conditions(namespace).find(|condition| condition.kind == Name::NAMESPACE_FINALIZERS_REMAINING);
@@ -44,7 +44,7 @@ pub(in crate::diagnosis) fn missing_content_cause(
     };
     let title = if finalizer_names.is_empty() {
         message!(
-            advice_cause_content,
+            advice_cause_content_not_in_input,
             namespace = name,
             resources = resources.join(", ")
         )
@@ -68,7 +68,7 @@ pub(in crate::diagnosis) fn missing_content_cause(
         ..RootCause::stuck(
             "namespace-content",
             title,
-            message!(advice_confirm_missing),
+            message!(advice_confirm_missing_input),
             checks,
         )
     }
@@ -84,13 +84,13 @@ pub(in crate::diagnosis) fn missing_content_cause(
 pub(in crate::diagnosis) fn content_error_cause(cx: &Context<'_>, namespace: &Arc<Object>) -> RootCause {
     let title = message!(
         advice_cause_content_error,
-        namespace = cx.view.text(namespace.meta.name)
+        namespace = cx.input.text(namespace.meta.name)
     );
     let cause = RootCause::stuck(
         "namespace-error",
         title,
         message!(advice_confirm_state),
-        cx.check_commands("describe", [namespace], ""),
+        cx.read_only_commands("describe", [namespace], ""),
     );
     RootCause {
         outcome: if cx.is_finalizing(namespace) {
@@ -117,12 +117,12 @@ pub(in crate::diagnosis) fn spec_finalizer_cause(
             token: finalizer,
         })
         .collect();
-    let checks = cx.check_commands(
+    let checks = cx.read_only_commands(
         "get",
         namespaces,
         "-o custom-columns=UID:.metadata.uid,FINALIZERS:.spec.finalizers",
     );
-    let title = message!(advice_cause_spec_finalizer, finalizer = cx.view.text(finalizer));
+    let title = message!(advice_cause_spec_finalizer, finalizer = cx.input.text(finalizer));
     RootCause {
         finalizers: vec![finalizer],
         ..RootCause::stuck(

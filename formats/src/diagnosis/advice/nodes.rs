@@ -1,6 +1,6 @@
-//! Nodes that have failed, and kubelets that do not finish pods.
+//! Nodes that have failed, and kubelets that do not finish terminating their pods.
 
-use super::eviction::StrandedPod;
+use super::eviction::UnevictedPod;
 use super::{Context, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message, short_duration};
 use crate::diagnosis::command::shell_word;
@@ -13,30 +13,36 @@ use std::sync::Arc;
 
 pub(in crate::diagnosis) const LEASE: GroupKind = ("coordination.k8s.io", "Lease");
 
-/// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet. `stranded_pods`
-/// have not been evicted.
+/// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet. `unevicted_pods`
+/// are not terminating.
 pub(in crate::diagnosis) fn failed_node_cause(
     cx: &Context<'_>,
     node: Name,
     pods: &[Arc<Object>],
-    stranded_pods: &[StrandedPod],
+    unevicted_pods: &[UnevictedPod],
 ) -> RootCause {
-    let name = cx.view.text(node);
+    let node_name = cx.input.text(node);
     let ready_condition = cx
-        .view
-        .get_by_name(NODE, "", name)
-        .map(|node| cx.view.ready_condition(node))
+        .input
+        .get_by_name(NODE, "", node_name)
+        .map(|node| cx.input.ready_condition(node))
         .unwrap_or_default();
-    let lease = cx.view.get_by_name(LEASE, "kube-node-lease", name);
+    let lease = cx.input.get_by_name(LEASE, "kube-node-lease", node_name);
     let lease_age = lease.and_then(|lease| {
         cx.options
-            .elapsed_since(&cx.view.fields(lease)["spec"]["renewTime"])
+            .elapsed_since(&cx.input.fields(lease)["spec"]["renewTime"])
     });
-    let is_unresponsive = cx.run.world().is_kubelet_down(node);
+    let is_unresponsive = cx.baseline.world().is_kubelet_down(node);
     let (id, title) = match ready_condition["status"].as_str() {
-        _ if is_unresponsive => ("node-down", message!(advice_cause_node_unreachable, node = name)),
-        Some("False" | "Unknown") => ("node-down", message!(advice_cause_node_not_ready, node = name)),
-        _ => ("kubelet", message!(advice_cause_kubelet, node = name)),
+        _ if is_unresponsive => (
+            "node-down",
+            message!(advice_cause_node_unreachable, node = node_name),
+        ),
+        Some("False" | "Unknown") => (
+            "node-down",
+            message!(advice_cause_node_not_ready, node = node_name),
+        ),
+        _ => ("kubelet", message!(advice_cause_kubelet, node = node_name)),
     };
     let status_evidence = match (
         ready_condition["status"].as_str(),
@@ -57,13 +63,13 @@ pub(in crate::diagnosis) fn failed_node_cause(
         .filter(|pod| deletion_age(pod).0 > 0);
     let mut checks = vec![format!(
         "kubectl describe {}",
-        shell_word(&format!("nodes/{name}"))
+        shell_word(&format!("nodes/{node_name}"))
     )];
     checks.extend(
-        cx.check_commands(
+        cx.read_only_commands(
             "get",
             pods.iter()
-                .chain(stranded_pods.iter().map(|stranded_pod| &stranded_pod.pod)),
+                .chain(unevicted_pods.iter().map(|unevicted_pod| &unevicted_pod.pod)),
             "-o wide",
         ),
     );
@@ -76,14 +82,15 @@ pub(in crate::diagnosis) fn failed_node_cause(
         .iter()
         .filter(|pod| ready_condition["status"] != "True" || deletion_age(pod).0 >= 0 || !cx.is_snapshot())
         .map(|pod| delete_edit(pod, true));
-    let evictions = stranded_pods
+    let evictions = unevicted_pods
         .iter()
-        .filter(|stranded_pod| stranded_pod.tolerates_indefinitely)
-        .map(|stranded_pod| delete_edit(&stranded_pod.pod, false))
+        .filter(|unevicted_pod| unevicted_pod.tolerates_indefinitely)
+        .map(|unevicted_pod| delete_edit(&unevicted_pod.pod, false))
         .collect();
     let cause = RootCause::stuck(id, title, message!(advice_confirm_node), checks);
     RootCause {
         outcome: if pods.is_empty() {
+            // No deletion is blocked; the pods only remain on the node.
             Outcome::Stays
         } else {
             Outcome::Stuck

@@ -17,14 +17,14 @@ pub(in crate::diagnosis) fn unready_snapshots<'a>(
     finalizer: Name,
     claim: &Object,
 ) -> Vec<&'a Arc<Object>> {
-    if cx.view.text(finalizer) != SNAPSHOT_SOURCE_FINALIZER {
+    if cx.input.text(finalizer) != SNAPSHOT_SOURCE_FINALIZER {
         return Vec::new();
     }
-    let snapshots = cx.view.list(("snapshot.storage.k8s.io", "VolumeSnapshot"));
+    let snapshots = cx.input.list(("snapshot.storage.k8s.io", "VolumeSnapshot"));
     let unready = snapshots.filter(|snapshot| {
         snapshot.meta.namespace == claim.meta.namespace && {
-            let fields = cx.view.fields(snapshot);
-            fields["spec"]["source"]["persistentVolumeClaimName"] == cx.view.text(claim.meta.name)
+            let fields = cx.input.fields(snapshot);
+            fields["spec"]["source"]["persistentVolumeClaimName"] == cx.input.text(claim.meta.name)
                 && fields["status"]["readyToUse"] != true
         }
     });
@@ -55,7 +55,7 @@ pub(in crate::diagnosis) fn snapshot_not_ready_cause(
         id: "snapshot-not-ready",
         title: message!(advice_cause_snapshot),
         confirm_instruction: message!(advice_confirm_snapshot),
-        confirm_commands: cx.check_commands("describe", snapshots, ""),
+        confirm_commands: cx.read_only_commands("describe", snapshots, ""),
         ..abandoned_finalizer_cause(cx, finalizer, claims)
     };
     cause.remedies[0].risk = Some(message!(advice_risk_snapshot));
@@ -68,13 +68,13 @@ pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
     finalizer: Name,
     object: &Object,
 ) -> Option<&'c Caveat> {
-    cx.view
+    cx.input
         .text(finalizer)
         .contains("argocd.argoproj.io")
         .then_some(())?;
     let mut blockers = cx
         .operator_blockers
-        .get_or_init(|| cx.run.blocked_finalization_caveats())
+        .get_or_init(|| cx.baseline.blocked_finalization_caveats())
         .iter();
     // The caveat holds the reason, the object that Argo CD is finalizing, and the objects that remain.
     blockers.find(|caveat| matches!(caveat, Caveat::Exempt(_, owner, _) if *owner == object.key()))
@@ -91,7 +91,8 @@ pub(in crate::diagnosis) fn argo_cd_blocker_cause(
     let Some(caveat @ Caveat::Exempt(exemption, ..)) = argo_cd_blocker(cx, finalizer, &objects[0]) else {
         return cause;
     };
-    let describe = |lang| crate::forecast::describe_gitops(cx.view.cluster, caveat, lang).unwrap_or_default();
+    let describe =
+        |lang| crate::forecast::describe_gitops(cx.input.cluster, caveat, lang).unwrap_or_default();
     let cause = RootCause {
         id: "argo-cd-waits",
         title: Message(Lang::ALL.map(|lang| describe(lang).into())),
@@ -100,7 +101,7 @@ pub(in crate::diagnosis) fn argo_cd_blocker_cause(
     let instruction = match exemption {
         Exemption::ApprovalRequired => message!(advice_fix_approve),
         Exemption::ProjectMissing => message!(advice_fix_restore_project),
-        _ => message!(advice_fix_empty_project),
+        _ => message!(advice_fix_move_applications),
     };
     adapt_to_working_controller(cause, instruction)
 }
@@ -110,7 +111,7 @@ pub(in crate::diagnosis) fn argo_cd_blocker_cause(
 fn adapt_to_working_controller(mut cause: RootCause, instruction: Message) -> RootCause {
     cause.remedies[0].instruction = instruction;
     for forced_remedy in &mut cause.remedies[1..] {
-        forced_remedy.instruction = message!(advice_force_finalizer_held);
+        forced_remedy.instruction = message!(advice_force_finalizer_fallback);
     }
     cause
 }

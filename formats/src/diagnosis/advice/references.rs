@@ -12,7 +12,8 @@ use kubeloupe_core::object::{Name, ObjectKey};
 /// The `kubectl get` flags that print an object's owner references.
 const OWNER_REFERENCE_FLAGS: &str = r#"--ignore-not-found -o 'jsonpath={.metadata.ownerReferences}{"\n"}'"#;
 
-/// Explains a cycle of foreground deletions that wait for each other. `wait` is one edge of the cycle.
+/// Explains a cycle of foreground deletions that wait for each other. `wait` is one edge of the cycle: a terminating
+/// object and the target that blocks it.
 pub(in crate::diagnosis) fn deadlock_cause(cx: &Context<'_>, wait: &Wait) -> RootCause {
     let (owner, dependent) = (&wait.object, wait.target.as_ref().unwrap_or(&wait.object));
     let blocking_references = dependent
@@ -36,10 +37,10 @@ pub(in crate::diagnosis) fn deadlock_cause(cx: &Context<'_>, wait: &Wait) -> Roo
         "cycle",
         title,
         message!(advice_confirm_references),
-        cx.check_commands("get", [owner, dependent], OWNER_REFERENCE_FLAGS),
+        cx.read_only_commands("get", [owner, dependent], OWNER_REFERENCE_FLAGS),
     )
     .with_evidence([message!(
-        advice_evidence_blocks,
+        advice_evidence_blocking_reference,
         dependent = cx.display_name(dependent),
         owner = cx.display_name(owner)
     )])
@@ -52,7 +53,7 @@ pub(in crate::diagnosis) fn deadlock_cause(cx: &Context<'_>, wait: &Wait) -> Roo
 /// Explains an owner that is waiting for dependents that the garbage collector cannot process. The targets of `waits`
 /// are those dependents.
 pub(in crate::diagnosis) fn invalid_dependent_cause(cx: &Context<'_>, waits: &[&Wait]) -> RootCause {
-    let checks = cx.check_commands(
+    let checks = cx.read_only_commands(
         "get",
         waits.iter().filter_map(|wait| wait.target.as_ref()),
         OWNER_REFERENCE_FLAGS,
@@ -77,24 +78,27 @@ pub(in crate::diagnosis) fn invalid_dependent_cause(cx: &Context<'_>, waits: &[&
 
 /// Explains invalid owner references. All `findings` must have the same problem and outcome.
 pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
-    let first = findings[0];
-    let mut checks = cx.check_commands(
+    let first_finding = findings[0];
+    let mut checks = cx.read_only_commands(
         "get",
         findings.iter().map(|finding| &finding.object),
         OWNER_REFERENCE_FLAGS,
     );
-    checks.extend(owner_check_command(cx, first));
-    let (id, title) = match &first.problem {
+    checks.extend(owner_check_command(cx, first_finding));
+    let (id, title) = match &first_finding.problem {
         Problem::Reference {
             reference,
             fault: ReferenceFault::Absent,
         } => (
             "owner-absent",
-            message!(advice_cause_owner_absent, kind = cx.view.text(reference.kind)),
+            message!(advice_cause_owner_absent, kind = cx.input.text(reference.kind)),
         ),
         Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => (
             "invalid-reference",
-            message!(advice_cause_reference, kind = cx.view.text(reference.kind)),
+            message!(
+                advice_cause_invalid_reference,
+                kind = cx.input.text(reference.kind)
+            ),
         ),
         Problem::Circle { .. } => ("ownership-cycle", message!(advice_cause_ownership_cycle)),
         _ => ("invalid-reference", message!(advice_cause_two_controllers)),
@@ -114,16 +118,17 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
         })
     };
     let cause = RootCause {
-        outcome: first.outcome,
+        outcome: first_finding.outcome,
         ..RootCause::stuck(id, title, message!(advice_confirm_references), checks)
     };
-    let will_be_deleted = first.outcome == Outcome::WillBeDeleted;
-    let cause = cause.with_evidence(will_be_deleted.then(|| message!(advice_evidence_collector)));
+    let will_be_deleted = first_finding.outcome == Outcome::WillBeDeleted;
+    let cause = cause.with_evidence(will_be_deleted.then(|| message!(advice_evidence_gc_would_delete)));
     match id {
         // Offer no command: owners are also absent during any background deletion, and in any dump that was filtered by
         // a label selector.
-        "owner-absent" => cause
-            .with_remedy(will_be_deleted.then(|| Remedy::manual(message!(advice_fix_collector), Vec::new()))),
+        "owner-absent" => cause.with_remedy(
+            will_be_deleted.then(|| Remedy::manual(message!(advice_fix_garbage_collector), Vec::new())),
+        ),
         // `Repairs` selects the fixes that make the references valid, and `Keeps` those that prevent the object's deletion.
         "ownership-cycle" => cause.with_remedy(remedy_for_goal(
             FixGoal::Repairs,
@@ -146,12 +151,12 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
 
 /// The command that shows whether the owner, or its kind, exists.
 fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
-    let (Problem::Reference { reference, .. }, kinds) = (&finding.problem, &cx.view.cluster.kinds) else {
+    let (Problem::Reference { reference, .. }, kinds) = (&finding.problem, &cx.input.cluster.kinds) else {
         return None;
     };
     let Some(kind) = kinds.find_served(reference.api_version, reference.kind) else {
         let (group, _) = cx
-            .view
+            .input
             .text(reference.api_version)
             .split_once('/')
             .unwrap_or_default();
@@ -163,7 +168,7 @@ fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
         Name::EMPTY
     };
     let owner_args = object_args(
-        cx.view.cluster,
+        cx.input.cluster,
         ObjectKey {
             kind,
             namespace,
@@ -177,23 +182,23 @@ fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
 
 /// Explains findings that cannot be verified. The same missing input must be the reason for all of `findings`.
 pub(in crate::diagnosis) fn unverified_findings_cause(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
-    let first = findings[0];
-    let cause = match missing_input_command(cx.view.cluster, first) {
-        Some(check) => RootCause::stuck(
+    let first_finding = findings[0];
+    let cause = match missing_input_command(cx.input.cluster, first_finding) {
+        Some(command) => RootCause::stuck(
             "incomplete-input",
-            message!(advice_cause_incomplete),
-            message!(advice_confirm_missing),
-            vec![check],
+            message!(advice_cause_incomplete_input),
+            message!(advice_confirm_missing_input),
+            vec![command],
         ),
         None => {
-            let checks = cx.check_commands(
+            let checks = cx.read_only_commands(
                 "get",
                 findings.iter().map(|finding| &finding.object),
                 OWNER_REFERENCE_FLAGS,
             );
             RootCause::stuck(
                 "overwritten-uids",
-                message!(advice_cause_uids),
+                message!(advice_cause_overwritten_uids),
                 message!(advice_confirm_references),
                 checks,
             )

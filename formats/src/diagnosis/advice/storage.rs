@@ -30,15 +30,15 @@ pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, w
             advice_evidence_mount,
             pod = cx.display_name(pod),
             claim = cx.display_name(claim),
-            node = cx.view.text(facts.node),
+            node = cx.input.text(facts.node),
             phase = format!("{:?}", facts.phase)
         ))
     });
     let controller_evidence = controller_of(pod).map(|controller| {
         message!(
             advice_evidence_controller,
-            kind = cx.view.text(controller.kind),
-            name = cx.view.text(controller.name)
+            kind = cx.input.text(controller.kind),
+            name = cx.input.text(controller.name)
         )
     });
     let deletions: Map<_, _> = claim_pod_pairs()
@@ -58,10 +58,10 @@ pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, w
         "claim-in-use",
         title,
         message!(advice_confirm_claim),
-        cx.check_commands("describe", claim_pod_pairs().map(|(claim, _)| claim), ""),
+        cx.read_only_commands("describe", claim_pod_pairs().map(|(claim, _)| claim), ""),
     );
     RootCause {
-        finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
+        finalizers: Vec::from_iter(cx.input.cluster.names.find(CLAIM_FINALIZER)),
         ..cause
     }
     .with_evidence(mount_evidence)
@@ -79,12 +79,12 @@ pub(in crate::diagnosis) fn claim_users_unknown_cause(cx: &Context<'_>, claims: 
         "claim-users-unknown",
         title,
         message!(advice_confirm_claim),
-        cx.check_commands("describe", claims, ""),
+        cx.read_only_commands("describe", claims, ""),
     );
     let is_stuck = !cx.is_snapshot() || deletion_age(&claims[0]) >= STUCK_THRESHOLD;
     RootCause {
         outcome: if is_stuck { Outcome::Stuck } else { Outcome::Slow },
-        finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
+        finalizers: Vec::from_iter(cx.input.cluster.names.find(CLAIM_FINALIZER)),
         ..cause
     }
 }
@@ -92,7 +92,7 @@ pub(in crate::diagnosis) fn claim_users_unknown_cause(cx: &Context<'_>, claims: 
 /// Explains terminating volumes that are still bound to a claim.
 pub(in crate::diagnosis) fn volume_bound_cause(cx: &Context<'_>, volumes: &[Arc<Object>]) -> RootCause {
     let evidence = volumes.iter().take(MAX_EXAMPLES).filter_map(|volume| {
-        let spec = &cx.view.fields(volume)["spec"];
+        let spec = &cx.input.fields(volume)["spec"];
         let claim = format!(
             "{}/{}",
             str_or_empty(&spec["claimRef"]["namespace"]),
@@ -110,7 +110,7 @@ pub(in crate::diagnosis) fn volume_bound_cause(cx: &Context<'_>, volumes: &[Arc<
         "volume-bound",
         message!(advice_cause_volume_bound),
         message!(advice_confirm_volume),
-        cx.check_commands("get", volumes, ""),
+        cx.read_only_commands("get", volumes, ""),
     )
     .with_evidence(evidence)
 }

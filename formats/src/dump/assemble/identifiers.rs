@@ -28,13 +28,13 @@ impl Assembly<'_> {
     /// If an object has no uid, takes the uid from its dependents' owner references, provided that they all agree and
     /// no other object has that uid.
     pub(super) fn take_uids_from_references(&mut self) {
-        let mut candidates: Map<ObjectKey, Option<Name>> = self
+        let mut candidate_uids: Map<ObjectKey, Option<Name>> = self
             .objects
             .iter()
             .filter(|object| object.meta.uid == Name::EMPTY)
             .map(|object| (object.key(), None))
             .collect();
-        if candidates.is_empty() {
+        if candidate_uids.is_empty() {
             return;
         }
         let mut used_uids: Set<Name> = self.objects.iter().map(|object| object.meta.uid).collect();
@@ -47,7 +47,7 @@ impl Assembly<'_> {
                 let Some(key) = self.owner_key(reference, object.meta.namespace) else {
                     continue;
                 };
-                if let Some(uid) = candidates.get_mut(&key)
+                if let Some(uid) = candidate_uids.get_mut(&key)
                     && *uid.get_or_insert(reference.uid) != reference.uid
                 {
                     conflicting_keys.insert(key);
@@ -56,10 +56,10 @@ impl Assembly<'_> {
         }
         for object in &mut self.objects {
             let key = object.key();
-            let uid = candidates.get(&key).copied().flatten();
+            let uid = candidate_uids.get(&key).copied().flatten();
             if let Some(uid) = uid.filter(|uid| !conflicting_keys.contains(&key) && used_uids.insert(*uid)) {
                 object.meta.uid = uid;
-                self.noted_objects.uid_from_references.push(key);
+                self.objects_to_report.uid_from_references.push(key);
             }
         }
     }
@@ -68,7 +68,9 @@ impl Assembly<'_> {
         for index in 0..self.objects.len() {
             if self.objects[index].meta.uid == Name::EMPTY {
                 self.objects[index].meta.uid = self.next_generated_uid();
-                self.noted_objects.uid_generated.push(self.objects[index].key());
+                self.objects_to_report
+                    .uid_generated
+                    .push(self.objects[index].key());
             }
         }
     }
@@ -135,17 +137,17 @@ impl Assembly<'_> {
             let object = &mut self.objects[index];
             object.meta.owner_references = references.into();
             if any_uid_guessed {
-                self.noted_objects.owner_guessed.push(object.key());
+                self.objects_to_report.owner_guessed.push(object.key());
             }
             if any_uid_generated {
-                self.noted_objects.owner_without_uid.push(object.key());
+                self.objects_to_report.owner_without_uid.push(object.key());
             }
         }
     }
 
     /// Gives each object without a resourceVersion one that is newer than all others.
     pub(super) fn generate_resource_versions(&mut self) {
-        let mut newest = self
+        let mut newest_version = self
             .objects
             .iter()
             .map(|object| object.meta.resource_version)
@@ -156,8 +158,8 @@ impl Assembly<'_> {
             .iter_mut()
             .filter(|object| object.meta.resource_version == 0)
         {
-            newest = newest.saturating_add(1);
-            object.meta.resource_version = newest;
+            newest_version = newest_version.saturating_add(1);
+            object.meta.resource_version = newest_version;
         }
     }
 
@@ -165,7 +167,7 @@ impl Assembly<'_> {
         let mut index_by_uid: Map<Name, usize> = Map::default();
         for (index, object) in self.objects.iter().enumerate() {
             if let Some(previous_index) = index_by_uid.insert(object.meta.uid, index) {
-                self.noted_objects
+                self.objects_to_report
                     .shared_uid
                     .extend([self.objects[previous_index].key(), object.key()]);
             }

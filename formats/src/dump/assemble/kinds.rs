@@ -35,7 +35,7 @@ pub(super) fn crd_short_names(drafts: &[Draft], defined_kinds: &[Option<KindId>]
 }
 
 impl Assembly<'_> {
-    /// Resolves a draft's kind, and registers it if it is new. Returns `None` and adds a note if that is not possible.
+    /// Resolves a draft's kind, and registers it if it is new. Returns `None` and adds a [`Note`] if that is not possible.
     pub(super) fn resolve_kind(&mut self, draft: &Draft) -> Option<KindId> {
         if draft.kind == Name::EMPTY {
             self.accumulator
@@ -62,8 +62,8 @@ impl Assembly<'_> {
             Some(kind) => {
                 let namespaced = draft.meta.namespace != Name::EMPTY;
                 let kind = self.kinds.get_mut(kind);
-                // One object with a namespace shows that the kind is namespaced. An object without one shows nothing,
-                // because a manifest may omit its namespace.
+                // If the kind was only inferred from objects, its scope is a guess. One object with a namespace shows that the
+                // kind is namespaced. An object without one shows nothing, because a manifest may omit its namespace.
                 if kind.known_from == KindSource::Objects && namespaced {
                     kind.scope = Scope::Namespaced;
                 }
@@ -78,6 +78,7 @@ impl Assembly<'_> {
         candidates.next().filter(|_| candidates.next().is_none())
     }
 
+    /// Finds a draft's kind. An unknown kind or version is assumed to be served, and is registered with a [`Note`].
     fn find_or_assume_kind(&mut self, draft: &Draft) -> KindId {
         let Draft {
             api_version, kind, ..

@@ -7,7 +7,7 @@ mod kinds;
 use self::kinds::{crd_short_names, register_crd_kinds};
 use crate::dump::accumulator::{Accumulator, Graph};
 use crate::dump::convert::{draft_to_object, intern_draft_fields};
-use crate::dump::custom_kinds::api_version;
+use crate::dump::custom_kinds::intern_api_version;
 use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::leases::Leases;
 use crate::dump::note::Note;
@@ -29,7 +29,7 @@ pub(crate) struct AssembledObjects {
     pub(crate) discovery_failure: Option<DiscoveryFailure>,
     pub(crate) graphs: Vec<Graph>,
     /// Nodes whose kubelets have stopped renewing their leases.
-    pub(crate) silent_nodes: Vec<Name>,
+    pub(crate) unresponsive_nodes: Vec<Name>,
     /// Pairs of a dependent's uid and an owner uid that was guessed from the reference's kind and name.
     pub(crate) guessed_owners: Vec<(Name, Name)>,
 }
@@ -73,9 +73,9 @@ pub(super) async fn assemble_in_slices(
         accumulator,
         kind_cache: Map::default(),
         objects: Vec::with_capacity(drafts.len()),
-        fields: Vec::with_capacity(drafts.len()),
+        fields_json: Vec::with_capacity(drafts.len()),
         index_by_key: Map::default(),
-        noted_objects: NotedObjects::default(),
+        objects_to_report: ObjectsToReport::default(),
         group_failures: Vec::new(),
         generated_uid_count: 0,
         leases: Leases::default(),
@@ -87,15 +87,15 @@ pub(super) async fn assemble_in_slices(
     for ((draft, kind), defined_kind) in drafts.into_iter().zip(resolved_kinds).zip(defined_kinds) {
         work_budget.record_work(4).await;
         if let Some(kind) = kind {
-            assembly.add(draft, kind, defined_kind);
+            assembly.add_object(draft, kind, defined_kind);
         }
     }
     if assembly.accumulator.repairs_uids {
-        let notes = super::shared_uids::repair(
+        let notes = super::shared_uids::repair_shared_uids(
             assembly.names,
             assembly.kinds,
             &mut assembly.objects,
-            &mut assembly.fields,
+            &mut assembly.fields_json,
             work_budget,
         )
         .await;
@@ -121,7 +121,7 @@ pub(super) async fn assemble_in_slices(
         kinds,
         accumulator,
         objects,
-        noted_objects,
+        objects_to_report,
         group_failures: mut failures,
         leases,
         guessed_owners,
@@ -144,7 +144,7 @@ pub(super) async fn assemble_in_slices(
         notes.push(Note::DiscoveryFailureTold(namespace));
         discovery_failure = Some(failure);
     }
-    notes.extend(noted_objects.into_notes());
+    notes.extend(objects_to_report.into_notes());
     AssembledObjects {
         objects,
         notes,
@@ -152,7 +152,7 @@ pub(super) async fn assemble_in_slices(
         short_names,
         discovery_failure,
         graphs: accumulator.graphs,
-        silent_nodes: leases.unresponsive_nodes(epoch),
+        unresponsive_nodes: leases.unresponsive_nodes(epoch),
         guessed_owners,
     }
 }
@@ -204,21 +204,22 @@ struct Assembly<'a> {
     /// Caches the result of [`Self::resolve_kind`] for each apiVersion and kind.
     kind_cache: Map<(Name, Name), Option<KindId>>,
     objects: Vec<Object>,
-    /// The allow-listed fields of each of `objects`.
-    fields: Vec<Option<Name>>,
+    /// For each of `objects`, the interned JSON of the fields that the simulated controllers read.
+    fields_json: Vec<Option<Name>>,
     /// The index of each object in `objects`.
     index_by_key: Map<ObjectKey, usize>,
-    noted_objects: NotedObjects,
+    objects_to_report: ObjectsToReport,
     /// The group versions whose APIServices are unavailable.
     group_failures: Vec<GroupFailure>,
     generated_uid_count: u64,
     leases: Leases,
+    /// See [`AssembledObjects::guessed_owners`].
     guessed_owners: Vec<(Name, Name)>,
 }
 
 /// The objects to list in each type of [`Note`].
 #[derive(Default)]
-struct NotedObjects {
+struct ObjectsToReport {
     duplicates: Vec<ObjectKey>,
     recreated: Vec<ObjectKey>,
     shared_uid: Vec<ObjectKey>,
@@ -231,7 +232,7 @@ struct NotedObjects {
     api_version_assumed: Vec<ObjectKey>,
 }
 
-impl NotedObjects {
+impl ObjectsToReport {
     fn into_notes(self) -> impl Iterator<Item = Note> {
         type Entry = (Vec<ObjectKey>, fn(Vec<ObjectKey>) -> Note);
         let notes: [Entry; 10] = [
@@ -254,15 +255,15 @@ impl NotedObjects {
 }
 
 impl Assembly<'_> {
-    fn add(&mut self, draft: Draft, kind: KindId, defined_kind: Option<KindId>) {
+    fn add_object(&mut self, draft: Draft, kind: KindId, defined_kind: Option<KindId>) {
         let lacks_api_version = draft.api_version == Name::EMPTY;
-        self.note_unavailable_api_service(&draft, kind);
+        self.record_unavailable_api_service(&draft, kind);
         let renew_time = match &draft.facts {
             DraftFacts::Lease { renew_time, .. } => Some(*renew_time),
             DraftFacts::KindUnknown(body) => body.renew_time,
             _ => None,
         };
-        let fields = intern_draft_fields(&draft, kind, self.names, self.kinds);
+        let fields_json = intern_draft_fields(&draft, kind, self.names, self.kinds);
         let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
         if let Some(renew_time) = renew_time.filter(|_| self.names.text(self.kinds.get(kind).kind) == "Lease")
         {
@@ -281,40 +282,40 @@ impl Assembly<'_> {
             meta.namespace = Name::EMPTY;
         }
         let key = object.key();
-        let noted_objects = &mut self.noted_objects;
+        let objects_to_report = &mut self.objects_to_report;
         if let Some(&index) = self.index_by_key.get(&key) {
             let existing = &mut self.objects[index];
             let (old_uid, new_uid) = (existing.meta.uid, object.meta.uid);
             let same_uid = old_uid == new_uid || old_uid == Name::EMPTY || new_uid == Name::EMPTY;
-            let noted_keys = if same_uid {
-                &mut noted_objects.duplicates
+            let keys_to_report = if same_uid {
+                &mut objects_to_report.duplicates
             } else {
-                &mut noted_objects.recreated
+                &mut objects_to_report.recreated
             };
-            if noted_keys.last() != Some(&key) {
-                noted_keys.push(key);
+            if keys_to_report.last() != Some(&key) {
+                keys_to_report.push(key);
             }
             if is_newer(&object, existing, same_uid) {
                 *existing = object;
-                self.fields[index] = fields;
+                self.fields_json[index] = fields_json;
             }
             return;
         }
-        for (applies, noted_keys) in [
-            (namespace_assumed, &mut noted_objects.namespace_assumed),
-            (namespace_dropped, &mut noted_objects.namespace_dropped),
-            (lacks_api_version, &mut noted_objects.api_version_assumed),
+        for (applies, keys_to_report) in [
+            (namespace_assumed, &mut objects_to_report.namespace_assumed),
+            (namespace_dropped, &mut objects_to_report.namespace_dropped),
+            (lacks_api_version, &mut objects_to_report.api_version_assumed),
         ] {
             if applies {
-                noted_keys.push(key);
+                keys_to_report.push(key);
             }
         }
         self.index_by_key.insert(key, self.objects.len());
         self.objects.push(object);
-        self.fields.push(fields);
+        self.fields_json.push(fields_json);
     }
 
-    fn note_unavailable_api_service(&mut self, draft: &Draft, kind: KindId) {
+    fn record_unavailable_api_service(&mut self, draft: &Draft, kind: KindId) {
         let DraftFacts::UnavailableApiService {
             group,
             version,
@@ -328,7 +329,7 @@ impl Assembly<'_> {
                 name: draft.meta.name,
                 reason,
             });
-            let group_version = api_version(self.names, group, version);
+            let group_version = intern_api_version(self.names, group, version);
             self.group_failures.push(GroupFailure {
                 group_version,
                 error: GroupError::Stale,
@@ -336,13 +337,13 @@ impl Assembly<'_> {
         }
     }
 
-    /// Stores each object's allow-listed fields under its uid. Objects that share a uid are skipped, and so keep only
-    /// their metadata.
+    /// Stores each object's entry of `fields_json` in `names`, under the object's uid. Objects that share a uid are
+    /// skipped, and so keep only their metadata.
     fn record_fields(&mut self) {
-        let shared_uid_keys: Set<ObjectKey> = self.noted_objects.shared_uid.iter().copied().collect();
-        for (object, fields) in self.objects.iter().zip(&self.fields) {
-            if let Some(fields) = fields.filter(|_| !shared_uid_keys.contains(&object.key())) {
-                self.names.set_fields(object.meta.uid, fields);
+        let shared_uid_keys: Set<ObjectKey> = self.objects_to_report.shared_uid.iter().copied().collect();
+        for (object, fields_json) in self.objects.iter().zip(&self.fields_json) {
+            if let Some(fields_json) = fields_json.filter(|_| !shared_uid_keys.contains(&object.key())) {
+                self.names.set_fields(object.meta.uid, fields_json);
             }
         }
     }

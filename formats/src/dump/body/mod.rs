@@ -1,5 +1,6 @@
-//! Reads an object's body, that is, its fields outside `metadata`. The kind-specific fields of `spec` and `status`
-//! that controllers need become the object's [`DraftFacts`].
+//! Reads an object's body, that is, its fields outside `metadata`. Some kind-specific fields of `spec` and `status`
+//! become typed values, the object's [`DraftFacts`]. The fields that the simulated controllers read as JSON are listed
+//! in an allow-list, the kind's [`Filter`], and are copied.
 
 mod nested;
 
@@ -8,7 +9,8 @@ use crate::dump::allow_list::{CapturedFields, Filter};
 use crate::dump::draft::{DraftCrd, DraftFacts, DraftNamespace};
 use crate::dump::node_fields::NodeControllerFields;
 use crate::input::{
-    Context, Elements, Fields, LenientInteger, LenientText, MapReader, Mapping, ReadError, SingleValueMap,
+    Context, FieldVisitor, LenientInteger, LenientText, ListSeed, MapReader, MappingSeed, ReadError,
+    SingleValueMap,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{Name, Names, PodFacts, PodPhase};
@@ -21,7 +23,7 @@ pub(crate) enum KindClass {
     /// The kind is not known yet, so the fields of all kinds are read.
     #[default]
     Any,
-    /// A kind that has no [`DraftFacts`]. Only its allow-listed fields are read.
+    /// A kind that has no [`DraftFacts`]. Only the fields that its [`Filter`] allows are read.
     Other,
     Pod,
     Node,
@@ -65,9 +67,9 @@ pub(crate) struct ObjectBody {
     keep_node_fields: bool,
     /// The allow-list of the object's kind, once group and kind are known.
     pub(super) filter: Option<&'static Filter>,
-    /// The allow-listed fields of the object.
-    pub(super) captured: CapturedFields,
-    /// The allow-listed fields of the `spec` or `status` that is being read.
+    /// The fields of the object that `filter` allows.
+    pub(super) captured_fields: CapturedFields,
+    /// The allowed fields of the `spec` or `status` that is being read.
     captured_section: CapturedFields,
 }
 
@@ -143,9 +145,9 @@ impl ObjectBody {
     ) -> Result<(), ReadError> {
         let filter = self.filter_for(name);
         if filter.is_none() && self.class == KindClass::Other {
-            return map.ignore();
+            return map.skip_value();
         }
-        map.read(Mapping::lenient(
+        map.read(MappingSeed::lenient(
             context,
             &mut Section {
                 body: self,
@@ -153,19 +155,19 @@ impl ObjectBody {
                 filter,
             },
         ))?;
-        self.captured.push(name, self.captured_section.take());
+        self.captured_fields.push(name, self.captured_section.take());
         Ok(())
     }
 
-    /// Reads a top-level field if it is allow-listed.
+    /// Reads a top-level field if the [`Filter`] allows it.
     pub(super) fn read_other_field<'de>(
         &mut self,
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         match self.filter_for(key) {
-            Some(filter) => self.captured.read(key, filter, map).map(drop),
-            None => map.ignore(),
+            Some(filter) => self.captured_fields.read(key, filter, map).map(drop),
+            None => map.skip_value(),
         }
     }
 
@@ -190,10 +192,10 @@ impl ObjectBody {
             )
     }
 
-    /// Keeps the allow-listed part of a top-level field that is already parsed.
+    /// Keeps the part of an already parsed top-level field that the [`Filter`] allows.
     pub(super) fn capture(&mut self, key: &str, value: &Value) {
         let json = self.filter_for(key).map(|filter| filter.apply(value));
-        self.captured
+        self.captured_fields
             .push(key, json.filter(|json| json != "{}" && json != "null"));
     }
 
@@ -263,13 +265,15 @@ impl ObjectBody {
                 name: self.parent_ref.name,
             },
             KindClass::ApiService => {
-                let unavailable = self.conditions.0.iter().find(|condition| {
+                let unavailable_condition = self.conditions.0.iter().find(|condition| {
                     names.text(condition.kind) == "Available" && names.text(condition.status) == "False"
                 });
-                unavailable.map_or(DraftFacts::None, |condition| DraftFacts::UnavailableApiService {
-                    group: self.crd.group,
-                    version: self.version,
-                    reason: condition.reason,
+                unavailable_condition.map_or(DraftFacts::None, |condition| {
+                    DraftFacts::UnavailableApiService {
+                        group: self.crd.group,
+                        version: self.version,
+                        reason: condition.reason,
+                    }
                 })
             }
             KindClass::ReplicationControllerOrJob => {
@@ -301,7 +305,7 @@ fn pod_phase(text: &str) -> PodPhase {
     }
 }
 
-/// Reads `spec` or `status`. Each field is copied if it is allow-listed, parsed if [`DraftFacts`] needs it, or both.
+/// Reads `spec` or `status`. Each field is copied if `filter` allows it, parsed if [`DraftFacts`] needs it, or both.
 struct Section<'p> {
     body: &'p mut ObjectBody,
     name: &'static str,
@@ -322,7 +326,7 @@ impl Section<'_> {
     }
 }
 
-impl Fields for Section<'_> {
+impl FieldVisitor for Section<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -342,6 +346,7 @@ impl Fields for Section<'_> {
             return self.read_facts(context, key, map);
         };
         let json = self.body.captured_section.read(key, filter, map)?;
+        // Of the copied fields, `DraftFacts` needs only these.
         if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
             || key == "nodeName" && class.may_be(KindClass::Pod)
             || key == "tolerations" && context.keep_node_fields
@@ -354,9 +359,10 @@ impl Fields for Section<'_> {
     }
 }
 
+/// Reads the fields of `spec` that [`DraftFacts`] needs.
 struct Spec<'p>(&'p mut ObjectBody);
 
-impl Fields for Spec<'_> {
+impl FieldVisitor for Spec<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -383,7 +389,7 @@ impl Fields for Spec<'_> {
                 body.termination_grace_period_s = map.read(LenientInteger)?;
             }
             "finalizers" if class.may_be(KindClass::Namespace) => {
-                map.read(Elements::lenient(
+                map.read(ListSeed::lenient(
                     context,
                     &mut body.finalizers,
                     Limit::Finalizers,
@@ -393,7 +399,7 @@ impl Fields for Spec<'_> {
                 body.crd.group = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "names" if class.may_be(KindClass::Crd) => {
-                map.read(Mapping::lenient(context, &mut CrdNames(&mut body.crd)))?;
+                map.read(MappingSeed::lenient(context, &mut CrdNames(&mut body.crd)))?;
             }
             "scope" if class.may_be(KindClass::Crd) => {
                 let scope = map.read(LenientText::new(context))?.unwrap_or_default();
@@ -401,17 +407,17 @@ impl Fields for Spec<'_> {
             }
             "versions" if class.may_be(KindClass::Crd) => {
                 let mut versions = Versions::default();
-                map.read(Elements::lenient(context, &mut versions, Limit::Versions))?;
+                map.read(ListSeed::lenient(context, &mut versions, Limit::Versions))?;
                 body.crd.versions = versions.0;
             }
             "version" if class.may_be(KindClass::ApiService) => {
                 body.version = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "parentRef" if class.may_be(KindClass::IpAddress) => {
-                map.read(Mapping::lenient(context, &mut body.parent_ref))?;
+                map.read(MappingSeed::lenient(context, &mut body.parent_ref))?;
             }
             "template" if class.may_be(KindClass::ReplicationControllerOrJob) => {
-                map.read(Mapping::lenient(context, &mut body.template))?;
+                map.read(MappingSeed::lenient(context, &mut body.template))?;
             }
             "renewTime" if class.may_be(KindClass::Lease) => {
                 let renew_time = map.read(LenientText::new(context))?.unwrap_or_default();
@@ -419,15 +425,16 @@ impl Fields for Spec<'_> {
                     .ok()
                     .flatten();
             }
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
 }
 
+/// Reads the fields of `status` that [`DraftFacts`] needs.
 struct Status<'p>(&'p mut ObjectBody);
 
-impl Fields for Status<'_> {
+impl FieldVisitor for Status<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -446,13 +453,13 @@ impl Fields for Status<'_> {
                     .read_conditions(context, map)?;
             }
             "conditions" if class.may_be(KindClass::Namespace) || class.may_be(KindClass::ApiService) => {
-                map.read(Elements::lenient(
+                map.read(ListSeed::lenient(
                     context,
                     &mut body.conditions,
                     Limit::Conditions,
                 ))?;
             }
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }

@@ -2,10 +2,11 @@
 
 use crate::dump::draft::DraftCrd;
 use crate::input::{
-    Context, Element, Elements, Fields, LenientBool, LenientText, MapReader, Mapping, ReadError, Seed,
+    Context, ElementVisitor, FieldVisitor, LenientBool, LenientText, ListSeed, MapReader, MappingSeed,
+    ReadError, Seed,
 };
 use crate::limits::Limit;
-use kubeloupe_core::object::{ConditionFact, ConditionMessage, Name, Time};
+use kubeloupe_core::object::{ConditionMessage, Name, NamespaceCondition, Time};
 use serde::Deserializer;
 
 /// The `spec.parentRef` of an IPAddress.
@@ -23,6 +24,7 @@ struct TemplateMetadata<'p>(&'p mut Template);
 
 struct TemplateLabels<'p>(&'p mut Template);
 
+/// Reads a list of strings, and interns them.
 #[derive(Default)]
 pub(super) struct Strings(pub(super) Vec<Name>);
 
@@ -31,12 +33,12 @@ pub(super) struct Strings(pub(super) Vec<Name>);
 pub(super) struct Versions(pub(super) Vec<(Name, bool)>);
 
 #[derive(Default)]
-pub(super) struct Conditions(pub(super) Vec<ConditionFact>);
+pub(super) struct Conditions(pub(super) Vec<NamespaceCondition>);
 
 /// Reads the `spec.names` of a CRD.
 pub(super) struct CrdNames<'p>(pub(super) &'p mut DraftCrd);
 
-impl Fields for CrdNames<'_> {
+impl FieldVisitor for CrdNames<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -48,16 +50,16 @@ impl Fields for CrdNames<'_> {
             "plural" => self.0.plural = map.read(LenientText::new(context))?.unwrap_or_default(),
             "shortNames" => {
                 let mut short_names = Strings::default();
-                map.read(Elements::lenient(context, &mut short_names, Limit::Versions))?;
+                map.read(ListSeed::lenient(context, &mut short_names, Limit::Versions))?;
                 self.0.short_names = short_names.0;
             }
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
 }
 
-impl Fields for ParentRef {
+impl FieldVisitor for ParentRef {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -67,13 +69,13 @@ impl Fields for ParentRef {
         match key {
             "namespace" => self.namespace = map.read(LenientText::new(context))?.unwrap_or_default(),
             "name" => self.name = map.read(LenientText::new(context))?.unwrap_or_default(),
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
 }
 
-impl Fields for Template {
+impl FieldVisitor for Template {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -81,13 +83,13 @@ impl Fields for Template {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         match key {
-            "metadata" => map.read(Mapping::lenient(context, &mut TemplateMetadata(self))),
-            _ => map.ignore(),
+            "metadata" => map.read(MappingSeed::lenient(context, &mut TemplateMetadata(self))),
+            _ => map.skip_value(),
         }
     }
 }
 
-impl Fields for TemplateMetadata<'_> {
+impl FieldVisitor for TemplateMetadata<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -95,13 +97,13 @@ impl Fields for TemplateMetadata<'_> {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), ReadError> {
         match key {
-            "labels" => map.read(Mapping::lenient(context, &mut TemplateLabels(self.0))),
-            _ => map.ignore(),
+            "labels" => map.read(MappingSeed::lenient(context, &mut TemplateLabels(self.0))),
+            _ => map.skip_value(),
         }
     }
 }
 
-impl Fields for TemplateLabels<'_> {
+impl FieldVisitor for TemplateLabels<'_> {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -117,7 +119,7 @@ impl Fields for TemplateLabels<'_> {
     }
 }
 
-impl Element for Strings {
+impl ElementVisitor for Strings {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -128,7 +130,7 @@ impl Element for Strings {
     }
 }
 
-impl Element for Versions {
+impl ElementVisitor for Versions {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -138,7 +140,7 @@ impl Element for Versions {
             name: Name::EMPTY,
             served: true,
         };
-        Mapping::lenient(context, &mut version).read(input)?;
+        MappingSeed::lenient(context, &mut version).read(input)?;
         if version.name != Name::EMPTY {
             self.0.push((version.name, version.served));
         }
@@ -151,7 +153,7 @@ struct Version {
     served: bool,
 }
 
-impl Fields for Version {
+impl FieldVisitor for Version {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -161,22 +163,22 @@ impl Fields for Version {
         match key {
             "name" => self.name = map.read(LenientText::new(context))?.unwrap_or_default(),
             "served" => self.served = map.read(LenientBool)?.unwrap_or(true),
-            _ => map.ignore()?,
+            _ => map.skip_value()?,
         }
         Ok(())
     }
 }
 
-impl Element for Conditions {
+impl ElementVisitor for Conditions {
     fn element<'de>(
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
     ) -> Result<(), ReadError> {
         let mut condition = Condition::default();
-        Mapping::lenient(context, &mut condition).read(input)?;
+        MappingSeed::lenient(context, &mut condition).read(input)?;
         if condition.kind != Name::EMPTY {
-            self.0.push(ConditionFact {
+            self.0.push(NamespaceCondition {
                 kind: condition.kind,
                 status: condition.status,
                 reason: condition.reason,
@@ -197,7 +199,7 @@ struct Condition {
     last_transition: Option<i64>,
 }
 
-impl Fields for Condition {
+impl FieldVisitor for Condition {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
@@ -223,7 +225,7 @@ impl Fields for Condition {
                     .flatten();
                 return Ok(());
             }
-            _ => return map.ignore(),
+            _ => return map.skip_value(),
         };
         *target = map.read(LenientText::new(context))?.unwrap_or_default();
         Ok(())

@@ -4,7 +4,9 @@ use super::{Attempt, LiveReader, Task};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
 use crate::live::LiveError;
-use crate::live::discovery::{GroupVersion, RootDiscovery, read_group_version, read_root};
+use crate::live::discovery::{
+    DiscoveryResponse, GroupVersion, parse_discovery_response, parse_resource_list,
+};
 use crate::live::listing::Listing;
 use crate::live::reply::Reply;
 use crate::live::resource::{Resource, merge_resources};
@@ -66,21 +68,27 @@ impl LiveReader {
         Ok(())
     }
 
-    /// Handles the discovery response of `/api` (`root` is 0) or `/apis` (`root` is 1). Fails if both have failed.
-    pub(super) fn handle_discovery_root(&mut self, root: usize, reply: Reply) -> Result<(), LiveError> {
+    /// Handles the discovery response of `/api` (`root_index` 0) or `/apis` (`root_index` 1). Fails if both have failed.
+    pub(super) fn handle_discovery_root(&mut self, root_index: usize, reply: Reply) -> Result<(), LiveError> {
         let result = match reply {
             Reply::Answer {
                 status: 200, body, ..
-            } => read_root(&body).ok_or(NotListed::Unreadable),
+            } => parse_discovery_response(&body).ok_or(NotListed::Unreadable),
             Reply::Answer { status, .. } => Err(NotListed::from_status(status)),
             Reply::Unreachable => Err(NotListed::Unreachable),
         };
         match result {
-            Ok(RootDiscovery::Aggregated(group_versions)) => self.roots[root].group_versions = group_versions,
-            Ok(RootDiscovery::Legacy(names)) => {
-                self.queued
-                    .extend((0..names.len()).map(|index| Attempt::first(Task::GroupVersion { root, index })));
-                self.roots[root].group_versions = names
+            Ok(DiscoveryResponse::Aggregated(group_versions)) => {
+                self.discovery_roots[root_index].group_versions = group_versions
+            }
+            Ok(DiscoveryResponse::Legacy(names)) => {
+                self.queued.extend((0..names.len()).map(|version_index| {
+                    Attempt::first(Task::GroupVersion {
+                        root_index,
+                        version_index,
+                    })
+                }));
+                self.discovery_roots[root_index].group_versions = names
                     .into_iter()
                     .map(|name| GroupVersion {
                         name,
@@ -89,9 +97,9 @@ impl LiveReader {
                     })
                     .collect();
             }
-            Err(reason) => self.roots[root].failure = Some(reason),
+            Err(reason) => self.discovery_roots[root_index].failure = Some(reason),
         }
-        match (self.roots[0].failure, self.roots[1].failure) {
+        match (self.discovery_roots[0].failure, self.discovery_roots[1].failure) {
             (Some(NotListed::Unauthorized), Some(_)) => Err(LiveError::Refused(401)),
             (Some(NotListed::Forbidden), Some(_)) => Err(LiveError::Refused(403)),
             (Some(NotListed::Status(429)), Some(_)) => Err(LiveError::Refused(429)),
@@ -101,12 +109,12 @@ impl LiveReader {
         }
     }
 
-    pub(super) fn handle_group_version(&mut self, root: usize, index: usize, reply: Reply) {
-        let group_version = &mut self.roots[root].group_versions[index];
+    pub(super) fn handle_group_version(&mut self, root_index: usize, version_index: usize, reply: Reply) {
+        let group_version = &mut self.discovery_roots[root_index].group_versions[version_index];
         let result = match reply {
             Reply::Answer {
                 status: 200, body, ..
-            } => read_group_version(&body).ok_or(NotListed::Unreadable),
+            } => parse_resource_list(&body).ok_or(NotListed::Unreadable),
             Reply::Answer { status, .. } => Err(NotListed::from_status(status)),
             Reply::Unreachable => Err(NotListed::Unreachable),
         };
@@ -126,7 +134,7 @@ impl LiveReader {
             return Ok(());
         }
         self.lists_planned = true;
-        for (root, path) in self.roots.iter().zip(["/api", "/apis"]) {
+        for (root, path) in self.discovery_roots.iter().zip(["/api", "/apis"]) {
             let root_failure = root.failure.map(|reason| (path, reason));
             let group_failures = root
                 .group_versions
@@ -143,7 +151,7 @@ impl LiveReader {
             );
         }
         let group_versions: Vec<GroupVersion> = self
-            .roots
+            .discovery_roots
             .iter()
             .flat_map(|root| root.group_versions.iter().cloned())
             .collect();

@@ -31,7 +31,7 @@ impl LiveReader {
     /// Builds the result. Call it when [`Self::is_done`] returns `true`.
     pub fn finish(mut self) -> LiveSnapshot {
         let mut kinds = builtin_kinds(&mut self.names, self.simulated_minor);
-        let roots = &self.roots;
+        let roots = &self.discovery_roots;
         // Whether discovery of an API group succeeded. The core group is under `/api`, all others under `/apis`.
         let is_fully_discovered = |group: &str| {
             let root = &roots[usize::from(!group.is_empty())];
@@ -62,6 +62,7 @@ impl LiveReader {
             }
             accumulator.drafts.extend(listing.drafts);
         }
+        // Keep an object only once if several API groups serve it.
         accumulator.repairs_uids = true;
         accumulator.newest_timestamp = self.newest_timestamp;
         accumulator.notes = self.notes;
@@ -73,7 +74,7 @@ impl LiveReader {
             short_names: _,
             discovery_failure: _,
             graphs,
-            silent_nodes,
+            unresponsive_nodes: silent_nodes,
             guessed_owners,
         } = assemble(
             &mut self.names,
@@ -86,6 +87,7 @@ impl LiveReader {
         for object in &mut objects {
             match &mut object.facts {
                 Facts::Crd(facts) => *facts = crd_facts(&self.names, &mut kinds, object.meta.name),
+                // Without `options.facts`, only the pod's metadata was read, so its node and phase are unknown.
                 Facts::Pod(facts) if !self.options.facts => {
                     metadata_only_pod_count += 1;
                     facts.node = placeholder_node;

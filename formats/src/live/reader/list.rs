@@ -32,6 +32,7 @@ impl LiveReader {
     pub(super) fn requests_whole_objects(&self, index: usize) -> bool {
         let resource = &self.resources[index];
         let (group, _) = resource.group_version.split_once('/').unwrap_or_default();
+        // `options.facts` enables reading `spec` and `status`.
         self.options.facts
             && !resource.is_secrets()
             && (RESOURCES_WITH_TYPED_FIELDS.contains(&(group, resource.resource.as_str()))

@@ -53,7 +53,7 @@ pub struct LiveReader {
     in_flight: Vec<(RequestId, Attempt)>,
     next_id: u32,
     /// The discovery results of `/api` and `/apis`.
-    roots: [DiscoveryRoot; 2],
+    discovery_roots: [DiscoveryRoot; 2],
     /// Discovery is complete, and the list requests have been queued.
     lists_planned: bool,
     resources: Vec<Resource>,
@@ -61,6 +61,7 @@ pub struct LiveReader {
     listings: Vec<Listing>,
     object_count: usize,
     bytes_received: u64,
+    /// Warnings and assumptions to report to the user.
     notes: Vec<Note>,
     /// The newest timestamp read, in nanoseconds since 1970.
     newest_timestamp: Option<i64>,
@@ -72,11 +73,11 @@ enum Task {
     Version,
     /// `/api` (0) or `/apis` (1).
     DiscoveryRoot(usize),
-    /// The resources of one group version, for a server without aggregated discovery. The fields index
-    /// `LiveReader::roots` and that root's group versions.
+    /// The resources of one group version, for a server without aggregated discovery. `root_index` is an index into
+    /// `LiveReader::discovery_roots`, and `version_index` into that root's group versions.
     GroupVersion {
-        root: usize,
-        index: usize,
+        root_index: usize,
+        version_index: usize,
     },
     /// The next page of the resource at this index.
     List(usize),
@@ -131,7 +132,7 @@ impl LiveReader {
             queued: VecDeque::from([Attempt::first(Task::Version)]),
             in_flight: Vec::new(),
             next_id: 0,
-            roots: Default::default(),
+            discovery_roots: Default::default(),
             lists_planned: false,
             resources: Vec::new(),
             listings: Vec::new(),
@@ -196,8 +197,11 @@ impl LiveReader {
             Task::Version => (base.version_path(), ACCEPT_JSON),
             Task::DiscoveryRoot(0) => (base.core_path(), discovery::ACCEPT),
             Task::DiscoveryRoot(_) => (base.groups_path(), discovery::ACCEPT),
-            Task::GroupVersion { root, index } => (
-                base.group_version_path(&self.roots[root].group_versions[index].name),
+            Task::GroupVersion {
+                root_index,
+                version_index,
+            } => (
+                base.group_version_path(&self.discovery_roots[root_index].group_versions[version_index].name),
                 ACCEPT_JSON,
             ),
             Task::List(index) => {
@@ -274,9 +278,12 @@ impl LiveReader {
         }
         match task {
             Task::Version => self.handle_version(reply),
-            Task::DiscoveryRoot(root) => self.handle_discovery_root(root, reply),
-            Task::GroupVersion { root, index } => {
-                self.handle_group_version(root, index, reply);
+            Task::DiscoveryRoot(root_index) => self.handle_discovery_root(root_index, reply),
+            Task::GroupVersion {
+                root_index,
+                version_index,
+            } => {
+                self.handle_group_version(root_index, version_index, reply);
                 Ok(())
             }
             Task::List(index) => self.handle_list(index, reply),

@@ -53,7 +53,7 @@ fn list_response(items: &str, continue_token: &str) -> Reply {
     )
 }
 
-fn serve(path: &str) -> Reply {
+fn mock_api_response(path: &str) -> Reply {
     match path {
         "/version" => response(200, VERSION_BODY),
         "/api" => response(200, CORE_DISCOVERY_BODY),
@@ -84,7 +84,7 @@ fn lists_every_deletable_resource_after_discovery() {
         if path.contains("limit=") {
             accept_headers.push(accept);
         }
-        serve(path)
+        mock_api_response(path)
     })
     .unwrap();
     assert!(
@@ -95,7 +95,7 @@ fn lists_every_deletable_resource_after_discovery() {
     let cluster = &snapshot.cluster;
     assert_eq!((cluster.minor, snapshot.version.as_str()), (33, "v1.33.2-gke.1"));
     let text = |name| cluster.names.text(name);
-    let found: Vec<String> = snapshot
+    let object_descriptions: Vec<String> = snapshot
         .dump
         .objects
         .iter()
@@ -110,7 +110,7 @@ fn lists_every_deletable_resource_after_discovery() {
         })
         .collect();
     assert_eq!(
-        found,
+        object_descriptions,
         [
             "v1 ConfigMap a",
             "v1 ConfigMap b",
@@ -226,7 +226,7 @@ fn whole_objects_are_requested_only_for_kinds_that_controllers_read() {
                     {"metadata":{"name":"p","namespace":"n","uid":"3"},"spec":{"nodeName":"n1","terminationGracePeriodSeconds":5},"status":{"phase":"Running"}}]}"#,
             );
         }
-        serve(path)
+        mock_api_response(path)
     })
     .unwrap();
     assert_eq!(whole_object_paths, ["/api/v1/pods?limit=200"]);
@@ -251,14 +251,14 @@ fn version_and_discovery_failures_are_classified() {
     assert_eq!(error_for_reply(response(404, "")), Some(LiveError::NoApi));
     assert_eq!(error_for_reply(response(401, "")), Some(LiveError::Refused(401)));
     assert_eq!(error_for_reply(Reply::Unreachable), Some(LiveError::Unreachable));
-    let forbidden = run_reader(LiveOptions::default(), |path, _| match path {
+    let forbidden_result = run_reader(LiveOptions::default(), |path, _| match path {
         "/version" => response(200, VERSION_BODY),
         _ => response(403, ""),
     });
-    assert_eq!(forbidden.err(), Some(LiveError::Refused(403)));
+    assert_eq!(forbidden_result.err(), Some(LiveError::Refused(403)));
 }
 
-fn throttled() -> Reply {
+fn throttled_response() -> Reply {
     Reply::Answer {
         status: 429,
         retry_after_s: Some(1),
@@ -279,20 +279,24 @@ fn reading_succeeds_if_every_request_is_throttled_ten_times() {
     {
         let retries = paths.iter().filter(|earlier| **earlier == path).count();
         assert_eq!(delay_ms, if retries == 0 { 0 } else { 1_000 });
-        let reply = if retries < 10 { throttled() } else { serve(&path) };
+        let reply = if retries < 10 {
+            throttled_response()
+        } else {
+            mock_api_response(&path)
+        };
         reader.handle_reply(request_id, reply).unwrap();
         paths.push(path);
     }
-    let baseline = run_reader(LiveOptions::default(), |path, _| serve(path)).unwrap();
+    let baseline = run_reader(LiveOptions::default(), |path, _| mock_api_response(path)).unwrap();
     let retried = reader.finish();
     assert_eq!(retried.dump.objects.len(), 4);
     assert_eq!(retried.dump.notes, baseline.dump.notes);
 }
 
 #[test]
-fn a_server_that_stays_busy_is_not_reported_as_no_api() {
+fn persistent_429_and_503_are_reported_as_throttled_and_unreachable() {
     for (reply, error) in [
-        (throttled(), LiveError::Refused(429)),
+        (throttled_response(), LiveError::Refused(429)),
         (response(503, ""), LiveError::Unreachable),
     ] {
         for busy_prefix in ["/version", "/api"] {
@@ -300,7 +304,7 @@ fn a_server_that_stays_busy_is_not_reported_as_no_api() {
                 if path.starts_with(busy_prefix) {
                     reply.clone()
                 } else {
-                    serve(path)
+                    mock_api_response(path)
                 }
             });
             assert_eq!(result.err(), Some(error), "{busy_prefix}");
@@ -314,7 +318,7 @@ fn the_emulated_version_is_simulated_and_reported() {
         r#"{"major":"1","minor":"35","emulationMajor":"1","emulationMinor":"32","gitVersion":"v1.35.0"}"#;
     let snapshot = run_reader(LiveOptions::default(), |path, _| match path {
         "/version" => response(200, version),
-        _ => serve(path),
+        _ => mock_api_response(path),
     })
     .unwrap();
     assert_eq!(snapshot.cluster.minor, 32);
@@ -330,6 +334,6 @@ fn exceeding_the_object_limit_is_an_error() {
         limits: Limits::default().with(Limit::Objects, 2),
         ..LiveOptions::default()
     };
-    let result = run_reader(options, |path, _| serve(path));
+    let result = run_reader(options, |path, _| mock_api_response(path));
     assert_eq!(result.err(), Some(LiveError::Limit(Limit::Objects, 2)));
 }

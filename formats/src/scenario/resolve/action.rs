@@ -1,9 +1,9 @@
 //! Resolves actions to API requests.
 
-use super::unapplied::has_content;
+use super::unapplied::is_non_empty_object;
 use super::{Resolver, drop_node_facts};
 use crate::dump::{
-    Draft, DraftFacts, Note, allowed_fields, draft_to_object, intern_draft_fields, register_crd_kind,
+    Draft, DraftFacts, Note, allowed_fields_json, draft_to_object, intern_draft_fields, register_crd_kind,
 };
 use crate::error::{LoadError, Problem};
 use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
@@ -35,22 +35,23 @@ impl Resolver<'_> {
         Some(defined_kind)
     }
 
-    /// Resolves one action. `prefix` starts the field path in errors. `defined_kind` is the kind that the action's
+    /// Resolves one action. `path_prefix` starts the field path in errors. `defined_kind` is the kind that the action's
     /// CustomResourceDefinition defines, as returned by [`Self::define_future_kind`].
     pub(super) fn resolve_verb(
         &mut self,
-        prefix: &str,
+        path_prefix: &str,
         verb: DraftVerb,
         defined_kind: Option<KindId>,
     ) -> Result<Action, LoadError> {
         let (target, verb) = match verb {
             DraftVerb::Create(draft) => {
                 let (target, create) =
-                    self.resolve_create(&format!("{prefix}create"), *draft, defined_kind, false)?;
+                    self.resolve_create(&format!("{path_prefix}create"), *draft, defined_kind, false)?;
                 (target, Verb::Create(Box::new(create)))
             }
             DraftVerb::Update(draft) => {
-                let (target, create) = self.resolve_create(&format!("{prefix}update"), *draft, None, true)?;
+                let (target, create) =
+                    self.resolve_create(&format!("{path_prefix}update"), *draft, None, true)?;
                 let target = Target {
                     name: create.object.meta.name,
                     ..target
@@ -58,25 +59,25 @@ impl Resolver<'_> {
                 (target, Verb::Update(Box::new(create.object)))
             }
             DraftVerb::Delete(target, options) => {
-                let target = self.resolve_target(&format!("{prefix}delete"), target)?;
+                let target = self.resolve_target(&format!("{path_prefix}delete"), target)?;
                 (target, Verb::Delete(options))
             }
             DraftVerb::Patch(target, patch) => {
-                let field = format!("{prefix}patch");
-                let target = self.resolve_target(&field, target)?;
+                let action_path = format!("{path_prefix}patch");
+                let target = self.resolve_target(&action_path, target)?;
                 (
                     target,
-                    Verb::Patch(Box::new(self.resolve_patch(&field, target.kind, patch)?)),
+                    Verb::Patch(Box::new(self.resolve_patch(&action_path, target.kind, patch)?)),
                 )
             }
             DraftVerb::Scale(target, replicas) => {
-                let (field, kind) = (format!("{prefix}scale"), target.kind);
-                let target = self.resolve_target(&field, target)?;
+                let (action_path, kind) = (format!("{path_prefix}scale"), target.kind);
+                let target = self.resolve_target(&action_path, target)?;
                 if self.names.text(kind) != "StatefulSet" {
                     return Ok(ExtendedAction::Scale(replicas).to_action(target, self.names));
                 }
-                // Scale a StatefulSet with a merge patch, because its replicas are stored among the allow-listed JSON
-                // fields, which a patch can change.
+                // Scale a StatefulSet with a merge patch, because its replicas are among the fields that are stored as JSON,
+                // which a patch can change.
                 let patch = DraftPatch {
                     form: PatchForm::Merge,
                     is_status: false,
@@ -86,7 +87,7 @@ impl Resolver<'_> {
                 };
                 (
                     target,
-                    Verb::Patch(Box::new(self.resolve_patch(&field, target.kind, patch)?)),
+                    Verb::Patch(Box::new(self.resolve_patch(&action_path, target.kind, patch)?)),
                 )
             }
             DraftVerb::Finalize(target, finalizers) => {
@@ -95,23 +96,23 @@ impl Resolver<'_> {
                     spec_finalizers: finalizers.into(),
                 };
                 (
-                    self.resolve_target(&format!("{prefix}finalize"), target)?,
+                    self.resolve_target(&format!("{path_prefix}finalize"), target)?,
                     Verb::Finalize(Box::new(finalize)),
                 )
             }
-            DraftVerb::Fault(fault) => return self.resolve_fault(&format!("{prefix}fault"), fault),
+            DraftVerb::Fault(fault) => return self.resolve_fault(&format!("{path_prefix}fault"), fault),
         };
         Ok(Action::Client(Box::new(Request { target, verb })))
     }
 
     fn resolve_create(
         &mut self,
-        field: &str,
+        action_path: &str,
         draft: Draft,
         defined_kind: Option<KindId>,
         is_update: bool,
     ) -> Result<(Target, Create), LoadError> {
-        let kind = self.resolve_kind(field, draft.api_version, draft.kind)?;
+        let kind = self.resolve_kind(action_path, draft.api_version, draft.kind)?;
         let api_version = match draft.api_version {
             Name::EMPTY => self.kinds.get(kind).preferred_api_version(),
             api_version => api_version,
@@ -125,7 +126,7 @@ impl Resolver<'_> {
         // simulated API server cannot distinguish an empty list from an omitted spec, which keeps the stored
         // tolerations.
         if is_update
-            && self.nodes.is_some()
+            && self.known_nodes.is_some()
             && let Some(full_json) = &mut draft.full_json
             && full_json["spec"]["tolerations"]
                 .as_array()
@@ -133,18 +134,18 @@ impl Resolver<'_> {
         {
             full_json["spec"]["tolerations"] = crate::snapshot::nodes::default_tolerations(300);
         }
-        self.note_unavailable_api(field, &draft);
-        let fields = intern_draft_fields(&draft, kind, self.names, self.kinds);
+        self.note_unavailable_api(action_path, &draft);
+        let interned_json = intern_draft_fields(&draft, kind, self.names, self.kinds);
         let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
-        let fields_json = self.names.text(fields.unwrap_or_default()).to_owned();
-        self.note_unapplied_body(field, &object.facts, &fields_json, is_update);
-        // An update whose body has no allow-listed fields clears the stored ones.
+        let fields_json = self.names.text(interned_json.unwrap_or_default()).to_owned();
+        self.note_unapplied_body(action_path, &object.facts, &fields_json, is_update);
+        // An update clears the stored JSON fields if its body has none of the fields that controllers read.
         if self.runs_reconcilers
-            && let Some(fields) = fields.or_else(|| is_update.then(|| self.names.intern("{}")))
+            && let Some(interned_json) = interned_json.or_else(|| is_update.then(|| self.names.intern("{}")))
         {
-            kubeloupe_core::controllers::attach_fields(self.names, &mut object, fields);
+            kubeloupe_core::controllers::attach_fields(self.names, &mut object, interned_json);
         }
-        if self.nodes.is_none() {
+        if self.known_nodes.is_none() {
             drop_node_facts(&mut object, self.runs_reconcilers);
         }
         let namespaced = self.kinds.get(kind).is_namespaced();
@@ -170,21 +171,21 @@ impl Resolver<'_> {
         Ok((target, create))
     }
 
-    fn resolve_target(&mut self, field: &str, draft: DraftTarget) -> Result<Target, LoadError> {
+    fn resolve_target(&mut self, action_path: &str, draft: DraftTarget) -> Result<Target, LoadError> {
         let DraftTarget {
             api_version,
             kind,
             namespace,
             name,
         } = draft;
-        let kind_id = self.resolve_kind(field, api_version, kind)?;
+        let kind_id = self.resolve_kind(action_path, api_version, kind)?;
         let kind_info = self.kinds.get(kind_id);
         let kind_name = || self.names.text(kind).to_owned();
         if kind_info.is_namespaced() && namespace == Name::EMPTY {
-            return Err(self.error_at(field, Problem::NamespaceMissing { kind: kind_name() }));
+            return Err(self.error_at(action_path, Problem::NamespaceMissing { kind: kind_name() }));
         }
         if !kind_info.is_namespaced() && namespace != Name::EMPTY {
-            return Err(self.error_at(field, Problem::NamespaceNotAllowed { kind: kind_name() }));
+            return Err(self.error_at(action_path, Problem::NamespaceNotAllowed { kind: kind_name() }));
         }
         let api_version = if api_version == Name::EMPTY {
             kind_info.preferred_api_version()
@@ -199,7 +200,12 @@ impl Resolver<'_> {
         })
     }
 
-    fn resolve_patch(&mut self, field: &str, kind: KindId, draft: DraftPatch) -> Result<Patch, LoadError> {
+    fn resolve_patch(
+        &mut self,
+        action_path: &str,
+        kind: KindId,
+        draft: DraftPatch,
+    ) -> Result<Patch, LoadError> {
         let DraftPatch {
             form,
             is_status,
@@ -209,7 +215,7 @@ impl Resolver<'_> {
         let mut patch = read_patch(self.names, form, is_status, &body).map_err(|error| {
             let field_suffix = error.field.strip_prefix("body").unwrap_or(&error.field);
             self.error_at(
-                &format!("{field}{field_suffix}"),
+                &format!("{action_path}{field_suffix}"),
                 Problem::Patch(error.to_string()),
             )
         })?;
@@ -223,7 +229,9 @@ impl Resolver<'_> {
                 {
                     if !matches!(value.as_str(), Some("Delete" | "Recycle" | "Retain")) {
                         let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
-                        return Err(self.error_at(&format!("{field}.spec.{key}"), Problem::Patch(detail)));
+                        return Err(
+                            self.error_at(&format!("{action_path}.spec.{key}"), Problem::Patch(detail))
+                        );
                     }
                     self.attach_spec_field(&mut patch, key, value);
                 }
@@ -233,23 +241,27 @@ impl Resolver<'_> {
                         .is_none_or(|replicas| i32::try_from(replicas).is_err())
                     {
                         let detail = format!("must be an integer from 0 to {}", i32::MAX);
-                        return Err(self.error_at(&format!("{field}.spec.{key}"), Problem::Patch(detail)));
+                        return Err(
+                            self.error_at(&format!("{action_path}.spec.{key}"), Problem::Patch(detail))
+                        );
                     }
                     self.attach_spec_field(&mut patch, key, value);
                 }
-                ("StatefulSet", "replicas") if !is_status => self.note_unapplied(field, "spec.replicas"),
+                ("StatefulSet", "replicas") if !is_status => {
+                    self.note_unapplied(action_path, "spec.replicas")
+                }
                 _ if self.notes.contains(&ignored_note) => {}
                 _ => self.notes.push(ignored_note.clone()),
             }
         }
         if body.get("data").is_some() && self.names.text(self.kinds.get(kind).kind) == "ControllerRevision" {
-            self.note_unapplied(field, "data");
+            self.note_unapplied(action_path, "data");
         }
-        self.note_unapplied_metadata(field, &body["metadata"]);
+        self.note_unapplied_metadata(action_path, &body["metadata"]);
         let is_applied = body["status"].is_null()
             || is_status && self.attach_status_fields(&mut patch, kind, &body["status"]);
         if !is_applied {
-            self.note_unapplied(field, "status");
+            self.note_unapplied(action_path, "status");
         }
         Ok(patch)
     }
@@ -271,18 +283,19 @@ impl Resolver<'_> {
         if has_typed_status || merges_conditions || !self.runs_reconcilers {
             return false;
         }
-        let fields = allowed_fields(group, kind, &json!({ "status": status }));
-        if has_content(&serde_json::from_str::<Value>(&fields).unwrap_or_default()["status"]) {
-            let fields = self.names.intern(&fields);
-            attach_patch_fields(self.names, patch, fields);
+        let fields_json = allowed_fields_json(group, kind, &json!({ "status": status }));
+        if is_non_empty_object(&serde_json::from_str::<Value>(&fields_json).unwrap_or_default()["status"]) {
+            let interned_json = self.names.intern(&fields_json);
+            attach_patch_fields(self.names, patch, interned_json);
             // Make the patch cause a write even if no typed field changes.
             patch.touches = true;
         }
         true
     }
 
+    /// Makes `patch` set `spec.<key>` among the object's fields that are stored as JSON.
     fn attach_spec_field(&mut self, patch: &mut Patch, key: &str, value: &Value) {
-        let fields = self.names.intern(&json!({ "spec": { key: value } }).to_string());
-        attach_patch_fields(self.names, patch, fields);
+        let interned_json = self.names.intern(&json!({ "spec": { key: value } }).to_string());
+        attach_patch_fields(self.names, patch, interned_json);
     }
 }

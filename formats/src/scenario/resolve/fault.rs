@@ -23,25 +23,25 @@ pub(super) struct KnownNodes {
 
 impl KnownNodes {
     pub(super) fn new(objects: &[Object], actions: &[DraftAction], node_kind: Option<KindId>) -> Self {
-        let mut known = KnownNodes {
+        let mut known_nodes = KnownNodes {
             names: BTreeSet::new(),
             zones: Some(BTreeSet::new()),
         };
         for object in objects {
             if Some(object.kind) == node_kind {
-                known.add(object.meta.name, ZoneKey::of(object));
+                known_nodes.add(object.meta.name, ZoneKey::of(object));
             }
         }
         for action in actions {
             match &action.verb {
                 DraftVerb::Create(draft) | DraftVerb::Update(draft) if draft.kind == Name::NODE => {
-                    known.add(draft.meta.name, ZoneKey::of_labels(&draft.meta.labels));
+                    known_nodes.add(draft.meta.name, ZoneKey::of_labels(&draft.meta.labels));
                 }
-                DraftVerb::Patch(target, _) if target.kind == Name::NODE => known.zones = None,
+                DraftVerb::Patch(target, _) if target.kind == Name::NODE => known_nodes.zones = None,
                 _ => {}
             }
         }
-        known
+        known_nodes
     }
 
     pub(super) fn add(&mut self, name: Name, zone: ZoneKey) {
@@ -55,26 +55,26 @@ impl KnownNodes {
 impl Resolver<'_> {
     pub(super) fn resolve_fault(
         &mut self,
-        field: &str,
+        action_path: &str,
         draft_fault: DraftFault,
     ) -> Result<Action, LoadError> {
         let fault = match draft_fault {
             DraftFault::LagEvents(lag) => Fault::Lag {
-                kind: self.resolve_kind(field, Name::EMPTY, lag.kind)?,
-                by: lag.by,
+                kind: self.resolve_kind(action_path, Name::EMPTY, lag.kind)?,
+                by: lag.delay,
             },
-            DraftFault::LoseEvents(loss) => crate::compat::lose_events(
-                self.resolve_kind(field, Name::EMPTY, loss.kind)?,
+            DraftFault::LoseEvents(loss) => crate::compat::lose_events_fault(
+                self.resolve_kind(action_path, Name::EMPTY, loss.kind)?,
                 loss.count.unwrap_or(1),
             ),
             DraftFault::LoseNextAdd(watch) => {
-                EventLoss::Add.fault(self.resolve_kind(field, Name::EMPTY, watch.kind)?)
+                EventLoss::Add.fault(self.resolve_kind(action_path, Name::EMPTY, watch.kind)?)
             }
             DraftFault::LoseNextDeletion(watch) => {
-                EventLoss::Deletion.fault(self.resolve_kind(field, Name::EMPTY, watch.kind)?)
+                EventLoss::Deletion.fault(self.resolve_kind(action_path, Name::EMPTY, watch.kind)?)
             }
             DraftFault::Relist(relist) => {
-                Fault::Relist(self.resolve_kind(field, Name::EMPTY, relist.kind)?)
+                Fault::Relist(self.resolve_kind(action_path, Name::EMPTY, relist.kind)?)
             }
             DraftFault::Quota(quota) => Fault::Quota {
                 namespace: quota.namespace,
@@ -96,11 +96,13 @@ impl Resolver<'_> {
             }
             DraftFault::MonitorFails(ref monitor) | DraftFault::MonitorRecovers(ref monitor) => {
                 Fault::Monitor {
-                    kind: self.resolve_kind(field, monitor.api_version, monitor.kind)?,
+                    kind: self.resolve_kind(action_path, monitor.api_version, monitor.kind)?,
                     fails: matches!(draft_fault, DraftFault::MonitorFails(_)),
                 }
             }
-            DraftFault::Node(draft) => Fault::Nodes(self.resolve_node_fault(field, draft.fault, &draft)?),
+            DraftFault::Node(draft) => {
+                Fault::Nodes(self.resolve_node_fault(action_path, draft.key, &draft)?)
+            }
         };
         Ok(Action::Fault(fault))
     }
@@ -108,7 +110,7 @@ impl Resolver<'_> {
     /// One fault for each of the first `count` nodes of a zone, ordered by name.
     pub(super) fn expand_zone_fault<'o>(
         &mut self,
-        field: &str,
+        action_path: &str,
         draft: &DraftNodeFault,
         zone: &str,
         nodes: impl Iterator<Item = &'o Object>,
@@ -120,14 +122,14 @@ impl Resolver<'_> {
             .collect();
         if nodes.is_empty() {
             return Err(self.error_at(
-                field,
+                action_path,
                 Problem::NoSuchZone {
                     name: zone.to_owned(),
                 },
             ));
         }
         kubeloupe_core::sorted::sort_by(&mut nodes, |left, right| self.names.compare(*left, *right));
-        let fault_name = match draft.fault {
+        let fault_name = match draft.key {
             "zoneOutage" => "nodeOutage",
             "zoneRecovers" => "nodeRecovers",
             other => other,
@@ -136,7 +138,7 @@ impl Resolver<'_> {
         nodes
             .map(|node| {
                 self.resolve_node_fault(
-                    field,
+                    action_path,
                     fault_name,
                     &DraftNodeFault {
                         node,
@@ -150,32 +152,32 @@ impl Resolver<'_> {
 
     fn resolve_node_fault(
         &mut self,
-        field: &str,
+        action_path: &str,
         fault_name: &'static str,
         draft: &DraftNodeFault,
     ) -> Result<NodeFault, LoadError> {
         if draft.zone_to_expand().is_some() {
             // Only `read_action` gets here. It returns a single action, so it cannot expand a zone into its nodes.
-            return Err(self.error_at(field, Problem::MissingField("node")));
+            return Err(self.error_at(action_path, Problem::MissingField("node")));
         }
         let (node, kind) = (draft.node, draft.kind);
         let zone = draft.zone.as_deref().map(|text| (text, self.parse_zone(text)));
-        let Some(known_nodes) = &self.nodes else {
-            return Err(self.error_at(field, Problem::NodesNotSimulated { fault: fault_name }));
+        let Some(known_nodes) = &self.known_nodes else {
+            return Err(self.error_at(action_path, Problem::NodesNotSimulated { fault: fault_name }));
         };
         if node != Name::EMPTY && !known_nodes.names.contains(&node) {
             let name = self.names.text(node).to_owned();
-            return Err(self.error_at(field, Problem::NoSuchNode { name }));
+            return Err(self.error_at(action_path, Problem::NoSuchNode { name }));
         }
         if let (Some((text, zone)), Some(zones)) = (zone, &known_nodes.zones)
             && !zones.contains(&(zone.region, zone.zone))
         {
             let name = text.to_owned();
-            return Err(self.error_at(field, Problem::NoSuchZone { name }));
+            return Err(self.error_at(action_path, Problem::NoSuchZone { name }));
         }
         let resolve_fault_kind = |resolver: &Self| {
             let kind = resolver.names.find(kind.unwrap_or_default()).unwrap_or_default();
-            resolver.resolve_kind(field, Name::EMPTY, kind)
+            resolver.resolve_kind(action_path, Name::EMPTY, kind)
         };
         Ok(match fault_name {
             "zoneOutage" | "zoneRecovers" => NodeFault::Zone {
@@ -196,7 +198,7 @@ impl Resolver<'_> {
             },
             "clockBack" => NodeFault::Clock {
                 node,
-                behind: draft.by.unwrap_or_default(),
+                behind: draft.clock_offset.unwrap_or_default(),
             },
             "kubeletReports" => NodeFault::Ready {
                 node,
@@ -211,7 +213,7 @@ impl Resolver<'_> {
                 verb: draft.verb.unwrap_or(RefusedVerb::Get),
                 kind: resolve_fault_kind(self)?,
                 name: draft.name,
-                times: draft.times.unwrap_or(1),
+                times: draft.failure_count.unwrap_or(1),
                 reason: draft.reason.unwrap_or(Reason::InternalError),
             }),
         })

@@ -37,11 +37,12 @@ pub(super) fn resolve(
 ) -> Result<Scenario, LoadError> {
     let mut config = file.config;
     let (minor, overrides) = file.version_choice.resolve().map_err(|(gate, problem)| {
-        let field = format!("featureGates.{}", gate.name());
-        LoadError::for_field(place.clone(), field, problem)
+        let field_path = format!("featureGates.{}", gate.name());
+        LoadError::for_field(place.clone(), field_path, problem)
     })?;
     config.minor = minor;
     config.overrides.replace_switches(overrides);
+    // A random schedule also lets the seed decide whether a node is tainted just before its zone's evictions stop.
     config.set_random_taint_order(file.schedule == Some(Schedule::Random));
     let simulates_nodes = config.nodes.is_on();
     for draft in &mut file.accumulator.drafts {
@@ -66,7 +67,7 @@ pub(super) fn resolve(
         notes,
         epoch,
         discovery_failure,
-        silent_nodes,
+        unresponsive_nodes: silent_nodes,
         ..
     } = assemble(&mut names, &mut kinds, file.accumulator, None);
     // The node controllers continue from the state in a dump, so the dump's unresponsive (silent) nodes stay down.
@@ -79,7 +80,7 @@ pub(super) fn resolve(
             }
         }
     }
-    if let Some(topology) = file.generate {
+    if let Some(topology) = file.generated_topology {
         let listed_keys: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
         objects.extend(
             topology
@@ -103,7 +104,7 @@ pub(super) fn resolve(
         kinds: &mut kinds,
         epoch,
         place,
-        nodes: simulates_nodes.then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
+        known_nodes: simulates_nodes.then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
         runs_reconcilers: config.runs_reconcilers(),
         notes: file.version_choice.notes(),
     };
@@ -113,10 +114,12 @@ pub(super) fn resolve(
         .map(|draft| resolver.define_future_kind(draft))
         .collect();
     for (index, monitor) in file.unsynced_monitors.iter().enumerate() {
-        let field = format!("unsyncedMonitors[{index}]");
-        config
-            .unsynced_monitors
-            .push(resolver.resolve_kind(&field, monitor.api_version, monitor.kind)?);
+        let field_path = format!("unsyncedMonitors[{index}]");
+        config.unsynced_monitors.push(resolver.resolve_kind(
+            &field_path,
+            monitor.api_version,
+            monitor.kind,
+        )?);
     }
     let mut actions = Vec::with_capacity(draft_actions.len());
     for (index, (draft, defined_kind)) in draft_actions.into_iter().zip(defined_kinds).enumerate() {
@@ -124,10 +127,10 @@ pub(super) fn resolve(
         if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
             && let Some(zone) = fault.zone_to_expand()
         {
-            let field = format!("actions[{index}].fault");
+            let field_path = format!("actions[{index}].fault");
             let nodes = objects.iter().filter(|object| Some(object.kind) == node_kind);
             let faults = resolver
-                .expand_zone_fault(&field, fault, zone, nodes)?
+                .expand_zone_fault(&field_path, fault, zone, nodes)?
                 .into_iter();
             actions.extend(faults.map(|fault| TimedAction {
                 at,
@@ -135,7 +138,7 @@ pub(super) fn resolve(
             }));
             let (limit, value) = (Limit::Actions, limits.get(Limit::Objects));
             if actions.len() as u64 > value {
-                return Err(resolver.error_at(&field, Problem::Limit { limit, value }));
+                return Err(resolver.error_at(&field_path, Problem::Limit { limit, value }));
             }
             continue;
         }
@@ -177,7 +180,7 @@ pub(super) fn resolve(
 
 /// Resolves one action against a running world. A CustomResourceDefinition that it creates does not register its kind,
 /// because the kind would be missing from the world's earlier states.
-pub(super) fn resolve_action(
+pub(super) fn resolve_draft_action(
     mut draft: DraftAction,
     world: &mut World,
     epoch: Epoch,
@@ -186,15 +189,15 @@ pub(super) fn resolve_action(
     if let DraftVerb::Create(draft) | DraftVerb::Update(draft) = &mut draft.verb {
         trim_full_json(draft, world.config(), &world.cluster().names);
     }
-    let nodes = world.config().nodes.is_on().then(|| {
+    let known_nodes = world.config().nodes.is_on().then(|| {
         let node_kind = world.cluster().kinds.find_by_group(Name::EMPTY, Name::NODE);
         let stored_nodes = node_kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
-        let mut known = KnownNodes {
+        let mut known_nodes = KnownNodes {
             names: BTreeSet::new(),
             zones: Some(BTreeSet::new()),
         };
-        stored_nodes.for_each(|object| known.add(object.meta.name, ZoneKey::of(object)));
-        known
+        stored_nodes.for_each(|object| known_nodes.add(object.meta.name, ZoneKey::of(object)));
+        known_nodes
     });
     let runs_reconcilers = world.config().runs_reconcilers();
     let cluster = world.cluster_mut();
@@ -205,7 +208,7 @@ pub(super) fn resolve_action(
         place,
         notes: Vec::new(),
         runs_reconcilers,
-        nodes,
+        known_nodes,
     };
     resolver.resolve_verb("", draft.verb, None)
 }
@@ -269,6 +272,7 @@ fn declare_kind(declaration: DeclaredKind, names: &mut Names, kinds: &mut Kinds)
             resource,
             scope,
             versions,
+            // The kind is declared in the scenario, not inferred from a CRD or from its objects.
             known_from: KindSource::Stated,
         };
         kinds.add(custom_kind.into_kind());
@@ -292,16 +296,22 @@ struct Resolver<'a> {
     epoch: Epoch,
     place: Place,
     notes: Vec<Note>,
-    /// Whether any reconciler runs ([`Config::runs_reconcilers`]). Request bodies then keep the JSON fields that those
-    /// controllers read.
+    /// Whether any reconciler runs ([`Config::runs_reconcilers`]): a controller other than the garbage collector, the
+    /// kubelet, and the namespace, node, ReplicaSet and Deployment controllers. Request bodies then keep the JSON fields
+    /// that reconcilers read.
     runs_reconcilers: bool,
     /// `None` if no node controller runs.
-    nodes: Option<KnownNodes>,
+    known_nodes: Option<KnownNodes>,
 }
 
 impl Resolver<'_> {
     /// Resolves an apiVersion and kind. Without an apiVersion, a built-in kind takes precedence over custom ones.
-    fn resolve_kind(&self, field: &str, api_version: Name, kind_name: Name) -> Result<KindId, LoadError> {
+    fn resolve_kind(
+        &self,
+        field_path: &str,
+        api_version: Name,
+        kind_name: Name,
+    ) -> Result<KindId, LoadError> {
         let text = |name: Name| self.names.text(name).to_owned();
         let unknown_kind = Problem::UnknownKind {
             api_version: text(api_version),
@@ -311,7 +321,7 @@ impl Resolver<'_> {
             return self
                 .kinds
                 .find_by_api_version(api_version, kind_name)
-                .ok_or_else(|| self.error_at(field, unknown_kind));
+                .ok_or_else(|| self.error_at(field_path, unknown_kind));
         }
         let candidates: Vec<KindId> = self
             .kinds
@@ -320,7 +330,7 @@ impl Resolver<'_> {
             .collect();
         let is_built_in = |id: &&KindId| self.kinds.get(**id).known_from == KindSource::BuiltIn;
         match (candidates.as_slice(), candidates.iter().find(is_built_in)) {
-            ([], _) => Err(self.error_at(field, unknown_kind)),
+            ([], _) => Err(self.error_at(field_path, unknown_kind)),
             ([id], _) => Ok(*id),
             (_, Some(id)) => Ok(*id),
             (ids, None) => {
@@ -329,7 +339,7 @@ impl Resolver<'_> {
                     .map(|&id| text(self.kinds.get(id).preferred_api_version()))
                     .collect();
                 Err(self.error_at(
-                    field,
+                    field_path,
                     Problem::AmbiguousKind {
                         kind: text(kind_name),
                         candidates: versions,
@@ -339,7 +349,7 @@ impl Resolver<'_> {
         }
     }
 
-    fn error_at(&self, field: &str, problem: Problem) -> LoadError {
-        LoadError::for_field(self.place.clone(), field.to_owned(), problem)
+    fn error_at(&self, field_path: &str, problem: Problem) -> LoadError {
+        LoadError::for_field(self.place.clone(), field_path.to_owned(), problem)
     }
 }

@@ -7,8 +7,8 @@ use kubeloupe_core::controllers::annotations_read;
 use kubeloupe_core::object::{Facts, NamespacePhase, PodPhase};
 use serde_json::Value;
 
-/// The keys of a patch's `metadata` that need no note, because either the simulation applies them, or a real API server
-/// would ignore them too.
+/// The keys of a patch's `metadata` that need no [`Note`] for the user, because either the simulation applies them, or
+/// a real API server would ignore them too.
 const METADATA_KEYS_WITHOUT_NOTE: [&str; 11] = [
     "creationTimestamp",
     "deletionTimestamp",
@@ -30,7 +30,8 @@ impl Resolver<'_> {
     /// Adds a note that the action at `action_path` does not apply `field`, unless an earlier action has a note for that
     /// field.
     pub(super) fn note_unapplied(&mut self, action_path: &str, field: &str) {
-        let error = self.error_at(action_path, Issue::NotApplied(field.to_owned()).into());
+        let error = self.error_at(action_path, Issue::FieldNotApplied(field.to_owned()).into());
+        // `Note::FileSkipped` also carries warnings about a file that was read.
         let is_same_note =
             |note: &Note| matches!(note, Note::FileSkipped(other) if other.problem == error.problem);
         if self.notes.len() < MAX_NOTES && !self.notes.iter().any(is_same_note) {
@@ -39,20 +40,20 @@ impl Resolver<'_> {
     }
 
     /// Reports the parts of a `create` or `update` body that are not applied. `facts` has the body's typed fields, and
-    /// `fields` has the other fields that controllers read, as JSON.
+    /// `fields_json` has the other fields that controllers read.
     pub(super) fn note_unapplied_body(
         &mut self,
         action_path: &str,
         facts: &Facts,
-        fields: &str,
+        fields_json: &str,
         is_update: bool,
     ) {
         let has_status = match facts {
             Facts::Pod(pod) => {
-                let has_details = pod.detail.as_deref().is_some_and(|detail| {
+                let has_status_details = pod.detail.as_deref().is_some_and(|detail| {
                     !detail.conditions.is_empty() || detail.restarts > 0 || detail.sidecar_restarts > 0
                 });
-                pod.phase != PodPhase::Pending || is_update && has_details
+                pod.phase != PodPhase::Pending || is_update && has_status_details
             }
             Facts::Namespace(namespace) => {
                 namespace.phase != NamespacePhase::Active || !namespace.conditions.is_empty()
@@ -64,8 +65,8 @@ impl Resolver<'_> {
             Facts::RevisedSet(set) => set.status != Default::default(),
             _ => false,
         };
-        let fields: Value = serde_json::from_str(fields).unwrap_or_default();
-        if has_status || is_update && has_content(&fields["status"]) {
+        let fields: Value = serde_json::from_str(fields_json).unwrap_or_default();
+        if has_status || is_update && is_non_empty_object(&fields["status"]) {
             self.note_unapplied(action_path, "status");
         }
         let immutable_field = match facts {
@@ -112,6 +113,6 @@ impl Resolver<'_> {
 }
 
 /// Whether `value` is a mapping with at least one key.
-pub(super) fn has_content(value: &Value) -> bool {
+pub(super) fn is_non_empty_object(value: &Value) -> bool {
     value.as_object().is_some_and(|fields| !fields.is_empty())
 }

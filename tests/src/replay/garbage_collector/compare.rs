@@ -1,6 +1,6 @@
 //! Compares the garbage collector's calls, queues, graph and caches with a recorded step.
 
-use super::{Replay, StepEffects, call_path, check_eq, strings, text};
+use super::{Replay, StepEffects, call_path, check_eq, string_list, text};
 use crate::replay::{render_object, render_watch_event};
 use kubeloupe_core::apiserver::WatchEvent;
 use kubeloupe_core::gc::{GraphChangeKind, NodeId};
@@ -29,7 +29,7 @@ impl Replay {
     }
 
     /// Compares the watch events of each kind in order. The order between kinds is not recorded.
-    pub(super) fn compare_watch(&mut self, step: &Value, events: &[WatchEvent]) -> Result<(), String> {
+    pub(super) fn compare_watch_events(&mut self, step: &Value, events: &[WatchEvent]) -> Result<(), String> {
         let rendered = events
             .iter()
             .map(|event| render_watch_event(self.world.cluster(), event));
@@ -55,18 +55,26 @@ impl Replay {
                 self.uid_symbol(change.identity(self.world.cluster()).uid)
             )
         });
-        check_eq("graphChanges", changes.collect(), strings(&step["graphChanges"]))?;
+        check_eq(
+            "graphChanges",
+            changes.collect(),
+            string_list(&step["graphChanges"]),
+        )?;
         for (queue, queued_field, delayed_field) in [
             (QueueName::AttemptToDelete, "attemptToDelete", "delayedDelete"),
             (QueueName::AttemptToOrphan, "attemptToOrphan", "delayedOrphan"),
         ] {
-            self.apply_recorded_queue_order(queue, &strings(&step[queued_field]), &effects.unordered_groups)?;
+            self.apply_recorded_queue_order(
+                queue,
+                &string_list(&step[queued_field]),
+                &effects.unordered_groups,
+            )?;
             check_eq(
                 queued_field,
                 self.queued_items(queue),
-                strings(&step[queued_field]),
+                string_list(&step[queued_field]),
             )?;
-            let simulated = self.render_delayed(queue);
+            let simulated = self.render_delayed_items(queue);
             let mut recorded = step[delayed_field].as_array().cloned().unwrap_or_default();
             // Use a stable sort: items are recorded in requeue order, which breaks ties between equal due times.
             recorded.sort_by_key(|item| item["dueMs"].as_i64());
@@ -83,24 +91,24 @@ impl Replay {
         recorded: &[String],
         unordered_groups: &[BTreeSet<NodeId>],
     ) -> Result<(), String> {
-        let Some(simulated) = self.world.gc().queue(queue) else {
+        let Some(simulated_queue) = self.world.gc().queue(queue) else {
             return Ok(());
         };
-        let simulated: Vec<NodeId> = simulated.queued().collect();
+        let simulated_order: Vec<NodeId> = simulated_queue.queued().collect();
         let group_index = |node: &NodeId| unordered_groups.iter().position(|group| group.contains(node));
-        let mut remaining: Vec<NodeId> = simulated.clone();
+        let mut unmatched_nodes: Vec<NodeId> = simulated_order.clone();
         let mut order = Vec::new();
-        for (index, name) in recorded.iter().enumerate() {
-            let expected_group = simulated.get(index).and_then(group_index);
-            let position = remaining
-                .iter()
-                .position(|node| self.format_node(*node) == *name && group_index(node) == expected_group);
+        for (index, recorded_item) in recorded.iter().enumerate() {
+            let expected_group = simulated_order.get(index).and_then(group_index);
+            let position = unmatched_nodes.iter().position(|node| {
+                self.format_node(*node) == *recorded_item && group_index(node) == expected_group
+            });
             let Some(position) = position else {
                 return check_eq("list", self.queued_items(queue), recorded.to_vec());
             };
-            order.push(remaining.remove(position));
+            order.push(unmatched_nodes.remove(position));
         }
-        if order != simulated && !self.world.gc_mut().reorder(queue, &order) {
+        if order != simulated_order && !self.world.gc_mut().reorder(queue, &order) {
             return check_eq("list", self.queued_items(queue), recorded.to_vec());
         }
         Ok(())
@@ -113,7 +121,7 @@ impl Replay {
             return Err(format!("graph invariant violated: {violation:?}"));
         }
         let names = &self.world.cluster().names;
-        let mut current = BTreeMap::new();
+        let mut current_graph = BTreeMap::new();
         for (id, node) in graph.nodes() {
             let mut rendered = json!({ "id": node.identity().describe(names) });
             let flags = [
@@ -129,6 +137,7 @@ impl Replay {
             if !flags.is_empty() {
                 rendered["flags"] = flags.into();
             }
+            // The recordings mark a reference that has `blockOwnerDeletion` with `*`.
             let owners = node.owners().iter().map(|reference| {
                 let uid = self.uid_symbol(reference.uid);
                 if reference.blocks_owner_deletion() {
@@ -147,10 +156,10 @@ impl Replay {
             if !dependents.is_empty() {
                 rendered["dependents"] = dependents.into();
             }
-            current.insert(self.uid_symbol(node.identity().uid), rendered);
+            current_graph.insert(self.uid_symbol(node.identity().uid), rendered);
         }
         let mut changed_nodes = Map::new();
-        for (uid, rendered) in &current {
+        for (uid, rendered) in &current_graph {
             if self.previous_graph.get(uid) != Some(rendered) {
                 changed_nodes.insert(uid.clone(), rendered.clone());
             }
@@ -158,7 +167,7 @@ impl Replay {
         for uid in self
             .previous_graph
             .keys()
-            .filter(|uid| !current.contains_key(*uid))
+            .filter(|uid| !current_graph.contains_key(*uid))
         {
             changed_nodes.insert(uid.clone(), Value::Null);
         }
@@ -168,24 +177,24 @@ impl Replay {
                 dependents.sort_by_key(Value::to_string);
             }
         }
-        self.previous_graph = current;
+        self.previous_graph = current_graph;
         check_eq("graph", Value::Object(changed_nodes), Value::Object(recorded))
     }
 
     pub(super) fn compare_absent_owners(&mut self, step: &Value) -> Result<(), String> {
         let names = &self.world.cluster().names;
         let owners = self.world.gc().absent_owners().owners();
-        let current: Vec<String> = owners
+        let current_owners: Vec<String> = owners
             .map(|owner| format!("{}#{}", owner.describe(names), self.uid_symbol(owner.uid)))
             .collect();
-        let changed_owners = (current != self.previous_absent_owners).then(|| current.clone());
-        self.previous_absent_owners = current;
-        let recorded = step.get("absentOwnerCache").map(strings);
+        let changed_owners = (current_owners != self.previous_absent_owners).then(|| current_owners.clone());
+        self.previous_absent_owners = current_owners;
+        let recorded = step.get("absentOwnerCache").map(string_list);
         check_eq("absentOwnerCache", changed_owners, recorded)
     }
 
     /// Compares the final objects, and whether the collector ends quiet, that is, with no work left.
-    pub(super) fn compare_end(&mut self, recording: &Value) -> Result<(), String> {
+    pub(super) fn compare_final_state(&mut self, recording: &Value) -> Result<(), String> {
         let gc = self.world.gc();
         let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan];
         let is_quiet = gc.graph_changes_len() == 0

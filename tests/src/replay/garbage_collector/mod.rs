@@ -4,7 +4,7 @@ mod compare;
 mod render;
 
 use super::check_eq;
-use super::{SymbolTable, compare_exchange, render_watch_event};
+use super::{SymbolTable, compare_response_and_events, render_watch_event};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
 use kubeloupe_core::gc::{Identity, NodeId};
@@ -24,17 +24,18 @@ use std::collections::{BTreeMap, BTreeSet};
 pub fn replay_garbage_collector(recording: &Value) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     let mut replay = Replay::new(recording)?;
-    for (number, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         replay
             .replay_step(step)
-            .map_err(|difference| format!("step {number}, {} {}: {difference}", step["do"], step["item"]))?;
+            .map_err(|difference| format!("step {index}, {} {}: {difference}", step["do"], step["item"]))?;
     }
-    replay.compare_end(recording)?;
+    replay.compare_final_state(recording)?;
     Ok(steps.len())
 }
 
 struct Replay {
     world: World,
+    /// Maps the recording's placeholders for UIDs and resource versions, such as `u1` and `r1`, to the simulated values.
     symbols: SymbolTable,
     /// The rendered graph after the previous step, keyed by the recording's symbol for each UID, such as `u1`.
     previous_graph: BTreeMap<String, Value>,
@@ -98,8 +99,8 @@ impl Replay {
 
     fn replay_step(&mut self, step: &Value) -> Result<(), String> {
         let effects = match text(&step["do"]) {
-            "client" => self.client_request(&step["request"])?,
-            "deliver" => self.deliver(step)?,
+            "client" => self.replay_client_request(&step["request"])?,
+            "deliver" => self.deliver_next_event(step)?,
             "drop" => self.drop_next_event(step)?,
             // Process one item of the `graphChanges` queue.
             "graph" => self.apply(&Action::Graph)?,
@@ -107,7 +108,11 @@ impl Replay {
             "attemptToOrphan" => self.replay_attempt(QueueName::AttemptToOrphan, step)?,
             "advance" => {
                 let effects = self.apply(&Action::Advance)?;
-                check_eq("time", milliseconds(self.world.now().0), step["toMs"].clone())?;
+                check_eq(
+                    "time",
+                    milliseconds_json(self.world.now().0),
+                    step["toMs"].clone(),
+                )?;
                 effects
             }
             other => return Err(format!("unknown step {other}")),
@@ -131,7 +136,7 @@ impl Replay {
         let step = self
             .world
             .apply(action)
-            .map_err(|rejected| format!("rejected: {rejected:?}"))?;
+            .map_err(|rejection| format!("rejected: {rejection:?}"))?;
         let mut effects = StepEffects::default();
         let at = self.world.now();
         let mut previous_group = None;
@@ -179,17 +184,17 @@ impl Replay {
             // Drop the response fields, whose symbols are not bound yet.
             fields.retain(|field, _| !["watch", "result", "status"].contains(&field.as_str()));
         }
-        let resolved = self.symbols.resolve(&request_fields);
-        let request =
-            wire::read_request(self.world.cluster_mut(), &resolved).map_err(|error| error.to_string())?;
+        let resolved_request = self.symbols.resolve(&request_fields);
+        let request = wire::read_request(self.world.cluster_mut(), &resolved_request)
+            .map_err(|error| error.to_string())?;
         self.apply(&Action::Client(Box::new(request)))
     }
 
-    fn client_request(&mut self, recorded: &Value) -> Result<StepEffects, String> {
+    fn replay_client_request(&mut self, recorded: &Value) -> Result<StepEffects, String> {
         let mut effects = self.send(recorded)?;
         let call = effects.calls.pop().ok_or("no call")?;
         let watch_events = std::mem::take(&mut effects.watch_events);
-        compare_exchange(
+        compare_response_and_events(
             &mut self.symbols,
             self.world.cluster(),
             recorded,
@@ -199,7 +204,7 @@ impl Replay {
         Ok(effects)
     }
 
-    fn deliver(&mut self, step: &Value) -> Result<StepEffects, String> {
+    fn deliver_next_event(&mut self, step: &Value) -> Result<StepEffects, String> {
         let (informer, event) = self.next_event(&step["kind"])?;
         let event = event.map(|event| {
             let object = self.format_object(&event.object);
@@ -239,14 +244,15 @@ impl Replay {
     /// requests between two calls). Dependents are orphaned in the recorded order.
     fn replay_attempt(&mut self, queue: QueueName, step: &Value) -> Result<StepEffects, String> {
         let worker = WorkerId { queue, number: 0 };
-        let head = self.world.gc().head(queue);
-        let head = head.map_or(Value::Null, |item| self.format_item(&item).into());
-        check_eq("item", head, step["item"].clone())?;
+        let next_item = self.world.gc().head(queue);
+        let next_item = next_item.map_or(Value::Null, |item| self.format_item(&item).into());
+        check_eq("item", next_item, step["item"].clone())?;
+        // The worker takes the next item from its queue.
         let mut effects = self.apply(&Action::Take(worker))?;
         if queue == QueueName::AttemptToOrphan {
             self.apply_recorded_patch_order(worker, step)?;
         }
-        let recorded = step["calls"].as_array().map_or(&[][..], Vec::as_slice);
+        let recorded_calls = step["calls"].as_array().map_or(&[][..], Vec::as_slice);
         let interrupts = step["interrupts"].as_array().map_or(&[][..], Vec::as_slice);
         let mut calls = Vec::new();
         while let Some(request) = self.world.gc().request(worker).cloned() {
@@ -254,9 +260,9 @@ impl Replay {
                 .iter()
                 .filter(|interrupt| interrupt["beforeCall"] == calls.len())
             {
-                self.client_request(&interrupt["request"])?;
+                self.replay_client_request(&interrupt["request"])?;
             }
-            let injected_error = self.injected_fault(&request, calls.len(), queue, recorded);
+            let injected_error = self.injected_fault(&request, calls.len(), queue, recorded_calls);
             let mut call_effects = self.apply(&Action::Call {
                 worker,
                 answer: injected_error,
@@ -269,8 +275,8 @@ impl Replay {
                 .append(&mut call_effects.unordered_groups);
             effects.outcome = call_effects.outcome.or(effects.outcome);
         }
-        self.compare_calls(queue, recorded, &calls)?;
-        self.compare_watch(step, &effects.watch_events)?;
+        self.compare_calls(queue, recorded_calls, &calls)?;
+        self.compare_watch_events(step, &effects.watch_events)?;
         check_eq("outcome", effects.outcome, step["outcome"].as_str())?;
         Ok(effects)
     }
@@ -280,21 +286,21 @@ impl Replay {
     fn injected_fault(
         &self,
         request: &Request,
-        number: usize,
+        call_index: usize,
         queue: QueueName,
-        recorded: &[Value],
+        recorded_calls: &[Value],
     ) -> Option<InjectedError> {
-        let recorded = match queue {
+        let recorded_call = match queue {
             QueueName::AttemptToOrphan => {
-                let simulated = self.request_path(request);
-                recorded
+                let path = self.request_path(request);
+                recorded_calls
                     .iter()
-                    .find(|call| call_path(call) == simulated && call["injected"] == true)
+                    .find(|call| call_path(call) == path && call["injected"] == true)
             }
-            _ => recorded.get(number),
+            _ => recorded_calls.get(call_index),
         }?;
-        let reason = match text(&recorded["reason"]) {
-            _ if recorded["injected"] != true => return None,
+        let reason = match text(&recorded_call["reason"]) {
+            _ if recorded_call["injected"] != true => return None,
             "Conflict" => Reason::Conflict,
             "NotFound" => Reason::NotFound,
             "Timeout" => Reason::Timeout,
@@ -309,7 +315,7 @@ impl Replay {
         let cluster = self.world.cluster().clone();
         let names = &cluster.names;
         let watch_events = step["watch"].as_array().map_or(&[][..], Vec::as_slice);
-        let position = |dependent: &Identity| {
+        let event_index = |dependent: &Identity| {
             watch_events.iter().position(|event| {
                 let metadata = &event["metadata"];
                 text(&event["kind"]) == names.text(dependent.kind)
@@ -322,7 +328,7 @@ impl Replay {
         if order.is_empty() {
             return Ok(());
         }
-        order.sort_by_key(|dependent| position(dependent).unwrap_or(usize::MAX));
+        order.sort_by_key(|dependent| event_index(dependent).unwrap_or(usize::MAX));
         if self.world.gc_mut().reorder_orphaning(worker, &order, &mapper) {
             Ok(())
         } else {
@@ -335,7 +341,7 @@ fn call_path(call: &Value) -> [String; 4] {
     ["apiVersion", "resource", "namespace", "name"].map(|field| text(&call[field]).to_owned())
 }
 
-fn milliseconds(nanoseconds: i64) -> Value {
+fn milliseconds_json(nanoseconds: i64) -> Value {
     if nanoseconds % 1_000_000 == 0 {
         Value::from(nanoseconds / 1_000_000)
     } else {
@@ -347,7 +353,7 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-fn strings(list: &Value) -> Vec<String> {
+fn string_list(list: &Value) -> Vec<String> {
     list.as_array()
         .into_iter()
         .flatten()

@@ -1,6 +1,6 @@
 //! Renders the garbage collector's calls, queue items and Events in the format of the recordings.
 
-use super::{Replay, milliseconds};
+use super::{Replay, milliseconds_json};
 use kubeloupe_core::apiserver::{Body, PatchForm, Request, Response, Verb};
 use kubeloupe_core::gc::NodeId;
 use kubeloupe_core::object::{Name, Object};
@@ -14,19 +14,19 @@ impl Replay {
         let target = call.request.target;
         let kind = self.world.cluster().kinds.get(target.kind);
         let mut rendered = Map::new();
-        let mut set = |key: &str, value: Value| drop(rendered.insert(key.to_owned(), value));
-        set("verb", wire::verb(&call.request.verb).into());
-        set("apiVersion", names.text(target.api_version).into());
-        set("resource", names.text(kind.resource).into());
+        let mut set_field = |key: &str, value: Value| drop(rendered.insert(key.to_owned(), value));
+        set_field("verb", wire::verb(&call.request.verb).into());
+        set_field("apiVersion", names.text(target.api_version).into());
+        set_field("resource", names.text(kind.resource).into());
         if target.namespace != Name::EMPTY {
-            set("namespace", names.text(target.namespace).into());
+            set_field("namespace", names.text(target.namespace).into());
         }
-        set("name", names.text(target.name).into());
+        set_field("name", names.text(target.name).into());
         if let Some(body) = wire::body(names, &call.request.verb) {
-            set("body", body);
+            set_field("body", body);
         }
         if let Verb::Patch(patch) = &call.request.verb {
-            set(
+            set_field(
                 "patchType",
                 match patch.form {
                     PatchForm::Merge => "merge".into(),
@@ -34,16 +34,16 @@ impl Replay {
                 },
             );
         }
-        set("code", call.response.code.into());
+        set_field("code", call.response.code.into());
         if let Some(reason) = failure_reason(&call.response) {
-            set("reason", reason.into());
+            set_field("reason", reason.into());
         }
         if call.injected {
-            set("injected", true.into());
+            set_field("injected", true.into());
         }
         if let (Verb::Get, Body::Object(object)) = (&call.request.verb, &call.response.body) {
-            set("uid", names.text(object.meta.uid).into());
-            set("resourceVersion", object.meta.resource_version.to_string().into());
+            set_field("uid", names.text(object.meta.uid).into());
+            set_field("resourceVersion", object.meta.resource_version.to_string().into());
         }
         Value::Object(rendered)
     }
@@ -65,7 +65,7 @@ impl Replay {
             .collect()
     }
 
-    pub(super) fn render_delayed(&self, queue: QueueName) -> Vec<Value> {
+    pub(super) fn render_delayed_items(&self, queue: QueueName) -> Vec<Value> {
         let queue = self.world.gc().queue(queue);
         let rendered = queue
             .into_iter()
@@ -73,7 +73,7 @@ impl Replay {
             .map(|delayed| {
                 json!({
                     "item": self.format_node(delayed.item),
-                    "dueMs": milliseconds(delayed.due.0),
+                    "dueMs": milliseconds_json(delayed.due.0),
                     "failures": delayed.failures,
                 })
             });
@@ -127,10 +127,11 @@ impl Replay {
     /// Formats a node as the symbol of its UID (such as `u1`), followed by `!` if the graph no longer contains it.
     pub(super) fn format_node(&self, node: NodeId) -> String {
         let graph = self.world.gc().graph();
-        let mark = if graph.contains(node) { "" } else { "!" };
-        format!("{}{mark}", self.uid_symbol(graph[node].identity().uid))
+        let removed_marker = if graph.contains(node) { "" } else { "!" };
+        format!("{}{removed_marker}", self.uid_symbol(graph[node].identity().uid))
     }
 
+    /// Returns the recording's placeholder for a UID, such as `u1`, or the UID itself if it has none.
     pub(super) fn uid_symbol(&self, uid: Name) -> String {
         let text = self.world.cluster().names.text(uid);
         self.symbols.symbol_of_uid(text).unwrap_or(text).to_owned()

@@ -7,18 +7,19 @@ use serde_json::{Value, json};
 
 /// Compares the hash before and after encoding, which caches the string form of some quantities (QT-10).
 ///
-/// The recording's `id` gives the location and value of the template's only quantity, such as `size-128Mi`.
+/// The recording's `id` gives the location and value of the template's only quantity, such as `size-128Mi`. Returns the
+/// number of comparisons.
 pub fn replay_encoding(recording: &Value) -> Result<usize, String> {
     let id = recording["id"].as_str().ok_or("no id")?;
-    let (location, text) = id.split_once('-').ok_or("no location in the id")?;
+    let (location, quantity) = id.split_once('-').ok_or("no location in the id")?;
     let mut template = json!({ "metadata": { "labels": { "app": "web" } },
         "spec": { "containers": [{ "name": "c", "image": "x:1" }] } });
     let spec = &mut template["spec"];
     match location {
-        "limit" => spec["containers"][0]["resources"] = json!({ "limits": { "memory": text } }),
-        "size" => spec["volumes"] = json!([{ "name": "v", "emptyDir": { "sizeLimit": text } }]),
+        "limit" => spec["containers"][0]["resources"] = json!({ "limits": { "memory": quantity } }),
+        "size" => spec["volumes"] = json!([{ "name": "v", "emptyDir": { "sizeLimit": quantity } }]),
         "div" => {
-            let source = json!({ "resource": "limits.memory", "divisor": text });
+            let source = json!({ "resource": "limits.memory", "divisor": quantity });
             spec["containers"][0]["env"] =
                 json!([{ "name": "R", "valueFrom": { "resourceFieldRef": source } }]);
         }

@@ -28,5 +28,5 @@ use serde_json::Value;
 const RECORDED_MINOR: u32 = 37;
 
 fn as_i32(value: &Value) -> Option<i32> {
-    value.as_i64().and_then(|count| i32::try_from(count).ok())
+    value.as_i64().and_then(|number| i32::try_from(number).ok())
 }

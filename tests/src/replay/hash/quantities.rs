@@ -4,15 +4,19 @@ use super::check_eq;
 use kubeloupe_core::hash::Quantity;
 use serde_json::Value;
 
-/// Compares a quantity's internal state after parsing, storing and rounding, and its string and numeric values.
+/// Compares a quantity's internal state after parsing, storing and rounding, and its string and numeric values. Returns
+/// the number of comparisons.
 pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
-    let token = recording["json"].as_str().ok_or("no token")?;
+    let json_text = recording["json"].as_str().ok_or("no token")?;
     // Upstream's `UnmarshalJSON` strips the quotes without unescaping the content.
-    let text = match token.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
+    let text = match json_text
+        .strip_prefix('"')
+        .and_then(|rest| rest.strip_suffix('"'))
+    {
         Some(unquoted) => unquoted,
-        None => token,
+        None => json_text,
     };
-    let parsed = if token == "null" {
+    let parsed = if json_text == "null" {
         Ok(Quantity::default())
     } else {
         Quantity::parse(text.trim())
@@ -47,12 +51,13 @@ pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
         dump_state(&stringified).as_str(),
         stringified_state,
     )?;
-    let stored = parse(&quantity.canonical())?;
+    let stored = reparse(&quantity.canonical())?;
     check_eq(
         "stored",
         dump_state(&stored).as_str(),
         string_field(recording, "stored"),
     )?;
+    // `restored` is the canonical form of the stored quantity. Without it, the form is the same as before storing.
     let stored_canonical = recording["restored"]
         .as_str()
         .unwrap_or(string_field(recording, "canonical"));
@@ -73,21 +78,22 @@ pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
         recording["sign"].as_i64().unwrap_or(9),
     )?;
 
+    // `list` describes the quantity in a `ResourceList`, where defaulting rounds it up to thousandths.
     let list = &recording["list"];
     let mut rounded = quantity;
-    let exact = rounded.round_up_to_milli();
+    let is_exact = rounded.round_up_to_milli();
     check_eq(
         "rounded",
         dump_state(&rounded).as_str(),
         string_field(list, "rounded"),
     )?;
-    check_eq("exact", Some(exact), list["exact"].as_bool())?;
+    check_eq("exact", Some(is_exact), list["exact"].as_bool())?;
     check_eq(
         "canonical in a list",
         rounded.canonical().as_str(),
         string_field(list, "canonical"),
     )?;
-    let stored = parse(&rounded.canonical())?;
+    let stored = reparse(&rounded.canonical())?;
     check_eq(
         "stored in a list",
         dump_state(&stored).as_str(),
@@ -96,7 +102,7 @@ pub fn replay_quantity(recording: &Value) -> Result<usize, String> {
     Ok(12)
 }
 
-fn parse(text: &str) -> Result<Quantity, String> {
+fn reparse(text: &str) -> Result<Quantity, String> {
     Quantity::parse(text).map_err(|error| format!("{text} cannot be parsed again: {error:?}"))
 }
 

@@ -3,7 +3,7 @@
 use super::{as_i32, check_eq, template_from_json};
 use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::{
-    DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, Form, Integers, PreparedTemplate,
+    DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, Form, IntegerFormat, PreparedTemplate,
     StatefulSetCollision, controller_revision_name, daemon_set_collision, deployment_collision, prepare,
     replica_set_name, revision_data, revision_hash, stateful_set_collision,
 };
@@ -24,7 +24,7 @@ fn string_field<'v>(recording: &'v Value, field: &str) -> &'v str {
 
 /// Compares the `data` of a ControllerRevision byte for byte, and its hash and name for each collision count.
 pub fn replay_revision(recording: &Value) -> Result<usize, String> {
-    let recorded = string_field(recording, "data");
+    let recorded_data = string_field(recording, "data");
     let kind = string_field(recording, "kind");
     let template = match kind {
         "raw" => None,
@@ -32,26 +32,30 @@ pub fn replay_revision(recording: &Value) -> Result<usize, String> {
     };
     if let Some(template) = &template {
         // Integers in a StatefulSet's revisions pass through a `float64`, so large ones lose precision.
-        let integers = if kind == "StatefulSet" {
-            Integers::Float64
+        let integer_format = if kind == "StatefulSet" {
+            IntegerFormat::Float64
         } else {
-            Integers::Exact
+            IntegerFormat::Exact
         };
-        check_eq("data", revision_data(template, integers).as_str(), recorded)?;
+        check_eq(
+            "data",
+            revision_data(template, integer_format).as_str(),
+            recorded_data,
+        )?;
     }
-    let parent = string_field(recording, "parent");
+    let parent_name = string_field(recording, "parent");
     let revisions = recording["revisions"].as_array().ok_or("no revisions")?;
     for revision in revisions {
-        let count = as_i32(&revision["collisionCount"]);
+        let collision_count = as_i32(&revision["collisionCount"]);
         let (hash, name) = match (&template, kind) {
             (Some(template), "DaemonSet") => {
-                let hash = template.hash(count).encoded();
-                let name = format!("{parent}-{hash}");
+                let hash = template.hash(collision_count).encoded();
+                let name = format!("{parent_name}-{hash}");
                 (hash, name)
             }
             _ => {
-                let hash = revision_hash(recorded, count);
-                let name = controller_revision_name(parent, &hash);
+                let hash = revision_hash(recorded_data, collision_count);
+                let name = controller_revision_name(parent_name, &hash);
                 (hash, name)
             }
         };
@@ -80,14 +84,14 @@ pub fn replay_collision(recording: &Value) -> Result<usize, String> {
 
 fn replay_deployment(recording: &Value, template: &PreparedTemplate) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
-    // The ReplicaSets that occupy a name. They accumulate from one step to the next.
-    let mut occupants: Vec<(String, ExistingReplicaSet)> = Vec::new();
+    // The existing ReplicaSets, by name. They accumulate from one step to the next.
+    let mut existing_replica_sets: Vec<(String, ExistingReplicaSet)> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let count_before = as_i32(&step["collisionCountBefore"]);
         let hash = template.hash(count_before).encoded();
         let name = replica_set_name(string_field(recording, "parent"), &hash, true);
         let occupant = match string_field(step, "occupied") {
-            "free" => occupants
+            "free" => existing_replica_sets
                 .iter()
                 .find(|(occupied_name, _)| *occupied_name == name)
                 .map(|(_, occupant)| *occupant),
@@ -96,27 +100,41 @@ fn replay_deployment(recording: &Value, template: &PreparedTemplate) -> Result<u
             "foreign" | "ownedOther" => Some(ExistingReplicaSet::Other),
             other => return Err(format!("unknown occupant {other}")),
         };
-        occupants.extend(occupant.map(|occupant| (name.clone(), occupant)));
+        existing_replica_sets.extend(occupant.map(|occupant| (name.clone(), occupant)));
         let (count_after, error, used_name) =
             match occupant.map(|occupant| deployment_collision(count_before, occupant)) {
                 None | Some(DeploymentCollision::Use) => (count_before, None, Some(name.clone())),
                 Some(DeploymentCollision::NotFound) => (count_before, Some("NotFound"), None),
                 // The controller writes a new `collisionCount`, so that the next sync computes another name.
-                Some(DeploymentCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
+                Some(DeploymentCollision::Count(collision_count)) => {
+                    (Some(collision_count), Some("AlreadyExists"), None)
+                }
             };
-        let label = |field: &str| format!("step {index}, {field}");
-        check_eq(&label("hash"), hash.as_str(), string_field(step, "triedHash"))?;
-        check_eq(&label("name"), name.as_str(), string_field(step, "triedName"))?;
-        check_eq(&label("count"), count_after, as_i32(&step["collisionCountAfter"]))?;
-        check_eq(&label("error"), error, step["error"].as_str())?;
+        let step_context = |field: &str| format!("step {index}, {field}");
         check_eq(
-            &label("ReplicaSet"),
+            &step_context("hash"),
+            hash.as_str(),
+            string_field(step, "triedHash"),
+        )?;
+        check_eq(
+            &step_context("name"),
+            name.as_str(),
+            string_field(step, "triedName"),
+        )?;
+        check_eq(
+            &step_context("count"),
+            count_after,
+            as_i32(&step["collisionCountAfter"]),
+        )?;
+        check_eq(&step_context("error"), error, step["error"].as_str())?;
+        check_eq(
+            &step_context("ReplicaSet"),
             used_name.as_deref(),
             step["replicaSet"].as_str(),
         )?;
         if occupant.is_none() {
             check_eq(
-                &label("label"),
+                &step_context("label"),
                 hash.as_str(),
                 string_field(step, "templateLabelHash"),
             )?;
@@ -126,37 +144,42 @@ fn replay_deployment(recording: &Value, template: &PreparedTemplate) -> Result<u
 }
 
 fn replay_stateful_set(recording: &Value, template: &PreparedTemplate) -> Result<usize, String> {
-    let data = revision_data(template, Integers::Float64);
-    let parent = string_field(recording, "parent");
-    let mut count = as_i32(&recording["collisionCountBefore"]).unwrap_or(0);
-    let revision_name = |count| controller_revision_name(parent, &revision_hash(&data, Some(count)));
-    let hash_label = revision_hash(&data, Some(count));
+    let data = revision_data(template, IntegerFormat::Float64);
+    let parent_name = string_field(recording, "parent");
+    let mut collision_count = as_i32(&recording["collisionCountBefore"]).unwrap_or(0);
+    let revision_name =
+        |collision_count| controller_revision_name(parent_name, &revision_hash(&data, Some(collision_count)));
+    let hash_label = revision_hash(&data, Some(collision_count));
     check_eq(
         "name before the create",
-        revision_name(count).as_str(),
+        revision_name(collision_count).as_str(),
         string_field(recording, "nameBeforeCreate"),
     )?;
-    let mut reused = false;
+    let mut is_reused = false;
     let occupants = recording["occupied"].as_array().ok_or("no occupied names")?;
     for (index, occupant) in occupants.iter().enumerate() {
-        let tried_name = revision_name(count);
+        let tried_name = revision_name(collision_count);
         let recorded = recording["occupiedNames"][index].as_str().unwrap_or_default();
         check_eq(&format!("occupied name {index}"), tried_name.as_str(), recorded)?;
-        match stateful_set_collision(count, occupant == "same") {
+        match stateful_set_collision(collision_count, occupant == "same") {
             StatefulSetCollision::Use => {
-                reused = true;
+                is_reused = true;
                 break;
             }
-            StatefulSetCollision::Again(next) => count = next,
+            StatefulSetCollision::Again(next_count) => collision_count = next_count,
         }
     }
-    check_eq("count", Some(count), as_i32(&recording["collisionCountAfter"]))?;
+    check_eq(
+        "count",
+        Some(collision_count),
+        as_i32(&recording["collisionCountAfter"]),
+    )?;
     check_eq(
         "result",
-        revision_name(count).as_str(),
+        revision_name(collision_count).as_str(),
         string_field(recording, "result"),
     )?;
-    if !reused {
+    if !is_reused {
         check_eq(
             "label",
             hash_label.as_str(),
@@ -180,7 +203,9 @@ fn replay_daemon_set(recording: &Value, template: &PreparedTemplate) -> Result<u
     let (count_after, error, used_name) = match outcome {
         None | Some(DaemonSetCollision::Use) => (live_count, None, Some(name.as_str())),
         Some(DaemonSetCollision::Stale) => (live_count, Some("stale"), None),
-        Some(DaemonSetCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
+        Some(DaemonSetCollision::Count(collision_count)) => {
+            (Some(collision_count), Some("AlreadyExists"), None)
+        }
     };
     check_eq("count", count_after, as_i32(&recording["collisionCountAfter"]))?;
     check_eq("error", error, recording["error"].as_str())?;

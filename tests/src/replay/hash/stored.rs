@@ -16,19 +16,19 @@ pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     let prepared = prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))?;
     let mut expected = value_from_json(recorded);
     // Remove the fields that this Kubernetes version does not have.
-    for field in &prepared.unknown {
-        remove_field(&mut expected, field);
+    for path in &prepared.unknown {
+        remove_field(&mut expected, path);
     }
     check_eq("re-encoded template", prepared.to_api_value(), expected)?;
     Ok(1)
 }
 
-/// Removes the field at a path such as `spec.containers[0].name`.
-fn remove_field(value: &mut kubeloupe_core::hash::Value, field: &str) {
+/// Removes the field at `path`, such as `spec.containers[0].name`.
+fn remove_field(value: &mut kubeloupe_core::hash::Value, path: &str) {
     use kubeloupe_core::hash::Value;
-    let (segment, rest) = match field.split_once('.') {
+    let (segment, rest) = match path.split_once('.') {
         Some((segment, rest)) => (segment, Some(rest)),
-        None => (field, None),
+        None => (path, None),
     };
     let (name, index) = match segment
         .strip_suffix(']')
@@ -66,8 +66,8 @@ pub(in crate::replay) fn attach_stored_templates(recordings: &mut [Value], path:
     let mut stored_templates = Vec::new();
     for folder in folders {
         let files = ["stored-templates.jsonl", "stored-templates.jsonl.gz"].map(|name| folder.join(name));
-        let found: Vec<PathBuf> = files.into_iter().filter(|file| file.exists()).collect();
-        for file in found {
+        let existing_files: Vec<PathBuf> = files.into_iter().filter(|file| file.exists()).collect();
+        for file in existing_files {
             stored_templates.extend(read_recordings(&file)?);
         }
     }

@@ -11,6 +11,7 @@ pub fn replay_template(recording: &Value) -> Result<usize, String> {
     let mut comparisons = 0;
     if let Some(raw) = recording.get("rawTemplate") {
         let template = template_from_json(raw).map_err(|error| format!("{error:?}"))?;
+        // Decode and default the template, as the API server of this version does.
         let prepared = prepare(&template, Form::Manifest, minor);
         if recording["decodes"] == false {
             return compare_decode_error(prepared, recording);

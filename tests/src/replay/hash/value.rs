@@ -11,6 +11,7 @@ pub fn value_from_json(value: &serde_json::Value) -> Value {
         serde_json::Value::Number(number) => match number.as_i64() {
             Some(int) => Value::Int(int),
             None if number.is_u64() => Value::Number(number.to_string().into()),
+            // Format the number as Go's JSON encoder does.
             None => Value::Number(go_float(number.as_f64().unwrap_or_default()).into()),
         },
         serde_json::Value::String(text) => Value::text(text),

@@ -11,14 +11,14 @@ use serde_json::{Map, Value, json};
 /// The Unix time that corresponds to virtual time 0 in the recordings.
 const EPOCH_S: i64 = 1_767_225_600;
 
-/// A rule that fails matching API calls `times` times, after letting `skip` of them succeed.
+/// A rule that lets `calls_to_skip` matching API calls succeed, and then fails the next `remaining_failures`.
 pub(super) struct Fault {
     verb: String,
     resource: String,
     subresource: String,
     name: String,
-    skip: u64,
-    times: u64,
+    calls_to_skip: u64,
+    remaining_failures: u64,
     reason: Reason,
 }
 
@@ -48,8 +48,8 @@ impl ModelCluster {
             resource: string_field("res")?,
             subresource: string_field("sub")?,
             name: string_field("name")?,
-            skip: input["skip"].as_u64().unwrap_or(0),
-            times: input["times"].as_u64().unwrap_or(1),
+            calls_to_skip: input["skip"].as_u64().unwrap_or(0),
+            remaining_failures: input["times"].as_u64().unwrap_or(1),
             reason,
         });
         Ok(())
@@ -89,8 +89,8 @@ impl NodeClient for Client<'_> {
                 && fault.resource == resource
                 && (fault.subresource == "status") == is_status
                 && (fault.name.is_empty() || fault.name == name);
-            if matches && fault.skip > 0 {
-                fault.skip -= 1;
+            if matches && fault.calls_to_skip > 0 {
+                fault.calls_to_skip -= 1;
                 return false;
             }
             matches
@@ -98,8 +98,8 @@ impl NodeClient for Client<'_> {
         let response = match fault_index {
             Some(index) => {
                 let reason = self.faults[index].reason;
-                self.faults[index].times -= 1;
-                if self.faults[index].times == 0 {
+                self.faults[index].remaining_failures -= 1;
+                if self.faults[index].remaining_failures == 0 {
                     self.faults.remove(index);
                 }
                 Response::failure(reason)
@@ -164,7 +164,7 @@ fn taint_body(names: &Names, taint: &Taint) -> Value {
         body["value"] = json!(names.text(taint.value));
     }
     if let Some(time) = taint.time_added {
-        body["timeAdded"] = json!(rfc3339(time));
+        body["timeAdded"] = json!(format_timestamp(time));
     }
     body
 }
@@ -212,7 +212,7 @@ fn condition_body(names: &Names, condition: &PodCondition) -> Value {
     })
 }
 
-/// Formats a virtual time, counted from [`EPOCH_S`].
-fn rfc3339(time: Time) -> String {
+/// Formats a virtual time, counted from [`EPOCH_S`], as an RFC 3339 timestamp.
+fn format_timestamp(time: Time) -> String {
     format_api_time(EPOCH_S + time.0.div_euclid(1_000_000_000))
 }

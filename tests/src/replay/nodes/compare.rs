@@ -4,7 +4,7 @@ use kubeloupe_core::nodes::Limiter;
 use kubeloupe_core::object::Time;
 use serde_json::{Value, json};
 
-/// The relative tolerance for comparing token counts.
+/// The relative tolerance for comparing the number of tokens in a token bucket.
 const TOKEN_TOLERANCE: f64 = 1e-12;
 
 /// Parses a time in microseconds, which may have a fraction of up to three digits.
@@ -48,7 +48,8 @@ pub(super) fn check_eq(label: &str, simulated: &Value, recorded: &Value) -> Resu
     }
 }
 
-/// Compares a limiter with a recorded `{kind, qps, tokens, last}`. `parse_time` parses `last`.
+/// Compares a rate limiter with a recorded `{kind, qps, tokens, last}`. `last` is the time at which a token was last
+/// taken, and `parse_time` parses it.
 pub(super) fn check_limiter(
     limiter: &Limiter,
     recorded: &Value,

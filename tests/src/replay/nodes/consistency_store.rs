@@ -1,5 +1,5 @@
-//! Replays recordings of the consistency store, which tells a controller whether its caches have caught up with its
-//! own writes (CB-3, CB-4).
+//! Replays recordings of the consistency store, which a controller uses to check whether its caches have caught up with
+//! its own writes (CB-3, CB-4).
 
 use super::compare::{check_eq, require_str};
 use kubeloupe_core::nodes::{ConsistencyStore, Owner};

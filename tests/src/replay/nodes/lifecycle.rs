@@ -21,7 +21,7 @@ pub(super) struct Replay<'r> {
     /// The recorded runs that have not been compared yet.
     recorded_runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
     pub(super) expected: ExpectedOutputs,
-    pub(super) frozen: FrozenCaches,
+    pub(super) frozen_caches: FrozenCaches,
     /// The lease watch events that have not reached the cache yet.
     pub(super) lease_events: VecDeque<(Change, Arc<Object>)>,
     /// The lease cache was cleared, and is relisted at its next sync.
@@ -33,7 +33,7 @@ pub(super) struct Replay<'r> {
     /// The index of the current or next monitor pass.
     pass_index: usize,
     compared_runs: usize,
-    /// Set for test vectors, in which only the `expect` steps are compared.
+    /// Set for test vectors: written test cases that have no recorded runs. Only their `expect` steps are compared.
     expect_steps_only: bool,
 }
 
@@ -69,8 +69,8 @@ pub(super) struct FrozenCaches {
 enum ScheduleEntry {
     /// The start and end index of the input steps that share one time.
     Inputs(usize, usize),
-    Tick,
-    Pass,
+    TaintTick,
+    MonitorPass,
 }
 
 /// Replays a node lifecycle recording. Returns the number of runs compared, or the first difference.
@@ -84,7 +84,7 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
         expected: ExpectedOutputs::default(),
         config,
         recorded_runs: recorded_runs.into_iter().peekable(),
-        frozen: FrozenCaches::default(),
+        frozen_caches: FrozenCaches::default(),
         lease_events: VecDeque::new(),
         leases_need_relist: false,
         last_lease_version: String::new(),
@@ -106,14 +106,14 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
                 }
                 replay.settle()?;
             }
-            ScheduleEntry::Tick => {
+            ScheduleEntry::TaintTick => {
                 let version_before = replay.model.api.last_version();
                 replay.run_taint_tick()?;
                 if replay.model.api.last_version() != version_before {
                     replay.settle()?;
                 }
             }
-            ScheduleEntry::Pass => replay.run_monitor_pass()?,
+            ScheduleEntry::MonitorPass => replay.run_monitor_pass()?,
         }
         if replay.controller.crash().is_some() {
             break;
@@ -127,7 +127,7 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
 
 /// Returns the inputs, taint ticks and monitor passes in chronological order.
 fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, ScheduleEntry)>, String> {
-    let until = parse_micros(&recording["until"])?;
+    let end_time = parse_micros(&recording["until"])?;
     let mut schedule = Vec::new();
     let mut from = 0;
     while from < steps.len() {
@@ -155,12 +155,12 @@ fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, ScheduleEnt
                 return Ok(Vec::new());
             }
             let times = (0..).map(|index| Time(first.0 + index * interval.0));
-            Ok(times.take_while(|time| *time <= until).collect())
+            Ok(times.take_while(|time| *time <= end_time).collect())
         };
     let ticks = read_times("tickTimes", "tickFirst", "tickEvery")?;
-    schedule.extend(ticks.into_iter().map(|time| (time, ScheduleEntry::Tick)));
+    schedule.extend(ticks.into_iter().map(|time| (time, ScheduleEntry::TaintTick)));
     let passes = read_times("passTimes", "passFirst", "passEvery")?;
-    schedule.extend(passes.into_iter().map(|time| (time, ScheduleEntry::Pass)));
+    schedule.extend(passes.into_iter().map(|time| (time, ScheduleEntry::MonitorPass)));
     schedule.sort();
     Ok(schedule)
 }
@@ -235,15 +235,15 @@ impl Replay<'_> {
 
     pub(super) fn sync_caches(&mut self) {
         let controller = &mut self.controller;
-        if !self.frozen.nodes {
+        if !self.frozen_caches.nodes {
             self.model
                 .sync_nodes(|cluster, change, _, node| controller.observe_node(cluster, change, node));
         }
-        if !self.frozen.pods {
+        if !self.frozen_caches.pods {
             self.model
                 .sync_pods(|_, change, old, pod| controller.observe_pod(change, old, pod));
         }
-        if !self.frozen.leases {
+        if !self.frozen_caches.leases {
             self.sync_leases(usize::MAX);
         }
     }
@@ -298,7 +298,7 @@ impl Replay<'_> {
         let order = self.next_pass_order();
         self.model
             .with_node_context(|cx| self.controller.begin_pass(cx, order.as_deref()));
-        let mut index = 0;
+        let mut node_index = 0;
         while !self.crashed()
             && self
                 .model
@@ -308,13 +308,13 @@ impl Replay<'_> {
                 break;
             }
             self.model.now = self.model.now + self.config.time_per_node;
-            if self.config.ticks_in_pass.contains(&(self.pass_index, index)) {
+            if self.config.ticks_in_pass.contains(&(self.pass_index, node_index)) {
                 let controller = &mut self.controller;
                 self.model
                     .sync_nodes(|cluster, change, _, node| controller.observe_node(cluster, change, node));
                 self.model.with_node_context(|cx| self.controller.taint_tick(cx));
             }
-            index += 1;
+            node_index += 1;
         }
         let mut run = json!({ "run": "pass" });
         if !self.crashed() {

@@ -11,7 +11,8 @@ use std::collections::BTreeMap;
 
 impl Replay<'_> {
     /// Compares the fields of an `expect` step. Calls and Events are counted from the previous `expect`.
-    pub(super) fn check_expect_step(&mut self, expect: &Value) -> Result<(), String> {
+    pub(super) fn check_expect_step(&mut self, step: &Value) -> Result<(), String> {
+        // Count the calls by `verb resource[/subresource]`.
         let call_counts = count_occurrences(std::mem::take(&mut self.model.calls).iter().map(|call| {
             let string_field = |field: &str| call[field].as_str().unwrap_or_default();
             let separator = if string_field("sub").is_empty() { "" } else { "/" };
@@ -33,7 +34,7 @@ impl Replay<'_> {
                         _ => None,
                     }),
             );
-        for (field, expected) in expect.as_object().into_iter().flatten() {
+        for (field, expected) in step.as_object().into_iter().flatten() {
             let simulated = match field.as_str() {
                 "in" | "t" => continue,
                 "calls" => {

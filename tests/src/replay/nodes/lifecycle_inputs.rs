@@ -35,9 +35,9 @@ impl Replay<'_> {
                     .create_or_update(key, Name::EMPTY, now, |node| node.meta.labels = labels);
             }
             "unschedulable" => {
-                let value = input["value"] == true;
+                let unschedulable = input["value"] == true;
                 self.change_node(require_str(&input["node"], "node")?, |facts| {
-                    facts.unschedulable = value
+                    facts.unschedulable = unschedulable
                 });
             }
             "taints" => {
@@ -64,7 +64,7 @@ impl Replay<'_> {
             "heartbeat" => {
                 let ready = ConditionStatus::parse(input["ready"].as_str().unwrap_or("True"));
                 for name in node_names(input) {
-                    self.heartbeat(name, ready);
+                    self.send_heartbeat(name, ready);
                 }
             }
             "conditions" => {
@@ -79,10 +79,11 @@ impl Replay<'_> {
                     self.write_lease(name, |_| Some(now));
                 }
             }
+            // Update the Leases without renewing them.
             "lease-touch" => {
-                let clear = input["clearRenewTime"] == true;
+                let clear_renew_time = input["clearRenewTime"] == true;
                 for name in node_names(input) {
-                    self.write_lease(name, |renew_time| renew_time.filter(|_| !clear));
+                    self.write_lease(name, |renew_time| renew_time.filter(|_| !clear_renew_time));
                 }
             }
             "lease-delete" => {
@@ -99,9 +100,9 @@ impl Replay<'_> {
                 self.change_pod(input, |facts| facts.node = node)?;
             }
             "pod-ready" => {
-                let ready = self.ready_condition(&input["ready"]);
+                let conditions = self.ready_condition(&input["ready"]);
                 self.change_pod(input, |facts| {
-                    Arc::make_mut(facts.detail.get_or_insert_default()).conditions = ready;
+                    Arc::make_mut(facts.detail.get_or_insert_default()).conditions = conditions;
                 })?;
             }
             "pod-delete" => {
@@ -115,9 +116,9 @@ impl Replay<'_> {
             "freeze" | "thaw" => {
                 let frozen = input["in"] == "freeze";
                 match require_str(&input["res"], "res")? {
-                    "nodes" => self.frozen.nodes = frozen,
-                    "leases" => self.frozen.leases = frozen,
-                    "pods" => self.frozen.pods = frozen,
+                    "nodes" => self.frozen_caches.nodes = frozen,
+                    "leases" => self.frozen_caches.leases = frozen,
+                    "pods" => self.frozen_caches.pods = frozen,
                     other => return Err(format!("unknown cache {other}")),
                 }
             }
@@ -301,7 +302,7 @@ impl Replay<'_> {
             .collect()
     }
 
-    fn heartbeat(&mut self, name: &str, ready: ConditionStatus) {
+    fn send_heartbeat(&mut self, name: &str, ready: ConditionStatus) {
         let (key, now) = (self.node_key(name), self.model.now.truncate_to_seconds());
         let Some(stored) = self.model.api.get(&key).cloned() else {
             return;
@@ -335,14 +336,14 @@ impl Replay<'_> {
     }
 
     fn parse_labels(&mut self, recorded: &Value) -> List<(Name, Name)> {
-        let mut sorted: Vec<(String, String)> = recorded
+        let mut sorted_labels: Vec<(String, String)> = recorded
             .as_object()
             .into_iter()
             .flatten()
             .map(|(key, value)| (key.clone(), value.as_str().unwrap_or_default().to_owned()))
             .collect();
-        sorted.sort();
-        sorted
+        sorted_labels.sort();
+        sorted_labels
             .iter()
             .map(|(key, value)| (self.model.intern(key), self.model.intern(value)))
             .collect()

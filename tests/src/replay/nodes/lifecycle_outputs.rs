@@ -1,6 +1,7 @@
 //! Compares the outputs of the node lifecycle recordings.
 //!
-//! A run records only what changed, so the complete expected state is accumulated and compared after every run.
+//! A *run* is a monitor pass, a taint tick or one work item. Its recording has only what changed, so the complete
+//! expected state is accumulated and compared after every run.
 
 use super::compare::{check_eq, check_limiter, render_optional_time, render_time};
 use super::lifecycle::Replay;
@@ -27,7 +28,7 @@ pub(super) struct ExpectedOutputs {
     /// The controller has restarted, so it may lack entries that were recorded earlier.
     restarted: bool,
     /// No monitor pass has run since the restart.
-    awaits_pass: bool,
+    awaits_first_pass: bool,
     /// The stored nodes after the latest input or run.
     nodes: BTreeMap<String, Value>,
 }
@@ -38,11 +39,11 @@ impl ExpectedOutputs {
         self.nodes = stored_nodes(model);
     }
 
-    /// Notes a restart. The new controller has no state until its first pass, and that pass records only the
-    /// values that differ from those before the restart.
+    /// Records a restart. The new controller has no state until its first monitor pass, and the recording of that pass has
+    /// only the values that differ from those before the restart.
     pub(super) fn record_restart(&mut self) {
         self.restarted = true;
-        self.awaits_pass = true;
+        self.awaits_first_pass = true;
     }
 }
 
@@ -54,18 +55,22 @@ impl Replay<'_> {
         self.compare_events(recorded)?;
         if has_no_output {
             // Without API calls, only the queues can have changed.
-            return if self.expected.awaits_pass {
+            return if self.expected.awaits_first_pass {
                 Ok(())
             } else {
                 self.compare_zones()
             };
         }
         let nodes = stored_nodes(&self.model);
-        let changed = changed_node_fields(&self.expected.nodes, &nodes);
+        let changed_fields = changed_node_fields(&self.expected.nodes, &nodes);
         self.expected.nodes = nodes;
         let empty = json!({});
         let recorded_field = |field: &str| recorded.get(field).unwrap_or(&empty).clone();
-        check_eq("changed", &Value::Object(changed), &recorded_field("changed"))?;
+        check_eq(
+            "changed",
+            &Value::Object(changed_fields),
+            &recorded_field("changed"),
+        )?;
         for field in ["zones", "queues", "metrics", "health"] {
             let latest = match field {
                 "zones" => &mut self.expected.zones,
@@ -86,9 +91,9 @@ impl Replay<'_> {
             }
         }
         if recorded["run"] == "pass" {
-            self.expected.awaits_pass = false;
+            self.expected.awaits_first_pass = false;
         }
-        if self.expected.awaits_pass {
+        if self.expected.awaits_first_pass {
             return Ok(());
         }
         self.compare_zones()?;
@@ -219,6 +224,7 @@ impl Replay<'_> {
                     .map(|name| names.text(name))
                     .collect();
                 processed_names.sort_unstable();
+                // `setOnly` lists the nodes that are still in the queue's set, but no longer in its heap.
                 let simulated = json!({ "heap": heap, "setOnly": processed_names });
                 let empty = json!({ "heap": [], "setOnly": [] });
                 check_eq(
@@ -245,6 +251,7 @@ impl Replay<'_> {
         for zone in self.controller.zones() {
             let key = zone.key.text(names);
             let metrics = &zone.metrics;
+            // The recorded metrics are `[size, health, unhealthy, evictions]`.
             let zeros = json!([0, 0, 0, 0]);
             let recorded = self.expected.metrics.get(&key).unwrap_or(&zeros);
             let integer_metrics = [
@@ -293,6 +300,7 @@ impl Replay<'_> {
         let entries = self.controller.health_entries().map(|(name, health)| {
             let rendered = health.map_or(Value::Null, |health| {
                 json!([
+                    // Upstream's `probeTimestamp`: when the controller last observed a heartbeat.
                     render_time(health.probe),
                     render_time(health.ready_transition),
                     health.lease.map(|lease| lease.resource_version.to_string()),

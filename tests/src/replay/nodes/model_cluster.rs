@@ -52,6 +52,7 @@ impl ModelCluster {
             ..Cluster::default()
         };
         let mut api = ApiServer::default();
+        // Treat every namespace as existing, because the recordings create no Namespace objects.
         api.namespaces_assumed = true;
         ModelCluster {
             kinds: NodeKinds::of(&cluster).expect("nodes, leases and pods are built in"),
@@ -193,8 +194,8 @@ impl ModelCluster {
         &mut self,
         mut handler: impl FnMut(&Cluster, Change, Option<&Object>, &Object),
     ) -> bool {
-        let stored = self.stored_objects(self.kinds.node);
-        let keyed_objects = stored
+        let nodes = self.stored_objects(self.kinds.node);
+        let keyed_objects = nodes
             .into_iter()
             .map(|object| (object.meta.name, object))
             .collect();
@@ -206,8 +207,8 @@ impl ModelCluster {
         &mut self,
         mut handler: impl FnMut(&Cluster, Change, Option<&Object>, &Object),
     ) -> bool {
-        let stored = self.stored_objects(self.kinds.pod);
-        let keyed_objects = stored
+        let pods = self.stored_objects(self.kinds.pod);
+        let keyed_objects = pods
             .into_iter()
             .map(|object| (PodId::of(&object), object))
             .collect();
@@ -217,13 +218,13 @@ impl ModelCluster {
 
 fn sync_cache<K: Copy + Ord + std::hash::Hash>(
     cache: &mut Map<K, Arc<Object>>,
-    stored: Vec<(K, Arc<Object>)>,
+    stored_objects: Vec<(K, Arc<Object>)>,
     cluster: &Cluster,
     handler: &mut impl FnMut(&Cluster, Change, Option<&Object>, &Object),
 ) -> bool {
     let mut changed = false;
     let mut deleted_keys: Vec<K> = cache.keys().copied().collect();
-    deleted_keys.retain(|key| stored.iter().all(|(other, _)| other != key));
+    deleted_keys.retain(|key| stored_objects.iter().all(|(other, _)| other != key));
     deleted_keys.sort_unstable();
     for key in deleted_keys {
         if let Some(old) = cache.remove(&key) {
@@ -231,7 +232,7 @@ fn sync_cache<K: Copy + Ord + std::hash::Hash>(
             changed = true;
         }
     }
-    for (key, new) in stored {
+    for (key, new) in stored_objects {
         let mut old = cache.insert(key, new.clone());
         if old.as_ref().is_some_and(|old| *old == new) {
             continue;

@@ -19,6 +19,7 @@ pub fn replay_node_queue(recording: &Value) -> Result<usize, String> {
     if recording["group"] == "unique" {
         return replay_unique_queue(steps);
     }
+    // `limiter0` is the initial rate limiter.
     let limiter = match recording["limiter0"]["kind"].as_str() {
         Some("always") => Limiter::Always,
         Some("never") => Limiter::Never,
@@ -86,8 +87,8 @@ impl Replay {
         added
     }
 
-    /// Replays one call of `Try`. Long recordings omit the calls that did nothing, and give the time of each
-    /// remaining call in `tick`.
+    /// Replays one call of `Try`. The step's `calls` are the invocations of its callback. Long recordings omit the `Try`
+    /// calls that did nothing, and give the time of each remaining one in `tick`.
     fn replay_try(&mut self, step: &Value) -> Result<(), String> {
         if let Some(tick) = step["tick"].as_i64() {
             self.now = Time(tick);
@@ -105,6 +106,7 @@ impl Replay {
             };
             check_eq("value", &json!(self.names.text(entry.value)), &call["value"])?;
             check_eq("at", &json!(self.now.0), &call["at"])?;
+            // `do` lists the actions that the callback performed.
             for action in call["do"].as_array().into_iter().flatten() {
                 match require_str(&action[0], "do")? {
                     "remove" => {
@@ -190,5 +192,6 @@ fn check_queue(names: &Names, queue: &UniqueQueue, step: &Value) -> Result<(), S
     check_eq("heap", &Value::from(heap), &step["heap"])?;
     let mut processed_names: Vec<&str> = queue.processed_values().map(|value| names.text(value)).collect();
     processed_names.sort_unstable();
+    // `setOnly` lists the values that are still in the queue's set, but no longer in its heap.
     check_eq("setOnly", &json!(processed_names), &step["setOnly"])
 }

@@ -36,7 +36,7 @@ struct Replay<'r> {
     work_items_paused: bool,
     deletions_paused: bool,
     /// The pod cache receives no updates.
-    pods_frozen: bool,
+    pod_cache_frozen: bool,
     compared_runs: usize,
 }
 
@@ -64,10 +64,10 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         deletions_last: recording["deletions"] == "afterAll",
         work_items_paused: false,
         deletions_paused: false,
-        pods_frozen: false,
+        pod_cache_frozen: false,
         compared_runs: 0,
     };
-    let until = parse_micros(&recording["until"])?;
+    let end_time = parse_micros(&recording["until"])?;
     for group in steps.chunk_by(|step, next| {
         step["run"].is_string() == next["run"].is_string()
             && (step["run"].is_string() || step["t"] == next["t"])
@@ -90,14 +90,14 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         }
         replay.settle()?;
     }
-    replay.fire_timers_until(until, true)?;
+    replay.fire_timers_until(end_time, true)?;
     if let Some(run) = replay.recorded_runs.next() {
         return Err(format!("recorded but not simulated: {run}"));
     }
     let pods = replay.model.stored_objects(replay.model.kinds.pod);
-    let mut remaining: Vec<String> = pods.iter().map(|pod| replay.format_pod(PodId::of(pod))).collect();
-    remaining.sort();
-    check_eq("podsLeft", &json!(remaining), &recording["podsLeft"])?;
+    let mut remaining_pods: Vec<String> = pods.iter().map(|pod| replay.format_pod(PodId::of(pod))).collect();
+    remaining_pods.sort();
+    check_eq("podsLeft", &json!(remaining_pods), &recording["podsLeft"])?;
     Ok(replay.compared_runs)
 }
 
@@ -116,8 +116,8 @@ fn replay_min_toleration_times(cases: &Value) -> Result<usize, String> {
             let cases = cases.as_array().into_iter().flatten().map(case_values);
             cases
                 .map(|values: Vec<Value>| {
-                    let seconds = values.iter().find(|part| part.is_array()).cloned();
-                    let nanos = values.iter().find(|part| part.is_number()).cloned();
+                    let seconds = values.iter().find(|value| value.is_array()).cloned();
+                    let nanos = values.iter().find(|value| value.is_number()).cloned();
                     (seconds.unwrap_or_default(), nanos.unwrap_or_default())
                 })
                 .collect()
@@ -145,8 +145,8 @@ impl Replay<'_> {
             }
             self.model.now = self.model.now.max(due);
             let start = self.model.now;
-            let fired = self.model.with_node_context(|cx| self.controller.fire_next(cx));
-            if let Some((_, elapsed)) = fired {
+            let fired_timer = self.model.with_node_context(|cx| self.controller.fire_next(cx));
+            if let Some((_, elapsed)) = fired_timer {
                 self.model.now = start + elapsed;
             }
             self.compare_run(json!({ "run": "timer" }), start)?;
@@ -170,6 +170,7 @@ impl Replay<'_> {
             if node_count + pod_count == 0 {
                 return Ok(());
             }
+            // `true` stands for the node queue, and `false` for the pod queue.
             let queue_order = if self.pods_first {
                 [false, true]
             } else {
@@ -220,6 +221,7 @@ impl Replay<'_> {
         self.compare_run(run, start)
     }
 
+    /// Sends the API calls of the pod deletions that work items have started. Returns the number of deletions.
     fn run_started_deletions(&mut self) -> usize {
         let mut count = 0;
         while let Some((_, elapsed)) = self
@@ -232,7 +234,7 @@ impl Replay<'_> {
         count
     }
 
-    /// Runs the started deletions, and compares them as a run of their own.
+    /// Runs the pod deletions that work items have started, and compares them as a run of their own.
     fn run_deletions(&mut self) -> Result<(), String> {
         let start = self.model.now;
         let count = self.run_started_deletions();
@@ -246,7 +248,7 @@ impl Replay<'_> {
         let controller = &mut self.controller;
         self.model
             .sync_nodes(|_, change, old, node| controller.observe_node(change, old, node));
-        if !self.pods_frozen {
+        if !self.pod_cache_frozen {
             self.model
                 .sync_pods(|_, change, old, pod| controller.observe_pod(change, old, pod));
         }
@@ -318,7 +320,7 @@ impl Replay<'_> {
             }
             "fail" => self.model.add_fault(input)?,
             "hold-items" => self.work_items_paused = input["value"] == true,
-            "freeze-pods" => self.pods_frozen = input["value"] == true,
+            "freeze-pods" => self.pod_cache_frozen = input["value"] == true,
             "hold-deletions" => {
                 self.deletions_paused = input["value"] == true;
                 if !self.deletions_paused {
@@ -488,7 +490,7 @@ impl Replay<'_> {
 
     fn render_tainted_nodes(&self) -> Value {
         let names = &self.model.cluster.names;
-        let tainted_nodes = self.controller.tainted().map(|(node, taints)| {
+        let tainted_nodes = self.controller.tainted_nodes().map(|(node, taints)| {
             let taints: Vec<Value> = taints
                 .iter()
                 .map(|taint| json!([format_taint(names, taint), render_optional_time(taint.time_added)]))

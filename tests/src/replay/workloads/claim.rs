@@ -27,7 +27,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
     }
     let (controller, reference) = read_controller(&mut codec, &recording["controller"])?;
     let resource = recording["manager"].as_str().unwrap_or_default().to_owned();
-    let kind = codec.kind(&resource);
+    let kind = codec.kind_of_resource(&resource);
     let mut objects = Vec::new();
     for recorded in recording["objects"].as_array().into_iter().flatten() {
         let mut object = Object::clone(&*codec.parse_object(kind, &json!({ "metadata": recorded }))?);
@@ -60,6 +60,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         position.is_none_or(|position| recording["objects"][position]["filterAccepts"] != false)
     };
     let (mut response_batches, mut calls, mut recheck_count) = (Vec::new(), Vec::new(), 0);
+    // Rerun the claim with all the responses received so far, until it needs no more requests.
     let claim_result = loop {
         let mut context: SyncContext<'_, ()> =
             SyncContext::new(&mut codec.cluster, Time::START, &response_batches);
@@ -92,7 +93,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
                 response
             } else {
                 recheck_count += 1;
-                live_response(&mut codec, &recording["live"], &controller)
+                recheck_response(&mut codec, &recording["live"], &controller)
             };
             responses.push(response);
         }
@@ -153,9 +154,10 @@ fn read_controller(codec: &mut Codec, recorded: &Value) -> Result<(Arc<Object>, 
 }
 
 /// Returns the response to the uncached GET with which `CanAdopt` rechecks the owner, `controller`, before an adoption.
-fn live_response(codec: &mut Codec, live: &Value, controller: &Arc<Object>) -> Response {
+/// `live_state` describes the owner as the API server stores it, or names the error to return.
+fn recheck_response(codec: &mut Codec, live_state: &Value, controller: &Arc<Object>) -> Response {
     let mut object = Object::clone(controller);
-    match live.as_str() {
+    match live_state.as_str() {
         Some("same") => {}
         Some("deleting") => object.meta.deletion_timestamp = Some(Time::START),
         Some("otheruid") => object.meta.uid = codec.intern("uid-new"),

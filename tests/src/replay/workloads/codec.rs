@@ -61,7 +61,7 @@ impl Codec {
         }
     }
 
-    pub(super) fn kind(&self, resource: &str) -> KindId {
+    pub(super) fn kind_of_resource(&self, resource: &str) -> KindId {
         let ids = self.cluster.kinds.ids();
         let has_resource = |id: &KindId| self.text(self.cluster.kinds.get(*id).resource) == resource;
         ids.into_iter().find(has_resource).expect("a built-in resource")
@@ -238,6 +238,7 @@ fn hash_recorded_template(template: &Value) -> HashedTemplate {
                 .wrapping_add(u128::from(byte) + 1)
         });
         HashedTemplate {
+            // The FNV state, from which `pod-template-hash` is computed.
             state: 0,
             content: digest,
         }

@@ -35,7 +35,7 @@ struct Simulation {
     cache: WorkloadCache,
     controller: DeploymentController,
     /// The Deployment's `namespace/name`.
-    key: String,
+    deployment_key: String,
     now: Time,
     controller_events: Vec<ControllerEvent>,
 }
@@ -51,13 +51,14 @@ impl Simulation {
             // Truncate ReplicaSet names that would be too long.
             cut_names: true,
             terminating_replicas: is_gate_enabled("DeploymentReplicaSetTerminatingReplicas"),
+            // Enqueue a `Recreate` Deployment whenever one of its pods is deleted, not only the last one.
             pod_deletion_enqueues: true,
         };
         let mut simulation = Simulation {
             api: MemoryApi::new(&recording["faults"]),
             cache: WorkloadCache::default(),
             controller: DeploymentController::new(config, QueueConfig::CONTROLLER),
-            key: String::new(),
+            deployment_key: String::new(),
             now: Time::START,
             controller_events: Vec::new(),
             codec,
@@ -65,7 +66,7 @@ impl Simulation {
         let cache = &recording["cache"];
         let meta = &cache["deployment"]["metadata"];
         // A recording without a cached Deployment tests a cache miss. Any key works for that, so default to `ns/web`.
-        simulation.key = format!(
+        simulation.deployment_key = format!(
             "{}/{}",
             meta["namespace"].as_str().unwrap_or("ns"),
             meta["name"].as_str().unwrap_or("web")
@@ -75,15 +76,16 @@ impl Simulation {
             simulation.codec.replica_set_kind,
             simulation.codec.deployment_kind,
         );
-        let deployment: Value = cache.get("deployment").cloned().into_iter().collect();
+        let deployments: Value = cache.get("deployment").cloned().into_iter().collect();
         for (list, kind) in [
             (&cache["pods"], pod_kind),
             (&cache["replicasets"], replica_set_kind),
-            (&deployment, deployment_kind),
+            (&deployments, deployment_kind),
         ] {
             for recorded in list.as_array().into_iter().flatten() {
                 let object = simulation.codec.parse_object(kind, recorded)?;
                 simulation.insert_into_cache(object.clone());
+                // `live` lists the objects that the API stores. If it is absent, the API starts with the cached objects.
                 if recording["live"].is_null() {
                     simulation.api.put(object);
                 }
@@ -136,7 +138,7 @@ impl Simulation {
         loop {
             for event in new_events {
                 match event {
-                    // `Did` reports an action of a key's sync. This one ends the sync.
+                    // `Did` wraps an action of the sync, and `Ends` is its last action.
                     ControllerEvent::Did(_, SyncAction::Ends(sync_error)) => return sync_error,
                     other => self.controller_events.push(other),
                 }
@@ -157,7 +159,7 @@ impl Simulation {
         let (input, recorded_output) = (&step["in"], &step["out"]);
         self.controller_events.clear();
         self.api.calls.clear();
-        let key = input["key"].as_str().unwrap_or(&self.key).to_owned();
+        let key = input["key"].as_str().unwrap_or(&self.deployment_key).to_owned();
         let mut sync_error = None;
         let mut was_queue_empty = false;
         match operation_name(input) {
@@ -167,6 +169,7 @@ impl Simulation {
                     self.controller
                         .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
                 sync_error = self.run_sync(new_events);
+                // Discard the finished sync without updating the queue.
                 self.controller.abandon(0);
             }
             "enqueue" => {
@@ -189,7 +192,7 @@ impl Simulation {
                 self.now = self.now + Duration(input["ns"].as_i64().unwrap_or(0));
                 while self.controller.queue_mut().add_due(self.now).is_some() {}
             }
-            "rsStatus" => return self.set_status(&input["set"]).map(|()| 0),
+            "rsStatus" => return self.set_replica_set_statuses(&input["set"]).map(|()| 0),
             "cacheFromApi" => {
                 self.rebuild_cache_from_api();
                 return Ok(0);
@@ -201,7 +204,7 @@ impl Simulation {
     }
 
     /// Sets the status of ReplicaSets directly, because no ReplicaSet controller or kubelet runs in these recordings.
-    fn set_status(&mut self, statuses: &Value) -> Result<(), String> {
+    fn set_replica_set_statuses(&mut self, statuses: &Value) -> Result<(), String> {
         for (name, status) in statuses.as_object().into_iter().flatten() {
             let name = self.codec.intern(name);
             let kind = self.codec.replica_set_kind;
@@ -401,8 +404,8 @@ impl Simulation {
 
     /// Returns the `status.collisionCount` of the Deployment as the API stores it, or `null`.
     fn live_collision_count(&self) -> Value {
-        let (namespace, name) = self.key.split_once('/').unwrap_or_default();
-        let has_key = |object: &&Arc<Object>| {
+        let (namespace, name) = self.deployment_key.split_once('/').unwrap_or_default();
+        let is_deployment_under_test = |object: &&Arc<Object>| {
             object.kind == self.codec.deployment_kind
                 && self.codec.text(object.meta.name) == name
                 && self.codec.text(object.meta.namespace) == namespace
@@ -411,7 +414,7 @@ impl Simulation {
             .api
             .objects
             .values()
-            .find(has_key)
+            .find(is_deployment_under_test)
             .map(|object| &object.facts)
         {
             Some(Facts::Deployment(facts)) => facts.status.collision_count.into(),
@@ -420,7 +423,7 @@ impl Simulation {
     }
 
     fn render_event(&self, event: &DeploymentEvent) -> Value {
-        let name = self.key.split_once('/').map_or("", |(_, name)| name);
+        let name = self.deployment_key.split_once('/').map_or("", |(_, name)| name);
         let (event_type, reason, message) = match event {
             DeploymentEvent::Scaled {
                 set: replica_set,

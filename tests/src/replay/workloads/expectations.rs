@@ -15,7 +15,7 @@ pub fn replay_expectations(recording: &Value) -> Result<usize, String> {
         } else {
             Store::Counters(Expectations::default())
         },
-        keys: strings(&recording["controllers"]),
+        controller_keys: strings(&recording["controllers"]),
         now: Time::START,
     };
     for (index, step) in steps.iter().enumerate() {
@@ -25,6 +25,7 @@ pub fn replay_expectations(recording: &Value) -> Result<usize, String> {
     Ok(steps.len())
 }
 
+/// The expectations under test: plain counters, or counters that also track the pods whose deletion is expected.
 enum Store {
     Counters(Expectations),
     Tracking(TrackingExpectations),
@@ -33,7 +34,7 @@ enum Store {
 struct Replay {
     names: Names,
     store: Store,
-    keys: Vec<String>,
+    controller_keys: Vec<String>,
     now: Time,
 }
 
@@ -90,7 +91,7 @@ impl Replay {
     /// Compares the state of the step's key, or of all keys after `advance`.
     fn compare(&mut self, step: &Value) -> Result<(), String> {
         let keys = if operation_name(&step["do"]) == "advance" {
-            self.keys.clone()
+            self.controller_keys.clone()
         } else {
             vec![step["do"]["key"].as_str().unwrap_or_default().to_owned()]
         };
@@ -103,7 +104,7 @@ impl Replay {
 
     fn render_state(&mut self, key: &str) -> Value {
         let key = self.names.intern(key);
-        let (counters, keys) = match &self.store {
+        let (counters, tracked_pods) = match &self.store {
             Store::Counters(counters) => (counters, None),
             Store::Tracking(tracking) => (tracking.counters(), Some(tracking.tracked(key))),
         };
@@ -112,9 +113,9 @@ impl Replay {
         );
         let mut state =
             json!({ "record": record, "satisfied": counters.verdict(key, self.now).is_satisfied() });
-        if let Some(keys) = keys {
-            state["keys"] = keys.map_or(Value::Null, |keys| {
-                render_pod_keys(&self.names, keys.iter().copied())
+        if let Some(tracked_pods) = tracked_pods {
+            state["keys"] = tracked_pods.map_or(Value::Null, |tracked_pods| {
+                render_pod_keys(&self.names, tracked_pods.iter().copied())
             });
         }
         state
@@ -124,9 +125,9 @@ impl Replay {
 /// Renders pod keys as a sorted list of `namespace/name`.
 pub(super) fn render_pod_keys(names: &Names, keys: impl Iterator<Item = PodKey>) -> Value {
     let text = |name: Name| names.text(name);
-    let mut items: Vec<String> = keys
+    let mut formatted_keys: Vec<String> = keys
         .map(|key| format!("{}/{}", text(key.namespace), text(key.name)))
         .collect();
-    items.sort();
-    items.into()
+    formatted_keys.sort();
+    formatted_keys.into()
 }

@@ -5,14 +5,15 @@ use kubeloupe_core::apiserver::{Cause, CauseReason, Field, Reason, Response, Sta
 use kubeloupe_core::object::{KindId, Name};
 use serde_json::Value;
 
-/// An entry of a recording's `faults`. It fails the matching calls numbered `from` to `to`, counting from 1.
+/// An entry of a recording's `faults`. It fails the matching calls numbered `first_call` to `last_call`, counting
+/// from 1.
 pub(super) struct Fault {
     verb: String,
     resource: String,
     subresource: Option<String>,
     name: Option<String>,
-    from: u64,
-    to: Option<u64>,
+    first_call: u64,
+    last_call: Option<u64>,
     pub(super) error: String,
     /// The number of matching calls so far.
     call_count: u64,
@@ -21,14 +22,20 @@ pub(super) struct Fault {
 }
 
 impl Fault {
-    pub(super) fn new(verb: &str, resource: &str, error: &str, from: u64, to: Option<u64>) -> Fault {
+    pub(super) fn new(
+        verb: &str,
+        resource: &str,
+        error: &str,
+        first_call: u64,
+        last_call: Option<u64>,
+    ) -> Fault {
         Fault {
             verb: verb.to_owned(),
             resource: resource.to_owned(),
             subresource: None,
             name: None,
-            from,
-            to,
+            first_call,
+            last_call,
             error: error.to_owned(),
             call_count: 0,
             failing_calls: Vec::new(),
@@ -75,8 +82,10 @@ impl Fault {
         }
         self.call_count += 1;
         (self.failing_calls.is_empty() || self.failing_calls.contains(&self.call_count))
-            && self.call_count >= self.from
-            && self.to.is_none_or(|to| self.call_count <= to)
+            && self.call_count >= self.first_call
+            && self
+                .last_call
+                .is_none_or(|last_call| self.call_count <= last_call)
     }
 }
 

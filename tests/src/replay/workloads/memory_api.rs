@@ -20,7 +20,7 @@ pub(super) struct MemoryApi {
     /// The number of calls for each verb and resource.
     call_counts: BTreeMap<(String, String), u64>,
     /// The latest resourceVersion.
-    pub(super) version: u64,
+    pub(super) last_version: u64,
     /// The number of objects created, from which new UIDs are derived.
     created_count: u64,
     generated_name_count: u64,
@@ -34,7 +34,7 @@ impl MemoryApi {
             faults: faults.collect(),
             calls: Vec::new(),
             call_counts: BTreeMap::new(),
-            version: 1000,
+            last_version: 1000,
             created_count: 0,
             generated_name_count: 0,
         }
@@ -52,8 +52,8 @@ impl MemoryApi {
     }
 
     pub(super) fn next_version(&mut self) -> u64 {
-        self.version += 1;
-        self.version
+        self.last_version += 1;
+        self.last_version
     }
 
     /// Serves a request and logs the call. `controller_of` returns the ReplicaSet that controls a created pod.

@@ -72,12 +72,12 @@ pub(super) fn normalize_calls(calls: Vec<Value>) -> Value {
         normalized.append(deletions);
     };
     let is_adoption_or_release = |call: &Value| call["verb"] == "patch" || call["verb"] == "get";
-    let claim_count = calls
+    let claim_call_count = calls
         .iter()
         .take_while(|call| is_adoption_or_release(call))
         .count();
     let mut calls = calls;
-    let rest = calls.split_off(claim_count);
+    let rest = calls.split_off(claim_call_count);
     calls.sort_by_key(|call| {
         let is_patch = call["verb"] == "patch";
         (is_patch, call["name"].as_str().unwrap_or_default().to_owned())

@@ -12,7 +12,7 @@ use std::sync::Arc;
 pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
     let mut codec = Codec::new(recording);
     let pods = read_pods(&mut codec, recording, "pods")?;
-    let related = read_pods(&mut codec, recording, "related")?;
+    let related_pods = read_pods(&mut codec, recording, "related")?;
     let recorded_ranks: Vec<u32> = recording["ranks"]
         .as_array()
         .into_iter()
@@ -20,14 +20,16 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
         .map(|rank| rank.as_u64().and_then(|rank| rank.try_into().ok()).unwrap_or(0))
         .collect();
     if recording["ranksGiven"] != true {
-        let computed = ranks(&pods, pods.iter().chain(&related));
-        check_eq("ranks", &Value::from(computed), &recording["ranks"])?;
+        let computed_ranks = ranks(&pods, pods.iter().chain(&related_pods));
+        check_eq("ranks", &Value::from(computed_ranks), &recording["ranks"])?;
     }
     let ready_condition_type = codec.intern("Ready");
     let ranking = Ranking {
         names: &codec.cluster.names,
+        // `reference` is the time from which pod ages are measured.
         now: recording["reference"].is_string().then_some(Time::START),
         deletion_cost: recording["gates"]["PodDeletionCost"] != false,
+        // Break ties by the restart counts of sidecars.
         sidecar_restarts: true,
         ready: ready_condition_type,
     };
@@ -50,14 +52,15 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
     let pairs: Vec<String> = ranked_pods.iter().map(comparison_row).collect();
     check_eq("pairs", &Value::from(pairs), &recording["pairs"])?;
     let pair_count = ranked_pods.len() * ranked_pods.len();
+    // `order` lists groups of pods that tie. The order within a group is not compared.
     if let Some(groups) = recording["order"].as_array() {
         sort(&ranking, &mut ranked_pods);
-        let mut order = ranked_pods
+        let mut sorted_names = ranked_pods
             .iter()
             .map(|ranked_pod| codec.text(ranked_pod.pod.meta.name).to_owned());
         for group in groups {
             let mut group = super::strings(group);
-            let mut simulated: Vec<String> = order.by_ref().take(group.len()).collect();
+            let mut simulated: Vec<String> = sorted_names.by_ref().take(group.len()).collect();
             group.sort();
             simulated.sort();
             check_eq("order", &Value::from(simulated), &Value::from(group))?;

@@ -61,9 +61,12 @@ impl Simulation {
             consistency: is_gate_enabled("StaleControllerConsistencyReplicaSet"),
             terminating_replicas: is_gate_enabled("DeploymentReplicaSetTerminatingReplicas"),
             deletion_cost: true,
+            // Break ties between pods to delete by the restart counts of their sidecars.
             sidecar_restarts: true,
+            // Requeue for the exact time at which a pod becomes available, which is when `minReadySeconds` have passed.
             exact_availability: true,
             available_at_boundary: true,
+            // Match a pod's controller reference by kind and name as well as by UID.
             owner_index: true,
         };
         let mut simulation = Simulation {
@@ -82,6 +85,7 @@ impl Simulation {
                 simulation.insert_into_cache(object);
             }
         }
+        // `live` lists the objects that the API stores. If it is absent, the API starts with the cached objects.
         if let Some(live) = recording["live"].as_array() {
             for recorded in live {
                 let kind = if recorded["spec"].get("template").is_some() {
@@ -132,6 +136,7 @@ impl Simulation {
             .controller
             .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
         let sync_error = self.run_sync(new_events);
+        // Discard the finished sync without updating the queue.
         self.controller.abandon(0);
         sync_error.map(|error| self.error_text(&error))
     }
@@ -142,7 +147,7 @@ impl Simulation {
         loop {
             for event in new_events {
                 match event {
-                    // `Did` reports an action of a key's sync. This one ends the sync.
+                    // `Did` wraps an action of the sync, and `Ends` is its last action.
                     ControllerEvent::Did(_, SyncAction::Ends(sync_error)) => return sync_error,
                     ControllerEvent::Did(_, SyncAction::StartsBatch { size, .. }) => {
                         self.batch_sizes.push(size)
@@ -248,8 +253,10 @@ impl Simulation {
         for object in self.api.objects.values().cloned().collect::<Vec<_>>() {
             self.insert_into_cache(object);
         }
-        self.cache.pods.set_last_seen_version(self.api.version);
-        self.cache.replica_sets.set_last_seen_version(self.api.version);
+        self.cache.pods.set_last_seen_version(self.api.last_version);
+        self.cache
+            .replica_sets
+            .set_last_seen_version(self.api.last_version);
     }
 
     fn handle_event(&mut self, event: &str, input: &Value) -> Result<(), String> {

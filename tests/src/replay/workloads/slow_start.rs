@@ -34,10 +34,10 @@ fn call_fails(fault: &Value, call_number: u64) -> bool {
 fn replay_direct_call(recording: &Value) -> Result<usize, String> {
     let fault = &recording["fault"];
     let mut slow_start = SlowStart::new(u32_field(recording, "count"), u32_field(recording, "initial"));
-    let (mut sizes, mut call_count, mut failed) = (Vec::new(), 0_u64, false);
+    let (mut batch_sizes, mut call_count, mut failed) = (Vec::new(), 0_u64, false);
     while slow_start.batch() > 0 {
         let size = slow_start.batch();
-        sizes.push(size);
+        batch_sizes.push(size);
         let failures = (0..size).filter(|_| {
             call_count += 1;
             call_fails(fault, call_count)
@@ -47,7 +47,7 @@ fn replay_direct_call(recording: &Value) -> Result<usize, String> {
         slow_start.batch_done(failures);
     }
     let simulated = json!({
-        "batches": sizes, "calls": call_count, "failed": failed, "successes": slow_start.successes(),
+        "batches": batch_sizes, "calls": call_count, "failed": failed, "successes": slow_start.successes(),
     });
     let recorded = json!({
         "batches": recording["batches"], "calls": recording["calls"], "failed": recording["failed"],

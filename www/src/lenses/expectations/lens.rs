@@ -177,7 +177,7 @@ fn use_clip(motion: &Rc<Motion>, viewport: Option<Viewport>, lang: Lang) -> Opti
                 scenes[0].time,
             ),
         },
-        _ => clip = Clip::still(picture.draw(scenes)),
+        _ => clip = Clip::from_drawing(picture.draw(scenes)),
     }
     Some(shown.insert((motion.clone(), picture, clip.into())).2.clone())
 }

@@ -13,7 +13,7 @@ pub fn EventLog(StateProps { state, send }: &StateProps) -> Html {
     let lang = use_lang();
     let log = state
         .report(state.options.side)
-        .map_or(&[][..], |report| &report.log);
+        .map_or(&[][..], |report| &report.key_events);
     let past = log.partition_point(|event| event.time <= state.cursor());
     let listed = log
         .iter()

@@ -92,7 +92,7 @@ fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> Clip {
         shown.time,
     );
     match previous.filter(|previous| previous.viewport == shown.viewport) {
-        None => Clip::still(picture.draw(time)),
+        None => Clip::from_drawing(picture.draw(time)),
         Some(previous) if previous.time < time && state.stepped_from == Some(previous.time) => {
             picture.animate(previous.time, time, &|time| state.position_of(time))
         }

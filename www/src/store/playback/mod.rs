@@ -173,7 +173,7 @@ impl PlaybackStore {
 
     /// Moves to the next step at which the clock advances.
     pub fn next_due(&self) {
-        self.step_to(|run| run.next_due());
+        self.step_to(|run| run.position_after_clock_advance());
     }
 
     /// Computes the shown frame again.

@@ -4,7 +4,7 @@
 use super::{Exemption, HELM_POLICY_ANNOTATION, Inventory};
 use crate::Map;
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{ReconcileContext, items, text};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
 use crate::model::{OwnerPatch, Patch, Policy, Rule};
 use crate::object::{List, Name, Object, ObjectKey, Time};
 use crate::workloads::controller_of;
@@ -20,6 +20,7 @@ pub(super) const TRACKING_ID: &str = "argocd.argoproj.io/tracking-id";
 pub(super) const DELETION_APPROVED: &str = "argocd.argoproj.io/deletion-approved";
 const FINALIZER: &str = "resources-finalizer.argocd.argoproj.io";
 
+/// The fields of an Application that this module reads.
 pub(super) const READS: &[&str] = &[
     "spec.destination.name",
     "spec.destination.server",
@@ -34,7 +35,7 @@ pub(super) const READS: &[&str] = &[
 ];
 
 /// The objects whose removal can let Argo CD finish deleting `object`.
-pub(super) fn awaited_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+pub(super) fn blocking_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let keys = inventory(cx, object).map(|inventory| {
         let exempt_objects = inventory.exemptions.into_iter().flat_map(|(_, objects)| objects);
         exempt_objects.chain(inventory.objects).map(Object::key).collect()
@@ -42,7 +43,8 @@ pub(super) fn awaited_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Ve
     keys.unwrap_or_default()
 }
 
-/// What Argo CD deletes when it finalizes `object`, or `None` if the object does not have Argo CD's finalizer.
+/// The [`Inventory`] of objects that Argo CD deletes when it finalizes `object`, or `None` if the object does not have
+/// Argo CD's finalizer.
 pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     let mut finalizers = object.meta.finalizers.iter();
     let policy = match finalizers.find_map(|finalizer| cx.text(*finalizer).strip_prefix(FINALIZER))? {
@@ -59,7 +61,9 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
         inventory.exempt(Exemption::ProjectInUse, &mut |application| {
             cx.fields(application)["spec"]["project"] == cx.text(object.meta.name)
         });
-    } else if let "create-only" | "create-update" = text(&fields["spec"]["syncPolicy"]["applicationsSync"]) {
+    } else if let "create-only" | "create-update" =
+        json_str(&fields["spec"]["syncPolicy"]["applicationsSync"])
+    {
         inventory.exempt(Exemption::ApplicationSetPolicy, &mut |application| {
             controller_of(application).is_some_and(|owner| owner.uid == object.meta.uid)
         });
@@ -86,17 +90,19 @@ fn application_inventory<'a>(
 ) -> Inventory<'a> {
     let fields = cx.fields(application);
     let spec = &fields["spec"];
-    let is_local = match text(&spec["destination"]["server"]) {
-        "" => matches!(text(&spec["destination"]["name"]), "" | "in-cluster"),
+    let targets_this_cluster = match json_str(&spec["destination"]["server"]) {
+        "" => matches!(json_str(&spec["destination"]["name"]), "" | "in-cluster"),
         server => server.starts_with("https://kubernetes.default.svc"),
     };
-    let mut inventory = if is_local {
+    let mut inventory = if targets_this_cluster {
         managed_objects(cx, application, &fields, policy)
     } else {
         Inventory::empty(policy, true)
     };
 
-    let options = items(&spec["syncPolicy"]["syncOptions"]).iter().map(text);
+    let options = json_array(&spec["syncPolicy"]["syncOptions"])
+        .iter()
+        .map(json_str);
     let mut application_option = delete_option(options);
     let supports_application_option = application_option.and_then(|_| supports_application_delete_option(cx));
     application_option = application_option.filter(|_| supports_application_option != Some(false));
@@ -104,8 +110,8 @@ fn application_inventory<'a>(
     let mut kept_by_application_option = Vec::new();
     inventory.objects.retain(|&object| {
         let annotations = &cx.fields(object)["metadata"]["annotations"];
-        let object_option = delete_option(text(&annotations[SYNC_OPTIONS]).split(','));
-        let mut helm_policies = text(&annotations[HELM_POLICY_ANNOTATION]).split(',');
+        let object_option = delete_option(json_str(&annotations[SYNC_OPTIONS]).split(','));
+        let mut helm_policies = json_str(&annotations[HELM_POLICY_ANNOTATION]).split(',');
         if object_option == Some("false")
             || cx.is_kind(object.kind, CRD)
             || helm_policies.any(|helm_policy| helm_policy.trim() == "keep")
@@ -123,10 +129,11 @@ fn application_inventory<'a>(
             .push((Exemption::ApplicationOption, kept_by_application_option));
     }
 
-    for resource in items(&fields["status"]["resources"]) {
+    for resource in json_array(&fields["status"]["resources"]) {
         if resource["requiresDeletionConfirmation"] == true {
             let key = resource_key(cx, resource);
-            needs_approval |= !is_local || inventory.objects.iter().any(|object| Some(object.key()) == key);
+            needs_approval |=
+                !targets_this_cluster || inventory.objects.iter().any(|object| Some(object.key()) == key);
         }
     }
     // An approval must be newer than `deletionTimestamp`, so it counts only if the Application was already
@@ -134,7 +141,7 @@ fn application_inventory<'a>(
     let deleted_at = application.meta.deletion_timestamp;
     let is_approved = fields["metadata"]["annotations"][DELETION_APPROVED].is_string()
         && deleted_at.is_some_and(|at| at < Time::START);
-    let blocker = if is_project_missing(cx, text(&spec["project"])) {
+    let blocker = if is_project_missing(cx, json_str(&spec["project"])) {
         Some(Exemption::ProjectMissing)
     } else {
         (needs_approval && !is_approved).then_some(Exemption::ApprovalRequired)
@@ -153,7 +160,7 @@ fn managed_objects<'a>(
     fields: &Value,
     policy: Policy,
 ) -> Inventory<'a> {
-    let resources = items(&fields["status"]["resources"]).iter();
+    let resources = json_array(&fields["status"]["resources"]).iter();
     let mut entries: Vec<_> = resources.map(|resource| resource_key(cx, resource)).collect();
     let has_no_resource_list = entries.is_empty();
 
@@ -166,9 +173,9 @@ fn managed_objects<'a>(
     let application_ids = &[qualified_name, name][..2 - usize::from(is_outside_argo_namespace)];
     let listed_keys: crate::Set<ObjectKey> = entries.iter().flatten().copied().collect();
     for id in application_ids {
-        let tracked = tracked_objects(cx).get(id).into_iter().flatten();
+        let tracked_keys = tracked_objects(cx).get(id).into_iter().flatten();
         entries.extend(
-            tracked
+            tracked_keys
                 .filter(|key| !listed_keys.contains(*key))
                 .map(|key| Some(*key)),
         );
@@ -186,29 +193,35 @@ fn managed_objects<'a>(
 /// The Application that the object's tracking id names.
 fn tracking_application(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Name> {
     // Most objects have no tracking id, and need not be parsed.
-    let json = cx.cluster.names.fields(object.meta.uid)?;
-    json.contains(TRACKING_ID).then_some(())?;
+    let fields_json = cx.cluster.names.fields(object.meta.uid)?;
+    fields_json.contains(TRACKING_ID).then_some(())?;
     let fields = cx.fields(object);
-    let (application, _) = text(&fields["metadata"]["annotations"][TRACKING_ID]).split_once(':')?;
+    let (application, _) = json_str(&fields["metadata"]["annotations"][TRACKING_ID]).split_once(':')?;
     Some(cx.intern(application))
 }
 
 /// For each Application, the keys of the objects whose `tracking-id` annotation names it. The result is cached in `cx`.
 fn tracked_objects<'s>(cx: &'s mut ReconcileContext<'_>) -> &'s Map<Name, Vec<ObjectKey>> {
     if cx.argo_tracked_objects.is_none() {
-        let mut tracked: Map<Name, Vec<ObjectKey>> = Map::default();
+        let mut keys_by_application: Map<Name, Vec<ObjectKey>> = Map::default();
         for object in cx.objects() {
             if let Some(application) = tracking_application(cx, object) {
-                tracked.entry(application).or_default().push(object.key());
+                keys_by_application
+                    .entry(application)
+                    .or_default()
+                    .push(object.key());
             }
         }
-        *cx.argo_tracked_objects = Some(tracked);
+        *cx.argo_tracked_objects = Some(keys_by_application);
     }
     cx.argo_tracked_objects.get_or_insert_default()
 }
 
 fn resource_key(cx: &mut ReconcileContext<'_>, resource: &Value) -> Option<ObjectKey> {
-    cx.referenced_key((text(&resource["group"]), text(&resource["kind"])), resource)
+    cx.referenced_key(
+        (json_str(&resource["group"]), json_str(&resource["kind"])),
+        resource,
+    )
 }
 
 /// The value of the `Delete=` sync option, if `options` has one.

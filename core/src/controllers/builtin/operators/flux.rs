@@ -3,7 +3,7 @@
 
 use super::{Exemption, HELM_POLICY_ANNOTATION, Inventory};
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{ReconcileContext, items, text};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
 use crate::model::Policy;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -19,6 +19,8 @@ pub(super) const EXCLUSIONS: [(&str, &str); 3] = [
     ("kustomize.toolkit.fluxcd.io/ssa", "ignore"),
 ];
 
+/// The fields that this module reads from both a Kustomization and a HelmRelease. The suffix `!` reads only whether the
+/// field is present.
 pub(super) const READS: &[&str] = &[
     "spec.suspend",
     "spec.kubeConfig!",
@@ -26,7 +28,8 @@ pub(super) const READS: &[&str] = &[
     "status.inventory.entries.id",
 ];
 
-/// What Flux deletes when it finalizes `object`, or `None` if Flux leaves the managed resources in place.
+/// The [`Inventory`] of objects that Flux deletes when it finalizes `object`, or `None` if Flux leaves the managed
+/// resources in place.
 pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     if !cx.has_finalizer(object, "finalizers.fluxcd.io") {
         return None;
@@ -37,9 +40,9 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
     if spec["kubeConfig"].is_object() {
         return Some(Inventory::empty(policy, true));
     }
-    let entries = items(&fields["status"]["inventory"]["entries"]).iter();
+    let entries = json_array(&fields["status"]["inventory"]["entries"]).iter();
     let entries: Vec<_> = entries
-        .map(|entry| parse_entry_id(cx, text(&entry["id"])))
+        .map(|entry| parse_entry_id(cx, json_str(&entry["id"])))
         .collect();
     let mut inventory = Inventory::from_entries(cx, object, policy, &entries);
     if cx.is_kind(object.kind, HELM_RELEASE) {
@@ -57,7 +60,7 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
             !is_excluded(cx, managed_object) && owner_labels_match(cx, managed_object, object) != Some(false)
         });
     }
-    if let Some(exemption) = missing_account_exemption(cx, object, text(&spec["serviceAccountName"])) {
+    if let Some(exemption) = missing_account_exemption(cx, object, json_str(&spec["serviceAccountName"])) {
         inventory.exempt(exemption, &mut |_| true);
     }
     Some(inventory)
@@ -69,13 +72,13 @@ fn propagation_policy(cx: &ReconcileContext<'_>, object: &Object, spec: &Value) 
         return None;
     }
     if cx.is_kind(object.kind, HELM_RELEASE) {
-        return Some(match text(&spec["uninstall"]["deletionPropagation"]) {
+        return Some(match json_str(&spec["uninstall"]["deletionPropagation"]) {
             "orphan" => Policy::Orphan,
             "foreground" => Policy::Foreground,
             _ => Policy::Background,
         });
     }
-    let prunes = match text(&spec["deletionPolicy"]) {
+    let prunes = match json_str(&spec["deletionPolicy"]) {
         "" | "MirrorPrune" => spec["prune"] == true || spec.is_null(),
         policy => policy != "Orphan",
     };
@@ -102,9 +105,9 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
     // none of them can be Helm, the chart did not set the annotation.
     inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |managed_object| {
         let fields = cx.fields(managed_object);
-        let managed_fields = items(&fields["metadata"]["managedFields"]);
+        let managed_fields = json_array(&fields["metadata"]["managedFields"]);
         let may_be_helm = |entry: &Value| {
-            text(&entry["manager"]).contains("helm") || entry["manager"] == "before-first-apply"
+            json_str(&entry["manager"]).contains("helm") || entry["manager"] == "before-first-apply"
         };
         !managed_fields.is_empty() && !managed_fields.iter().any(may_be_helm)
     });
@@ -114,8 +117,8 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
     });
 }
 
-/// Why the ServiceAccount that Flux impersonates does not exist; `None` if it exists, or if the input cannot show that
-/// it is missing.
+/// Why the ServiceAccount that Flux impersonates does not exist; `None` if it exists, or if the snapshot cannot show
+/// that it is missing.
 fn missing_account_exemption(
     cx: &mut ReconcileContext<'_>,
     object: &Object,
@@ -129,8 +132,8 @@ fn missing_account_exemption(
     if cx.last_known(key).is_some() {
         return Some(Exemption::AccountDeleted);
     }
-    // Every namespace has a `default` ServiceAccount. If the input includes it, assume that the input lists
-    // all ServiceAccounts of the namespace.
+    // Every namespace has a `default` ServiceAccount. If the snapshot includes it, assume that the snapshot lists all
+    // ServiceAccounts of the namespace.
     cx.list_including_deleted(SERVICE_ACCOUNT, Some(namespace))
         .any(|account| cx.text(account.meta.name) == "default")
         .then_some(Exemption::AccountMissing)

@@ -1,6 +1,6 @@
 //! A stand-in for operators. It removes every finalizer that no built-in controller owns, after deleting what Argo CD
 //! or Flux would delete. The *inventory* of an Application, Kustomization or HelmRelease is the set of resources that
-//! it manages.
+//! the object manages.
 //!
 //! The stand-in runs only in the second stage of an analysis, after the built-in controllers have finished; see
 //! [`ImpactRun`](crate::analyse::ImpactRun).
@@ -38,15 +38,15 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
         flux::EXCLUSIONS[1].0,
         flux::EXCLUSIONS[2].0,
     ],
-    workload_keys: |cx, object| {
+    index_keys: |cx, object| {
         if !object.meta.is_deleting() {
             return Vec::new();
         }
-        let mut keys = argo_cd::awaited_keys(cx, object);
+        let mut keys = argo_cd::blocking_keys(cx, object);
         keys.push(object.key());
         keys
     },
-    fan_out: |cx, object| match cx.gone_since(object.key()) {
+    related_keys: |cx, object| match cx.known_absent_since(object.key()) {
         Some(_) => cx.objects_indexed_under(object.key()).map(Object::key).collect(),
         None => Vec::new(),
     },
@@ -81,7 +81,7 @@ pub enum Exemption {
 }
 
 impl Exemption {
-    /// Whether the input suggests that the objects may be deleted despite the exemption.
+    /// Whether the snapshot suggests that the objects may be deleted despite the exemption.
     pub fn may_not_prevent_deletion(self) -> bool {
         use Exemption::*;
         matches!(
@@ -106,7 +106,7 @@ pub(crate) struct Inventory<'a> {
     pub(crate) incomplete: bool,
     /// The objects that the inventory lists but the snapshot lacks.
     pub(crate) missing: Vec<ObjectKey>,
-    /// The exemptions that a report mentions, each with the objects that it concerns.
+    /// The exemptions to report to the user, each with the objects that it concerns.
     pub(crate) exemptions: Vec<(Exemption, Vec<&'a Object>)>,
 }
 
@@ -167,7 +167,7 @@ pub fn is_operator_finalizer(finalizer: &str) -> bool {
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let object = cx
         .get(key)
-        .filter(|object| object.meta.is_deleting() && !cx.abandoned_uids.contains(&object.meta.uid))?;
+        .filter(|object| object.meta.is_deleting() && !cx.unfinalizable_uids.contains(&object.meta.uid))?;
     if let Some(inventory) = inventory(cx, object) {
         for (exemption, objects) in &inventory.exemptions {
             if exemption.blocks_finalization() {

@@ -10,15 +10,15 @@ use kubeloupe_core::gc::GraphChangeKind;
 use kubeloupe_core::object::{Name, Time};
 
 /// The maximum number of items that a queue's accessible description lists.
-const MAX_DESCRIBED: usize = 12;
+const MAX_DESCRIBED_ITEMS: usize = 12;
 
 /// The `ordinal` in [`item_key`] for an item that the graph builder or the worker is processing.
-const IN_PROGRESS: usize = 9_999;
+const IN_PROGRESS_ORDINAL: usize = 9_999;
 
 /// The rounded label that represents a queue item.
 struct Chip {
     name: String,
-    /// The type of an event, or the remaining back-off.
+    /// The type of a `graphChanges` event, or the remaining back-off.
     suffix: String,
     width: f64,
 }
@@ -66,7 +66,7 @@ impl Scene<'_> {
             );
             group.text(name.size(layout.font_size).mono());
         }
-        self.draw_builder(state, drawing);
+        self.draw_graph_builder(state, drawing);
         self.draw_worker(state, drawing);
         for lane_layout in &layout.lane_layouts {
             self.draw_lane(
@@ -81,7 +81,7 @@ impl Scene<'_> {
     }
 
     /// Draws the graph builder, and the arrows from queue to queue.
-    fn draw_builder(&self, state: &State, drawing: &mut Drawing) {
+    fn draw_graph_builder(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
         let (Some(builder), Some(worker)) = (layout.graph_builder, layout.worker) else {
             return;
@@ -114,7 +114,8 @@ impl Scene<'_> {
         let ink = if is_builder_active { Ink::Accent } else { Ink::Kind };
         let y = baseline(builder.centre().y + 1.0, layout.font_size);
         group.text(
-            Line::new(tr!(self.lang, deletion_builder), builder.x + 32.0, y, ink).size(layout.font_size),
+            Line::new(tr!(self.lang, deletion_graph_builder), builder.x + 32.0, y, ink)
+                .size(layout.font_size),
         );
     }
 
@@ -127,7 +128,11 @@ impl Scene<'_> {
         foreground: &mut Drawing,
     ) {
         let (layout, items) = (&self.layout.collector, &state.queues[lane as usize]);
-        let names: Vec<&str> = items.iter().take(MAX_DESCRIBED).map(|item| &*item.name).collect();
+        let names: Vec<&str> = items
+            .iter()
+            .take(MAX_DESCRIBED_ITEMS)
+            .map(|item| &*item.name)
+            .collect();
         let names = names.join(self.lang.comma());
         let label = tr!(
             self.lang,
@@ -159,11 +164,11 @@ impl Scene<'_> {
             };
             if x > inset
                 && row + 1 < row_count
-                && x + self.chip(item, state.time, lane_rect.width).width > row_end(row)
+                && x + self.measure_chip(item, state.time, lane_rect.width).width > row_end(row)
             {
                 (x, row) = (inset, row + 1);
             }
-            let chip = self.chip(item, state.time, row_end(row) - inset);
+            let chip = self.measure_chip(item, state.time, row_end(row) - inset);
             let y = inset + row as f64 * row_pitch;
             if x > inset && x + chip.width > row_end(row) {
                 let (overflow_label, y) = (format!("+{}", items.len() - index), y + layout.item_height / 2.0);
@@ -204,7 +209,7 @@ impl Scene<'_> {
             (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
             _ if is_watch_event => String::new(),
             (_, Some(event)) if self.layout.collector.is_column => {
-                item_key(Lane::GraphChanges, event.uid, IN_PROGRESS)
+                item_key(Lane::GraphChanges, event.uid, IN_PROGRESS_ORDINAL)
             }
             (_, Some(_)) => Lane::GraphChanges.name().to_owned(),
             _ => "worker".to_owned(),
@@ -214,11 +219,11 @@ impl Scene<'_> {
     /// Draws the items that the graph builder and the worker are processing.
     fn draw_current_items(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
-        let mut draw_item = |item: &QueueItem, lane: Lane, space: Rect, title: &str| {
-            let x = space.x + text_width(title, layout.font_size) + 10.0;
-            let chip = self.chip(item, state.time, space.right() - x);
-            let y = space.centre().y - layout.item_height / 2.0;
-            let group = drawing.group(item_key(lane, item.uid, IN_PROGRESS), x, y);
+        let mut draw_item = |item: &QueueItem, lane: Lane, area: Rect, title: &str| {
+            let x = area.x + text_width(title, layout.font_size) + 10.0;
+            let chip = self.measure_chip(item, state.time, area.right() - x);
+            let y = area.centre().y - layout.item_height / 2.0;
+            let group = drawing.group(item_key(lane, item.uid, IN_PROGRESS_ORDINAL), x, y);
             group.enter_from(item_key(lane, item.uid, 0));
             self.draw_chip(
                 &chip,
@@ -227,7 +232,7 @@ impl Scene<'_> {
             );
         };
         if let Some((event, builder)) = state.activity.graph_change.as_ref().zip(layout.graph_builder) {
-            let space = Rect::new(
+            let area = Rect::new(
                 builder.x + 32.0,
                 builder.y + 1.0,
                 builder.width - 32.0,
@@ -236,8 +241,8 @@ impl Scene<'_> {
             draw_item(
                 event,
                 Lane::GraphChanges,
-                self.panel_to_drawing(space),
-                tr!(self.lang, deletion_builder),
+                self.panel_to_drawing(area),
+                tr!(self.lang, deletion_graph_builder),
             );
         }
         if let Some((attempt, header)) = state.activity.attempt.as_ref().zip(self.worker_header()) {
@@ -250,7 +255,7 @@ impl Scene<'_> {
         }
     }
 
-    fn chip(&self, item: &QueueItem, now: Time, max_width: f64) -> Chip {
+    fn measure_chip(&self, item: &QueueItem, now: Time, max_width: f64) -> Chip {
         let (font_size, lang) = (self.layout.collector.font_size, self.lang);
         let padding = self.layout.collector.item_height * 0.7;
         let mut suffix = match (item.change, item.due) {

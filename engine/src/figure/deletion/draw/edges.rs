@@ -1,6 +1,6 @@
 //! Draws owner references and other relations, and their labels.
 
-use super::links::{Link, route};
+use super::links::{Link, route_link};
 use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
@@ -28,8 +28,8 @@ pub(super) struct RoutedEdge {
     route: Route,
 }
 
-pub(super) fn reference_stroke(ink: Ink, blocks: bool) -> Stroke {
-    Stroke::new(ink, if blocks { 2.8 } else { 1.3 })
+pub(super) fn reference_stroke(ink: Ink, blocks_owner_deletion: bool) -> Stroke {
+    Stroke::new(ink, if blocks_owner_deletion { 2.8 } else { 1.3 })
 }
 
 impl Scene<'_> {
@@ -59,7 +59,9 @@ impl Scene<'_> {
                 .iter()
                 .position(|link| link.ends == ends && link.edge.relation == edge.relation)
             {
-                Some(link) if priority(style) > priority(styles[link]) => styles[link] = style,
+                Some(link_index) if priority(style) > priority(styles[link_index]) => {
+                    styles[link_index] = style
+                }
                 Some(_) => {}
                 None => {
                     links.push(Link { edge, ends });
@@ -80,7 +82,7 @@ impl Scene<'_> {
                 .map_or(0.0, |object| object.rect.y - object.outline().y);
             let route = match graph.is_list_layout {
                 true => link.route_between_tiles(),
-                false => route(&links, index, badge_overhang, &obstacles, self.layout.graph_area),
+                false => route_link(&links, index, badge_overhang, &obstacles, self.layout.graph_area),
             };
             // An owner reference points from the dependent to its owner.
             let route = if edge.relation == Relation::Owns {
@@ -102,10 +104,10 @@ impl Scene<'_> {
             return false;
         }
         let [from, to] = [edge.from, edge.to].map(|entity| Some(self.model.entities[entity].uid));
-        let item = state.activity.attempt.as_ref().map(|attempt| attempt.item.uid);
+        let worker_item_uid = state.activity.attempt.as_ref().map(|attempt| attempt.item.uid);
         !graph.is_list_layout
             || [from, to].contains(&self.overlays.selected)
-            || edge.relation == Relation::Owns && to == item
+            || edge.relation == Relation::Owns && to == worker_item_uid
     }
 
     /// The style of the edge with this index, or `None` if it is not drawn in this state.
@@ -129,16 +131,16 @@ impl Scene<'_> {
         }
         let [owner_uid, dependent_uid] = [edge.from, edge.to].map(|entity| self.model.entities[entity].uid);
         let reference = dependent.owners.iter().find(|reference| reference.0 == owner_uid);
-        // A classification is shown only while it is still true.
+        // The garbage collector's classification of the reference is shown only while it is still true.
         let is_stored = owner.presence == Presence::Stored;
         let class_label = match state.edge_states[index] {
             EdgeState::Solid if is_stored && !owner.waits_for_dependents => {
-                Some((tr!(lang, picture_solid), Ink::Kept))
+                Some((tr!(lang, picture_reference_solid), Ink::Kept))
             }
             EdgeState::Waiting if owner.waits_for_dependents => {
-                Some((tr!(lang, picture_waiting), Ink::Waiting))
+                Some((tr!(lang, picture_reference_waiting), Ink::Waiting))
             }
-            EdgeState::Dangling => Some((tr!(lang, picture_dangling), Ink::Deleted)),
+            EdgeState::Dangling => Some((tr!(lang, picture_reference_dangling), Ink::Deleted)),
             _ => None,
         };
         let attempt = state
@@ -147,11 +149,11 @@ impl Scene<'_> {
             .as_ref()
             .filter(|attempt| attempt.item.uid == dependent_uid);
         let operations = attempt.map_or(&[][..], |attempt| &attempt.operations);
-        let classified_at = operations.iter().rposition(
+        let classification_index = operations.iter().rposition(
             |(operation, _)| matches!(operation, Operation::Classified(owner, ..) if owner.uid == owner_uid),
         );
-        let is_just_classified = classified_at.is_some()
-            && classified_at >= attempt.and_then(|attempt| attempt.earlier_operation_count);
+        let is_just_classified = classification_index.is_some()
+            && classification_index >= attempt.and_then(|attempt| attempt.earlier_operation_count);
         // During the attempt that removes a reference or its dependent, keep showing the reference's classification,
         // because it is the reason for the removal.
         let label = match (reference, dependent.presence) {
@@ -165,13 +167,15 @@ impl Scene<'_> {
             {
                 return None;
             }
-            (None, Presence::Stored) => Some((tr!(lang, picture_removed), Ink::Orphaned)),
-            (None, _) => class_label.filter(|_| classified_at.is_some()),
+            (None, Presence::Stored) => Some((tr!(lang, picture_reference_removed), Ink::Orphaned)),
+            (None, _) => class_label.filter(|_| classification_index.is_some()),
         };
         let ink = label.map(|(_, ink)| ink);
         Some(Style {
             stroke: match reference {
-                Some(&(_, blocks)) => reference_stroke(ink.unwrap_or(Ink::Kind), blocks),
+                Some(&(_, blocks_owner_deletion)) => {
+                    reference_stroke(ink.unwrap_or(Ink::Kind), blocks_owner_deletion)
+                }
                 None => Stroke::new(ink.unwrap_or(Ink::Border), 1.2).dashed(4.0),
             },
             label: label.map(|(text, _)| text),
@@ -222,7 +226,12 @@ impl Scene<'_> {
     }
 
     /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges.
-    pub(super) fn draw_labels(&self, edges: &[RoutedEdge], mut occupied: Vec<Rect>, drawing: &mut Drawing) {
+    pub(super) fn draw_labels(
+        &self,
+        edges: &[RoutedEdge],
+        mut occupied_rects: Vec<Rect>,
+        drawing: &mut Drawing,
+    ) {
         let font_size = self.font_size();
         let bounds = self.layout.graph_area.expanded(3.0);
         for (index, RoutedEdge { edge, style, route }) in edges.iter().enumerate() {
@@ -244,6 +253,7 @@ impl Scene<'_> {
                 (0.0, -height),
                 (0.0, height),
             ];
+            // Try anchors at these fractions of the edge's length, in order of preference.
             let candidates = [0.42, 0.28, 0.6, 0.14, 0.78].into_iter().flat_map(|t| {
                 let anchor = route.point_near_end(is_reference, t);
                 shifts.map(|(x, y)| {
@@ -257,19 +267,22 @@ impl Scene<'_> {
                 })
             });
             let cost = |rect: &Rect| {
-                let crossings = edges.iter().enumerate().map(|(other, edge)| {
-                    let (area, weight) = if other == index {
+                let crossings = edges.iter().enumerate().map(|(other_index, edge)| {
+                    let (area, weight) = if other_index == index {
                         (rect.expanded(3.0), 1)
                     } else {
                         (rect.expanded(8.0), 3)
                     };
                     weight * usize::from(edge.route.sample_points().any(|point| area.contains(point)))
                 });
-                100 * occupied.iter().filter(|other| other.intersects(rect)).count()
+                100 * occupied_rects
+                    .iter()
+                    .filter(|other| other.intersects(rect))
+                    .count()
                     + crossings.sum::<usize>()
             };
             let rect = candidates.min_by_key(cost).unwrap_or_default();
-            occupied.push(rect);
+            occupied_rects.push(rect);
             let group = drawing.group(self.edge_key("label", *edge), rect.x, rect.y);
             group.rect(Rect::new(0.0, 0.0, width, height), 4.0, Some(Ink::Panel), None);
             let line = Line::new(

@@ -4,7 +4,7 @@ use super::routes::Route;
 use crate::figure::deletion::model::{Edge, Relation};
 use crate::picture::{Point, Rect};
 
-/// How far an edge between tiles bends away from them.
+/// How far an edge between two tiles (the small cells of the list layout) bends away from them.
 const SIDE_BEND: f64 = 26.0;
 
 /// An edge with the rectangles at its ends: an object's box, or the frame around grouped siblings.
@@ -33,25 +33,31 @@ impl Link {
 
 /// The x coordinate at which one end of a link meets its box. Links that meet the same side of a box are ordered by the
 /// x coordinate of their other ends.
-fn attachment_x(links: &[Link], index: usize, end: usize) -> f64 {
-    let rect = links[index].ends[end];
-    let is_top = |other: Rect| other.y < rect.y;
-    let order = |index: usize, end: usize| (links[index].ends[1 - end].centre().x as i64, index, end);
+fn attachment_x(links: &[Link], index: usize, end_index: usize) -> f64 {
+    let rect = links[index].ends[end_index];
+    let is_above = |other: Rect| other.y < rect.y;
+    let sort_key = |index: usize, end_index: usize| {
+        (
+            links[index].ends[1 - end_index].centre().x as i64,
+            index,
+            end_index,
+        )
+    };
     let all_ends = (0..links.len()).flat_map(|index| [(index, 0), (index, 1)]);
     let same_side_ends = all_ends.filter(|&(other, other_end)| {
         let ends = links[other].ends;
-        ends[other_end] == rect && is_top(ends[1 - other_end]) == is_top(links[index].ends[1 - end])
+        ends[other_end] == rect && is_above(ends[1 - other_end]) == is_above(links[index].ends[1 - end_index])
     });
     let count = same_side_ends.clone().count() as f64;
     let rank = same_side_ends
-        .filter(|&(other, other_end)| order(other, other_end) < order(index, end))
+        .filter(|&(other, other_end)| sort_key(other, other_end) < sort_key(index, end_index))
         .count() as f64;
     (rect.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * rect.width / count).min(40.0)).round()
 }
 
 /// The route from `edge.from` to `edge.to`. An arrow that points at the top of a box ends `badge_overhang` above the
 /// box, clear of its badge.
-pub(super) fn route(
+pub(super) fn route_link(
     links: &[Link],
     index: usize,
     badge_overhang: f64,

@@ -49,7 +49,7 @@ impl Scene<'_> {
         let boxes = self.object_boxes(state);
         let edges = self.route_edges(state, &boxes);
         let mut occupied_rects = self.draw_requests(state, &boxes, drawing, foreground);
-        // The list layout has no gaps for edges, so draw them in front of the objects.
+        // The list layout, which is used for large graphs, has no gaps for edges, so draw them in front of the objects.
         if self.layout.graph.is_list_layout {
             self.draw_objects(state, &boxes, drawing);
             self.draw_edges(&edges, drawing);
@@ -74,18 +74,18 @@ impl Scene<'_> {
         if self.model.reference_types_present.contains(&true) {
             let group = drawing.group("legend", self.layout.graph_area.x, 0.0);
             let (mut x, lang) = (0.0, self.lang);
-            for blocks in [false, true]
+            for is_blocking in [false, true]
                 .into_iter()
-                .filter(|&blocks| self.model.reference_types_present[usize::from(blocks)])
+                .filter(|&is_blocking| self.model.reference_types_present[usize::from(is_blocking)])
             {
-                let text = match (blocks, self.layout.viewport.is_narrow()) {
+                let text = match (is_blocking, self.layout.viewport.is_narrow()) {
                     (false, true) if self.model.reference_types_present[1] => continue,
                     (false, _) => tr!(lang, figure_reference),
                     (true, true) => "blockOwnerDeletion",
                     (true, false) => tr!(lang, figure_blocking_reference),
                 };
                 let route = Route::straight(Point::new(x, 9.0), Point::new(x + 22.0, 9.0));
-                route.draw(edges::reference_stroke(Ink::Kind, blocks), true, group);
+                route.draw(edges::reference_stroke(Ink::Kind, is_blocking), true, group);
                 group.text(Line::new(text, x + 27.0, 13.0, Ink::Kind).size(font_size));
                 x += text_width(text, font_size) + 40.0;
             }
@@ -122,16 +122,16 @@ impl Scene<'_> {
                     Some(Stroke::new(Ink::Line, 1.0)),
                 );
             }
-            let count = frame
+            let count_suffix = frame
                 .count
                 .filter(|&count| count > 1)
                 .map_or_else(String::new, |count| format!(" ×{count}"));
             let kind = fit_kind(
                 &frame.kind,
                 font_size,
-                frame.rect.width - 2.0 * inset - text_width(&count, font_size),
+                frame.rect.width - 2.0 * inset - text_width(&count_suffix, font_size),
             );
-            group.text(Line::new(&(kind + &count), inset, 18.0, Ink::Kind).size(font_size));
+            group.text(Line::new(&(kind + &count_suffix), inset, 18.0, Ink::Kind).size(font_size));
         }
     }
 }

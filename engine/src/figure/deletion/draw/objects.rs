@@ -14,8 +14,11 @@ pub(super) struct ObjectBox {
     pub is_tile: bool,
     /// The badge on the top border, with the colours of its text and background.
     pub badge: Option<(&'static str, Ink, Ink)>,
+    /// The object's state, which selects the colours of its box.
     pub tone: Tone,
+    /// What a deletion will do to the object.
     pub forecast: Option<Forecast>,
+    /// The text rows below the object's name.
     pub rows: Vec<Row>,
     /// The rows that fit in the box.
     visible_rows: Vec<Row>,
@@ -83,7 +86,9 @@ impl Scene<'_> {
             (Presence::Future, _) => return None,
             (_, Some(forecast)) => Some(match forecast {
                 Forecast::Deleted => (tr!(lang, deletion_will_be_deleted), Ink::Deleted, Ink::DeletedBg),
-                Forecast::DeletedRegardless => (tr!(lang, deletion_deleted_anyway), Ink::Heading, Ink::Sunk),
+                Forecast::DeletedRegardless => {
+                    (tr!(lang, deletion_deleted_regardless), Ink::Heading, Ink::Sunk)
+                }
                 Forecast::Stuck => (tr!(lang, deletion_will_be_stuck), Ink::Stuck, Ink::StuckBg),
                 Forecast::Orphaned => (
                     tr!(lang, deletion_will_be_orphaned),
@@ -169,7 +174,6 @@ impl Scene<'_> {
         }
     }
 
-    /// The object's accessible description.
     fn accessible_description(&self, subject: &str, status: Option<&str>, object: &ObjectBox) -> String {
         let deleted_label = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
         let badge = object

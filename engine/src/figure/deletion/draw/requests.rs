@@ -78,11 +78,15 @@ impl Scene<'_> {
                 true => (Ink::Deleted, verb.as_str()),
                 false => (Ink::Accent, request.verb),
             };
-            let trail = drawing.group(format!("trail:{key}"), start.x, start.y);
+            let trail_group = drawing.group(format!("trail:{key}"), start.x, start.y);
             if is_from_worker {
-                let relative = |point: Point| Point::new(point.x - start.x, point.y - start.y);
-                let route = Route::quadratic(Point::default(), relative(control_point), relative(end));
-                route.draw(Stroke::new(ink, 1.3).dashed(3.0), false, trail);
+                let relative_to_start = |point: Point| Point::new(point.x - start.x, point.y - start.y);
+                let route = Route::quadratic(
+                    Point::default(),
+                    relative_to_start(control_point),
+                    relative_to_start(end),
+                );
+                route.draw(Stroke::new(ink, 1.3).dashed(3.0), false, trail_group);
             }
             let group = foreground.group(format!("request:{key}"), rect.x, rect.y);
             group.enter_from(format!("trail:{key}")).curve_via(control_point);
@@ -152,9 +156,9 @@ impl Scene<'_> {
                 .as_ref()
                 .map_or(rect_with_badge, |object| rect_with_badge.union(&object.rect))
         };
-        let others = (0..boxes.len()).filter(|&other| other != entity && boxes[other].is_some());
+        let other_entities = (0..boxes.len()).filter(|&other| other != entity && boxes[other].is_some());
         let frames = graph.frames.iter().map(|frame| frame.rect);
-        let occupied: Vec<Rect> = others
+        let occupied_rects: Vec<Rect> = other_entities
             .map(outline)
             .chain(frames)
             .chain(pills.iter().copied())
@@ -164,14 +168,14 @@ impl Scene<'_> {
         let bottom = boxes[entity]
             .as_ref()
             .map_or(reserved_rect.bottom(), |object| object.rect.bottom());
-        // Off-centre places leave the edges visible.
+        // An off-centre pill leaves the graph's edges visible.
         let offset = (0.22 * reserved_rect.width).min(32.0);
-        let left_edges = [
+        let candidate_xs = [
             reserved_rect.centre().x + offset,
             reserved_rect.centre().x - offset - width,
             pill.x,
         ];
-        let rects_below = left_edges.map(|x| self.clamp_to_area(x, bottom - OVERLAP, width, height));
+        let rects_below = candidate_xs.map(|x| self.clamp_to_area(x, bottom - OVERLAP, width, height));
         let rect_beside = |x: f64| [Rect::new(x, beside_y, width, height)];
         let candidates = [
             &rect_beside(reserved_rect.right() - OVERLAP)[..],
@@ -195,7 +199,7 @@ impl Scene<'_> {
                 rect.y
             };
             let path = rect.union(&Rect { y: lowest_y, ..rect });
-            bounds.covers(&path) && occupied.iter().all(|other| !other.intersects(&path))
+            bounds.covers(&path) && occupied_rects.iter().all(|other| !other.intersects(&path))
         })
     }
 
@@ -217,9 +221,9 @@ impl Scene<'_> {
                 false => Point::new(worker.right() - 30.0, worker.y),
             };
         }
-        let mut incoming = model.edges.iter().filter(|edge| edge.to == request.target);
+        let mut incoming_edges = model.edges.iter().filter(|edge| edge.to == request.target);
         let sender_entity = match request.sender {
-            Actor::Kubelet | Actor::TaintEviction => incoming
+            Actor::Kubelet | Actor::TaintEviction => incoming_edges
                 .find(|edge| edge.relation == Relation::Runs)
                 .map(|edge| edge.from),
             Actor::NamespaceController => (0..boxes.len()).find(|&other| {
@@ -233,7 +237,7 @@ impl Scene<'_> {
         };
         match sender_entity.and_then(|entity| boxes[entity].as_ref()) {
             Some(object) => object.rect.centre(),
-            // The user's commands come from the prompt below the picture.
+            // The user's commands come from the command prompt below the graph.
             None if request.sender == Actor::Client => {
                 Point::new(area.centre().x, area.bottom() - pill.height)
             }

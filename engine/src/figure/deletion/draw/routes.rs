@@ -47,8 +47,8 @@ impl Route {
         let upper_row_boxes = obstacles
             .iter()
             .filter(|rect| rect.y < from.y && rect.x < right && left < rect.right());
-        let start = upper_row_boxes.map(Rect::bottom).fold(from.y, f64::max) + STEM_LENGTH;
-        let mut points = vec![from, Point::new(from.x, start.min(to.y))];
+        let curve_start_y = upper_row_boxes.map(Rect::bottom).fold(from.y, f64::max) + STEM_LENGTH;
+        let mut points = vec![from, Point::new(from.x, curve_start_y.min(to.y))];
         let mut row_top = from.y;
         while let Some(top) = obstacles
             .iter()
@@ -144,8 +144,8 @@ fn point_on(&[a, b, c, d]: &[Point; 4], t: f64) -> Point {
 
 /// The position nearest to `x` at which a vertical line passes between the boxes of a row.
 fn nearest_gap(row: &[&Rect], x: f64, area: Rect) -> f64 {
-    let starts = row.iter().map(|rect| rect.right()).chain([area.x - 6.0]);
-    let gaps = starts.map(|start| {
+    let gap_starts = row.iter().map(|rect| rect.right()).chain([area.x - 6.0]);
+    let gaps = gap_starts.map(|start| {
         let left_edges = row.iter().map(|rect| rect.x).filter(|&left| left >= start);
         let end = left_edges.fold(area.right() + 6.0, f64::min);
         let margin = CLEARANCE.min((end - start) / 2.0);

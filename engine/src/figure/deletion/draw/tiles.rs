@@ -24,7 +24,7 @@ impl Scene<'_> {
                 "!"
             }
         });
-        let mark_width = warning.map_or(16.0, |text| (text_width(text, font_size) + 8.0).ceil().max(16.0));
+        let symbol_width = warning.map_or(16.0, |text| (text_width(text, font_size) + 8.0).ceil().max(16.0));
         if shows_name {
             let ink = if is_deleted || object.tone == Tone::Virtual {
                 Ink::Kind
@@ -34,7 +34,7 @@ impl Scene<'_> {
             group.text(Line {
                 struck: is_deleted,
                 ..Line::new(
-                    &self.fit_name(index, font_size, width - mark_width - 12.0),
+                    &self.fit_name(index, font_size, width - symbol_width - 12.0),
                     6.0,
                     y,
                     ink,
@@ -43,7 +43,7 @@ impl Scene<'_> {
             });
         }
         if let Some(text) = warning {
-            let rect = Rect::new(width - mark_width - 3.0, 3.0, mark_width, height - 6.0);
+            let rect = Rect::new(width - symbol_width - 3.0, 3.0, symbol_width, height - 6.0);
             return draw_badge(group, rect, text, font_size, Ink::OnAccent, Ink::Deleted);
         }
         let centre = Point::new(width - height / 2.0, height / 2.0);
@@ -56,7 +56,7 @@ impl Scene<'_> {
             (Some(Forecast::Orphaned | Forecast::LosesOwner), ..) => "−",
             (Some(Forecast::Stuck), ..) => "!",
             (_, Some(fraction), tone) => {
-                group.gauge(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
+                group.add_dial(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
                 return;
             }
             (_, _, Tone::Waiting | Tone::Stuck) => "…",

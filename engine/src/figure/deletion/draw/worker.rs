@@ -11,18 +11,18 @@ use kubeloupe_core::sim::{ClassReason, Decision, QueueReason, ReferenceClass};
 
 /// The text of one operation.
 struct OperationLine {
-    /// The HTTP method, or empty.
+    /// The HTTP method. Empty if the operation is not a request.
     verb: &'static str,
     text: String,
     /// The outcome, such as a status code.
     result: String,
-    /// Shown before `result` if it fits.
+    /// Additional text, such as the propagation policy. It is shown before `result` if it fits.
     detail: String,
     ink: Ink,
 }
 
 impl Scene<'_> {
-    /// The line for the worker's title and item.
+    /// The area of the worker's title and current item.
     pub(super) fn worker_header(&self) -> Option<Rect> {
         let layout = &self.layout.collector;
         let worker = self.panel_to_drawing(layout.worker?);
@@ -73,7 +73,7 @@ impl Scene<'_> {
             lang,
             deletion_worker_label,
             count = label_parts.len(),
-            checks = label_parts.join(lang.comma())
+            operations = label_parts.join(lang.comma())
         );
         let group = drawing.group("worker", worker.x, worker.y).describe("", label);
         let border = if attempt.is_some() {
@@ -114,11 +114,11 @@ impl Scene<'_> {
                 .filter(|part| !part.is_empty());
             let detail_and_result = detail_and_result.collect::<Vec<_>>().join(" · ");
             let is_success = line.result.starts_with('2') && !line.detail.is_empty();
-            let results = [
+            let result_candidates = [
                 &detail_and_result,
                 if is_success { &line.detail } else { &line.result },
             ];
-            let result = results.into_iter().find(fits).unwrap_or(&line.result);
+            let result = result_candidates.into_iter().find(fits).unwrap_or(&line.result);
             if !line.verb.is_empty() {
                 group.text(Line::new(line.verb, 0.0, y, ink).size(font_size).mono().bold());
             }
@@ -177,9 +177,9 @@ impl Scene<'_> {
                         line.detail = tr!(lang, deletion_other_uid).to_owned();
                     }
                     let (class_label, ink) = match class {
-                        ReferenceClass::Solid => (tr!(lang, picture_solid), Ink::Kept),
-                        ReferenceClass::Dangling => (tr!(lang, picture_dangling), Ink::Deleted),
-                        ReferenceClass::Waiting => (tr!(lang, picture_waiting), Ink::Waiting),
+                        ReferenceClass::Solid => (tr!(lang, picture_reference_solid), Ink::Kept),
+                        ReferenceClass::Dangling => (tr!(lang, picture_reference_dangling), Ink::Deleted),
+                        ReferenceClass::Waiting => (tr!(lang, picture_reference_waiting), Ink::Waiting),
                     };
                     (line.result, line.ink) = (class_label.to_owned(), ink);
                 }

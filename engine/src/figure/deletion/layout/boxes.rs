@@ -18,7 +18,7 @@ pub(super) const BORDER_PADDING: f64 = 9.0;
 /// The width of a box that is wide enough for a badge such as "will be deleted".
 const FORECAST_WIDTH: f64 = 112.0;
 /// The space below the last row, for a self-reference.
-const LOOP_HEIGHT: f64 = 34.0;
+const SELF_REFERENCE_HEIGHT: f64 = 34.0;
 
 /// One candidate for the sizes of the boxes.
 #[derive(Clone, Copy)]
@@ -44,11 +44,11 @@ pub(super) fn natural_width(entity: &Entity, metrics: BoxMetrics) -> f64 {
 
 /// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height.
 pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
-    let scales = match viewport.height {
+    let metrics_candidates = match viewport.height {
         None => &[BoxMetrics::FIGURE][..],
-        Some(_) => &BoxMetrics::SCALES[usize::from(viewport.interactive)..],
+        Some(_) => &BoxMetrics::FIXED_HEIGHT_SIZES[usize::from(viewport.interactive)..],
     };
-    let smallest = scales[scales.len() - 1];
+    let smallest_metrics = metrics_candidates[metrics_candidates.len() - 1];
     let new_sizing = |mut metrics: BoxMetrics, max_width: f64, max_text_rows, tile_width| {
         if viewport.interactive {
             metrics.min_width = metrics.min_width.max(FORECAST_WIDTH);
@@ -63,7 +63,7 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         }
     };
     let full_row_count = if viewport.interactive { 3 } else { 4 };
-    let mut candidates: Vec<_> = scales
+    let mut candidates: Vec<_> = metrics_candidates
         .iter()
         .map(|&metrics| new_sizing(metrics, 300.0, full_row_count, None))
         .collect();
@@ -84,14 +84,14 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         &[(full_row_count, None), (full_row_count, Some(130.0))]
     };
     for &(max_text_rows, tile_width) in reductions {
-        candidates.extend(widths.map(|width| new_sizing(smallest, width, max_text_rows, tile_width)));
+        candidates.extend(widths.map(|width| new_sizing(smallest_metrics, width, max_text_rows, tile_width)));
     }
     let mut shortest: Option<GraphLayout> = None;
     for (index, sizing) in candidates.into_iter().enumerate() {
         let Some((layout, wraps)) = sizing.place(model, area, viewport) else {
             continue;
         };
-        if layout.bottom <= area.bottom() + 0.5 && (!wraps || index + 1 >= scales.len()) {
+        if layout.bottom <= area.bottom() + 0.5 && (!wraps || index + 1 >= metrics_candidates.len()) {
             return layout;
         }
         if shortest
@@ -106,7 +106,7 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
 
 /// Divides the objects into blocks, the units that the layout places. Each object is its own block, except that
 /// `groups_siblings` combines leaves of one kind that have the same owners.
-fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
+fn group_into_blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
     let mut blocks: Vec<Vec<usize>> = Vec::new();
     if !groups_siblings {
         return (0..model.entities.len()).map(|entity| vec![entity]).collect();
@@ -139,7 +139,7 @@ impl Sizing {
     /// Returns the layout, and whether a level of the graph had to wrap onto further rows. `None` if there are too
     /// many blocks.
     fn place(self, model: &Model, area: Rect, viewport: Viewport) -> Option<(GraphLayout, bool)> {
-        let (metrics, blocks) = (self.metrics, blocks(model, self.tile_width.is_some()));
+        let (metrics, blocks) = (self.metrics, group_into_blocks(model, self.tile_width.is_some()));
         if blocks.len() > MAX_BLOCKS {
             return None;
         }
@@ -214,8 +214,12 @@ impl Sizing {
                 || ends.any(|(a, b)| a.min(b) <= row && row < a.max(b) || a == row && b == row)
         };
         let needs_gap_below: Vec<bool> = (0..row_heights.len()).map(needs_gap).collect();
-        let has_loop = edges.iter().any(|edge| edge.0 == edge.1);
-        let bottom_padding = if has_loop { LOOP_HEIGHT } else { inset + 2.0 };
+        let has_self_reference = edges.iter().any(|edge| edge.0 == edge.1);
+        let bottom_padding = if has_self_reference {
+            SELF_REFERENCE_HEIGHT
+        } else {
+            inset + 2.0
+        };
         let (rows, bottom) = spread_rows(
             metrics,
             row_heights,

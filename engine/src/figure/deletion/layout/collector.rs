@@ -30,7 +30,7 @@ impl CollectorParts {
     }
 
     /// Removes the queue items and graph builder activity of the hidden parts from `state`.
-    pub(in crate::figure::deletion) fn hide_unused(self, state: &mut State) {
+    pub(in crate::figure::deletion) fn clear_hidden_parts(self, state: &mut State) {
         for (items, _) in state
             .queues
             .iter_mut()
@@ -82,7 +82,7 @@ pub(in crate::figure::deletion) struct CollectorLayout {
 
 impl CollectorLayout {
     /// Returns the area that remains for the graph, and the layout of the collector.
-    pub(super) fn split(content: Rect, parts: CollectorParts, viewport: Viewport) -> (Rect, Self) {
+    pub(super) fn split_area(content: Rect, parts: CollectorParts, viewport: Viewport) -> (Rect, Self) {
         let (has_height, mut area) = (viewport.height.is_some(), content);
         let mut layout = CollectorLayout {
             parts,
@@ -167,38 +167,38 @@ impl CollectorLayout {
     }
 
     /// Uses the widest spacing that fits.
-    fn place_column(&mut self, space: Rect) {
+    fn place_column(&mut self, area: Rect) {
         // A height of 0 means that the height is unlimited, so skip the tightest spacings.
-        let min_step = if space.height > 0.0 { 0 } else { 3 };
-        for step in (min_step..=10).rev() {
-            self.place_column_with_spacing(space, f64::from(step) / 10.0);
-            if self.panel.height <= space.height {
+        let min_spacing_tenths = if area.height > 0.0 { 0 } else { 3 };
+        for spacing_tenths in (min_spacing_tenths..=10).rev() {
+            self.place_column_with_spacing(area, f64::from(spacing_tenths) / 10.0);
+            if self.panel.height <= area.height {
                 break;
             }
         }
-        self.panel.y += ((space.height - self.panel.height) / 2.0).max(0.0).floor();
+        self.panel.y += ((area.height - self.panel.height) / 2.0).max(0.0).floor();
     }
 
     /// `spacing` is 0 for the most compact column, and 1 for the most spacious.
-    fn place_column_with_spacing(&mut self, space: Rect, spacing: f64) {
+    fn place_column_with_spacing(&mut self, area: Rect, spacing: f64) {
         let interpolate = |compact: f64, spacious: f64| (compact + (spacious - compact) * spacing).round();
         let (padding, name_height) = (interpolate(7.0, 18.0), self.font_size + interpolate(5.0, 10.0));
         (self.item_height, self.line_height) = (
             self.font_size + interpolate(6.0, 14.0),
             self.font_size + interpolate(5.0, 16.0),
         );
-        let width = space.width - 2.0 * padding;
+        let width = area.width - 2.0 * padding;
         let (parts, item_height) = (self.parts, self.item_height);
         let mut lane_layouts = Vec::new();
         let mut add_lanes = |lanes: &[Lane], top: f64, item_rows: f64| {
             let lanes = parts.visible_lanes(lanes);
             let height = item_rows * (item_height + 3.0) + interpolate(3.0, 9.0);
-            let orphan_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font_size).ceil();
+            let orphan_queue_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font_size).ceil();
             for &lane in &lanes {
                 let (x, width) = match lane {
-                    Lane::AttemptToDelete if lanes.len() > 1 => (padding, width - orphan_width - 8.0),
+                    Lane::AttemptToDelete if lanes.len() > 1 => (padding, width - orphan_queue_width - 8.0),
                     Lane::AttemptToOrphan if lanes.len() > 1 => {
-                        (padding + width - orphan_width, orphan_width)
+                        (padding + width - orphan_queue_width, orphan_queue_width)
                     }
                     _ => (padding, width),
                 };
@@ -234,7 +234,7 @@ impl CollectorLayout {
             (lane_layouts, Some(builder), Some(worker), true);
         self.panel = Rect {
             height: y + padding,
-            ..space
+            ..area
         };
     }
 }

@@ -11,15 +11,16 @@ const CLEARANCES: [f64; 2] = [48.0, GAP];
 const MAX_WIDTH: f64 = 240.0;
 
 /// Adapts the previous layout to `model`. Returns `None` if most objects are new, or if one of them does not fit.
-pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<GraphLayout> {
-    let old = &previous.graph;
+pub(super) fn update_layout(previous: &Layout, model: &Model, area: Rect) -> Option<GraphLayout> {
+    let old_graph = &previous.graph;
     let namespace_count = |entities: &[Entity]| entities.iter().filter(|entity| entity.is_namespace).count();
-    if !old.frames.is_empty() || namespace_count(&previous.entities) != namespace_count(&model.entities) {
+    if !old_graph.frames.is_empty() || namespace_count(&previous.entities) != namespace_count(&model.entities)
+    {
         return None;
     }
-    let mut unmatched_placements: Vec<_> = previous.entities.iter().zip(&old.placements).collect();
+    let mut unmatched_placements: Vec<_> = previous.entities.iter().zip(&old_graph.placements).collect();
     let mut placements: Vec<Option<ObjectPlacement>> = vec![None; model.entities.len()];
-    for by_uid in [true, false] {
+    for matches_by_uid in [true, false] {
         for (entity, placement) in model
             .entities
             .iter()
@@ -27,7 +28,7 @@ pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<Gra
             .filter(|(_, placement)| placement.is_none())
         {
             let is_same = |old: &Entity| {
-                if by_uid {
+                if matches_by_uid {
                     old.id == entity.id
                 } else {
                     old.object_ref == entity.object_ref
@@ -44,7 +45,7 @@ pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<Gra
         return None;
     }
     for (index, entity) in model.entities.iter().enumerate() {
-        let width = natural_width(entity, old.metrics).min(MAX_WIDTH);
+        let width = natural_width(entity, old_graph.metrics).min(MAX_WIDTH);
         let mut placement = match placements[index].take() {
             // A box grows around its centre if a longer name needs it and the space is free.
             Some(placement) => {
@@ -60,19 +61,20 @@ pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<Gra
                     placement
                 }
             }
-            None => find_placement(model, index, width, &placements, old, area)?,
+            None => find_placement(model, index, width, &placements, old_graph, area)?,
         };
-        placement.rect.height = old
+        placement.rect.height = old_graph
             .metrics
             .box_height(entity.text_row_count.max(1).min(placement.max_text_rows?));
         placements[index] = Some(placement);
     }
     let mut layout = GraphLayout {
         placements: placements.into_iter().flatten().collect(),
-        ..old.clone()
+        ..old_graph.clone()
     };
-    layout.namespace_border = namespace_border(model, &layout).filter(|_| old.namespace_border.is_some());
-    (layout.namespace_border.is_some() == old.namespace_border.is_some()).then_some(layout)
+    layout.namespace_border =
+        namespace_border(model, &layout).filter(|_| old_graph.namespace_border.is_some());
+    (layout.namespace_border.is_some() == old_graph.namespace_border.is_some()).then_some(layout)
 }
 
 fn is_free(rect: Rect, clearance: f64, placements: &[Option<ObjectPlacement>], area: Rect) -> bool {

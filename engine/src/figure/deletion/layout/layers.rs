@@ -50,22 +50,24 @@ impl Graph<'_> {
             .chain(&isolated)
             .filter(|nodes| !nodes.is_empty())
         {
-            let rows = self.rows(nodes, &levels, width, &mut result.wraps);
+            let rows = self.split_into_rows(nodes, &levels, width, &mut result.wraps);
             let used_width = self.align(&rows, width, &mut result.centres);
-            let start = |top: usize| {
-                free_starts[top..top + rows.len()]
+            let free_start_at = |top_row: usize| {
+                free_starts[top_row..top_row + rows.len()]
                     .iter()
                     .copied()
                     .fold(0.0, f64::max)
             };
-            let fits = |&top: &usize| start(top) == 0.0 || start(top) + used_width <= width;
-            let top = (0..=count - rows.len()).find(fits).unwrap_or(0);
-            let left = start(top);
-            result.wraps |= top > 0 && nodes.len() > 1;
+            let fits = |&top_row: &usize| {
+                free_start_at(top_row) == 0.0 || free_start_at(top_row) + used_width <= width
+            };
+            let top_row = (0..=count - rows.len()).find(fits).unwrap_or(0);
+            let left = free_start_at(top_row);
+            result.wraps |= top_row > 0 && nodes.len() > 1;
             for (index, row) in rows.iter().enumerate() {
-                free_starts[top + index] = left + used_width + GAP;
+                free_starts[top_row + index] = left + used_width + GAP;
                 for &node in row {
-                    result.rows[node] = top + index;
+                    result.rows[node] = top_row + index;
                     result.centres[node] += left;
                 }
             }
@@ -123,7 +125,13 @@ impl Graph<'_> {
     }
 
     /// Splits the levels of a component into rows that fit.
-    fn rows(&self, nodes: &[usize], levels: &[usize], width: f64, wraps: &mut bool) -> Vec<Vec<usize>> {
+    fn split_into_rows(
+        &self,
+        nodes: &[usize],
+        levels: &[usize],
+        width: f64,
+        wraps: &mut bool,
+    ) -> Vec<Vec<usize>> {
         let mut rows = Vec::new();
         for level in 0..=levels.len() {
             let mut rest: Vec<usize> = nodes
@@ -156,19 +164,25 @@ impl Graph<'_> {
             self.remove_overlaps(row, centres);
         }
         for downwards in [true, false, true, false] {
-            for step in 0..rows.len() {
-                let index = if downwards { step } else { rows.len() - 1 - step };
-                let others = if downwards {
+            for sweep_index in 0..rows.len() {
+                let index = if downwards {
+                    sweep_index
+                } else {
+                    rows.len() - 1 - sweep_index
+                };
+                let swept_nodes = if downwards {
                     rows[..index].concat()
                 } else {
                     rows[index + 1..].concat()
                 };
                 for &node in &rows[index] {
                     let ends = self.edges.iter().flat_map(|&(from, to)| [(from, to), (to, from)]);
-                    let neighbours = ends.filter(|(source, other)| *source == node && others.contains(other));
-                    let xs: Vec<f64> = neighbours.map(|(_, other)| centres[other]).collect();
-                    if !xs.is_empty() {
-                        centres[node] = xs.iter().sum::<f64>() / xs.len() as f64;
+                    let neighbours =
+                        ends.filter(|(source, other)| *source == node && swept_nodes.contains(other));
+                    let neighbour_centres: Vec<f64> = neighbours.map(|(_, other)| centres[other]).collect();
+                    if !neighbour_centres.is_empty() {
+                        centres[node] =
+                            neighbour_centres.iter().sum::<f64>() / neighbour_centres.len() as f64;
                     }
                 }
                 if downwards {
@@ -177,15 +191,15 @@ impl Graph<'_> {
                 self.remove_overlaps(&rows[index], centres);
             }
         }
-        let sides = |side: f64| {
+        let side_offsets = |direction: f64| {
             rows.iter()
                 .flatten()
-                .map(move |&node| (node, side * self.widths[node] / 2.0))
+                .map(move |&node| (node, direction * self.widths[node] / 2.0))
         };
-        let left = sides(-1.0)
+        let left = side_offsets(-1.0)
             .map(|(node, offset)| centres[node] + offset)
             .fold(f64::MAX, f64::min);
-        let used_width = sides(1.0)
+        let used_width = side_offsets(1.0)
             .map(|(node, offset)| centres[node] + offset - left)
             .fold(0.0, f64::max);
         for row in &rows {

@@ -1,4 +1,4 @@
-//! Divides the viewport between the graph and the collector, and places the boxes.
+//! Divides the viewport between the ownership graph and the garbage collector's panel, and places the objects' boxes.
 
 mod boxes;
 mod collector;
@@ -23,16 +23,17 @@ pub(super) const BADGE_OVERHANG: f64 = 11.0;
 /// The sizes of a box's parts.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct BoxMetrics {
-    /// The font size of everything but the name.
+    /// The font size of everything but the object's name.
     pub font_size: f64,
     pub name_font_size: f64,
     pub min_width: f64,
 }
 
 impl BoxMetrics {
+    /// The sizes for static figures, whose height is not limited.
     const FIGURE: Self = Self::new(12.0, 13.0, 86.0);
     /// The sizes for viewports with a fixed height, from large to small.
-    const SCALES: [Self; 4] = [
+    const FIXED_HEIGHT_SIZES: [Self; 4] = [
         Self::new(16.0, 20.0, 170.0),
         Self::new(14.0, 17.0, 144.0),
         Self::new(13.0, 15.0, 116.0),
@@ -89,7 +90,7 @@ pub(super) struct GraphLayout {
     pub frames: Vec<Frame>,
     /// The border around a Namespace's contents, with the Namespace's index in `placements`.
     pub namespace_border: Option<(usize, Rect)>,
-    /// Whether this is a list by kind, which shows only the edges of a few objects.
+    /// Whether the objects are drawn as a list of tiles, sorted by kind. That layout shows only the edges of a few objects.
     pub is_list_layout: bool,
     /// The top of each row of boxes, and the most text rows that each of its boxes shows.
     rows: Vec<(f64, usize)>,
@@ -127,9 +128,9 @@ impl Layout {
             .height
             .map_or(0.0, |height| (height - top - bottom).max(0.0));
         let content = Rect::new(margin, top, viewport.width - 2.0 * margin, height);
-        let (mut area, mut collector) = CollectorLayout::split(content, parts, viewport);
+        let (mut area, mut collector) = CollectorLayout::split_area(content, parts, viewport);
         let graph = previous
-            .and_then(|previous| incremental::update(previous, model, area))
+            .and_then(|previous| incremental::update_layout(previous, model, area))
             .unwrap_or_else(|| place_graph(model, area, viewport));
         if !parts.collector_only {
             area.height = area.height.max(graph.bottom - area.y);

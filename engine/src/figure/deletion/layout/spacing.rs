@@ -1,4 +1,4 @@
-//! Spreads rows and columns over the available space.
+//! Spreads the ownership graph's rows and columns of boxes over the available space.
 
 use super::layers::GAP;
 use super::{BADGE_OVERHANG, BoxMetrics};
@@ -6,7 +6,7 @@ use crate::figure::Viewport;
 use crate::picture::Rect;
 
 const MAX_ROW_GAP: f64 = 110.0;
-/// An interactive picture leaves space for this many rows, so that the user can add dependents.
+/// An interactive graph leaves space for this many rows, so that the user can add dependents.
 const MIN_INTERACTIVE_ROWS: usize = 3;
 
 /// Distributes rows of boxes vertically. Returns the top of each row with the number of text rows that its boxes can
@@ -65,11 +65,11 @@ pub(super) fn spread_rows(
 /// Moves the boxes apart as far as `width` allows, and centres them. Returns their left edges.
 pub(super) fn spread_columns(centres: &[f64], widths: &[f64], width: f64, is_spacious: bool) -> Vec<f64> {
     let extent = |factor: f64| {
-        let sides = centres
+        let spans = centres
             .iter()
             .zip(widths)
             .map(|(x, box_width)| (x * factor - box_width / 2.0, x * factor + box_width / 2.0));
-        sides.fold((f64::MAX, f64::MIN), |bounds, span| {
+        spans.fold((f64::MAX, f64::MIN), |bounds, span| {
             (bounds.0.min(span.0), bounds.1.max(span.1))
         })
     };
@@ -87,16 +87,16 @@ pub(super) fn spread_columns(centres: &[f64], widths: &[f64], width: f64, is_spa
         .collect()
 }
 
-/// How far a box can grow on both sides.
+/// How far the box with this index can grow on both sides.
 pub(super) fn max_growth(
-    block: usize,
+    index: usize,
     left_edges: &[f64],
     widths: &[f64],
     rows: &[usize],
     width: f64,
 ) -> f64 {
-    let (left, right) = (left_edges[block], left_edges[block] + widths[block]);
-    let neighbours = (0..left_edges.len()).filter(|&other| other != block && rows[other] == rows[block]);
+    let (left, right) = (left_edges[index], left_edges[index] + widths[index]);
+    let neighbours = (0..left_edges.len()).filter(|&other| other != index && rows[other] == rows[index]);
     let gaps = neighbours
         .map(|other| (left_edges[other] - right).max(left - left_edges[other] - widths[other]) - GAP);
     gaps.fold(left.min(width - right), f64::min).floor()

@@ -14,7 +14,7 @@ const COLUMN_GAP: f64 = 10.0;
 const MIN_COLUMN_WIDTH: f64 = 104.0;
 /// Tiles can shrink to squares without names only in a group of at least this many siblings.
 const MIN_SIBLINGS_FOR_SQUARES: usize = 20;
-const METRICS: BoxMetrics = BoxMetrics::SCALES[3];
+const METRICS: BoxMetrics = BoxMetrics::FIXED_HEIGHT_SIZES[3];
 
 /// A grid of sibling objects under one heading.
 pub(super) struct Grid {
@@ -172,10 +172,10 @@ impl ListBuilder<'_> {
     /// Lists objects by kind in columns of similar height. The first column starts `first_column_offset` below `top`.
     /// Returns the bottom.
     fn add_section(&mut self, entities: &[usize], top: f64, first_column_offset: f64) -> f64 {
-        let kinds = group_by_kind(self.model, entities);
+        let kind_groups = group_by_kind(self.model, entities);
         let initial_frame_count = self.layout.frames.len();
         let mut height = first_column_offset.max(HEADING_HEIGHT + TILE_HEIGHT);
-        while !self.fill_columns(&kinds, top, first_column_offset, height) {
+        while !self.fill_columns(&kind_groups, top, first_column_offset, height) {
             self.layout.frames.truncate(initial_frame_count);
             height += 12.0;
         }
@@ -188,21 +188,21 @@ impl ListBuilder<'_> {
     /// Returns whether everything fits in columns of this height.
     fn fill_columns(
         &mut self,
-        kinds: &[Vec<usize>],
+        kind_groups: &[Vec<usize>],
         top: f64,
         first_column_offset: f64,
         height: f64,
     ) -> bool {
         let (mut column, mut y) = (0, first_column_offset);
-        for entities in kinds {
+        for entities in kind_groups {
             let squares_per_line = (((self.column_width + GAP) / (TILE_HEIGHT + GAP)) as usize).max(1);
-            let (per_line, width) = match entities.len() > self.max_named_tiles {
+            let (tiles_per_line, width) = match entities.len() > self.max_named_tiles {
                 true => (squares_per_line, TILE_HEIGHT),
                 false => (1, self.column_width),
             };
-            for (index, line) in entities.chunks(per_line).enumerate() {
-                let heading = if index == 0 { HEADING_HEIGHT } else { 0.0 };
-                let starts_column = y + heading + TILE_HEIGHT > height;
+            for (index, line) in entities.chunks(tiles_per_line).enumerate() {
+                let heading_height = if index == 0 { HEADING_HEIGHT } else { 0.0 };
+                let starts_column = y + heading_height + TILE_HEIGHT > height;
                 if starts_column {
                     (column, y) = (column + 1, 0.0);
                 }
@@ -242,18 +242,18 @@ fn group_by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
         "PersistentVolumeClaim",
         "PersistentVolume",
     ];
-    let kind = |entity: usize| model.entities[entity].object_ref.kind.as_str();
+    let kind_of = |entity: usize| model.entities[entity].object_ref.kind.as_str();
     let mut kinds: Vec<&str> = LEADING_KINDS.to_vec();
     for &entity in entities {
-        if !kinds.contains(&kind(entity)) {
-            kinds.push(kind(entity));
+        if !kinds.contains(&kind_of(entity)) {
+            kinds.push(kind_of(entity));
         }
     }
     let entities_of_kind = |kind_name: &&str| {
         entities
             .iter()
             .copied()
-            .filter(|&entity| kind(entity) == *kind_name)
+            .filter(|&entity| kind_of(entity) == *kind_name)
             .collect()
     };
     kinds.iter().map(entities_of_kind).collect()

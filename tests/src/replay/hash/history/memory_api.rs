@@ -1,4 +1,5 @@
-//! A reimplementation of the in-memory API that the revision history was recorded against.
+//! A reimplementation of the in-memory API server that the ControllerRevision history was recorded against. A *set* is
+//! the StatefulSet or DaemonSet that owns the revisions.
 
 use super::{Replay, sortable_time, text};
 use crate::replay::hash::as_i32;
@@ -6,9 +7,9 @@ use kubeloupe_core::workloads::history::{FailureReason, HistoryCall, HistoryResp
 use serde_json::{Value, json};
 
 impl Replay {
-    fn next_version(&mut self) -> String {
-        self.version += 1;
-        self.version.to_string()
+    fn next_resource_version(&mut self) -> String {
+        self.resource_version += 1;
+        self.resource_version.to_string()
     }
 
     /// Serves a call as the recorder's in-memory API does, and appends it to the call log.
@@ -81,10 +82,10 @@ impl Replay {
                 response
             }
             Err(error) => {
-                let (code, message, failure) = error_details(&error, resource, name);
+                let (code, message, reason) = error_details(&error, resource, name);
                 log_entry["code"] = code.into();
                 log_entry["error"] = message.into();
-                HistoryResponse::Refused(failure)
+                HistoryResponse::Refused(reason)
             }
         };
         self.calls.push(log_entry);
@@ -107,9 +108,9 @@ impl Replay {
                 continue;
             }
             *match_count += 1;
-            let from = fault["from"].as_u64().unwrap_or(1);
-            let to = fault["to"].as_u64().unwrap_or(u64::MAX);
-            if (from..=to).contains(match_count) {
+            let first_failing_call = fault["from"].as_u64().unwrap_or(1);
+            let last_failing_call = fault["to"].as_u64().unwrap_or(u64::MAX);
+            if (first_failing_call..=last_failing_call).contains(match_count) {
                 return fault["error"].as_str().map(str::to_owned);
             }
         }
@@ -122,30 +123,35 @@ impl Replay {
         call: &HistoryCall,
         log_entry: &Value,
     ) -> Result<(u16, Option<Value>, HistoryResponse), String> {
-        let find_index = |live: &[Value], name: &str| {
-            live.iter()
+        let find_index = |revisions: &[Value], name: &str| {
+            revisions
+                .iter()
                 .position(|revision| revision["metadata"]["name"] == name)
                 .ok_or_else(|| "NotFound".to_owned())
         };
-        let result_of_get =
+        let version_and_uid =
             |meta: &Value| json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
         match call {
             HistoryCall::GetParent => {
                 let meta = &self.live_set["metadata"];
-                let live = LiveParent {
+                let live_parent = LiveParent {
                     uid: text(&meta["uid"]),
                     deleted_s: sortable_time(&meta["deletionTimestamp"]),
                     collision_count: as_i32(&self.live_set["status"]["collisionCount"]),
                 };
-                Ok((200, Some(result_of_get(meta)), HistoryResponse::Parent(live)))
-            }
-            HistoryCall::WriteCount(collision_count) => {
-                let version = self.next_version();
-                self.live_set["status"]["collisionCount"] = (*collision_count).into();
-                self.live_set["metadata"]["resourceVersion"] = version.clone().into();
                 Ok((
                     200,
-                    Some(json!({ "resourceVersion": version })),
+                    Some(version_and_uid(meta)),
+                    HistoryResponse::Parent(live_parent),
+                ))
+            }
+            HistoryCall::WriteCount(collision_count) => {
+                let resource_version = self.next_resource_version();
+                self.live_set["status"]["collisionCount"] = (*collision_count).into();
+                self.live_set["metadata"]["resourceVersion"] = resource_version.clone().into();
+                Ok((
+                    200,
+                    Some(json!({ "resourceVersion": resource_version })),
                     HistoryResponse::Done,
                 ))
             }
@@ -153,25 +159,25 @@ impl Replay {
                 let index = find_index(&self.live_revisions, name)?;
                 let revision = &self.live_revisions[index];
                 let response = HistoryResponse::Revision(self.parse_revision(revision));
-                Ok((200, Some(result_of_get(&revision["metadata"])), response))
+                Ok((200, Some(version_and_uid(&revision["metadata"])), response))
             }
             HistoryCall::Create(revision) => {
                 if find_index(&self.live_revisions, &revision.name).is_ok() {
                     return Err("AlreadyExists".to_owned());
                 }
-                let version = self.next_version();
+                let resource_version = self.next_resource_version();
                 self.created_count += 1;
                 let mut object = log_entry["body"].clone();
                 let uid = format!("new-{:04}", self.created_count);
                 object["metadata"]["uid"] = uid.clone().into();
-                object["metadata"]["resourceVersion"] = version.clone().into();
+                object["metadata"]["resourceVersion"] = resource_version.clone().into();
                 object["metadata"]["namespace"] = "ns".into();
                 object["metadata"]["creationTimestamp"] = "2000-01-01T00:00:00Z".into();
                 let response = HistoryResponse::Revision(self.parse_revision(&object));
                 self.live_revisions.push(object);
                 Ok((
                     201,
-                    Some(json!({ "resourceVersion": version, "uid": uid })),
+                    Some(json!({ "resourceVersion": resource_version, "uid": uid })),
                     response,
                 ))
             }
@@ -183,18 +189,22 @@ impl Replay {
                 {
                     return Err("Conflict".to_owned());
                 }
-                let version = self.next_version();
-                object["metadata"]["resourceVersion"] = version.clone().into();
+                let resource_version = self.next_resource_version();
+                object["metadata"]["resourceVersion"] = resource_version.clone().into();
                 let response = HistoryResponse::Revision(self.parse_revision(&object));
                 self.live_revisions[index] = object;
-                Ok((200, Some(json!({ "resourceVersion": version })), response))
+                Ok((
+                    200,
+                    Some(json!({ "resourceVersion": resource_version })),
+                    response,
+                ))
             }
             HistoryCall::Adopt { name, uid } | HistoryCall::Release { name, uid } => {
                 let index = find_index(&self.live_revisions, name)?;
                 if self.live_revisions[index]["metadata"]["uid"] != *uid {
                     return Err("Invalid".to_owned());
                 }
-                let version = self.next_version();
+                let resource_version = self.next_resource_version();
                 let patch: Value = serde_json::from_str(log_entry["patch"].as_str().unwrap_or_default())
                     .map_err(|error| error.to_string())?;
                 let meta = &mut self.live_revisions[index]["metadata"];
@@ -203,10 +213,10 @@ impl Replay {
                 } else if let Some(meta) = meta.as_object_mut() {
                     meta.remove("ownerReferences");
                 }
-                meta["resourceVersion"] = version.clone().into();
+                meta["resourceVersion"] = resource_version.clone().into();
                 Ok((
                     200,
-                    Some(json!({ "resourceVersion": version })),
+                    Some(json!({ "resourceVersion": resource_version })),
                     HistoryResponse::Done,
                 ))
             }
@@ -224,15 +234,15 @@ impl Replay {
                 Ok((200, None, HistoryResponse::Done))
             }
             HistoryCall::LabelPod { name, hash } => {
-                let version = self.next_version();
+                let resource_version = self.next_resource_version();
                 let pod = self.pods.iter_mut().find(|pod| pod["metadata"]["name"] == *name);
                 if let Some(pod) = pod {
                     pod["metadata"]["labels"]["controller-revision-hash"] = hash.clone().into();
-                    pod["metadata"]["resourceVersion"] = version.clone().into();
+                    pod["metadata"]["resourceVersion"] = resource_version.clone().into();
                 }
                 Ok((
                     200,
-                    Some(json!({ "resourceVersion": version })),
+                    Some(json!({ "resourceVersion": resource_version })),
                     HistoryResponse::Done,
                 ))
             }
@@ -276,22 +286,22 @@ impl Replay {
     pub(super) fn write_stateful_set_status(
         &mut self,
         collision_count: i32,
-        (current, update): (&str, &str),
+        (current_revision, update_revision): (&str, &str),
     ) {
         let mut status = self.cached_set["status"].clone();
         status["collisionCount"] = collision_count.into();
-        status["currentRevision"] = current.into();
-        status["updateRevision"] = update.into();
+        status["currentRevision"] = current_revision.into();
+        status["updateRevision"] = update_revision.into();
         status["observedGeneration"] = self.cached_set["metadata"]["generation"].clone();
         if status == self.cached_set["status"] {
             return;
         }
-        let version = self.next_version();
+        let resource_version = self.next_resource_version();
         let meta = &self.cached_set["metadata"];
         self.calls.push(json!({
             "verb": "update", "resource": "statefulsets", "subresource": "status", "name": meta["name"], "code": 200,
             "body": { "metadata": { "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] }, "status": status },
-            "result": { "resourceVersion": version },
+            "result": { "resourceVersion": resource_version },
         }));
     }
 }

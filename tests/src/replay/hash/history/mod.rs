@@ -10,15 +10,16 @@ use kubeloupe_core::workloads::history::{
 };
 use serde_json::{Value, json};
 
-/// Replays a revision history recording. Returns the number of calls, or the first difference.
+/// Replays a revision history recording, which has one *round* for each sync. Returns the number of calls, or the first
+/// difference.
 pub fn replay_history(recording: &Value) -> Result<usize, String> {
     let rounds = recording["out"].as_array().ok_or("no rounds")?;
     let mut replay = Replay::new(recording);
     let mut call_count = 0;
-    for (number, round) in rounds.iter().enumerate() {
-        let add_context = |difference| format!("round {number}: {difference}");
+    for (index, round) in rounds.iter().enumerate() {
+        let add_context = |difference| format!("round {index}: {difference}");
         call_count += replay.replay_round(recording, round).map_err(add_context)?;
-        replay.refresh();
+        replay.refresh_caches();
     }
     Ok(call_count)
 }
@@ -38,8 +39,8 @@ struct Replay {
     /// Each recorded fault, with the number of calls that have matched it.
     faults: Vec<(Value, u64)>,
     calls: Vec<Value>,
-    /// The latest resourceVersion.
-    version: u64,
+    /// The resourceVersion of the latest write.
+    resource_version: u64,
     /// The number of objects created, from which new UIDs are derived.
     created_count: u64,
 }
@@ -50,16 +51,16 @@ fn array_or_empty(value: &Value) -> Vec<Value> {
 
 impl Replay {
     fn new(recording: &Value) -> Replay {
-        let cached = array_or_empty(&recording["revisions"]);
-        let live = match recording.get("liveRevisions") {
-            Some(live) => array_or_empty(live),
-            None => cached.clone(),
+        let cached_revisions = array_or_empty(&recording["revisions"]);
+        let live_revisions = match recording.get("liveRevisions") {
+            Some(revisions) => array_or_empty(revisions),
+            None => cached_revisions.clone(),
         };
         Replay {
             kind: recording["controller"].as_str().unwrap_or_default().to_owned(),
             cached_set: recording["set"].clone(),
-            cached_revisions: cached,
-            live_revisions: live,
+            cached_revisions,
+            live_revisions,
             live_set: recording.get("liveSet").unwrap_or(&recording["set"]).clone(),
             pods: array_or_empty(&recording["pods"]),
             faults: array_or_empty(&recording["faults"])
@@ -67,14 +68,13 @@ impl Replay {
                 .map(|fault| (fault, 0))
                 .collect(),
             calls: Vec::new(),
-            version: 1000,
+            resource_version: 1000,
             created_count: 0,
         }
     }
 
-    /// Refreshes the caches from the API between rounds, which are the recorded syncs. A cached StatefulSet is not
-    /// refreshed.
-    fn refresh(&mut self) {
+    /// Refreshes the caches from the API between syncs. A cached StatefulSet is not refreshed.
+    fn refresh_caches(&mut self) {
         self.cached_revisions = self.live_revisions.clone();
         if self.kind == "DaemonSet" {
             self.cached_set = self.live_set.clone();
@@ -112,45 +112,51 @@ impl Replay {
     ) -> Result<usize, String> {
         let revisions = list_revisions(parent, &self.revisions());
         let semantic_comparison = recording["gates"]["StatefulSetSemanticRevisionComparison"] != false;
-        let pods = self.labelled_pods();
+        let pods = self.owned_pods();
         // A recording with a `through` field covers the whole sync, including adoption and the status update.
         let is_full_sync = recording.get("through").is_some();
-        let choice_result = self.run_phase(|cx| {
+        let selection_result = self.run_phase(|cx| {
             if is_full_sync {
                 adopt_orphans(parent, &revisions, cx)?;
             }
             select_revisions(parent, &revisions, semantic_comparison, cx)
         });
-        let error = choice_result.as_ref().err().map(|error| self.error_text(error));
-        let choice = choice_result.ok();
+        let error = selection_result
+            .as_ref()
+            .err()
+            .map(|error| self.error_text(error));
+        let selection = selection_result.ok();
         if is_full_sync {
-            if let Some(choice) = &choice {
-                self.write_stateful_set_status(choice.collision_count, completed_revision_names(choice));
+            if let Some(selection) = &selection {
+                self.write_stateful_set_status(
+                    selection.collision_count,
+                    completed_revision_names(selection),
+                );
             }
         } else {
             let revision_json =
                 |revision: &Revision| json!({ "name": revision.name, "revision": revision.number });
             let field = |name: &str| round.get(name).cloned().unwrap_or(Value::Null);
-            let current = choice
+            let current = selection
                 .as_ref()
-                .map_or(Value::Null, |choice| revision_json(&choice.current));
-            let update = choice
+                .map_or(Value::Null, |selection| revision_json(&selection.current));
+            let update = selection
                 .as_ref()
-                .map_or(Value::Null, |choice| revision_json(&choice.update));
+                .map_or(Value::Null, |selection| revision_json(&selection.update));
             check_eq("current", current, field("current"))?;
             check_eq("update", update, field("update"))?;
-            if let Some(choice) = &choice {
+            if let Some(selection) = &selection {
                 check_eq(
                     "count",
-                    Some(choice.collision_count),
+                    Some(selection.collision_count),
                     as_i32(&round["collisionCount"]),
                 )?;
             }
         }
         let mut truncate_error = None;
-        // A sync that fails to adopt or choose revisions returns before it truncates the history.
-        if !is_full_sync || choice.is_some() {
-            let outcome = self.run_phase(|cx| truncate(parent, &revisions, choice.as_ref(), &pods, cx));
+        // A sync that fails to adopt or select revisions returns before it truncates the history.
+        if !is_full_sync || selection.is_some() {
+            let outcome = self.run_phase(|cx| truncate(parent, &revisions, selection.as_ref(), &pods, cx));
             truncate_error = outcome.err().map(|error| self.error_text(&error));
         }
         check_eq("error", error.as_deref(), round["error"].as_str())?;
@@ -163,13 +169,17 @@ impl Replay {
     }
 
     fn sync_daemon_set(&mut self, round: &Value, parent: &Parent) -> Result<usize, String> {
-        let cached = self.revisions();
-        let pods = self.labelled_pods();
-        let history = self.run_phase(|cx| construct_history(parent, &cached, &pods, cx));
+        let cached_revisions = self.revisions();
+        let pods = self.owned_pods();
+        let history = self.run_phase(|cx| construct_history(parent, &cached_revisions, &pods, cx));
         self.compare_error(history.as_ref().err(), &round["error"])?;
         let call_count = compare_calls(&self.calls, &round["calls"], Some("controllerrevisions"))?;
-        let live_count = self.live_set["status"].get("collisionCount").cloned();
-        check_eq("live count", live_count.as_ref(), round.get("liveCollisionCount"))?;
+        let live_collision_count = self.live_set["status"].get("collisionCount").cloned();
+        check_eq(
+            "live count",
+            live_collision_count.as_ref(),
+            round.get("liveCollisionCount"),
+        )?;
         let Ok(history) = history else {
             check_eq("current", &Value::Null, &round["current"])?;
             return Ok(call_count);
@@ -226,7 +236,7 @@ impl Replay {
             return Err(format!("error: simulated {error:?}, recorded {recorded}"));
         };
         // Remove the revision's name from upstream's message, because `CannotAdopt` holds only the cause.
-        let without_revision = |message: &str| match message.split_once("): ") {
+        let strip_revision_name = |message: &str| match message.split_once("): ") {
             Some((prefix, cause)) if prefix.starts_with("can't adopt ControllerRevision ") => {
                 format!("can't adopt ControllerRevisions: {cause}")
             }
@@ -236,7 +246,7 @@ impl Replay {
         let mut recorded: Vec<String> = aggregate
             .iter()
             .filter_map(Value::as_str)
-            .map(without_revision)
+            .map(strip_revision_name)
             .collect();
         simulated.sort();
         recorded.sort();
@@ -244,12 +254,12 @@ impl Replay {
     }
 
     fn error_text(&self, error: &HistoryError) -> String {
-        let call_error = |number: usize| {
+        let call_error = |call_index: usize| {
             let mut phase_calls = self
                 .calls
                 .iter()
                 .filter(|call| call.get("earlierPhase").is_none());
-            phase_calls.nth(number).map_or(String::new(), |call| {
+            phase_calls.nth(call_index).map_or(String::new(), |call| {
                 call["error"].as_str().unwrap_or_default().to_owned()
             })
         };
@@ -257,7 +267,7 @@ impl Replay {
         let name = meta["name"].as_str().unwrap_or_default();
         match error {
             HistoryError::Pending => "pending".to_owned(),
-            HistoryError::Refused { call, .. } => call_error(*call),
+            HistoryError::Refused { call: call_index, .. } => call_error(*call_index),
             HistoryError::NameMissing => "resource name may not be empty".to_owned(),
             HistoryError::Claim(errors) => errors
                 .iter()
@@ -282,8 +292,8 @@ impl Replay {
                     } => format!(
                         "can't recheck DeletionTimestamp: original {kind} ns/{name} is gone: got uid {actual_uid}, wanted {expected_uid}"
                     ),
-                    CannotAdopt::Get(call) => {
-                        format!("can't recheck DeletionTimestamp: {}", call_error(*call))
+                    CannotAdopt::Get(call_index) => {
+                        format!("can't recheck DeletionTimestamp: {}", call_error(*call_index))
                     }
                 };
                 format!("can't adopt ControllerRevisions: {cause}")
@@ -321,8 +331,8 @@ fn compare_calls(
             start += run_length;
         }
     }
-    for (number, (simulated, recorded)) in simulated.iter().zip(&recorded).enumerate() {
-        check_eq(&format!("call {number}"), simulated, recorded)?;
+    for (index, (simulated, recorded)) in simulated.iter().zip(&recorded).enumerate() {
+        check_eq(&format!("call {index}"), simulated, recorded)?;
     }
     check_eq("calls", simulated.len(), recorded.len())?;
     Ok(simulated.len())
@@ -332,7 +342,7 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-/// Converts a timestamp to a number that preserves its order, which is all that the history code uses.
+/// Converts a timestamp to a number that preserves its order. The controllers only compare these times.
 fn sortable_time(value: &Value) -> Option<i64> {
     let digits: String = value.as_str()?.chars().filter(char::is_ascii_digit).collect();
     digits.parse().ok()

@@ -1,9 +1,10 @@
-//! Converts the recorded StatefulSets, DaemonSets, ControllerRevisions and pods to the input types of the history code.
+//! Converts the recorded StatefulSets, DaemonSets, ControllerRevisions and pods to the input types of
+//! [`kubeloupe_core::workloads::history`].
 
 use super::{Replay, array_or_empty, sortable_time, text};
 use crate::replay::hash::RECORDED_MINOR;
 use crate::replay::hash::{as_i32, template_from_json};
-use kubeloupe_core::hash::{Form, Integers, PreparedTemplate, Template, prepare, revision_data};
+use kubeloupe_core::hash::{Form, IntegerFormat, PreparedTemplate, Template, prepare, revision_data};
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{Controller, LabelledPod, Parent, Revision};
 use serde_json::{Map, Value, json};
@@ -23,15 +24,16 @@ impl Replay {
         prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))
     }
 
-    fn integer_encoding(&self) -> Integers {
+    fn integer_encoding(&self) -> IntegerFormat {
         // Integers in a StatefulSet's revisions pass through a `float64`, so large ones lose precision.
         if self.kind == "StatefulSet" {
-            Integers::Float64
+            IntegerFormat::Float64
         } else {
-            Integers::Exact
+            IntegerFormat::Exact
         }
     }
 
+    /// Converts the cached StatefulSet or DaemonSet, which is the parent of the revisions.
     pub(super) fn parent(&self, template: &PreparedTemplate) -> Parent {
         let (meta, spec, status) = (
             &self.cached_set["metadata"],
@@ -101,8 +103,8 @@ impl Replay {
         Some(revision_data(&prepared, self.integer_encoding()).into())
     }
 
-    /// Returns the pods that the set owns and selects.
-    pub(super) fn labelled_pods(&self) -> Vec<LabelledPod> {
+    /// Returns the pods that the StatefulSet or DaemonSet owns and selects.
+    pub(super) fn owned_pods(&self) -> Vec<LabelledPod> {
         let selector = string_map(&self.cached_set["spec"]["selector"]["matchLabels"]);
         let uid = &self.cached_set["metadata"]["uid"];
         let is_owned = |pod: &&Value| {
@@ -115,6 +117,7 @@ impl Replay {
         pods.map(|pod| LabelledPod {
             name: text(&pod["metadata"]["name"]),
             hash: string_map(&pod["metadata"]["labels"]).remove("controller-revision-hash"),
+            // Whether the pod is assigned to a node.
             has_target: !text(&pod["spec"]["nodeName"]).is_empty(),
         })
         .collect()

@@ -8,7 +8,7 @@ use crate::text::{format_time, outcome_name, policy_description, policy_name};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
 use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
 use kubeloupe_formats::forecast::{
-    Summary, assumptions, describe_outages, headline, outage_title, stopped_objects, warnings,
+    Summary, assumptions, describe_outages, headline, objects_with_outage, outage_title, warnings,
 };
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -103,7 +103,7 @@ fn policy_card(lang: Lang, cascade: Cascade, outcomes: Option<&Outcomes>, cancel
                         <strong>{tr!(lang, policy_volumes_destroyed, count = totals.volumes)}</strong>
                     }
                     if !outcomes.impact.outages.is_empty() {
-                        <strong>{tr!(lang, policy_outages, count = stopped_objects(&outcomes.impact).len())}</strong>
+                        <strong>{tr!(lang, policy_outages, count = objects_with_outage(&outcomes.impact).len())}</strong>
                     }
                     {counts(lang, &totals)}
                     <small>{ending(lang, outcomes, &totals)}</small>

@@ -9,7 +9,7 @@ use kubeloupe_core::workloads::EXPECTATIONS_TIMEOUT;
 use kubeloupe_engine::kubectl::default_namespace;
 use kubeloupe_engine::workloads::{Recording, Sample};
 use kubeloupe_engine::{Run, Session};
-use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unbound_action};
+use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unresolved_action};
 use kubeloupe_formats::{Source, limits::Limits, text::Lang};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -272,7 +272,7 @@ impl Comparison {
                     name: "action",
                     bytes: text.as_bytes(),
                 };
-                read_unbound_action(source, world, scenario.epoch, Limits::default()).ok()
+                read_unresolved_action(source, world, scenario.epoch, Limits::default()).ok()
             });
             // Only a damaged link has an unreadable action.
             let Some(actions) = actions.collect::<Option<Vec<_>>>() else {

@@ -1,8 +1,8 @@
 use super::{Workload, revision_data};
 use kubeloupe_core::hash::analyse::{AnnotatedDump, explain};
 use kubeloupe_core::hash::{
-    Certainty, HashError, Integers, PreparedTemplate, controller_revision_name, prepare, replica_set_name,
-    revision_hash, safe_decode, truncates_replica_set_names,
+    Certainty, HashError, IntegerFormat, PreparedTemplate, controller_revision_name, prepare,
+    replica_set_name, revision_hash, safe_decode, truncates_replica_set_names,
 };
 use std::rc::Rc;
 
@@ -66,7 +66,7 @@ impl VersionHash {
         let (object, minor) = (&workload.object, prepared.minor);
         let (hash, label, sum, name);
         if workload.hashes_revision_data() {
-            let data = kubeloupe_core::hash::revision_data(prepared, Integers::Float64);
+            let data = kubeloupe_core::hash::revision_data(prepared, IntegerFormat::Float64);
             // A StatefulSet without a count starts with 0 (HS-22).
             hash = revision_hash(&data, Some(collision_count.unwrap_or(0)));
             sum = safe_decode(&hash).unwrap_or_default();

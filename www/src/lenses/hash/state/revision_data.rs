@@ -1,5 +1,5 @@
 use kubeloupe_core::hash::analyse::{AnnotatedDump, Origin, Part};
-use kubeloupe_core::hash::{Integers, PreparedTemplate, Template, Value, go_json};
+use kubeloupe_core::hash::{IntegerFormat, PreparedTemplate, Template, Value, go_json};
 
 /// The JSON data of a StatefulSet's ControllerRevision, annotated with the field of each byte range (HS-19). JSON omits
 /// unset fields, so no part has [`Origin::Zero`].
@@ -42,7 +42,7 @@ impl Writer {
                     } else {
                         format!(".{name}")
                     };
-                    let key = go_json(&Value::text(name), Integers::Float64);
+                    let key = go_json(&Value::text(name), IntegerFormat::Float64);
                     self.part(
                         &segment,
                         &format!("{key}:"),
@@ -63,7 +63,7 @@ impl Writer {
                 }
                 self.text.push(']');
             }
-            other => self.text.push_str(&go_json(other, Integers::Float64)),
+            other => self.text.push_str(&go_json(other, IntegerFormat::Float64)),
         }
     }
 
@@ -112,7 +112,7 @@ mod tests {
             for minor in [29, 33, 34, 37] {
                 let prepared = prepare(&workload.template, Form::Manifest, minor).unwrap();
                 let explained = explain(&prepared, &workload.template);
-                assert_eq!(explained.text, revision_data(&prepared, Integers::Float64));
+                assert_eq!(explained.text, revision_data(&prepared, IntegerFormat::Float64));
                 for part in &explained.parts {
                     assert!(part.start < part.end);
                 }

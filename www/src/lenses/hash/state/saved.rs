@@ -4,7 +4,7 @@ use super::manifest::manifest;
 use super::{CompareWith, HashState, Panel, Search, Workload};
 use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
-use kubeloupe_core::hash::{Form, Integers, go_json};
+use kubeloupe_core::hash::{Form, IntegerFormat, go_json};
 use kubeloupe_core::object::merge_fields;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -175,7 +175,10 @@ impl HashState {
 }
 
 fn object(workload: &Workload) -> Value {
-    let text = go_json(&manifest(&workload.object, &workload.template), Integers::Exact);
+    let text = go_json(
+        &manifest(&workload.object, &workload.template),
+        IntegerFormat::Exact,
+    );
     let mut object = serde_json::from_str(&text).unwrap_or_default();
     if !workload.object.kind.is_empty() {
         merge_fields(

@@ -11,7 +11,7 @@ use kubeloupe_engine::nodes::{NodeRecorder, NodeReport};
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unbound_action};
+use kubeloupe_formats::scenario::{Scenario, TimedAction, Until, read_unresolved_action};
 use kubeloupe_formats::text::{Lang, describe_error};
 use std::rc::Rc;
 
@@ -100,7 +100,7 @@ impl RunRequest {
                 name: "kubectl",
                 bytes: text.as_bytes(),
             };
-            let action = read_unbound_action(source, &mut world, scenario.epoch, Limits::default());
+            let action = read_unresolved_action(source, &mut world, scenario.epoch, Limits::default());
             let (at, action) = (
                 Time(request.at),
                 action.map_err(|error| describe_error(&error, lang))?,

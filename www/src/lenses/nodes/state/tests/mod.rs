@@ -72,7 +72,11 @@ impl NodesState {
     }
 
     fn count_events(&self, name: &str) -> usize {
-        self.shown().log.iter().filter(|event| event.name == name).count()
+        self.shown()
+            .key_events
+            .iter()
+            .filter(|event| event.name == name)
+            .count()
     }
 }
 

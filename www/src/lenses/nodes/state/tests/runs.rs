@@ -30,7 +30,11 @@ fn assert_matches_run(state: &NodesState, text: &str) {
     });
     let mut expected: Vec<String> = added.map(|node| node.at.clone()).collect();
     expected.dedup();
-    let taints = state.shown().log.iter().filter(|event| event.name == "tainted");
+    let taints = state
+        .shown()
+        .key_events
+        .iter()
+        .filter(|event| event.name == "tainted");
     assert_eq!(
         Vec::from_iter(taints.map(|event| event.time.to_string())),
         expected,
@@ -162,7 +166,7 @@ fn a_large_cluster_counts_pods_in_batches() {
     assert_eq!(state.totals(), [4, 4, 800]);
     let last = state
         .shown()
-        .log
+        .key_events
         .iter()
         .rfind(|event| event.name == "evicted")
         .unwrap();

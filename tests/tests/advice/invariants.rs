@@ -36,8 +36,10 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
         "{text}"
     );
 
+    // The baseline is the simulation of the dump without any fix.
     let baseline = dump.run_baseline();
     for (cause_index, cause) in report.causes.iter().enumerate() {
+        // The possible values of a step's `step` field, in the order in which they must appear.
         let step_order = ["confirm", "fix", "force"];
         assert!(
             cause
@@ -108,7 +110,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
             for action in fix.actions(&world) {
                 world
                     .apply_silently(&action)
-                    .expect("requests are always possible");
+                    .expect("a client request can always be applied");
             }
             assert!(world.run_silently(Schedule::Fair, None, 1_000_000), "{text}");
             check_effects(dump, baseline.world(), &world, step, &text);
@@ -138,12 +140,12 @@ fn check_effects(dump: &Forecaster, baseline: &World, fixed_world: &World, step:
         ]
         .map(|part| cluster.names.text(part));
         let name = format!("{kind} {namespace}/{name}").replace(" /", " ");
-        // `frees` lists the stuck objects that the step removes.
+        // `frees` lists the stuck objects that the step removes, and `what` is the step's description.
         if effects.frees.contains(&name) {
             assert_eq!(
                 deletion_progress(fixed_world, object),
                 2,
-                "{name} is not freed by `{}`: {text}",
+                "{name} is not removed by `{}`: {text}",
                 step.what
             );
         } else if deletion_progress(fixed_world, object) > deletion_progress(baseline, object) {

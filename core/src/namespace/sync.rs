@@ -1,5 +1,5 @@
 use super::conditions::updated_conditions;
-use super::content::{ContentDeletion, Findings};
+use super::content::{ContentDeletion, DeletionSummary};
 use super::controller::{NamespaceContext, Settings};
 use crate::model::{
     Cluster, Decision, Digester, Effect, Finalize, Identity, NamespaceDecision, NamespaceStatus, Request,
@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 /// One sync of a terminating namespace, suspended at an API request (upstream: `namespacedResourcesDeleter.Delete`;
 /// NS-11).
 #[derive(Clone, Debug)]
-pub(super) struct Pass {
+pub(super) struct NamespaceSync {
     /// The path of the Namespace object.
     target: Target,
     pub(super) request: Request,
@@ -32,42 +32,42 @@ enum Stage {
     RereadBeforeMarking(Arc<Object>),
     DeleteContent(Arc<Object>, Box<ContentDeletion>),
     /// Updates `status.conditions`.
-    UpdateConditions(Arc<Object>, Box<Findings>),
+    UpdateConditions(Arc<Object>, Box<DeletionSummary>),
     /// Removes `kubernetes` from `spec.finalizers`.
     Finalize(Arc<Object>),
     /// Gets the namespace again after a conflict in `Finalize`.
     RereadBeforeFinalizing(Arc<Object>),
 }
 
-/// What a pass does next: send another request, or finish.
+/// What a sync does next: send another request, or finish.
 #[derive(Debug)]
 pub(super) enum NextStep {
-    Call(Pass),
+    Call(NamespaceSync),
     End(Outcome),
 }
 
-/// The result of a pass.
+/// The result of a sync.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Outcome {
     Done,
     /// Content remains, and is expected to be gone in `estimate_s` seconds.
     Remaining {
         estimate_s: i64,
-        /// Whether pods are within their grace period, so that a later pass may get a different result.
-        in_grace_period: bool,
+        /// Whether pods are within their grace period, so that a later sync may get a different result.
+        has_pods_in_grace_period: bool,
     },
     Failed {
-        in_grace_period: bool,
+        has_pods_in_grace_period: bool,
     },
 }
 
 /// A failure that is unrelated to the namespace's content.
 const FAILED: Outcome = Outcome::Failed {
-    in_grace_period: false,
+    has_pods_in_grace_period: false,
 };
 
-impl Pass {
-    /// Starts a pass with a GET of the namespace. The pass ends at once if the cluster has no Namespace kind.
+impl NamespaceSync {
+    /// Starts a sync with a GET of the namespace. The sync ends immediately if the cluster has no Namespace kind.
     pub(super) fn begin(namespace: Name, cluster: &Cluster) -> NextStep {
         let Some(kind) = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE) else {
             return NextStep::End(Outcome::Done);
@@ -78,7 +78,7 @@ impl Pass {
             namespace: Name::EMPTY,
             name: namespace,
         };
-        NextStep::Call(Pass {
+        NextStep::Call(NamespaceSync {
             target,
             request: Request {
                 target,
@@ -127,12 +127,12 @@ impl Pass {
                     Err(outcome) => NextStep::End(outcome),
                 }
             }
-            Stage::DeleteContent(namespace, mut content) => {
-                content.handle_response(response, cx);
-                self.continue_content_deletion(namespace, content, cx)
+            Stage::DeleteContent(namespace, mut deletion) => {
+                deletion.handle_response(response, cx);
+                self.continue_content_deletion(namespace, deletion, cx)
             }
-            // A failure to write the conditions is ignored. The next pass writes them again.
-            Stage::UpdateConditions(namespace, findings) => self.conclude(namespace, &findings, cx),
+            // A failure to write the conditions is ignored. The next sync writes them again.
+            Stage::UpdateConditions(namespace, summary) => self.decide_outcome(namespace, &summary, cx),
             Stage::Finalize(namespace) if is_conflict(response) => {
                 self.suspend_at_request(Verb::Get, Stage::RereadBeforeFinalizing(namespace))
             }
@@ -174,8 +174,8 @@ impl Pass {
         let is_finalized = namespace_facts(&namespace).is_none_or(|facts| facts.spec_finalizers.is_empty());
         match namespace.meta.deletion_timestamp {
             Some(deleted_at) if !is_finalized => {
-                let content = ContentDeletion::new(self.target.name, deleted_at, cx, settings);
-                self.continue_content_deletion(namespace, Box::new(content), cx)
+                let deletion = ContentDeletion::new(self.target.name, deleted_at, cx, settings);
+                self.continue_content_deletion(namespace, Box::new(deletion), cx)
             }
             _ => NextStep::End(Outcome::Done),
         }
@@ -184,47 +184,47 @@ impl Pass {
     fn continue_content_deletion(
         mut self,
         namespace: Arc<Object>,
-        content: Box<ContentDeletion>,
+        deletion: Box<ContentDeletion>,
         cx: &mut NamespaceContext<'_>,
     ) -> NextStep {
-        match content.request() {
+        match deletion.request() {
             Some(request) => {
                 self.request = request;
-                self.stage = Stage::DeleteContent(namespace, content);
+                self.stage = Stage::DeleteContent(namespace, deletion);
                 NextStep::Call(self)
             }
-            None => self.update_conditions(namespace, content.into_findings(), cx),
+            None => self.update_conditions(namespace, deletion.into_summary(), cx),
         }
     }
 
-    /// Writes the conditions if they have changed. This happens once per pass (NS-15).
+    /// Writes the conditions if they have changed. This happens once per sync (NS-15).
     fn update_conditions(
         self,
         namespace: Arc<Object>,
-        findings: Findings,
+        summary: DeletionSummary,
         cx: &mut NamespaceContext<'_>,
     ) -> NextStep {
         let Some(facts) = namespace_facts(&namespace) else {
             return NextStep::End(Outcome::Done);
         };
-        match updated_conditions(&facts.conditions, &findings, &cx.cluster.names, cx.now) {
+        match updated_conditions(&facts.conditions, &summary, &cx.cluster.names, cx.now) {
             Some(conditions) => {
                 let update = Verb::UpdateNamespaceStatus(Box::new(NamespaceStatus {
                     resource_version: namespace.meta.resource_version,
                     phase: facts.phase,
                     conditions,
                 }));
-                self.suspend_at_request(update, Stage::UpdateConditions(namespace, Box::new(findings)))
+                self.suspend_at_request(update, Stage::UpdateConditions(namespace, Box::new(summary)))
             }
-            None => self.conclude(namespace, &findings, cx),
+            None => self.decide_outcome(namespace, &summary, cx),
         }
     }
 
     /// Fails if there was any error, requeues if content remains, and otherwise finalizes the namespace.
-    fn conclude(
+    fn decide_outcome(
         self,
         namespace: Arc<Object>,
-        findings: &Findings,
+        summary: &DeletionSummary,
         cx: &mut NamespaceContext<'_>,
     ) -> NextStep {
         let identity = Identity::of(&namespace, Name::V1, Name::NAMESPACE);
@@ -235,15 +235,15 @@ impl Pass {
                 rule: Rule(rule),
             });
         };
-        let (estimate_s, in_grace_period) = (findings.estimate_s, findings.in_grace_period);
-        if let Some(pod_count) = findings.stopped_at_pods {
+        let (estimate_s, has_pods_in_grace_period) = (summary.estimate_s, summary.has_pods_in_grace_period);
+        if let Some(pod_count) = summary.blocking_pod_count {
             report_decision(NamespaceDecision::PodsFirst { pods: pod_count }, "NS-12");
         }
-        if findings.discovery_failure.is_some() {
+        if summary.discovery_failure.is_some() {
             report_decision(NamespaceDecision::DiscoveryIncomplete, "NS-12");
         }
-        if !findings.failures.is_empty() {
-            let failure_count = u32::try_from(findings.failures.len()).unwrap_or(u32::MAX);
+        if !summary.failures.is_empty() {
+            let failure_count = u32::try_from(summary.failures.len()).unwrap_or(u32::MAX);
             report_decision(
                 NamespaceDecision::ContentFails {
                     resources: failure_count,
@@ -251,11 +251,13 @@ impl Pass {
                 "NS-13",
             );
         }
-        if findings.discovery_failure.is_some() || !findings.failures.is_empty() {
-            return NextStep::End(Outcome::Failed { in_grace_period });
+        if summary.discovery_failure.is_some() || !summary.failures.is_empty() {
+            return NextStep::End(Outcome::Failed {
+                has_pods_in_grace_period,
+            });
         }
         if estimate_s > 0 {
-            let object_count = findings.remaining_count();
+            let object_count = summary.remaining_count();
             report_decision(
                 NamespaceDecision::ContentRemains {
                     objects: object_count,
@@ -265,7 +267,7 @@ impl Pass {
             );
             return NextStep::End(Outcome::Remaining {
                 estimate_s,
-                in_grace_period,
+                has_pods_in_grace_period,
             });
         }
         report_decision(NamespaceDecision::Finalize, "NS-11");
@@ -299,12 +301,12 @@ impl Pass {
             Stage::Read => (0, None),
             Stage::MarkTerminating(namespace) => (1, Some(namespace)),
             Stage::RereadBeforeMarking(namespace) => (2, Some(namespace)),
-            Stage::DeleteContent(namespace, content) => {
-                content.digest(cluster, digester);
+            Stage::DeleteContent(namespace, deletion) => {
+                deletion.digest(cluster, digester);
                 (3, Some(namespace))
             }
-            Stage::UpdateConditions(namespace, findings) => {
-                findings.digest(cluster, digester);
+            Stage::UpdateConditions(namespace, summary) => {
+                summary.digest(cluster, digester);
                 (4, Some(namespace))
             }
             Stage::Finalize(namespace) => (5, Some(namespace)),
@@ -337,7 +339,7 @@ fn is_conflict(response: &Response) -> bool {
     response.reason() == Some(Reason::Conflict)
 }
 
-/// Extracts the namespace from a response. NotFound ends the pass successfully, and any other error fails it (NS-11).
+/// Extracts the namespace from a response. NotFound ends the sync successfully, and any other error fails it (NS-11).
 fn namespace_from(response: &Response) -> Result<Arc<Object>, Outcome> {
     match response.as_object() {
         Some(namespace) if response.is_success() => Ok(namespace.clone()),
@@ -346,7 +348,7 @@ fn namespace_from(response: &Response) -> Result<Arc<Object>, Outcome> {
     }
 }
 
-/// Like [`namespace_from`], but fails the pass if the namespace was recreated with another UID.
+/// Like [`namespace_from`], but fails the sync if the namespace was recreated with another UID.
 fn same_namespace_from(response: &Response, old_namespace: &Object) -> Result<Arc<Object>, Outcome> {
     let namespace = namespace_from(response)?;
     if namespace.meta.uid == old_namespace.meta.uid {

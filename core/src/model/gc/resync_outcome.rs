@@ -1,7 +1,7 @@
-/// The outcome of one round of the garbage collector's resync with discovery, which starts and stops its informers
-/// (monitors; GC-71).
+/// The outcome of one resync of the garbage collector with API discovery, also called a *round*. A resync starts and
+/// stops the collector's informers (*monitors*) to match the discovered resources (GC-71).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Round {
+pub enum ResyncOutcome {
     /// Discovery returned no resources, so the existing monitors are left unchanged.
     NothingFound,
     /// The resources are the same as in the last accepted round.

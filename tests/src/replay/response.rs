@@ -29,8 +29,9 @@ pub fn render_watch_event(cluster: &Cluster, event: &WatchEvent) -> Value {
     rendered
 }
 
-/// Compares a response, and the watch events that the request caused, with the recorded ones.
-pub fn compare_exchange(
+/// Compares a response, and the watch events that the request caused, with the recorded ones. `symbols` maps the
+/// recording's placeholders for UIDs and resource versions to the simulated values.
+pub fn compare_response_and_events(
     symbols: &mut SymbolTable,
     cluster: &Cluster,
     recorded: &Value,
