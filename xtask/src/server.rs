@@ -82,7 +82,7 @@ fn serve_connection(stream: &TcpStream, folder: &Path) -> std::io::Result<()> {
     }
 }
 
-fn respond(mut stream: &TcpStream, folder: &Path, request_line: &str) -> std::io::Result<()> {
+fn respond(mut stream: impl Write, folder: &Path, request_line: &str) -> std::io::Result<()> {
     let mut parts = request_line.split_whitespace();
     let (method, target) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
     let (status, content_type, body) = match (method, resolve_path(folder, target)) {
@@ -111,7 +111,7 @@ fn respond(mut stream: &TcpStream, folder: &Path, request_line: &str) -> std::io
         body.len()
     );
     stream.write_all(head.as_bytes())?;
-    if method == "GET" || !status.starts_with("200") {
+    if method != "HEAD" {
         stream.write_all(&body)?;
     }
     stream.flush()
@@ -149,7 +149,7 @@ fn mime_type(path: &Path) -> &'static str {
 mod tests {
     use std::path::Path;
 
-    use super::{mime_type, resolve_path};
+    use super::{mime_type, resolve_path, respond};
 
     #[test]
     fn request_cannot_leave_the_folder() {
@@ -159,6 +159,17 @@ mod tests {
         for target in ["/../secret", "/a/../../secret", "//etc/passwd", "secret", ""] {
             assert_eq!(resolve_path(folder, target), None, "{target}");
         }
+    }
+
+    #[test]
+    fn response_to_head_has_no_body() {
+        let mut response = Vec::new();
+        respond(&mut response, Path::new("site"), "HEAD /missing HTTP/1.1").unwrap();
+        let response = String::from_utf8(response).unwrap();
+        assert!(
+            response.starts_with("HTTP/1.1 404") && response.ends_with("\r\n\r\n"),
+            "{response}"
+        );
     }
 
     #[test]
