@@ -85,7 +85,7 @@ fn recorded_commands() -> impl Iterator<Item = (&'static str, &'static str)> {
         .trim_end()
         .split("\n$ ")
         .skip(1)
-        .map(|action_json| action_json.split_once('\n').unwrap_or((action_json, "")))
+        .map(|entry| entry.split_once('\n').unwrap_or((entry, "")))
 }
 
 fn headings(table: &str) -> Vec<&str> {

@@ -5,7 +5,7 @@ use super::{ExplanationStep, Reason, RejectedPatch};
 use crate::Map;
 use crate::model::{Change, Identity, Verb};
 use crate::object::{Kinds, Name, Object, OwnerReference, Time};
-use crate::sim::{Actor, Call, ClassReason, Decision, Effect, ReferenceClass, Rule};
+use crate::sim::{Actor, Call, Decision, Effect, ReferenceClass, ReferenceClassReason, Rule};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 pub(super) struct RunLog {
     histories: Map<ObjectId, ObjectHistory>,
     /// The owner references that the garbage collector classified in its current attempt.
-    classifications: Vec<(OwnerReference, ReferenceClass, ClassReason)>,
+    classifications: Vec<(OwnerReference, ReferenceClass, ReferenceClassReason)>,
     /// The garbage collector's last decision in the current step, and the object that it applies to.
     last_decision: Option<(ObjectId, Decision)>,
 }
@@ -133,7 +133,7 @@ impl RunLog {
         item: &Identity,
         reference: OwnerReference,
         class: ReferenceClass,
-        class_reason: ClassReason,
+        class_reason: ReferenceClassReason,
     ) {
         if self
             .last_decision

@@ -8,8 +8,8 @@ use super::patches::{
 use super::shared::{Outcome, SharedState};
 use super::{GcContext, Graph};
 use crate::model::{
-    ClassReason, Cluster, Decision, DeleteOptions, Digester, Effect, Identity, NodeId, Policy, QueueName,
-    QueueReason, ReferenceClass, Request, Response, Rule, Verb,
+    Cluster, Decision, DeleteOptions, Digester, Effect, Identity, NodeId, Policy, QueueName, QueueReason,
+    ReferenceClass, ReferenceClassReason, Request, Response, Rule, Verb,
 };
 use crate::object::{Name, Object, OwnerReference, Time};
 use crate::versions::{Switch, Switches};
@@ -359,7 +359,7 @@ impl RunningAttempt<'_> {
                 self.record_classification(
                     reference,
                     ReferenceClass::Dangling,
-                    ClassReason::CachedAbsent,
+                    ReferenceClassReason::CachedAbsent,
                     cx,
                 );
                 continue;
@@ -417,15 +417,19 @@ impl RunningAttempt<'_> {
             return NextAction::End(Outcome::Retry(QueueReason::Failed, Rule("GC-39")));
         };
         let (class, reason) = match owner {
-            None => (ReferenceClass::Dangling, ClassReason::NotFound),
+            None => (ReferenceClass::Dangling, ReferenceClassReason::NotFound),
             Some(owner) if owner.meta.uid != reference.uid => {
-                (ReferenceClass::Dangling, ClassReason::OtherUid)
+                (ReferenceClass::Dangling, ReferenceClassReason::OtherUid)
             }
-            Some(owner) if !owner.meta.is_deleting() => (ReferenceClass::Solid, ClassReason::Lives),
-            Some(owner) if owner.meta.has_finalizer(Name::FOREGROUND_DELETION) => {
-                (ReferenceClass::Waiting, ClassReason::DeletingInForeground)
-            }
-            Some(_) => (ReferenceClass::Solid, ClassReason::DeletingWithoutForeground),
+            Some(owner) if !owner.meta.is_deleting() => (ReferenceClass::Solid, ReferenceClassReason::Lives),
+            Some(owner) if owner.meta.has_finalizer(Name::FOREGROUND_DELETION) => (
+                ReferenceClass::Waiting,
+                ReferenceClassReason::DeletingInForeground,
+            ),
+            Some(_) => (
+                ReferenceClass::Solid,
+                ReferenceClassReason::DeletingWithoutForeground,
+            ),
         };
         if class == ReferenceClass::Dangling {
             let kind = cx.mapper.find_served(reference.api_version, reference.kind);
@@ -445,7 +449,7 @@ impl RunningAttempt<'_> {
         &mut self,
         reference: &OwnerReference,
         class: ReferenceClass,
-        reason: ClassReason,
+        reason: ReferenceClassReason,
         cx: &mut GcContext,
     ) {
         match class {

@@ -47,7 +47,7 @@ pub fn pod_template_hash(
 impl PreparedTemplate {
     /// Hashes the template. `None` and `Some(0)` give different hashes (HS-3).
     pub fn hash(&self, collision_count: Option<i32>) -> PodTemplateHash {
-        with_collision_count(self.dump_state(), collision_count)
+        with_collision_count(self.hash_state(), collision_count)
     }
 
     /// Hashes the template as if its object had been encoded, which caches the strings of some quantities (QT-10).
@@ -63,7 +63,7 @@ impl PreparedTemplate {
 
     /// Returns the state after hashing the template's go-spew output. Pass it to [`with_collision_count`] to get the
     /// hash for any count.
-    pub fn dump_state(&self) -> Fnv1a {
+    pub fn hash_state(&self) -> Fnv1a {
         let mut state = Fnv1a::default();
         dump(&self.value, self.dump_options(), &mut state);
         state

@@ -19,7 +19,7 @@ pub struct Config {
     /// Whether kubelets remove terminating pods after their grace period.
     pub kubelet: bool,
     /// The nodes whose kubelets are unresponsive, and so never confirm that a pod has stopped. If heartbeats are
-    /// simulated, this is only the initial state; see [`World::is_silent`](crate::sim::World::is_silent).
+    /// simulated, this is only the initial state; see [`World::is_kubelet_down`](crate::sim::World::is_kubelet_down).
     pub silent_nodes: Set<Name>,
     /// The UIDs of pods whose termination is never confirmed, even if their nodes are healthy.
     pub unconfirmed_pods: Set<Name>,

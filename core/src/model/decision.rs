@@ -17,7 +17,7 @@ pub enum ReferenceClass {
 
 /// The evidence for a [`ReferenceClass`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum ClassReason {
+pub enum ReferenceClassReason {
     /// The owner is in the absent-owner cache.
     CachedAbsent,
     /// The GET of the owner returned 404.

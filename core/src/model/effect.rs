@@ -1,6 +1,6 @@
 use super::action::{InformerId, QueueName};
 use super::api::{Change, Request, Response};
-use super::decision::{ClassReason, Decision, ReferenceClass};
+use super::decision::{Decision, ReferenceClass, ReferenceClassReason};
 use super::gc::{Identity, ResyncOutcome};
 use super::queue::{Item, QueueReason};
 use super::workloads::WorkloadEffect;
@@ -165,7 +165,7 @@ pub enum Effect {
         reference: OwnerReference,
         class: ReferenceClass,
         /// The evidence for `class`.
-        because: ClassReason,
+        because: ReferenceClassReason,
         rule: Rule,
     },
     /// The garbage collector or the namespace controller made a decision.

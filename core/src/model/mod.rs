@@ -24,7 +24,7 @@ pub use api::{
     Patch, PatchForm, Policy, Request, Response, Target, Verb, WatchEvent,
 };
 pub use config::Config;
-pub use decision::{ClassReason, Decision, NamespaceDecision, ReferenceClass};
+pub use decision::{Decision, NamespaceDecision, ReferenceClass, ReferenceClassReason};
 pub use digest::Digester;
 pub use due_reason::DueReason;
 pub use effect::{Actor, Call, Effect, Effects, EventReason, EventRecord, Rule};
@@ -38,6 +38,6 @@ pub use queue::{Item, QueueReason};
 pub use random::Random;
 pub use step::{Rejected, Step};
 pub use workloads::{
-    ControlleeExpectations, DeploymentEvent, EXPECTATIONS_TIMEOUT, PodEvent, PodKey, Verdict, WorkloadEffect,
-    WorkloadEffectKind, WorkloadEvent,
+    ControlleeExpectations, DeploymentEvent, EXPECTATIONS_TIMEOUT, ExpectationsCheck, PodEvent, PodKey,
+    WorkloadEffect, WorkloadEffectKind, WorkloadEvent,
 };

@@ -1,4 +1,4 @@
-use crate::model::{ControlleeExpectations, Digester, PodKey, Verdict};
+use crate::model::{ControlleeExpectations, Digester, ExpectationsCheck, PodKey};
 use crate::object::{Name, Names, Time};
 use crate::sorted::{SortedMap, SortedSet};
 
@@ -73,12 +73,12 @@ impl Expectations {
     }
 
     /// `SatisfiedExpectations` (EX-7): checks whether the key's expectations are fulfilled, expired or still pending.
-    pub fn verdict(&self, key: Name, now: Time) -> Verdict {
+    pub fn verdict(&self, key: Name, now: Time) -> ExpectationsCheck {
         match self.records.get(&key) {
-            None => Verdict::NothingExpected,
-            Some(record) if record.is_fulfilled() => Verdict::Fulfilled,
-            Some(record) if record.is_expired(now) => Verdict::Expired,
-            Some(_) => Verdict::Waiting,
+            None => ExpectationsCheck::NothingExpected,
+            Some(record) if record.is_fulfilled() => ExpectationsCheck::Fulfilled,
+            Some(record) if record.is_expired(now) => ExpectationsCheck::Expired,
+            Some(_) => ExpectationsCheck::Waiting,
         }
     }
 

@@ -21,8 +21,8 @@ mod sync_queue;
 
 pub use crate::compat::renamed::workloads::root::*;
 pub use crate::model::{
-    ControlleeExpectations, EXPECTATIONS_TIMEOUT, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind,
-    WorkloadEvent,
+    ControlleeExpectations, EXPECTATIONS_TIMEOUT, ExpectationsCheck, PodKey, WorkloadEffect,
+    WorkloadEffectKind, WorkloadEvent,
 };
 pub use crate::object::{ApiError, CannotAdopt, Stale, SyncError};
 pub use cache::{Collection, WorkloadCache};

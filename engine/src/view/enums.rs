@@ -35,7 +35,7 @@ string_views! {
     /// Whether the owner in a reference exists, is absent, or is waiting for its dependents to be deleted (GC-40).
     ReferenceClass(sim::ReferenceClass, "camelCase") { Solid, Dangling, Waiting }
     /// The reason for the class of an owner reference. `lives` means that the owner exists and is not being deleted.
-    ClassReason(sim::ClassReason, "camelCase") {
+    ClassReason(sim::ReferenceClassReason, "camelCase") {
         CachedAbsent, NotFound, OtherUid, Lives, DeletingWithoutForeground, DeletingInForeground,
     }
     /// The result of the garbage collector's discovery sync (GC-71). `waiting` means that some monitors have not synced,
@@ -64,7 +64,7 @@ string_views! {
     /// The `status` of a condition.
     ConditionStatus(object::ConditionStatus, "PascalCase") { True, False, Unknown }
     /// The result of checking a controller's expectations (EX-7).
-    ExpectationsVerdict(workloads::Verdict, "camelCase") { NothingExpected, Fulfilled, Expired, Waiting }
+    ExpectationsVerdict(workloads::ExpectationsCheck, "camelCase") { NothingExpected, Fulfilled, Expired, Waiting }
     /// The `reason` of an API error.
     Reason(apiserver::Reason, "PascalCase") {
         NotFound, AlreadyExists, Conflict, Invalid, Forbidden, BadRequest, UnsupportedMediaType, MethodNotAllowed,

@@ -7,7 +7,7 @@ use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::object::{Facts, Name, Object, SyncError};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
-use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadEffectKind, controller_of};
+use kubeloupe_core::workloads::{ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of};
 
 /// Adds the events of a step. The step must already be recorded in `syncs`.
 pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &RecordedStep<'_>) {
@@ -169,7 +169,9 @@ fn add_sync_events(
                     )
                 });
         }
-        WorkloadEffectKind::Pods { .. } if uses_expectations && sync.verdict == Some(Verdict::Waiting) => {
+        WorkloadEffectKind::Pods { .. }
+            if uses_expectations && sync.verdict == Some(ExpectationsCheck::Waiting) =>
+        {
             timeline
                 .add(step, "syncWaits", &subject, Importance::FirstInSeries)
                 .detail("expectations")
@@ -184,7 +186,7 @@ fn add_sync_events(
         }
         // The check of expectations at the start of a sync found them expired.
         WorkloadEffectKind::Gate {
-            verdict: Verdict::Expired,
+            verdict: ExpectationsCheck::Expired,
             ..
         } if uses_expectations => timeline
             .add(step, "expired", &subject, Importance::FirstInSeries)

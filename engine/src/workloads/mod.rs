@@ -13,7 +13,7 @@ pub use run_view::{PodState, PodView, RunView, SetView};
 pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME};
 pub use scene::{Scene, ScenePod};
 
-use kubeloupe_core::workloads::Verdict;
+use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
 
 /// The titles of the picture's three lanes ([`PodView::lanes`]): the API server, the watch and the cache.
@@ -34,13 +34,13 @@ pub fn counter_labels(lang: Lang) -> [&'static str; 2] {
 }
 
 /// The id and label of [`SetView::verdict`].
-pub fn verdict_label(lang: Lang, verdict: Option<Verdict>) -> (&'static str, String) {
+pub fn verdict_label(lang: Lang, verdict: Option<ExpectationsCheck>) -> (&'static str, String) {
     let id = match verdict {
         None => "ignored",
-        Some(Verdict::NothingExpected) => "unset",
-        Some(Verdict::Fulfilled) => "fulfilled",
-        Some(Verdict::Expired) => "expired",
-        Some(Verdict::Waiting) => "waiting",
+        Some(ExpectationsCheck::NothingExpected) => "unset",
+        Some(ExpectationsCheck::Fulfilled) => "fulfilled",
+        Some(ExpectationsCheck::Expired) => "expired",
+        Some(ExpectationsCheck::Waiting) => "waiting",
     };
     (id, tr!(lang, expectations_verdict, verdict = id))
 }

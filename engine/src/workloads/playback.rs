@@ -6,7 +6,7 @@ use super::scene::Scene;
 use crate::session::Session;
 use crate::text::format_duration;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::workloads::Verdict;
+use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
@@ -125,7 +125,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
         replica_set.counts.add.max(0) + replica_set.counts.del.max(0),
     );
     match (replica_set.verdict, replica_set.expected) {
-        (Some(Verdict::Waiting), Some(expected)) => match scene.pending_events().next() {
+        (Some(ExpectationsCheck::Waiting), Some(expected)) => match scene.pending_events().next() {
             Some((_, due)) if due > scene.time => {
                 tr!(
                     lang,
@@ -134,7 +134,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
                     delay = format_time_until(due)
                 )
             }
-            None if scene.requests.latest_group.is_none() && expected.set_at < scene.time => {
+            None if scene.requests.drawn_requests_progress.is_none() && expected.set_at < scene.time => {
                 tr!(
                     lang,
                     expectations_status_no_pending_event,
@@ -144,7 +144,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
             }
             _ => tr!(lang, expectations_status_expecting, count = unobserved_count),
         },
-        (Some(Verdict::Expired), _) => tr!(lang, expectations_status_expired).into(),
+        (Some(ExpectationsCheck::Expired), _) => tr!(lang, expectations_status_expired).into(),
         _ if let Some((time, failure_count)) = replica_set.retry => {
             tr!(
                 lang,

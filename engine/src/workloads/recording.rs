@@ -8,7 +8,7 @@ use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, WorkerId, World};
 use kubeloupe_core::workloads::{
-    ControlleeExpectations, Verdict, WorkloadEffect, WorkloadEffectKind, controller_of, is_active,
+    ControlleeExpectations, ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of, is_active,
 };
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -71,7 +71,7 @@ pub struct SyncRecord {
     end: Option<usize>,
     worker: Option<WorkerId>,
     /// `None` if the sync ended before it checked its expectations.
-    pub verdict: Option<Verdict>,
+    pub verdict: Option<ExpectationsCheck>,
     /// The numbers of cached active Pods and of desired Pods.
     pub counted: Option<(u32, i32)>,
     /// The number of creations that the sync expected.

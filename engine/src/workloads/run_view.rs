@@ -12,7 +12,7 @@ use kubeloupe_core::informer::{EventLoss, Informer};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
 use kubeloupe_core::sorted::sort_by_key;
-use kubeloupe_core::workloads::{ControlleeExpectations, Verdict, controller_of, ready_since};
+use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of, ready_since};
 use kubeloupe_formats::scenario::active_pods;
 use kubeloupe_formats::text::Lang;
 
@@ -50,7 +50,7 @@ pub struct SetView {
     /// `None` until expectations are set.
     pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
-    pub verdict: Option<Verdict>,
+    pub verdict: Option<ExpectationsCheck>,
     /// The Pods whose deletion is expected.
     pub tracked: Vec<String>,
     /// When a failed sync is retried, and the number of failures.

@@ -8,7 +8,7 @@ use kubeloupe_core::controllers::kinds::POD;
 use kubeloupe_core::informer::{EventLoss, Informer};
 use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{InformerId, Watcher, World};
-use kubeloupe_core::workloads::{ControlleeExpectations, Verdict, controller_of};
+use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck, controller_of};
 use std::collections::BTreeSet;
 
 /// How long a sync stays highlighted and its requests stay drawn, measured from the sync's start.
@@ -79,7 +79,7 @@ pub(crate) struct ExpectationsSummary {
     pub replica_set_name: String,
     pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
-    pub verdict: Option<Verdict>,
+    pub verdict: Option<ExpectationsCheck>,
     pub retry_at: Option<Time>,
 }
 
@@ -89,7 +89,7 @@ pub(crate) struct SyncSummary {
     pub start_position: usize,
     pub time: Time,
     /// `None` if the sync did not check its expectations.
-    pub verdict: Option<Verdict>,
+    pub verdict: Option<ExpectationsCheck>,
     /// The numbers of cached active Pods and of desired Pods.
     pub pod_counts: Option<(u32, i32)>,
     pub decision: Decision,
@@ -116,7 +116,7 @@ pub(crate) struct Requests {
     pub deletion_count: usize,
     /// Set while the latest group of requests (a batch of creations, or the deletions) is drawn. It holds the number of
     /// requests that the sync has sent so far, and the size of the group.
-    pub latest_group: Option<(usize, usize)>,
+    pub drawn_requests_progress: Option<(usize, usize)>,
 }
 
 impl Scene {
@@ -164,7 +164,10 @@ impl Scene {
                 scene.requests = Requests::new(sync, position, is_last && is_recent);
             }
         } else {
-            scene.expectations.verdict = world.config().expectations.then_some(Verdict::NothingExpected);
+            scene.expectations.verdict = world
+                .config()
+                .expectations
+                .then_some(ExpectationsCheck::NothingExpected);
         }
         (scene.replica_sets, scene.pending_losses) = (view.sets, view.losses);
         scene
@@ -209,7 +212,7 @@ impl SyncSummary {
             _ if sync.creations > 0 => Decision::Create(sync.creations),
             _ if sync.deletions > 0 => Decision::Delete(sync.deletions),
             _ if sync.failed && sync.verdict.is_none() => Decision::Requeue,
-            Some(Verdict::Waiting) => Decision::Wait,
+            Some(ExpectationsCheck::Waiting) => Decision::Wait,
             _ => Decision::Nothing,
         };
         SyncSummary {
@@ -229,14 +232,14 @@ impl Requests {
             planned_creations: sync.creations,
             batches: sync.batches_at(position),
             deletion_count: sync.results(RequestKind::Delete, position).count(),
-            latest_group: None,
+            drawn_requests_progress: None,
         };
         let mut sent_counts = requests.batches.iter().map(|batch| batch.sent_count());
         let group_size = sent_counts
             .rfind(|&sent_count| sent_count > 0)
             .unwrap_or(requests.deletion_count);
         if group_size > 0 && is_current {
-            requests.latest_group = Some((requests.sent_count(), group_size));
+            requests.drawn_requests_progress = Some((requests.sent_count(), group_size));
         }
         requests
     }

@@ -71,6 +71,9 @@ impl<'a> DumpReader<'a> {
 
     /// Leaves objects that share a uid unchanged, as a scenario does. By default, an object that several API groups
     /// serve is kept once, and uids that were overwritten when the dump was anonymized are replaced.
+    ///
+    /// As in a scenario, a YAML list that looks cut off is then only a warning, and the Kubernetes version is not
+    /// inferred from pod-template hashes.
     pub fn keep_shared_uids(&mut self) {
         self.accumulator.repairs_uids = false;
     }

@@ -173,7 +173,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
             .relevant_verdicts()
             .filter(|verdict| predicate(verdict))
             .filter_map(|verdict| {
-                // In the volume's chain of causes, the first step that cites a `CTL-` rule refers to the claim.
+                // In the volume's chain of causes, the first step that cites a reconciler's rule refers to the claim.
                 verdict
                     .why
                     .iter()

@@ -10,7 +10,7 @@ use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::gc::{GraphChangeKind, Identity, ResyncOutcome};
 use kubeloupe_core::object::{KindId, Kinds, Name, Names, Object};
 use kubeloupe_core::sim::{
-    Actor, ClassReason, Effect, Item, QueueName, QueueReason, ReferenceClass, Watcher,
+    Actor, Effect, Item, QueueName, QueueReason, ReferenceClass, ReferenceClassReason, Watcher,
 };
 
 /// Describes an effect in one sentence.
@@ -494,13 +494,13 @@ fn class_text(class: ReferenceClass, lang: Lang) -> &'static str {
     }
 }
 
-fn class_reason_text(reason: ClassReason, lang: Lang) -> &'static str {
+fn class_reason_text(reason: ReferenceClassReason, lang: Lang) -> &'static str {
     match reason {
-        ClassReason::CachedAbsent => tr!(lang, step_owner_cached_as_absent),
-        ClassReason::NotFound => tr!(lang, step_owner_not_found),
-        ClassReason::OtherUid => tr!(lang, step_owner_uid_mismatch),
-        ClassReason::Lives => tr!(lang, step_owner_exists),
-        ClassReason::DeletingWithoutForeground => tr!(lang, step_owner_deleting_without_foreground),
-        ClassReason::DeletingInForeground => tr!(lang, step_owner_deleting_in_foreground),
+        ReferenceClassReason::CachedAbsent => tr!(lang, step_owner_cached_as_absent),
+        ReferenceClassReason::NotFound => tr!(lang, step_owner_not_found),
+        ReferenceClassReason::OtherUid => tr!(lang, step_owner_uid_mismatch),
+        ReferenceClassReason::Lives => tr!(lang, step_owner_exists),
+        ReferenceClassReason::DeletingWithoutForeground => tr!(lang, step_owner_deleting_without_foreground),
+        ReferenceClassReason::DeletingInForeground => tr!(lang, step_owner_deleting_in_foreground),
     }
 }

@@ -9,7 +9,7 @@ use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::QueueName;
 use kubeloupe_core::workloads::{
-    ControlleeExpectations, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind,
+    ControlleeExpectations, ExpectationsCheck, PodKey, WorkloadEffect, WorkloadEffectKind,
 };
 
 /// The maximum number of pods that a sentence names.
@@ -41,12 +41,16 @@ impl Formatter<'_> {
                 // Show the expectation counters only for `Waiting`. In the other cases, the sync may already have
                 // replaced them.
                 match verdict {
-                    Verdict::NothingExpected => {
+                    ExpectationsCheck::NothingExpected => {
                         parts!(self.lang, workload_expectations_absent, [object = key])
                     }
-                    Verdict::Fulfilled => parts!(self.lang, workload_expectations_satisfied, [object = key]),
-                    Verdict::Expired => parts!(self.lang, workload_expectations_expired, [object = key]),
-                    Verdict::Waiting => parts!(
+                    ExpectationsCheck::Fulfilled => {
+                        parts!(self.lang, workload_expectations_satisfied, [object = key])
+                    }
+                    ExpectationsCheck::Expired => {
+                        parts!(self.lang, workload_expectations_expired, [object = key])
+                    }
+                    ExpectationsCheck::Waiting => parts!(
                         self.lang,
                         workload_expectations_pending,
                         [object = key],

@@ -41,7 +41,7 @@ pub(super) fn read_revision_owner(
             template_labels: read_labels(names, &template.get("metadata").get("labels"))?,
             data: revision_data(&prepared, integer_format).into(),
             // The FNV state after hashing the template, before any collision count is added.
-            hash_state: prepared.dump_state().0,
+            hash_state: prepared.hash_state().0,
             history_limit: read_i32(&spec.get("revisionHistoryLimit"))?.unwrap_or(DEFAULT_HISTORY_LIMIT),
             on_delete: spec.get("updateStrategy").get("type").text()? == Some("OnDelete"),
         },

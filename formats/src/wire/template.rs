@@ -43,7 +43,7 @@ pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option
     let form = form.unwrap_or_else(|| form_of(&template));
     let prepared = prepare(&template, form, minor).ok()?;
     Some(HashedTemplate {
-        state: prepared.dump_state().0,
+        state: prepared.hash_state().0,
         content: prepared.content_digest(),
     })
 }

@@ -331,7 +331,7 @@ fn the_headline_names_the_limit_and_a_warning_names_the_object() {
 
 #[test]
 fn ordinary_deletions_report_no_limit_and_no_outage() {
-    let (dump, outcomes) = (edited_full_cluster(|_| true), read_full_cluster_file("outcomes"));
+    let (dump, outcomes) = (full_cluster(), read_full_cluster_file("outcomes"));
     let targets: Set<&str> = json_list(&outcomes["deletions"])
         .iter()
         .map(|deletion| text(&deletion["delete"]))

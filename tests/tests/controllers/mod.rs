@@ -93,8 +93,12 @@ fn seconds_until_outcome(object: &Value) -> u64 {
         .expect("seconds") as u64
 }
 
-/// Loads the dump of all objects in `tests/dumps/full-cluster`. `edit` may change each object, and returns whether to
-/// keep it.
+/// Loads the dump of all objects in `tests/dumps/full-cluster`.
+fn full_cluster() -> Forecaster {
+    edited_full_cluster(|_| true)
+}
+
+/// Like [`full_cluster`]. `edit` may change each object, and returns whether to keep it.
 fn edited_full_cluster(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
     let mut objects = json_list(&read_full_cluster_file("everything")["items"]).to_vec();
     objects.retain_mut(edit);

@@ -46,12 +46,12 @@ fn assert_forecasts_match_recording(dump: &Forecaster) {
 
 #[test]
 fn forecasts_match_all_49_recorded_deletions() {
-    assert_forecasts_match_recording(&edited_full_cluster(|_| true));
+    assert_forecasts_match_recording(&full_cluster());
 }
 
 #[test]
 fn an_export_gives_the_same_forecasts_and_contains_no_container() {
-    let dump = edited_full_cluster(|_| true);
+    let dump = full_cluster();
     let objects: Value = dump
         .objects()
         .map(|object| object_json(dump.cluster(), dump.epoch(), &[], object))
@@ -97,11 +97,7 @@ fn controllers_write_nothing_to_a_healthy_dump() {
 
 #[test]
 fn a_deleted_replica_set_is_created_again_with_the_same_name() {
-    let forecast = forecast_with(
-        &edited_full_cluster(|_| true),
-        "rs/store/web-67cd7f8d8f",
-        Cascade::Orphan,
-    );
+    let forecast = forecast_with(&full_cluster(), "rs/store/web-67cd7f8d8f", Cascade::Orphan);
     assert_eq!(
         refs_with_outcome(&forecast["objects"], "created"),
         ["ReplicaSet store/web-67cd7f8d8f"]
@@ -110,10 +106,7 @@ fn a_deleted_replica_set_is_created_again_with_the_same_name() {
 
 #[test]
 fn deleting_a_claim_and_its_pod_gives_a_stateful_set_an_empty_volume() {
-    let forecast = forecast(
-        &edited_full_cluster(|_| true),
-        "pvc/db/data-redis-0 pod/db/redis-0",
-    );
+    let forecast = forecast(&full_cluster(), "pvc/db/data-redis-0 pod/db/redis-0");
     assert_eq!(json_list(&forecast["summary"]["volumesDestroyed"]).len(), 1);
     assert_eq!(forecast["summary"]["stuck"], 0);
     assert_eq!(
@@ -140,10 +133,7 @@ fn a_job_past_its_backoff_limit_deletes_its_other_pods() {
 fn a_stateful_set_restores_its_revision_only_when_a_pod_changes() {
     let revision = "redis-8479cd788c";
     assert_eq!(
-        forecast(
-            &edited_full_cluster(|_| true),
-            &format!("controllerrevision/{revision}")
-        )["counts"],
+        forecast(&full_cluster(), &format!("controllerrevision/{revision}"))["counts"],
         json!({ "deleted": 1 })
     );
     let without_revision = forecast(

@@ -8,7 +8,7 @@ use kubeloupe_formats::text::Lang;
 
 #[test]
 fn forecast_text_matches_expected_file() {
-    let (full_dump, background) = (edited_full_cluster(|_| true), &[Cascade::Background]);
+    let (full_dump, background) = (full_cluster(), &[Cascade::Background]);
     let provider_analysis = analyse_deletion(
         &load_case("72-forecast-stops-at-a-working-finalizer"),
         "provider/provider-queue",
@@ -32,10 +32,7 @@ fn forecast_text_matches_expected_file() {
 
 #[test]
 fn a_replacement_that_cannot_start_is_a_warning() {
-    let forecast = forecast(
-        &edited_full_cluster(|_| true),
-        "pvc/uploads pod/files-79c54cf85c-hfx7g",
-    );
+    let forecast = forecast(&full_cluster(), "pvc/uploads pod/files-79c54cf85c-hfx7g");
     assert_mentions(&forecast["warnings"], "stays Pending");
 }
 

@@ -1,7 +1,7 @@
 //! The number of simulation steps grows linearly with the input, and each call of `advance` does a bounded amount
 //! (a slice) of the work.
 
-use super::{analyse_deletion, edited_full_cluster, forecast_with, load_dump, refs_with_outcome};
+use super::{analyse_deletion, forecast_with, full_cluster, load_dump, refs_with_outcome};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::controllers::ControllerSet;
@@ -124,7 +124,7 @@ fn a_cycle_is_found_behind_a_long_chain_of_owners() {
 #[test]
 fn default_policy_forecast_does_not_depend_on_the_other_requested_policies() {
     let waiting_dump = waiting_owner_dump(2);
-    let full_dump = edited_full_cluster(|_| true);
+    let full_dump = full_cluster();
     let job = full_dump
         .objects()
         .find(|object| full_dump.cluster().is_kind(object.kind, ("batch", "Job")))

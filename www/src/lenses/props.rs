@@ -13,7 +13,7 @@
 //! - **The version.** The shell carries the cluster's `minor` and sets it no later than the render in which it calls `open`.
 //!   Call the hook after any effect that resets the lens when `minor` or `source` changes.
 //! - **Scenario files.** A file that is opened while the lens is shown arrives as `LensSource::Scenario`, with position
-//!   0 and default options, if `Lens::plays` accepts it. It also becomes the open cluster shortly afterwards.
+//!   0 and default options, if `Lens::applies_to` accepts it. It also becomes the open cluster shortly afterwards.
 //!   `ScenarioSource::read` parses it again, for example with another `minor`.
 
 use crate::state::{Lens, LensExports, LensState};

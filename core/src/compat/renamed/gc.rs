@@ -12,6 +12,10 @@ use alloc::vec::Vec;
 #[deprecated(note = "renamed to `GraphViolation`")]
 pub use crate::gc::GraphViolation as BrokenGraph;
 
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ResyncOutcome`")]
+pub use crate::model::ResyncOutcome as Round;
+
 impl GarbageCollector {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `backoff_until`")]

@@ -58,6 +58,12 @@ pub use crate::hash::LocalTimeZone as Zone;
 
 impl PreparedTemplate {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `hash_state`")]
+    pub fn dump_state(&self) -> Fnv1a {
+        self.hash_state()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `to_api_value`")]
     pub fn encoded(&self) -> Value {
         self.to_api_value()

@@ -108,3 +108,11 @@ impl RestMapper {
 #[doc(hidden)]
 #[deprecated(note = "renamed to `ResyncOutcome`")]
 pub use crate::model::ResyncOutcome as Round;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ReferenceClassReason`")]
+pub use crate::model::ReferenceClassReason as ClassReason;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ExpectationsCheck`")]
+pub use crate::model::ExpectationsCheck as Verdict;

@@ -20,6 +20,10 @@ pub(crate) mod root {
     pub type Expected = crate::workloads::ControlleeExpectations;
 
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `ExpectationsCheck`")]
+    pub use crate::model::ExpectationsCheck as Verdict;
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `ResponseBatch`")]
     pub type Answered = crate::workloads::ResponseBatch;
 

@@ -76,7 +76,7 @@ impl CollisionSearch {
     /// # Errors
     /// Returns an error if either template cannot be decoded.
     pub fn new(target: &Template, template: &Template, form: Form, minor: u32) -> Result<Self, HashError> {
-        let target_state = prepare(target, form, minor)?.dump_state();
+        let target_state = prepare(target, form, minor)?.hash_state();
         let with_placeholder = with_annotation(template, &"0".repeat(2 * HALF_LEN))?;
         // Find the placeholder in the dump: the go-spew text that is hashed.
         let dump = explain(&prepare(&with_placeholder, form, minor)?, &with_placeholder)?;

@@ -34,7 +34,7 @@ pub fn find_hash_sources(
     let template = template.without_hash_label();
     let mut sources = Vec::new();
     for minor in (OLDEST_MINOR..=NEWEST_MINOR).rev() {
-        let state = prepare(&template, form, minor)?.dump_state();
+        let state = prepare(&template, form, minor)?.hash_state();
         let counts = core::iter::once(None).chain((0..=max_count).map(Some));
         for collision_count in counts {
             let hash = with_collision_count(state, collision_count);

@@ -1,5 +1,5 @@
 use super::deployment_event::DeploymentEvent;
-use super::expectations::{ControlleeExpectations, PodKey, Verdict};
+use super::expectations::{ControlleeExpectations, ExpectationsCheck, PodKey};
 use super::pod_event::PodEvent;
 use crate::model::action::QueueName;
 use crate::model::effect::{Actor, Rule};
@@ -26,7 +26,7 @@ pub struct WorkloadEffect {
 pub enum WorkloadEffectKind {
     /// The expectations were checked at the start of a sync (EX-7).
     Gate {
-        verdict: Verdict,
+        verdict: ExpectationsCheck,
         /// The expected creations and deletions at the time of the check.
         expected: Option<ControlleeExpectations>,
     },

@@ -33,7 +33,7 @@ impl ControlleeExpectations {
 
 /// The result of an expectations check (`SatisfiedExpectations`, EX-7).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Verdict {
+pub enum ExpectationsCheck {
     /// No expectations were set, or they were deleted.
     NothingExpected,
     /// All expected creations and deletions were observed.
@@ -44,10 +44,10 @@ pub enum Verdict {
     Waiting,
 }
 
-impl Verdict {
+impl ExpectationsCheck {
     /// Whether the sync may create or delete pods.
     pub fn is_satisfied(self) -> bool {
-        self != Verdict::Waiting
+        self != ExpectationsCheck::Waiting
     }
 }
 

@@ -7,5 +7,5 @@ mod pod_event;
 
 pub use deployment_event::DeploymentEvent;
 pub use effect::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
-pub use expectations::{ControlleeExpectations, EXPECTATIONS_TIMEOUT, PodKey, Verdict};
+pub use expectations::{ControlleeExpectations, EXPECTATIONS_TIMEOUT, ExpectationsCheck, PodKey};
 pub use pod_event::PodEvent;

@@ -281,7 +281,7 @@ impl ReplicaSetController {
             stale: None,
             set: None,
             // The result of the expectations check.
-            verdict: crate::model::Verdict::NothingExpected,
+            verdict: crate::model::ExpectationsCheck::NothingExpected,
             pods: Vec::new(),
             related: None,
         };

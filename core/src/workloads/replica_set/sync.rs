@@ -2,7 +2,7 @@ use super::ReplicaSetConfig;
 use super::manage::manage_replicas;
 use super::status::{time_until_next_available, update_status};
 use crate::Map;
-use crate::model::{PodEvent, PodKey, Verdict};
+use crate::model::{ExpectationsCheck, PodEvent, PodKey};
 use crate::object::{
     Duration, Facts, KindId, LabelSelector, Name, Object, ReplicaSetFacts, Stale, SyncError,
 };
@@ -22,7 +22,7 @@ pub struct SyncInput {
     /// The ReplicaSet, if it is cached.
     pub set: Option<Arc<Object>>,
     /// The result of the expectations check, which happens before the pods are listed (RS-11 step 4).
-    pub verdict: Verdict,
+    pub verdict: ExpectationsCheck,
     /// The ReplicaSet's pods and the orphaned pods in its namespace.
     pub pods: Vec<Arc<Object>>,
     /// The number of active pods per node, counting the pods of every ReplicaSet that has the same controller as this
@@ -34,7 +34,7 @@ pub struct SyncInput {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SyncAction {
     /// Reports the result of the expectations check (RS-11 step 4).
-    Gate(Verdict),
+    Gate(ExpectationsCheck),
     /// Logs an error without failing the sync.
     Reports(SyncError),
     /// Reports the pod counts after pods have been adopted and released.

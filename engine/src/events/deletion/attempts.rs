@@ -6,7 +6,7 @@ use kubeloupe_core::apiserver::{Policy, Verb};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sim::{
-    Action, ClassReason, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, WorkerId,
+    Action, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, ReferenceClassReason, WorkerId,
 };
 
 /// The maximum length of the [`AttemptLog`], which bounds its memory in a large run. Once the log is full, attempts
@@ -28,7 +28,7 @@ pub(crate) enum Operation {
         code: u16,
     },
     /// The worker classifies the reference to this owner.
-    Classified(Identity, ReferenceClass, ClassReason),
+    Classified(Identity, ReferenceClass, ReferenceClassReason),
     Decided(Decision),
     /// The worker finds nothing to do.
     Skipped(QueueReason),

@@ -3,7 +3,7 @@
 use super::event::{Consequence, Event, EventKind, short_name};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
-use kubeloupe_core::sim::{Actor, ClassReason, QueueName, QueueReason};
+use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
 use kubeloupe_formats::text::Lang;
 
 pub(super) const PVC_PROTECTION_FINALIZER: &str = "kubernetes.io/pvc-protection";
@@ -138,12 +138,12 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
         EventKind::Requeued(_) => tr!(lang, event_requeued, object = object),
         EventKind::Classified(_, reason) => {
             let reason = match reason {
-                ClassReason::CachedAbsent => "cached",
-                ClassReason::NotFound => "notFound",
-                ClassReason::OtherUid => "uid",
-                ClassReason::Lives => "exists",
-                ClassReason::DeletingWithoutForeground => "terminating",
-                ClassReason::DeletingInForeground => "foreground",
+                ReferenceClassReason::CachedAbsent => "cached",
+                ReferenceClassReason::NotFound => "notFound",
+                ReferenceClassReason::OtherUid => "uid",
+                ReferenceClassReason::Lives => "exists",
+                ReferenceClassReason::DeletingWithoutForeground => "terminating",
+                ReferenceClassReason::DeletingInForeground => "foreground",
             };
             tr!(
                 lang,

@@ -4,7 +4,7 @@ use crate::events::EdgeState;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Object};
-use kubeloupe_core::sim::{Actor, ClassReason, QueueName, QueueReason};
+use kubeloupe_core::sim::{Actor, QueueName, QueueReason, ReferenceClassReason};
 
 /// The names by which lessons refer to deletion events.
 pub(crate) const NAMES: &[&str] = &[
@@ -66,7 +66,7 @@ pub(super) enum EventKind {
     Dequeued(QueueName),
     Requeued(QueueName),
     /// The garbage collector classifies an owner reference as solid, dangling or waiting.
-    Classified(EdgeState, ClassReason),
+    Classified(EdgeState, ReferenceClassReason),
     /// The garbage collector keeps the object, because one of its owners exists.
     Kept,
     /// A foreground deletion waits for this many blocking dependents.

@@ -136,7 +136,9 @@ impl DeletionPicture {
     /// the picture is empty.
     pub fn include_run(&mut self, world: &World, key_steps: &KeySteps) -> Result<(), TooManyObjects> {
         let model = self.selection.as_ref();
-        self.set_model(model.and_then(|model| model.with_run(world, key_steps, Self::MAX_OBJECTS)))
+        self.set_model(
+            model.and_then(|model| model.with_affected_objects(world, key_steps, Self::MAX_OBJECTS)),
+        )
     }
 
     fn set_model(&mut self, model: Option<Model>) -> Result<(), TooManyObjects> {

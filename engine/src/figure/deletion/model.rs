@@ -101,7 +101,12 @@ impl Model {
     }
 
     /// Adds the objects and references that a run affects.
-    pub(super) fn with_run(&self, world: &World, key_steps: &KeySteps, limit: usize) -> Option<Self> {
+    pub(super) fn with_affected_objects(
+        &self,
+        world: &World,
+        key_steps: &KeySteps,
+        limit: usize,
+    ) -> Option<Self> {
         let is_drawn = |record: &&ObjectRecord| {
             // A Namespace that the run deletes is recorded as it was before the deletion, when it would be omitted.
             let is_preexisting_cluster_scoped =
@@ -141,7 +146,7 @@ impl Model {
     }
 
     /// Orders the objects like `uids`. Others come last.
-    pub(super) fn sort_records(&mut self, uids: &[Name]) {
+    pub(super) fn sort_objects_by_uids(&mut self, uids: &[Name]) {
         let rank = |uid| uids.iter().position(|&other| other == uid).unwrap_or(usize::MAX);
         self.records.sort_by_key(|record| rank(record.object.meta.uid));
     }

@@ -204,7 +204,7 @@ impl<'a> KeyframePlan<'a> {
 
     /// The queue item moves into the worker's box, where its requests and decisions appear one by one.
     fn add_attempt(&mut self, state: &mut State, step: &State, attempt: &Attempt) {
-        let (model, has_worker) = (self.scene.model, self.scene.layout.collector.parts.has_worker());
+        let (model, shows_queues) = (self.scene.model, self.scene.layout.collector.parts.shows_queues());
         let with_first_operations = |count: usize| Attempt {
             operations: attempt.operations[..count].to_vec(),
             ..attempt.clone()
@@ -216,7 +216,7 @@ impl<'a> KeyframePlan<'a> {
         }
         state.activity.attempt = Some(with_first_operations(count));
         state.activity.highlighted_entities = Vec::from_iter(model.entity_index(attempt.item.uid));
-        if has_worker {
+        if shows_queues {
             self.add_keyframe(state.clone(), MOVE_MS);
         }
         // Similar requests, such as the patches that orphan dependents, travel together.
@@ -250,7 +250,7 @@ impl<'a> KeyframePlan<'a> {
                     *edge_state = class.into();
                 }
                 self.add_keyframe(state.clone(), MOVE_MS);
-            } else if has_worker {
+            } else if shows_queues {
                 self.add_keyframe(state.clone(), CHANGE_MS);
             }
         }

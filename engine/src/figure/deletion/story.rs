@@ -77,14 +77,14 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
             ));
         }
     }
-    model.sort_records(&uids);
+    model.sort_objects_by_uids(&uids);
     let is_hidden = |subject: &str| finished_run.appearance.hides(subject);
     for event in finished_run.events.iter_mut().filter(|event| event.name != "end") {
         event.important &= !is_hidden(&event.subject);
     }
     run.seek(run.length())?;
     match model
-        .with_run(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
+        .with_affected_objects(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
         .and_then(|model| model.without_hidden(run.world(), &is_hidden, MAX_BOXES))
         .ok_or_else(too_many_objects_error)?
     {
@@ -210,7 +210,7 @@ impl StoryPainter {
 
 impl Painter for StoryPainter {
     fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {
-        let is_visible = |event: &KeyEvent| event.name != "queued" || self.parts.has_worker();
+        let is_visible = |event: &KeyEvent| event.name != "queued" || self.parts.shows_queues();
         (0..events.len())
             .filter(|&index| events[index].important && is_visible(&events[index]))
             .collect()

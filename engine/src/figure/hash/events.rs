@@ -245,7 +245,7 @@ impl HashEvents {
             .templates
             .iter()
             .filter(|known_template| known_template.digest == stored.content);
-        candidates.find(|known_template| known_template.prepared.dump_state().0 == stored.hash_state)
+        candidates.find(|known_template| known_template.prepared.hash_state().0 == stored.hash_state)
     }
 
     /// The Deployment's ReplicaSets, oldest first.

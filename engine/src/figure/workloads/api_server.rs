@@ -37,8 +37,8 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
 pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
     let (x, top, watch_bottom) = (layout.requests_x, layout.watch.y, bottom(layout.watch));
-    // `latest_group` is set while a batch of create requests, or the delete requests, are in flight.
-    let ink = if requests.latest_group.is_some() {
+    // `drawn_requests_progress` is set while a batch of create requests, or the delete requests, are in flight.
+    let ink = if requests.drawn_requests_progress.is_some() {
         Ink::Accent
     } else {
         Ink::Border
@@ -51,12 +51,12 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     );
     // An empty group that marks where requests enter the API server. New Pods start their animation there.
     canvas.group("inlet", x, top + 26.0);
-    if requests.latest_group.is_none() {
+    if requests.drawn_requests_progress.is_none() {
         let group = canvas.group("request-label", x, middle_y(layout.watch) + 3.0);
         let (text, size) = (tr!(lang, expectations_figure_requests), layout.small_font_size);
         draw_pill(group, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
     }
-    let Some((sent_count, request_count)) = requests.latest_group else {
+    let Some((sent_count, request_count)) = requests.drawn_requests_progress else {
         return;
     };
     let with_count = |text: &str, count: usize| {

@@ -4,7 +4,7 @@ use super::canvas::{Canvas, centred_line, draw_pill, format_countdown, pill_widt
 use super::layout::{bottom, middle_y, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
-use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Verdict};
+use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, ExpectationsCheck};
 
 /// The rows of the sync's box: the title, the expectations check, the Pod count, the decision, the batches and their
 /// totals.
@@ -107,13 +107,13 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
     let (area, counters, small_font_size) =
         (layout.expectations, &scene.expectations, layout.small_font_size);
     let colours = match counters.verdict {
-        Some(Verdict::Fulfilled) => (Ink::Kept, Ink::KeptBg),
-        Some(Verdict::Waiting) => (Ink::Accent, Ink::AccentBg),
-        Some(Verdict::Expired) => (Ink::Stuck, Ink::StuckBg),
-        Some(Verdict::NothingExpected) | None => (Ink::Heading, Ink::Sunk),
+        Some(ExpectationsCheck::Fulfilled) => (Ink::Kept, Ink::KeptBg),
+        Some(ExpectationsCheck::Waiting) => (Ink::Accent, Ink::AccentBg),
+        Some(ExpectationsCheck::Expired) => (Ink::Stuck, Ink::StuckBg),
+        Some(ExpectationsCheck::NothingExpected) | None => (Ink::Heading, Ink::Sunk),
     };
     let outline = match counters.verdict {
-        Some(Verdict::Waiting | Verdict::Expired) => Some(Stroke::new(colours.0, 1.5)),
+        Some(ExpectationsCheck::Waiting | ExpectationsCheck::Expired) => Some(Stroke::new(colours.0, 1.5)),
         Some(_) => None,
         None => Some(Stroke::new(Ink::Border, 1.0).dashed(4.0)),
     };
@@ -210,7 +210,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
     let is_recent = scene
         .sync
         .is_some_and(|sync| scene.time - sync.time < SYNC_HIGHLIGHT_TIME)
-        || scene.requests.latest_group.is_some();
+        || scene.requests.drawn_requests_progress.is_some();
     let title = title_with_replica_set(canvas, tr!(lang, expectations_figure_sync), 0.58 * area.width);
     let group = canvas.add_card("sync", area, Ink::Panel, None);
     let (pitch, y) = sync_row(area, 0);
@@ -235,8 +235,8 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         ));
     };
     let (symbol, ink) = match sync.verdict {
-        Some(Verdict::Waiting) => ("✕", Ink::Deleted),
-        Some(Verdict::Expired) => ("!", Ink::Stuck),
+        Some(ExpectationsCheck::Waiting) => ("✕", Ink::Deleted),
+        Some(ExpectationsCheck::Expired) => ("!", Ink::Stuck),
         Some(_) => ("✓", Ink::Kept),
         None => ("–", Ink::Kind),
     };

@@ -6,7 +6,7 @@ use super::ExpectationsPicture;
 use crate::picture::{Clip, Transition};
 use crate::workloads::{Batch, Decision, Requests, Scene};
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::workloads::{ControlleeExpectations, Verdict};
+use kubeloupe_core::workloads::{ControlleeExpectations, ExpectationsCheck};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer clip is sped up to this length.
@@ -173,7 +173,7 @@ fn show_decision(scene: &mut Scene, target: &Scene) {
     };
     if let Some(expected) = target.expectations.expected.filter(|_| add + del > 0) {
         scene.expectations.expected = Some(ControlleeExpectations { add, del, ..expected });
-        (scene.expectations.verdict, scene.expectations.retry_at) = (Some(Verdict::Waiting), None);
+        (scene.expectations.verdict, scene.expectations.retry_at) = (Some(ExpectationsCheck::Waiting), None);
     }
 }
 
@@ -192,10 +192,11 @@ fn send_requests(scene: &mut Scene, target: &Scene, batch_index: usize) {
             .sent_count()
             .saturating_sub(requests.batches[batch_index].sent_count());
         if newly_sent > 0 {
-            requests.latest_group = Some((requests.sent_count() + newly_sent, batch.sent_count()));
+            requests.drawn_requests_progress = Some((requests.sent_count() + newly_sent, batch.sent_count()));
         }
     } else if target.requests.deletion_count > requests.deletion_count {
-        requests.latest_group = Some((target.requests.deletion_count, target.requests.deletion_count));
+        requests.drawn_requests_progress =
+            Some((target.requests.deletion_count, target.requests.deletion_count));
     }
 }
 

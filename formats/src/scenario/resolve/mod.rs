@@ -136,6 +136,7 @@ pub(super) fn resolve(
                 at,
                 action: Action::Fault(Fault::Nodes(fault)),
             }));
+            // A zone fault becomes one action per node, so the expanded list may be as long as the list of objects.
             let (limit, value) = (Limit::Actions, limits.get(Limit::Objects));
             if actions.len() as u64 > value {
                 return Err(resolver.error_at(&field_path, Problem::Limit { limit, value }));

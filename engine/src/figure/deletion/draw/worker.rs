@@ -7,7 +7,7 @@ use crate::figure::deletion::activity::Attempt;
 use crate::figure::deletion::state::State;
 use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, fit, text_width};
 use kubeloupe_core::object::Name;
-use kubeloupe_core::sim::{ClassReason, Decision, QueueReason, ReferenceClass};
+use kubeloupe_core::sim::{Decision, QueueReason, ReferenceClass, ReferenceClassReason};
 
 /// The text of one operation.
 struct OperationLine {
@@ -165,7 +165,7 @@ impl Scene<'_> {
                     }
                 }
                 Operation::Classified(_, class, reason) => {
-                    if *reason == ClassReason::CachedAbsent {
+                    if *reason == ReferenceClassReason::CachedAbsent {
                         line.text = tr!(lang, deletion_owner, owner = name);
                         line.detail = tr!(lang, deletion_cached).to_owned();
                     } else if let Some(get_line) =
@@ -173,7 +173,7 @@ impl Scene<'_> {
                     {
                         (line.verb, line.detail) = (get_line.verb, get_line.result);
                     }
-                    if *reason == ClassReason::OtherUid {
+                    if *reason == ReferenceClassReason::OtherUid {
                         line.detail = tr!(lang, deletion_other_uid).to_owned();
                     }
                     let (class_label, ink) = match class {

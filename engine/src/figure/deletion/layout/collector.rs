@@ -25,7 +25,7 @@ impl CollectorParts {
         collector_only: false,
     };
 
-    pub(in crate::figure::deletion) fn has_worker(self) -> bool {
+    pub(in crate::figure::deletion) fn shows_queues(self) -> bool {
         self.lanes[Lane::GraphChanges as usize]
     }
 
@@ -39,7 +39,7 @@ impl CollectorParts {
         {
             items.clear();
         }
-        if !self.has_worker() && state.activity.graph_change.take().is_some() {
+        if !self.shows_queues() && state.activity.graph_change.take().is_some() {
             state.activity.highlighted_entities.clear();
         }
     }
@@ -99,7 +99,7 @@ impl CollectorLayout {
         };
         if parts.collector_only && content.height >= 330.0 {
             layout.place_column(content);
-        } else if is_wide && parts.has_worker() && !parts.collector_only {
+        } else if is_wide && parts.shows_queues() && !parts.collector_only {
             let width = (0.3 * viewport.width)
                 .clamp(if has_height { 310.0 } else { 262.0 }, 400.0)
                 .floor();
@@ -138,7 +138,7 @@ impl CollectorLayout {
             Lane::AttemptToOrphan,
             Lane::AbsentOwnerCache,
         ] {
-            if lane == Lane::AbsentOwnerCache && self.parts.has_worker() {
+            if lane == Lane::AbsentOwnerCache && self.parts.shows_queues() {
                 let line_count = if is_spacious { 4.0 } else { 2.0 };
                 let worker = Rect::new(
                     padding,

@@ -1,7 +1,7 @@
 use super::*;
 use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::workloads::Verdict;
+use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_engine::workloads::{RequestKind, RunView, SyncRecord, caption, key_positions};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
@@ -95,7 +95,7 @@ fn only_the_run_with_expectations_waits_for_a_stale_cache() {
             .recorder
             .syncs
             .iter()
-            .any(|sync| sync.verdict == Some(Verdict::Waiting));
+            .any(|sync| sync.verdict == Some(ExpectationsCheck::Waiting));
         let end = lens.scenes()[index].replica_sets[0].counts;
         assert_eq!((waited, end.stored, end.cached), (index == 0, 3, 3));
     }
@@ -155,7 +155,7 @@ fn a_preset_opens_where_expectations_matter() {
     let set = &lens.scenes()[0].replica_sets[0];
     assert_eq!(
         (stored(&lens), set.verdict, set.counts.add),
-        ([3, 6], Some(Verdict::Waiting), 3)
+        ([3, 6], Some(ExpectationsCheck::Waiting), 3)
     );
     assert_eq!(
         play("scale-down", Target::Highlight).scenes()[0].replica_sets[0]
