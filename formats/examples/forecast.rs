@@ -19,7 +19,7 @@ fn forecast(path: &str, target: &str) -> Result<DeletionAnalysis, String> {
         name: path,
         bytes: &bytes,
     }];
-    // Every simulated controller runs, in the newest supported version of Kubernetes.
+    // Every simulated controller runs, in the default version of Kubernetes.
     let config = Config::for_snapshot(ControllerSet::all());
     let forecaster =
         Forecaster::read(&sources, config, &Options::default()).map_err(|error| error.to_string())?;

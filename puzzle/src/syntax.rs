@@ -131,10 +131,10 @@ impl Vocabulary {
         statements
     }
 
-    /// `field` is the path that errors report for the text.
-    pub(crate) fn parse_statement(&self, text: &str, field: &str) -> Result<Statement, LessonError> {
+    /// Parses one statement. `field_path` is its location in the puzzle file, for error messages.
+    pub(crate) fn parse_statement(&self, text: &str, field_path: &str) -> Result<Statement, LessonError> {
         (self.find_statement(text))
-            .ok_or_else(|| LessonError::new(field, |lang| self.unknown_line_message(text.trim(), lang)))
+            .ok_or_else(|| LessonError::new(field_path, |lang| self.unknown_line_message(text.trim(), lang)))
     }
 
     fn find_statement(&self, text: &str) -> Option<Statement> {

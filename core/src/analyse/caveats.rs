@@ -8,7 +8,7 @@ use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes};
 use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
 use crate::controllers::startup::{self, StartupBlocker};
-use crate::controllers::{Exemption, ReconcileContext, operators, pods, stateful_set, volumes};
+use crate::controllers::{ReconcileContext, RetentionReason, operators, pods, stateful_set, volumes};
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
 use crate::sim::World;
@@ -31,7 +31,7 @@ pub enum Caveat {
     /// Argo CD or Flux leaves objects in place. Holds the reason, the object being finalized, and the objects that
     /// remain.
     #[doc(hidden)]
-    Exempt(Exemption, ObjectKey, Vec<ObjectKey>),
+    Retained(RetentionReason, ObjectKey, Vec<ObjectKey>),
     /// A fact about one object.
     About(Concern, ObjectKey),
     /// A node controller was selected by name, but node controllers do not run on snapshots.
@@ -105,8 +105,10 @@ impl Caveat {
     /// Whether this is a warning rather than an assumption.
     pub fn is_warning(&self) -> bool {
         match self {
-            Caveat::Exempt(Exemption::HelmPolicy | Exemption::ApplicationOption, ..) => return false,
-            Caveat::Exempt(..)
+            Caveat::Retained(RetentionReason::HelmPolicy | RetentionReason::ApplicationOption, ..) => {
+                return false;
+            }
+            Caveat::Retained(..)
             | Caveat::About(Concern::HelmWouldKeep | Concern::HelmKeeps | Concern::HelmIgnoresPolicy, _) => {
                 return true;
             }

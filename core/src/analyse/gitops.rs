@@ -5,7 +5,7 @@ use super::ownership::owner_of;
 use super::{ForecastRun, Impact, ObjectOutcome};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE};
-use crate::controllers::{Exemption, ReconcileContext, operators};
+use crate::controllers::{ReconcileContext, RetentionReason, operators};
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use crate::sim::World;
@@ -29,9 +29,9 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
             {
                 continue;
             }
-            for caveat in exemptions(cx, object) {
-                if let Caveat::Exempt(exemption, _, objects) = &caveat
-                    && exemption.may_not_prevent_deletion()
+            for caveat in retention_reasons(cx, object) {
+                if let Caveat::Retained(retention_reason, _, objects) = &caveat
+                    && retention_reason.may_not_prevent_deletion()
                 {
                     keys_at_risk.extend_from_slice(objects);
                 }
@@ -47,37 +47,42 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
 }
 
 impl ForecastRun {
-    /// A [`Caveat::Exempt`] for each terminating object that Argo CD refuses to finalize.
+    /// A [`Caveat::Retained`] for each terminating object that Argo CD refuses to finalize.
     #[doc(hidden)]
     pub fn blocked_finalization_caveats(&self) -> Vec<Caveat> {
         self.world().clone().with_reconcile_context(|cx| {
             let terminating_objects = cx.objects().filter(|object| object.meta.is_deleting());
             let mut caveats: Vec<Caveat> = terminating_objects
-                .flat_map(|object| exemptions(cx, object))
+                .flat_map(|object| retention_reasons(cx, object))
                 .collect();
             caveats.retain(
-                |caveat| matches!(caveat, Caveat::Exempt(exemption, ..) if exemption.blocks_finalization()),
+                |caveat| matches!(caveat, Caveat::Retained(retention_reason, ..) if retention_reason.blocks_finalization()),
             );
             caveats
         })
     }
 }
 
-/// A caveat for each [`Exemption`] that, at the end of the run, still keeps objects of `owner` in place or blocks the
+/// A caveat for each [`RetentionReason`] that, at the end of the run, still keeps objects of `owner` in place or blocks the
 /// finalization of `owner`.
-fn exemptions(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Caveat> {
+fn retention_reasons(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Caveat> {
     let mut caveats = Vec::new();
     let inventory = operators::inventory(cx, owner);
-    for (exemption, objects) in inventory.into_iter().flat_map(|inventory| inventory.exemptions) {
+    for (retention_reason, objects) in inventory
+        .into_iter()
+        .flat_map(|inventory| inventory.retention_reasons)
+    {
         let remaining_objects = objects.iter().filter(|object| !object.meta.is_deleting());
         let remaining_keys: Vec<ObjectKey> = remaining_objects.map(|object| object.key()).collect();
-        let applies = match exemption {
-            Exemption::ApplicationSetPolicy => false,
-            Exemption::ApprovalRequired | Exemption::ProjectMissing => cx.get(owner.key()).is_some(),
+        let applies = match retention_reason {
+            RetentionReason::ApplicationSetPolicy => false,
+            RetentionReason::ApprovalRequired | RetentionReason::ProjectMissing => {
+                cx.get(owner.key()).is_some()
+            }
             _ => !remaining_keys.is_empty(),
         };
         if applies {
-            caveats.push(Caveat::Exempt(exemption, owner.key(), remaining_keys));
+            caveats.push(Caveat::Retained(retention_reason, owner.key(), remaining_keys));
         }
     }
     caveats

@@ -10,7 +10,7 @@ mod reconcile;
 mod set;
 
 pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
-pub use builtin::operators::{Exemption, HELM_POLICY_ANNOTATION, is_operator_finalizer};
+pub use builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
 #[doc(hidden)]
 pub use builtin::pods::{have_same_template, is_healthy};
 pub use builtin::{annotations_read, fields_read, needs_body};

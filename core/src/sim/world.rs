@@ -54,8 +54,8 @@ pub struct World {
 /// Identifies the subject of an attempt, to recognize a repeated one.
 ///
 /// Nodes of the garbage collector's graph are compared by the identity of their object and by whether they are
-/// virtual (not yet observed). Node ids cannot be used, because a node that is requeued under alternating identities
-/// gets a new id each time (GC-25).
+/// virtual (not yet observed). Node ids cannot be used, because a node gets a new id whenever the collector tries
+/// another kind, namespace or name for a UID that its dependents describe in different ways (GC-25).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum AttemptKey {
     Node {

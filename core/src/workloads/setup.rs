@@ -60,14 +60,14 @@ impl Workloads {
             terminating_replicas,
             pod_deletion_enqueues: is_on(Switch::DeploymentRecreateAlwaysEnqueues),
         };
-        let semantic_comparison = is_on(Switch::StatefulsetSemanticRevisionComparison);
+        let compares_with_defaults = is_on(Switch::StatefulsetSemanticRevisionComparison);
         let history_controller = |is_enabled: bool, parent_kind: KindId, is_daemon_set: bool| {
             let config = HistoryConfig {
                 sets: parent_kind,
                 revisions,
                 pods,
                 is_daemon: is_daemon_set,
-                by_meaning: semantic_comparison,
+                by_meaning: compares_with_defaults,
             };
             is_enabled.then(|| HistoryController::new(config, queue_config))
         };

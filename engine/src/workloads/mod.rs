@@ -6,10 +6,12 @@ mod recording;
 mod run_view;
 mod scene;
 
+pub use crate::compat::renamed::workloads::*;
 pub(crate) use playback::select_waypoints;
+
 pub use playback::{caption, key_positions, outcome, timeline_position, waypoints};
 pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
-pub use run_view::{PodState, PodView, RunView, SetView};
+pub use run_view::{PodState, PodView, ReplicaSetView, RunView};
 pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME};
 pub use scene::{Scene, ScenePod};
 
@@ -33,7 +35,7 @@ pub fn counter_labels(lang: Lang) -> [&'static str; 2] {
     ]
 }
 
-/// The id and label of [`SetView::verdict`].
+/// The id and label of [`ReplicaSetView::verdict`].
 pub fn verdict_label(lang: Lang, verdict: Option<ExpectationsCheck>) -> (&'static str, String) {
     let id = match verdict {
         None => "ignored",

@@ -27,7 +27,7 @@ pub struct RunView {
     pub effects: Vec<Effect>,
     /// The ReplicaSet in [`Recording::focus`], and at most one other ReplicaSet that shares its owner or selects its
     /// Pods.
-    pub sets: Vec<SetView>,
+    pub sets: Vec<ReplicaSetView>,
     /// The Pods of `sets` and the namespace's unowned Pods, oldest first.
     pub pods: Vec<PodView>,
     /// The extra watch delay of Pods and of ReplicaSets.
@@ -40,7 +40,7 @@ pub struct RunView {
 
 /// A ReplicaSet and its expectations.
 #[derive(Clone, PartialEq, Debug)]
-pub struct SetView {
+pub struct ReplicaSetView {
     /// The key in the work queue; empty until the ReplicaSet is first queued.
     pub key: Name,
     pub name: String,
@@ -179,7 +179,7 @@ impl RunView {
                 .collect();
             view.sets = replica_sets
                 .iter()
-                .map(|replica_set| SetView::new(world, replica_set, time))
+                .map(|replica_set| ReplicaSetView::new(world, replica_set, time))
                 .collect();
             view.pods = pod_views(world, recording, &replica_sets, informers[0]);
             view.quota = world
@@ -209,7 +209,7 @@ impl RunView {
     }
 }
 
-impl SetView {
+impl ReplicaSetView {
     fn new(world: &World, replica_set: &Object, time: Time) -> Self {
         let (names, workloads) = (&world.cluster().names, world.workloads());
         let key = names.find(&queue_key(names, replica_set)).unwrap_or_default();
@@ -230,7 +230,7 @@ impl SetView {
             .cache()
             .replica_sets
             .get(replica_set.meta.namespace, replica_set.meta.name);
-        SetView {
+        ReplicaSetView {
             key,
             name: names.text(replica_set.meta.name).to_owned(),
             counts: Sample::new(world, replica_set),

@@ -1,7 +1,7 @@
 //! A *scene*: everything that the expectations picture shows of one run at one moment.
 
 use super::recording::{Batch, Recording, RequestKind, SyncRecord};
-use super::run_view::{PodState, RunView, SetView, event_type};
+use super::run_view::{PodState, ReplicaSetView, RunView, event_type};
 use crate::run::Run;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::POD;
@@ -20,7 +20,7 @@ pub struct Scene {
     pub time: Time,
     /// The ReplicaSet in [`Recording::focus`], and at most one other ReplicaSet that shares its owner or selects its
     /// Pods.
-    pub replica_sets: Vec<SetView>,
+    pub replica_sets: Vec<ReplicaSetView>,
     /// The Pods of `replica_sets` and the namespace's unowned Pods, oldest first.
     pub pods: Vec<ScenePod>,
     /// The extra watch delay of Pods and of ReplicaSets.
@@ -206,7 +206,7 @@ impl PodCopy {
 }
 
 impl SyncSummary {
-    fn new(sync: &SyncRecord, replica_set: &SetView) -> Self {
+    fn new(sync: &SyncRecord, replica_set: &ReplicaSetView) -> Self {
         let verdict = replica_set.verdict.and(sync.verdict);
         let decision = match verdict {
             _ if sync.creations > 0 => Decision::Create(sync.creations),

@@ -91,7 +91,7 @@ impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
     }
 
     // Returns `true` to receive the document's fields and elements one at a time.
-    fn begin_split_document(&mut self, number: u32, is_array: bool) -> bool {
+    fn begin_streamed_document(&mut self, number: u32, is_array: bool) -> bool {
         self.accumulator.begin_document(number);
         self.accumulator.partial_document = Some(PartialDocument::new(
             self.accumulator,
@@ -130,7 +130,7 @@ impl<'n> DocumentSink<'n> for Reader<'_, 'n> {
         .read(input)
     }
 
-    fn end_split_document(&mut self) -> Result<(), ReadError> {
+    fn end_streamed_document(&mut self) -> Result<(), ReadError> {
         match self.accumulator.partial_document.take() {
             Some(partial) if partial.is_array => {
                 partial.finish_array(self.accumulator, 0);

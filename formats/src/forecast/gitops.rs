@@ -5,13 +5,15 @@ use crate::reference::key_display_name;
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Caveat, Concern};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::controllers::Exemption;
+use kubeloupe_core::controllers::RetentionReason;
 
 /// Formats a caveat as a sentence. Returns `None` if it does not concern Argo CD, Flux or Helm.
 pub(crate) fn describe_caveat(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option<String> {
-    // `exemption` is the reason why the tool does not delete `objects` when it finalizes `owner`.
-    let (exemption, owner, objects) = match caveat {
-        Caveat::Exempt(exemption, owner, objects) => (exemption, key_display_name(cluster, *owner), objects),
+    // `retention_reason` is the reason why the tool does not delete `objects` when it finalizes `owner`.
+    let (retention_reason, owner, objects) = match caveat {
+        Caveat::Retained(retention_reason, owner, objects) => {
+            (retention_reason, key_display_name(cluster, *owner), objects)
+        }
         Caveat::About(concern, key) => {
             return describe_concern(*concern, key_display_name(cluster, *key), lang);
         }
@@ -22,32 +24,32 @@ pub(crate) fn describe_caveat(cluster: &Cluster, caveat: &Caveat, lang: Lang) ->
         .map(|key| key_display_name(cluster, *key))
         .collect();
     let objects = abbreviated_list(&names, lang);
-    let sentence = match exemption {
-        Exemption::HelmPolicy => tr!(
+    let sentence = match retention_reason {
+        RetentionReason::HelmPolicy => tr!(
             lang,
             gitops_helm_policy_requires_manifest,
             owner = owner,
             objects = objects
         ),
-        Exemption::HelmPolicyNotFromChart => tr!(
+        RetentionReason::HelmPolicyNotFromChart => tr!(
             lang,
             gitops_helm_policy_not_from_chart,
             owner = owner,
             objects = objects
         ),
-        Exemption::ApplicationOption => {
+        RetentionReason::ApplicationOption => {
             tr!(lang, gitops_delete_false_option, owner = owner, objects = objects)
         }
-        Exemption::ApprovalRequired => tr!(lang, gitops_approval_required, owner = owner),
-        Exemption::ProjectMissing => tr!(lang, gitops_project_missing, owner = owner),
-        Exemption::ProjectInUse => tr!(lang, gitops_project_in_use, owner = owner, objects = objects),
-        Exemption::AccountMissing => tr!(
+        RetentionReason::ApprovalRequired => tr!(lang, gitops_approval_required, owner = owner),
+        RetentionReason::ProjectMissing => tr!(lang, gitops_project_missing, owner = owner),
+        RetentionReason::ProjectInUse => tr!(lang, gitops_project_in_use, owner = owner, objects = objects),
+        RetentionReason::AccountMissing => tr!(
             lang,
             gitops_service_account_missing,
             owner = owner,
             objects = objects
         ),
-        Exemption::AccountDeleted => tr!(
+        RetentionReason::AccountDeleted => tr!(
             lang,
             gitops_service_account_deleted,
             owner = owner,
@@ -55,9 +57,10 @@ pub(crate) fn describe_caveat(cluster: &Cluster, caveat: &Caveat, lang: Lang) ->
         ),
         _ => return None,
     };
-    // Some exemptions only delay the deletion. Name the objects that are deleted once it continues.
-    let deletes_later =
-        exemption.blocks_finalization() && exemption.may_not_prevent_deletion() && !names.is_empty();
+    // Some retention reasons only delay the deletion. Name the objects that are deleted once it continues.
+    let deletes_later = retention_reason.blocks_finalization()
+        && retention_reason.may_not_prevent_deletion()
+        && !names.is_empty();
     Some(if deletes_later {
         tr!(
             lang,

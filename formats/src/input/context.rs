@@ -88,7 +88,7 @@ pub(crate) trait DocumentSink<'n> {
         &[]
     }
 
-    /// The current state. A sink must implement this if its [`Self::begin_split_document`] returns `true`, or if it reads
+    /// The current state. A sink must implement this if its [`Self::begin_streamed_document`] returns `true`, or if it reads
     /// folders.
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint::default()
@@ -120,9 +120,9 @@ pub(crate) trait DocumentSink<'n> {
 
     /// Announces a document that is a mapping, or an array if `_is_list` is true.
     ///
-    /// Return `true` to receive its fields and elements one at a time, followed by [`Self::end_split_document`].
+    /// Return `true` to receive its fields and elements one at a time, followed by [`Self::end_streamed_document`].
     /// Return `false` to receive all of it in [`Self::document`].
-    fn begin_split_document(&mut self, _number: u32, _is_list: bool) -> bool {
+    fn begin_streamed_document(&mut self, _number: u32, _is_list: bool) -> bool {
         false
     }
 
@@ -140,7 +140,7 @@ pub(crate) trait DocumentSink<'n> {
     }
 
     /// Finishes the current document.
-    fn end_split_document(&mut self) -> Result<(), ReadError> {
+    fn end_streamed_document(&mut self) -> Result<(), ReadError> {
         Ok(())
     }
 

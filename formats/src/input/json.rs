@@ -169,7 +169,7 @@ impl OpenDocument {
             return Ok(false);
         }
         documents
-            .end_split_document()
+            .end_streamed_document()
             .map_err(|error| cursor.syntax_error(&error.to_string()))?;
         Ok(true)
     }

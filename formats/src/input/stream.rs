@@ -294,7 +294,7 @@ impl Stream {
         let bracket = input.unread()[0];
         self.state = State::WholeJson;
         // Parse the document one field or element at a time, if `documents` supports that.
-        if documents.begin_split_document(self.document_count, bracket == b'[') {
+        if documents.begin_streamed_document(self.document_count, bracket == b'[') {
             self.state = State::Json(OpenDocument::new(bracket), self.lines.line(input));
             input.consume(1);
         }

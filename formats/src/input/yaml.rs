@@ -212,7 +212,7 @@ impl YamlDocument {
             let piece = self.standalone_piece(parsed_bytes, end)?;
             // Stop splitting at an anchor, because a later item may refer to it.
             if events::has_anchors(&piece, documents)
-                || next_item_index == 0 && !documents.begin_split_document(self.place.document, false)
+                || next_item_index == 0 && !documents.begin_streamed_document(self.place.document, false)
             {
                 self.list_position = ListPosition::Unsplit;
                 self.items.clear();
@@ -258,7 +258,7 @@ impl YamlDocument {
         let piece = self.standalone_piece(0, self.text.len())?;
         if self.parsed_item_count.is_some() {
             self.read_piece(&piece, documents)?;
-            documents.end_split_document().map_err(|error| {
+            documents.end_streamed_document().map_err(|error| {
                 let place = Place {
                     line: self.next_line - 1,
                     column: 0,

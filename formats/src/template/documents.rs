@@ -69,7 +69,7 @@ impl<'n> DocumentSink<'n> for TemplateSink<'_, 'n> {
         DocumentSeed::new(self.context, self.state, None).read(input)
     }
 
-    fn begin_split_document(&mut self, number: u32, _: bool) -> bool {
+    fn begin_streamed_document(&mut self, number: u32, _: bool) -> bool {
         self.state.accumulator.begin_document(number);
         self.state.partial_document = Some(PartialDocument::new(self.context, self.state));
         true
@@ -92,7 +92,7 @@ impl<'n> DocumentSink<'n> for TemplateSink<'_, 'n> {
         DocumentSeed::new(self.context, self.state, assumed_kind).read(input)
     }
 
-    fn end_split_document(&mut self) -> Result<(), ReadError> {
+    fn end_streamed_document(&mut self) -> Result<(), ReadError> {
         match self.state.partial_document.take() {
             Some(document) => document.finish(self.context, self.state, None),
             None => Ok(()),
@@ -271,7 +271,7 @@ impl ReaderState {
         let previous_count = self.templates.objects().len();
         self.templates.add(&object, self.accumulator.source_name());
         if self.templates.objects().len() > previous_count || object.get("kind").is_some() {
-            // Record that the source has Kubernetes data, as for an empty list, so that it is not reported as having none.
+            // Count the object as a list, so that the source is not reported as containing no Kubernetes data.
             self.accumulator.increment_list_count();
         }
     }

@@ -31,7 +31,7 @@ fn json_at(json: &str, path: &str) -> JsValue {
 
 #[wasm_bindgen_test]
 fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
-    // The test runner does not call the module's `start` function.
+    // The WebAssembly `start` function links the Chinese messages, but the test runner does not call it.
     kubeloupe_formats::catalogue::chinese::link();
     let mut options = default_options();
     options.set_now("2026-01-02T01:00:00Z").unwrap();

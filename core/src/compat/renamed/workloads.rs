@@ -250,10 +250,10 @@ pub(crate) mod history {
     pub fn choose(
         set: &Parent,
         revisions: &[Revision],
-        semantic_comparison: bool,
+        compares_with_defaults: bool,
         cx: &mut HistoryContext<'_>,
     ) -> Result<SelectedRevisions, HistoryError> {
-        select_revisions(set, revisions, semantic_comparison, cx)
+        select_revisions(set, revisions, compares_with_defaults, cx)
     }
 
     #[doc(hidden)]

@@ -127,7 +127,8 @@ pub(crate) fn matches_node_selector(cx: &ReconcileContext<'_>, selector: &Value,
 /// Whether the pod is on the node, or could be. In a simulation of a snapshot (a dump of a running cluster), the node
 /// that the scheduler would choose for a new pod is unknown, so every node that fits counts.
 pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
-    if cx.snapshot_gaps.is_none() || cx.is_from_snapshot(pod) {
+    let is_snapshot = cx.snapshot_gaps.is_some();
+    if !is_snapshot || cx.is_from_snapshot(pod) {
         return pods::node_name(pod) == node.meta.name;
     }
     let fields = cx.fields(pod);

@@ -1,5 +1,5 @@
 use super::call::{HistoryCall, HistoryContext, HistoryResponse};
-use super::convert::{self, KnownObjects};
+use super::convert::{self, SourceObjects};
 use super::sync::{SyncInput, sync_daemon_set, sync_stateful_set, to_sync_error};
 use crate::informer::Delivery;
 use crate::model::{Change, Cluster, Digester, Request, Response};
@@ -261,7 +261,7 @@ impl HistoryController {
                 status.collision_count,
             ),
             is_generation_observed: status.observed_generation == workload.meta.generation,
-            objects: KnownObjects::new(&workload, cache.revisions.in_namespace(namespace)),
+            objects: SourceObjects::new(&workload, cache.revisions.in_namespace(namespace)),
         })
     }
 

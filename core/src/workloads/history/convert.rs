@@ -25,7 +25,7 @@ use alloc::vec::Vec;
 /// The object versions on which a sync bases its writes. Responses to adoption patches are not stored, because upstream
 /// continues with the cached objects.
 #[derive(Clone, Debug)]
-pub(super) struct KnownObjects {
+pub(super) struct SourceObjects {
     /// The cached StatefulSet or DaemonSet.
     pub(super) parent: Arc<Object>,
     /// The revisions that the API server returned during this sync, by name.
@@ -36,9 +36,9 @@ pub(super) struct KnownObjects {
     pub(super) live_parent: Option<Arc<Object>>,
 }
 
-impl KnownObjects {
+impl SourceObjects {
     pub(super) fn new<'a>(parent: &Arc<Object>, revisions: impl Iterator<Item = &'a Arc<Object>>) -> Self {
-        KnownObjects {
+        SourceObjects {
             parent: parent.clone(),
             revisions: BTreeMap::new(),
             cached_revisions: revisions.cloned().collect(),
@@ -145,7 +145,7 @@ pub(super) fn to_request(
     cluster: &mut Cluster,
     config: HistoryConfig,
     call: &HistoryCall,
-    objects: &KnownObjects,
+    objects: &SourceObjects,
 ) -> Request {
     let parent = &*objects.parent;
     let meta = &parent.meta;
@@ -276,7 +276,7 @@ pub(super) fn to_history_response(
     cluster: &Cluster,
     call: &HistoryCall,
     response: &Response,
-    objects: &mut KnownObjects,
+    objects: &mut SourceObjects,
 ) -> HistoryResponse {
     if !response.is_success() {
         let reason = response.as_status().and_then(|status| status.reason);

@@ -55,7 +55,7 @@ pub fn adopt_orphans(
 }
 
 /// `getStatefulSetRevisions` (HS-24): reuses a revision that equals the template, or creates one. With
-/// `semantic_comparison`, the latest revision is also reused if it equals the template once the API server's defaults
+/// `compares_with_defaults`, the latest revision is also reused if it equals the template once the API server's defaults
 /// are applied to the revision.
 ///
 /// # Errors
@@ -63,7 +63,7 @@ pub fn adopt_orphans(
 pub fn select_revisions(
     parent: &Parent,
     revisions: &[Revision],
-    semantic_comparison: bool,
+    compares_with_defaults: bool,
     cx: &mut HistoryContext<'_>,
 ) -> Result<SelectedRevisions, HistoryError> {
     let mut collision_count = parent.collision_count.unwrap_or(0);
@@ -87,7 +87,7 @@ pub fn select_revisions(
         (Some(equal_revision), Some(latest)) if is_same_revision(equal_revision, latest) => latest.clone(),
         (Some(equal_revision), _) => renumber(equal_revision, next_number, cx)?,
         // `rebuilt` is the revision's data with the API server's defaults applied.
-        (None, Some(latest)) if semantic_comparison && latest.rebuilt.as_ref() == Some(&parent.data) => {
+        (None, Some(latest)) if compares_with_defaults && latest.rebuilt.as_ref() == Some(&parent.data) => {
             latest.clone()
         }
         (None, _) => create_revision(parent, next_number, &mut collision_count, cx)?,

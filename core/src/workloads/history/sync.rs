@@ -1,7 +1,7 @@
 //! The steps of one sync, for StatefulSets and for DaemonSets.
 
 use super::call::{HistoryCall, HistoryContext, HistoryError};
-use super::convert::KnownObjects;
+use super::convert::SourceObjects;
 use super::daemon_set::{clean_up, construct_history};
 use super::revision::{LabelledPod, Parent, Revision};
 use super::stateful_set::{
@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 /// The cache contents that a sync captures when it starts.
 #[derive(Clone, Debug)]
 pub(super) struct SyncInput {
-    pub(super) objects: KnownObjects,
+    pub(super) objects: SourceObjects,
     pub(super) parent: Parent,
     pub(super) revisions: Vec<Revision>,
     pub(super) pods: Vec<LabelledPod>,
@@ -31,14 +31,14 @@ pub(super) struct SyncInput {
 /// `selected_revision` receives the revision for the current template as soon as it is known.
 pub(super) fn sync_stateful_set(
     input: &SyncInput,
-    semantic_comparison: bool,
+    compares_with_defaults: bool,
     cx: &mut HistoryContext<'_>,
     selected_revision: &mut Option<Revision>,
 ) -> Result<(), HistoryError> {
     let parent = &input.parent;
     let revisions = list_revisions(parent, &input.revisions);
     adopt_orphans(parent, &revisions, cx)?;
-    let selection = select_revisions(parent, &revisions, semantic_comparison, cx);
+    let selection = select_revisions(parent, &revisions, compares_with_defaults, cx);
     let result = match &selection {
         Ok(selection) => {
             *selected_revision = Some(selection.update.clone());
@@ -99,7 +99,7 @@ pub(super) fn sync_daemon_set(
 /// Converts a [`HistoryError`]. `api_errors` has one entry per API call of the sync, which is `None` unless it failed.
 pub(super) fn to_sync_error(
     api_errors: &[Option<ApiError>],
-    objects: &KnownObjects,
+    objects: &SourceObjects,
     error: HistoryError,
 ) -> SyncError {
     use super::CannotAdopt as HistoryCannotAdopt;

@@ -12,3 +12,4 @@ pub(crate) mod nodes;
 pub(crate) mod picture;
 mod run;
 pub(crate) mod text;
+pub(crate) mod workloads;

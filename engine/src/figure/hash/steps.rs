@@ -1,5 +1,5 @@
-//! Draws the steps of the hash computation (the pipeline): the template, the hashed text, the sum, the hash and the
-//! name.
+//! Draws the steps of the hash computation (the pipeline): the template, the hashed text, its 32-bit FNV checksum
+//! (the sum), the hash and the name.
 
 use super::HashPipeline;
 use super::layout::Layout;
@@ -22,7 +22,7 @@ pub(super) enum Progress {
     Hashed,
     Named,
     Created,
-    /// The name is taken, and `collisionCount` was incremented. The sum is still that of the previous count.
+    /// The name is taken, and `collisionCount` was incremented. The checksum still uses the previous count.
     Collided,
 }
 

@@ -50,7 +50,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     }
     let cache = history
         .cache
-        .at(scene.frame.zones_step)
+        .at(scene.frame.zones_and_cache_step)
         .copied()
         .unwrap_or_default();
     let (state, colours) = match (cache.is_breaker_open, history.has_circuit_breaker) {

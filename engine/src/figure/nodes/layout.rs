@@ -1,7 +1,7 @@
 //! Places the zones in a viewport. The layout depends on the whole run, so nothing shifts while it plays.
 
 use super::legend::Legend;
-use super::scene::occurring_marks;
+use super::scene::node_states_in_run;
 use super::tile_layout::{Detail, TileLayout};
 use super::{Viewport, header};
 use crate::nodes::NodeHistory;
@@ -103,8 +103,15 @@ impl Layout {
             .unwrap_or(1);
         let has_tiles = max_zone_nodes <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
         let detail = if has_tiles { detail } else { Detail::Labelled };
-        let build_legend = |has_leases_and_pods| {
-            Legend::new(history, lang, detail, has_leases_and_pods, font_size, inner_width)
+        let build_legend = |(has_leases, has_pods)| {
+            Legend::new(
+                history,
+                lang,
+                detail,
+                (has_leases, has_pods),
+                font_size,
+                inner_width,
+            )
         };
         let top = header::height(history, is_interactive, inner_width);
         let bottom = if is_interactive { 6.0 } else { 1.0 };
@@ -129,7 +136,7 @@ impl Layout {
             );
             let required_height = match has_tiles {
                 true => TileLayout::min_height(max_zone_nodes, body_width, min_tile_size),
-                false => occurring_marks(history).count() as f64 * COUNT_ROW_HEIGHT,
+                false => node_states_in_run(history).count() as f64 * COUNT_ROW_HEIGHT,
             };
             let body = Rect::new(
                 padding,
@@ -151,10 +158,10 @@ impl Layout {
         let zones_bottom = top + rows as f64 * (zone_height + gap) - gap;
         let tiles =
             has_tiles.then(|| TileLayout::new(history, max_zone_nodes, body, min_tile_size, font_size));
-        let has_leases_and_pods = tiles
+        let legend_contents = tiles
             .as_ref()
             .map(|tiles| (!tiles.lease_bars.is_empty(), tiles.pods.is_some()));
-        let mut legend = build_legend(has_leases_and_pods.unwrap_or_default());
+        let mut legend = build_legend(legend_contents.unwrap_or_default());
         legend.origin = Point::new(margin + 2.0, zones_bottom);
         Layout {
             width,

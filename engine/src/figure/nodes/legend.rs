@@ -1,6 +1,6 @@
 //! The legend for the symbols in the nodes' boxes, shown if the boxes are too small for labels.
 
-use super::scene::{draw_bar, draw_circle, mark_colours, occurring_marks};
+use super::scene::{draw_bar, draw_circle, mark_colours, node_states_in_run};
 use super::tile_layout::Detail;
 use super::{pods, tile};
 use crate::nodes::{Mark, NodeHistory};
@@ -61,7 +61,8 @@ impl Legend {
                 tr!(lang, node_legend_new_pod),
             ),
         ];
-        let marks = occurring_marks(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
+        let marks =
+            node_states_in_run(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
         let candidates = lease_and_pod_entries
             .into_iter()
             .chain(marks.map(|mark| (true, Symbol::Mark(mark), mark.label(lang))));

@@ -51,7 +51,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         },
     ) = (scene.layout, scene.lang, Geometry::new(scene, zone));
     let (sample, queued_count) = (
-        scene.zone_sample(zone, scene.frame.zones_step),
+        scene.zone_sample(zone, scene.frame.zones_and_cache_step),
         scene.zone_sample(zone, scene.frame.queues_step).queue_length,
     );
     // Until the controller has seen the zone, draw the limiter that the controller will create for it.
@@ -254,7 +254,7 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued_count:
         .history
         .zones
         .iter()
-        .filter_map(|zone| zone.at(scene.frame.zones_step)?.state);
+        .filter_map(|zone| zone.at(scene.frame.zones_and_cache_step)?.state);
     let is_large = counts.counted_for_health as i64 > i64::from(flags.large_cluster_size_threshold);
     let is_below_threshold =
         (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted_for_health as f32;

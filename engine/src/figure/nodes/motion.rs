@@ -176,7 +176,7 @@ impl Plan<'_> {
             frame.limiter_step = position
         });
         add_keyframe(node_passes_limiter, Transition::MOVE, |frame, position| {
-            (frame.zones_step, frame.queues_step) = (position, position)
+            (frame.zones_and_cache_step, frame.queues_step) = (position, position)
         });
         add_keyframe(
             layers & layer::NODES != 0,
@@ -186,7 +186,7 @@ impl Plan<'_> {
         add_keyframe(
             layers & layer::ZONES != 0,
             Transition::Change(550),
-            |frame, position| frame.zones_step = position,
+            |frame, position| frame.zones_and_cache_step = position,
         );
         add_keyframe(
             layers & layer::QUEUES != 0,

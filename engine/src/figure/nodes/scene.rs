@@ -22,7 +22,7 @@ pub(super) struct Frame {
     /// The time on the clock, and the step whose Leases are shown.
     pub moment: Moment,
     pub nodes_step: usize,
-    pub zones_step: usize,
+    pub zones_and_cache_step: usize,
     pub queues_step: usize,
     pub pods_step: usize,
     /// The Pods that were created up to this step are drawn.
@@ -38,7 +38,7 @@ impl Frame {
         Frame {
             moment,
             nodes_step: position,
-            zones_step: position,
+            zones_and_cache_step: position,
             queues_step: position,
             pods_step: position,
             new_pods_step: position,
@@ -88,7 +88,7 @@ pub(super) fn mark_colours(mark: Mark) -> Colours {
 }
 
 /// The node states (marks) that occur at any time in a run.
-pub(super) fn occurring_marks(history: &NodeHistory) -> impl Iterator<Item = Mark> + use<> {
+pub(super) fn node_states_in_run(history: &NodeHistory) -> impl Iterator<Item = Mark> + use<> {
     let mark_bits = history.mark_bits;
     let occurs = move |mark: &Mark| *mark != Mark::Absent && mark_bits & 1 << *mark as u16 != 0;
     Mark::ALL.into_iter().filter(occurs)

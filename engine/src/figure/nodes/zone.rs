@@ -4,7 +4,7 @@
 use super::layout::{COUNT_ROW_HEIGHT, Density};
 use super::scene::{
     BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, draw_bar, mark_colours,
-    occurring_marks,
+    node_states_in_run,
 };
 use super::{ZoneControl, limiter};
 use crate::nodes::{Mark, zone_state_label};
@@ -15,12 +15,12 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (layout, lang) = (scene.layout, scene.lang);
     let (origin, state) = (
         layout.origin(zone),
-        scene.zone_sample(zone, scene.frame.zones_step).state,
+        scene.zone_sample(zone, scene.frame.zones_and_cache_step).state,
     );
     let is_paused = scene
         .history
         .cache
-        .at(scene.frame.zones_step)
+        .at(scene.frame.zones_and_cache_step)
         .is_some_and(|cache| cache.is_breaker_open);
     let (label, colours) = match state {
         Some(ZoneState::Normal) => (zone_state_label(lang, state), GOOD),
@@ -227,10 +227,10 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     for node in nodes.clone() {
         counts[history.node_at_position(node, scene.frame.nodes_step).mark() as usize] += 1;
     }
-    let pitch = (body.height / occurring_marks(history).count().max(1) as f64)
+    let pitch = (body.height / node_states_in_run(history).count().max(1) as f64)
         .min(3.0 * COUNT_ROW_HEIGHT)
         .floor();
-    for (row, mark) in occurring_marks(history).enumerate() {
+    for (row, mark) in node_states_in_run(history).enumerate() {
         let (count, ink) = (counts[mark as usize], mark_colours(mark).0);
         let label = match mark {
             Mark::Draining => tr!(scene.lang, node_count_draining),

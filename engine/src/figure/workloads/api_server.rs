@@ -3,7 +3,7 @@
 use super::canvas::{Canvas, centred_line, draw_pill};
 use super::layout::{bottom, middle_y, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
-use crate::workloads::SetView;
+use crate::workloads::ReplicaSetView;
 
 const BUTTON_SIZE: f64 = 28.0;
 
@@ -116,7 +116,7 @@ pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     }
 }
 
-fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView) {
+fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &ReplicaSetView) {
     let (layout, lang, interactive) = (canvas.layout, canvas.lang, canvas.interactive);
     let Rect { x, width, height, .. } = layout.replica_set;
     let (y, counts) = (

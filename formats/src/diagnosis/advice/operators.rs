@@ -5,7 +5,7 @@ use super::{Context, MAX_EXAMPLES};
 use crate::diagnosis::cause::{Message, RootCause, message};
 use crate::text::Lang;
 use kubeloupe_core::analyse::Caveat;
-use kubeloupe_core::controllers::Exemption;
+use kubeloupe_core::controllers::RetentionReason;
 use kubeloupe_core::object::{Name, Object};
 use std::sync::Arc;
 
@@ -77,7 +77,7 @@ pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
         .get_or_init(|| cx.baseline.blocked_finalization_caveats())
         .iter();
     // The caveat holds the reason, the object that Argo CD is finalizing, and the objects that remain.
-    blockers.find(|caveat| matches!(caveat, Caveat::Exempt(_, owner, _) if *owner == object.key()))
+    blockers.find(|caveat| matches!(caveat, Caveat::Retained(_, owner, _) if *owner == object.key()))
 }
 
 /// Explains an Application or AppProject that has an [`argo_cd_blocker`]. `objects` must contain only that Application
@@ -88,7 +88,8 @@ pub(in crate::diagnosis) fn argo_cd_blocker_cause(
     objects: &[Arc<Object>],
 ) -> RootCause {
     let cause = abandoned_finalizer_cause(cx, finalizer, objects);
-    let Some(caveat @ Caveat::Exempt(exemption, ..)) = argo_cd_blocker(cx, finalizer, &objects[0]) else {
+    let Some(caveat @ Caveat::Retained(retention_reason, ..)) = argo_cd_blocker(cx, finalizer, &objects[0])
+    else {
         return cause;
     };
     let describe =
@@ -98,9 +99,9 @@ pub(in crate::diagnosis) fn argo_cd_blocker_cause(
         title: Message(Lang::ALL.map(|lang| describe(lang).into())),
         ..cause
     };
-    let instruction = match exemption {
-        Exemption::ApprovalRequired => message!(advice_fix_approve),
-        Exemption::ProjectMissing => message!(advice_fix_restore_project),
+    let instruction = match retention_reason {
+        RetentionReason::ApprovalRequired => message!(advice_fix_approve),
+        RetentionReason::ProjectMissing => message!(advice_fix_restore_project),
         _ => message!(advice_fix_move_applications),
     };
     adapt_to_working_controller(cause, instruction)

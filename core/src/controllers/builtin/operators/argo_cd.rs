@@ -1,7 +1,7 @@
 //! How Argo CD 3.4 finalizes an Application (`finalizeApplicationDeletion`, `shouldBeDeleted`), an AppProject
 //! (`finalizeProjectDeletion`) and an ApplicationSet (`removeOwnerReferencesOnDeleteAppSet`).
 
-use super::{Exemption, HELM_POLICY_ANNOTATION, Inventory};
+use super::{HELM_POLICY_ANNOTATION, Inventory, RetentionReason};
 use crate::Map;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
@@ -37,8 +37,14 @@ pub(super) const READS: &[&str] = &[
 /// The objects whose removal can let Argo CD finish deleting `object`.
 pub(super) fn blocking_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let keys = inventory(cx, object).map(|inventory| {
-        let exempt_objects = inventory.exemptions.into_iter().flat_map(|(_, objects)| objects);
-        exempt_objects.chain(inventory.objects).map(Object::key).collect()
+        let retained_objects = inventory
+            .retention_reasons
+            .into_iter()
+            .flat_map(|(_, objects)| objects);
+        retained_objects
+            .chain(inventory.objects)
+            .map(Object::key)
+            .collect()
     });
     keys.unwrap_or_default()
 }
@@ -58,13 +64,13 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
     inventory.objects.extend(cx.list(APPLICATION, None));
     let fields = cx.fields(object);
     if cx.is_kind(object.kind, PROJECT) {
-        inventory.exempt(Exemption::ProjectInUse, &mut |application| {
+        inventory.keep_because(RetentionReason::ProjectInUse, &mut |application| {
             cx.fields(application)["spec"]["project"] == cx.text(object.meta.name)
         });
     } else if let "create-only" | "create-update" =
         json_str(&fields["spec"]["syncPolicy"]["applicationsSync"])
     {
-        inventory.exempt(Exemption::ApplicationSetPolicy, &mut |application| {
+        inventory.keep_because(RetentionReason::ApplicationSetPolicy, &mut |application| {
             controller_of(application).is_some_and(|owner| owner.uid == object.meta.uid)
         });
     }
@@ -125,8 +131,8 @@ fn application_inventory<'a>(
     });
     if supports_application_option.is_none() && !kept_by_application_option.is_empty() {
         inventory
-            .exemptions
-            .push((Exemption::ApplicationOption, kept_by_application_option));
+            .retention_reasons
+            .push((RetentionReason::ApplicationOption, kept_by_application_option));
     }
 
     for resource in json_array(&fields["status"]["resources"]) {
@@ -142,12 +148,12 @@ fn application_inventory<'a>(
     let is_approved = fields["metadata"]["annotations"][DELETION_APPROVED].is_string()
         && deleted_at.is_some_and(|at| at < Time::START);
     let blocker = if is_project_missing(cx, json_str(&spec["project"])) {
-        Some(Exemption::ProjectMissing)
+        Some(RetentionReason::ProjectMissing)
     } else {
-        (needs_approval && !is_approved).then_some(Exemption::ApprovalRequired)
+        (needs_approval && !is_approved).then_some(RetentionReason::ApprovalRequired)
     };
     inventory
-        .exemptions
+        .retention_reasons
         .extend(blocker.map(|blocker| (blocker, inventory.objects.clone())));
     inventory
 }

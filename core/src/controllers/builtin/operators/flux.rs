@@ -1,7 +1,7 @@
 //! How Flux finalizes a Kustomization (`finalize` in kustomize-controller) and a HelmRelease
 //! (`reconcileReleaseDeletion` in helm-controller, and Helm's `deleteRelease`).
 
-use super::{Exemption, HELM_POLICY_ANNOTATION, Inventory};
+use super::{HELM_POLICY_ANNOTATION, Inventory, RetentionReason};
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
 use crate::model::Policy;
@@ -60,8 +60,9 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
             !is_excluded(cx, managed_object) && owner_labels_match(cx, managed_object, object) != Some(false)
         });
     }
-    if let Some(exemption) = missing_account_exemption(cx, object, json_str(&spec["serviceAccountName"])) {
-        inventory.exempt(exemption, &mut |_| true);
+    if let Some(retention_reason) = missing_account_reason(cx, object, json_str(&spec["serviceAccountName"]))
+    {
+        inventory.keep_because(retention_reason, &mut |_| true);
     }
     Some(inventory)
 }
@@ -103,7 +104,7 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
     });
     // When a dump is loaded, `managedFields` is reduced to the managers that own the resource policy annotation. If
     // none of them can be Helm, the chart did not set the annotation.
-    inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |managed_object| {
+    inventory.keep_because(RetentionReason::HelmPolicyNotFromChart, &mut |managed_object| {
         let fields = cx.fields(managed_object);
         let managed_fields = json_array(&fields["metadata"]["managedFields"]);
         let may_be_helm = |entry: &Value| {
@@ -112,31 +113,31 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
         !managed_fields.is_empty() && !managed_fields.iter().any(may_be_helm)
     });
     // Helm keeps every object that has the annotation, whatever its value (`filterManifestsToKeep`).
-    inventory.exempt(Exemption::HelmPolicy, &mut |managed_object| {
+    inventory.keep_because(RetentionReason::HelmPolicy, &mut |managed_object| {
         cx.fields(managed_object)["metadata"]["annotations"][HELM_POLICY_ANNOTATION].is_string()
     });
 }
 
 /// Why the ServiceAccount that Flux impersonates does not exist; `None` if it exists, or if the snapshot cannot show
 /// that it is missing.
-fn missing_account_exemption(
+fn missing_account_reason(
     cx: &mut ReconcileContext<'_>,
     object: &Object,
     name: &str,
-) -> Option<Exemption> {
+) -> Option<RetentionReason> {
     let namespace = object.meta.namespace;
     let key = cx.key_named(SERVICE_ACCOUNT, namespace, name)?;
     if name.is_empty() || cx.get(key).is_some() {
         return None;
     }
     if cx.last_known(key).is_some() {
-        return Some(Exemption::AccountDeleted);
+        return Some(RetentionReason::AccountDeleted);
     }
     // Every namespace has a `default` ServiceAccount. If the snapshot includes it, assume that the snapshot lists all
     // ServiceAccounts of the namespace.
     cx.list_including_deleted(SERVICE_ACCOUNT, Some(namespace))
         .any(|account| cx.text(account.meta.name) == "default")
-        .then_some(Exemption::AccountMissing)
+        .then_some(RetentionReason::AccountMissing)
 }
 
 /// Whether the name and namespace labels that Flux set on `managed_object` identify `owner`. Returns `None` if

@@ -58,7 +58,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Exemption {
+pub enum RetentionReason {
     /// The live object has Helm's resource policy, and the release's manifest is assumed to have it too.
     HelmPolicy,
     /// The live object has Helm's resource policy, but a client other than Helm set it.
@@ -80,34 +80,34 @@ pub enum Exemption {
     AccountDeleted,
 }
 
-impl Exemption {
-    /// Whether the snapshot suggests that the objects may be deleted despite the exemption.
+impl RetentionReason {
+    /// Whether the snapshot suggests that the objects may be deleted despite the retention reason.
     pub fn may_not_prevent_deletion(self) -> bool {
-        use Exemption::*;
+        use RetentionReason::*;
         matches!(
             self,
             HelmPolicyNotFromChart | ApprovalRequired | ProjectMissing | AccountDeleted
         )
     }
 
-    /// Whether the exemption blocks the finalization, so that the Argo CD or Flux object stays terminating.
+    /// Whether the retention reason blocks the finalization, so that the Argo CD or Flux object stays terminating.
     pub fn blocks_finalization(self) -> bool {
-        use Exemption::*;
+        use RetentionReason::*;
         matches!(self, ApprovalRequired | ProjectMissing | ProjectInUse)
     }
 }
 
 /// What a GitOps tool deletes when it finalizes an object.
 pub(crate) struct Inventory<'a> {
-    /// The objects that the tool deletes, once no exemption [blocks](Exemption::blocks_finalization) the finalization.
+    /// The objects that the tool deletes, once no retention reason [blocks](RetentionReason::blocks_finalization) the finalization.
     pub(crate) objects: Vec<&'a Object>,
     pub(crate) policy: Policy,
     /// Whether some of the managed resources are in another cluster or missing from the snapshot.
     pub(crate) incomplete: bool,
     /// The objects that the inventory lists but the snapshot lacks.
     pub(crate) missing: Vec<ObjectKey>,
-    /// The exemptions to report to the user, each with the objects that it concerns.
-    pub(crate) exemptions: Vec<(Exemption, Vec<&'a Object>)>,
+    /// The retention reasons to report to the user, each with the objects that it concerns.
+    pub(crate) retention_reasons: Vec<(RetentionReason, Vec<&'a Object>)>,
 }
 
 impl<'a> Inventory<'a> {
@@ -117,7 +117,7 @@ impl<'a> Inventory<'a> {
             policy,
             incomplete,
             missing: Vec::new(),
-            exemptions: Vec::new(),
+            retention_reasons: Vec::new(),
         }
     }
 
@@ -143,15 +143,15 @@ impl<'a> Inventory<'a> {
     }
 
     /// Moves the matching objects out of `objects`, and records why.
-    fn exempt(&mut self, exemption: Exemption, matches: &mut dyn FnMut(&Object) -> bool) {
-        let mut exempt_objects = Vec::new();
+    fn keep_because(&mut self, retention_reason: RetentionReason, matches: &mut dyn FnMut(&Object) -> bool) {
+        let mut retained_objects = Vec::new();
         self.objects.retain(|&object| {
             let is_exempt = matches(object);
-            exempt_objects.extend(is_exempt.then_some(object));
+            retained_objects.extend(is_exempt.then_some(object));
             !is_exempt
         });
-        if !exempt_objects.is_empty() {
-            self.exemptions.push((exemption, exempt_objects));
+        if !retained_objects.is_empty() {
+            self.retention_reasons.push((retention_reason, retained_objects));
         }
     }
 }
@@ -169,11 +169,11 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .get(key)
         .filter(|object| object.meta.is_deleting() && !cx.unfinalizable_uids.contains(&object.meta.uid))?;
     if let Some(inventory) = inventory(cx, object) {
-        for (exemption, objects) in &inventory.exemptions {
-            if exemption.blocks_finalization() {
+        for (retention_reason, objects) in &inventory.retention_reasons {
+            if retention_reason.blocks_finalization() {
                 return None;
             }
-            if *exemption == Exemption::ApplicationSetPolicy {
+            if *retention_reason == RetentionReason::ApplicationSetPolicy {
                 argo_cd::orphan_applications(cx, objects);
             }
         }

@@ -111,7 +111,7 @@ impl Replay {
         parent: &Parent,
     ) -> Result<usize, String> {
         let revisions = list_revisions(parent, &self.revisions());
-        let semantic_comparison = recording["gates"]["StatefulSetSemanticRevisionComparison"] != false;
+        let compares_with_defaults = recording["gates"]["StatefulSetSemanticRevisionComparison"] != false;
         let pods = self.owned_pods();
         // A recording with a `through` field covers the whole sync, including adoption and the status update.
         let is_full_sync = recording.get("through").is_some();
@@ -119,7 +119,7 @@ impl Replay {
             if is_full_sync {
                 adopt_orphans(parent, &revisions, cx)?;
             }
-            select_revisions(parent, &revisions, semantic_comparison, cx)
+            select_revisions(parent, &revisions, compares_with_defaults, cx)
         });
         let error = selection_result
             .as_ref()
