@@ -10,6 +10,11 @@ extern crate kubeloupe_formats;
 mod www {
     pub mod cluster;
     pub mod graph;
+    pub mod lenses {
+        pub mod deletion {
+            pub mod model;
+        }
+    }
     pub mod state;
     pub mod text;
 }
@@ -23,8 +28,9 @@ use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::seeds;
-use state::{DumpParser, Inputs, SavedState, SharedCluster, Workspace, unpack_text};
-use www::{cluster, graph, state, text};
+use lenses::deletion::model::{DumpParser, Workspace};
+use state::{Inputs, SavedState, SharedCluster, unpack_text};
+use www::{cluster, graph, lenses, state, text};
 
 /// The number of steps that each phase of a simulation may take.
 const MAX_STEPS: u32 = 200;

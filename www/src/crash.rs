@@ -111,7 +111,7 @@ fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
 mod tests {
     use super::*;
     use crate::cluster::Sample;
-    use crate::state::opened_sample;
+    use crate::lenses::deletion::model::opened_sample;
 
     #[test]
     fn checkpoint_is_reported_and_can_be_reopened() {

@@ -1,10 +1,9 @@
 //! Connects the app to its host: the page's script, or a `<kube-loupe>` element.
 
+use super::workbench::{Workbench, use_workbench};
+use crate::lenses::deletion::state::{use_forecast, use_playback};
 use crate::state::Lens;
-use crate::store::{
-    Stores, Timeline, use_busy, use_cluster, use_forecast, use_lens_requests, use_playback, use_shell,
-    use_stores,
-};
+use crate::store::{Timeline, use_busy, use_cluster, use_lens_requests, use_shell};
 use js_sys::{Function, JSON};
 use kubeloupe_formats::forecast::impact_json;
 use serde_json::{Value, json};
@@ -20,7 +19,7 @@ pub struct Bridge(Rc<Inner>);
 struct Inner {
     /// Called with an event's name and detail.
     on_event: Function,
-    stores: RefCell<Option<Stores>>,
+    stores: RefCell<Option<Workbench>>,
 }
 
 impl PartialEq for Bridge {
@@ -38,7 +37,7 @@ impl Bridge {
     }
 
     /// Makes the stores available, and passes their events on.
-    pub(super) fn connect(&self, stores: &Stores) {
+    pub(super) fn connect(&self, stores: &Workbench) {
         // Use a separate `Bridge` that does not hold the stores, to avoid a reference cycle.
         let sender = Bridge::new(self.0.on_event.clone());
         let on_event = move |(name, detail): (&str, Value)| sender.emit(name, &detail.to_string());
@@ -47,7 +46,7 @@ impl Bridge {
     }
 
     /// `None` until the app has rendered.
-    pub fn stores(&self) -> Option<Stores> {
+    pub fn stores(&self) -> Option<Workbench> {
         self.0.stores.borrow().clone()
     }
 
@@ -85,7 +84,7 @@ pub struct Props {
 /// Reports `step`, `verdict` and `error` to the element, and `opened` when there is something new to show.
 #[component]
 pub fn ElementEvents(Props { bridge }: &Props) -> Html {
-    let (stores, shell, cluster, forecast) = (use_stores(), use_shell(), use_cluster(), use_forecast());
+    let (stores, shell, cluster, forecast) = (use_workbench(), use_shell(), use_cluster(), use_forecast());
     let (playback, busy, requests) = (use_playback(), use_busy(), use_lens_requests());
     let [observer, opened, stepped, computed, failed] = [(); 5].map(|()| bridge.clone());
     stores

@@ -1,4 +1,5 @@
-use crate::store::{use_busy, use_stores};
+use super::workbench::use_workbench;
+use crate::store::use_busy;
 use crate::ui::use_lang;
 use kubeloupe_core::controllers::ControllerSet;
 use yew::prelude::*;
@@ -17,7 +18,7 @@ pub struct Props {
 /// Selects the controllers that run on the open cluster.
 #[component]
 pub fn ControllerPicker(props: &Props) -> Html {
-    let (lang, stores, busy) = (use_lang(), use_stores(), use_busy());
+    let (lang, stores, busy) = (use_lang(), use_workbench(), use_busy());
     // Shown until the cluster has been reopened with it.
     let requested = use_state_eq(|| None);
     {

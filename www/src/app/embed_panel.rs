@@ -1,7 +1,7 @@
 use super::export_rows::{save, scenario_format};
+use super::workbench::{Workbench, use_workbench};
 use crate::components::CopyButton;
 use crate::state::{Lens, LensSource};
-use crate::store::{Stores, use_stores};
 use crate::ui::use_lang;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::{FrameFile, Story};
@@ -65,7 +65,7 @@ fn frames(file: &ScenarioFile, lens: Lens, lang: Lang) -> Result<(FrameFile, Sto
 }
 
 /// The scenario of the lens that is shown, with the user's actions and the files that it references.
-fn scenario_file(stores: &Stores) -> ScenarioFile {
+fn scenario_file(stores: &Workbench) -> ScenarioFile {
     let (lens, text) = (stores.shell.state().lens, stores.lens_scenario());
     let extension = scenario_format(&text);
     let mut file = ScenarioFile::new(format!("{}-scenario.{extension}", lens.slug()), text);
@@ -100,7 +100,7 @@ pub struct Props {
 /// The Embed row of the Share sheet.
 #[component]
 pub fn EmbedPanel(props: &Props) -> Html {
-    let (lang, stores) = (use_lang(), use_stores());
+    let (lang, stores) = (use_lang(), use_workbench());
     let embed = use_state(|| None::<Rc<Embed>>);
     let on_create = {
         let (stores, embed, became_private) = (stores.clone(), embed.setter(), props.became_private.clone());

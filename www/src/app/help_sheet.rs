@@ -1,13 +1,14 @@
+use super::workbench::use_workbench;
 use crate::components::SheetFrame;
 use crate::state::Lens;
-use crate::store::{ShellState, use_shell, use_stores};
+use crate::store::{ShellState, use_shell};
 use crate::ui::{Glossary, use_lang};
 use yew::prelude::*;
 
 /// The glossary, and the keys of the current screen.
 #[component]
 pub fn HelpSheet() -> Html {
-    let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
+    let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
     html! {
         <SheetFrame title={tr!(lang, help_title)} class="right">
             <Glossary {lang} />

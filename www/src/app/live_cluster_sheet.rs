@@ -1,6 +1,6 @@
+use super::workbench::use_workbench;
 use crate::browser::{behind_proxy, store_cluster_settings, stored_base, stored_namespace};
 use crate::components::SheetFrame;
-use crate::store::use_stores;
 use crate::ui::use_lang;
 use kubeloupe_formats::live::{Base, Namespace};
 use web_sys::HtmlInputElement;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// Reads the cluster whose API shares the page's origin. No request is sent before the button is pressed.
 #[component]
 pub fn LiveClusterSheet() -> Html {
-    let (lang, stores) = (use_lang(), use_stores());
+    let (lang, stores) = (use_lang(), use_workbench());
     let (base, namespace, metadata_only) = (use_node_ref(), use_node_ref(), use_node_ref());
     let inputs = [&base, &namespace, &metadata_only].map(NodeRef::clone);
     let on_read = move |_| {

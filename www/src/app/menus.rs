@@ -1,15 +1,17 @@
 //! The items of the top bar's menus.
 
+use super::workbench::Workbench;
 use crate::cluster::Sample;
+use crate::lenses::deletion::state::DrawingState;
 use crate::state::{Lens, Sheet, Theme};
-use crate::store::{ClusterState, DrawingState, ShellState, Stores};
+use crate::store::{ClusterState, ShellState};
 use crate::ui::MenuItem;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Opens other input, or the details of the open cluster.
-pub(super) fn source_items(stores: &Stores, cluster: &ClusterState, drawing: &DrawingState) -> Html {
+pub(super) fn source_items(stores: &Workbench, cluster: &ClusterState, drawing: &DrawingState) -> Html {
     let (lang, is_page) = (stores.shell.language(), stores.host().is_page());
     let notes = cluster.source.as_ref().map_or(0, |source| source.notes.len());
     let mut version = format!("1.{}", cluster.minor);
@@ -22,7 +24,7 @@ pub(super) fn source_items(stores: &Stores, cluster: &ClusterState, drawing: &Dr
     }
     let sheet = |label, note: String, sheet| sheet_item(stores, label, note, sheet);
     // Only the Deletion lens can show every cluster.
-    let open = |action: Rc<dyn Fn(&Stores)>| {
+    let open = |action: Rc<dyn Fn(&Workbench)>| {
         on_select(
             stores,
             Rc::new(move |stores| {
@@ -63,7 +65,7 @@ pub(super) fn source_items(stores: &Stores, cluster: &ClusterState, drawing: &Dr
 }
 
 /// The lenses, for an element, which has no tabs.
-pub(super) fn view_items(stores: &Stores, current: Lens) -> Html {
+pub(super) fn view_items(stores: &Workbench, current: Lens) -> Html {
     let lang = stores.shell.language();
     html! {
         for lens in Lens::ALL {
@@ -73,7 +75,7 @@ pub(super) fn view_items(stores: &Stores, current: Lens) -> Html {
 }
 
 /// Presentation mode, help, the language and the theme.
-pub(super) fn preference_items(stores: &Stores, shell: &ShellState) -> Html {
+pub(super) fn preference_items(stores: &Workbench, shell: &ShellState) -> Html {
     let (lang, is_page) = (shell.language, stores.host().is_page());
     let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
     let themes = [
@@ -100,11 +102,11 @@ pub(super) fn preference_items(stores: &Stores, shell: &ShellState) -> Html {
     }
 }
 
-fn sheet_item(stores: &Stores, label: &'static str, note: String, sheet: Sheet) -> Html {
+fn sheet_item(stores: &Workbench, label: &'static str, note: String, sheet: Sheet) -> Html {
     html! { <MenuItem {label} {note} on_select={on_select(stores, Rc::new(move |stores| stores.shell.set_sheet(Some(sheet))))} /> }
 }
 
-fn on_select(stores: &Stores, action: Rc<dyn Fn(&Stores)>) -> Callback<()> {
+fn on_select(stores: &Workbench, action: Rc<dyn Fn(&Workbench)>) -> Callback<()> {
     let stores = stores.clone();
     Callback::from(move |()| action(&stores))
 }

@@ -17,8 +17,13 @@ mod screens;
 mod share_sheet;
 mod source_lists;
 mod top_bar;
+mod use_address;
+mod use_drop;
 mod version_sheet;
+mod workbench;
 
 pub use bridge::Bridge;
 pub use open_request::OpenRequest;
 pub use root::{App, Props as AppProps};
+pub use use_drop::open_dropped;
+pub use workbench::Workbench;

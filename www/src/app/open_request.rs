@@ -1,6 +1,6 @@
+use super::workbench::Workbench;
 use crate::cluster::Sample;
 use crate::state::{ExampleScenario, Inputs, LensState, ScenarioSource, SharedCluster};
-use crate::store::Stores;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -23,7 +23,7 @@ pub enum OpenRequest {
 }
 
 impl OpenRequest {
-    pub fn open(&self, stores: &Stores) {
+    pub fn open(&self, stores: &Workbench) {
         match self {
             OpenRequest::Address => {
                 stores.open_page();

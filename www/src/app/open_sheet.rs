@@ -1,7 +1,7 @@
+use super::use_drop::{open_list, open_text};
+use super::workbench::use_workbench;
 use crate::components::SheetFrame;
-use crate::hooks::{open_list, open_text};
 use crate::state::FILE_TYPES;
-use crate::store::use_stores;
 use crate::ui::use_lang;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// Opens files, a folder or pasted text.
 #[component]
 pub fn OpenSheet() -> Html {
-    let (lang, stores, textarea) = (use_lang(), use_stores(), use_node_ref());
+    let (lang, stores, textarea) = (use_lang(), use_workbench(), use_node_ref());
     let on_files = {
         let stores = stores.clone();
         Callback::from(move |event: Event| {

@@ -1,11 +1,13 @@
 use super::bridge::{Bridge, ElementEvents};
 use super::open_request::OpenRequest;
 use super::screens::Screens;
+use super::workbench::{Workbench, use_new_workbench, use_workbench};
 use crate::browser::has_messages;
 use crate::crash::{self, Checkpoint};
 use crate::hooks::use_theme;
 use crate::host::Host;
-use crate::store::{Stores, use_cluster, use_forecast, use_new_stores, use_playback, use_shell, use_stores};
+use crate::lenses::deletion::state::{DeletionStores, use_forecast, use_playback};
+use crate::store::{Stores, use_cluster, use_observed, use_shell};
 use crate::ui::use_job;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -27,8 +29,8 @@ pub fn App(
         bridge,
     }: &Props,
 ) -> Html {
-    let stores = use_new_stores(host);
-    let shell = stores.shell.state();
+    let stores = use_new_workbench(host);
+    let shell = use_observed(&stores.shell.state);
     use_theme(host, shell.theme, shell.language);
     use_memo((), |()| bridge.connect(&stores));
     let (update, loading) = (use_force_update(), stores.clone());
@@ -41,7 +43,9 @@ pub fn App(
         Some(())
     });
     html! {
-        <ContextProvider<Stores> context={stores}>
+        <ContextProvider<Workbench> context={stores.clone()}>
+        <ContextProvider<DeletionStores> context={DeletionStores::clone(&stores)}>
+        <ContextProvider<Stores> context={Stores::clone(&stores)}>
             <ContextProvider<Lang> context={shell.language}>
                 if !host.is_page() {
                     <ElementEvents bridge={bridge.clone()} />
@@ -52,6 +56,8 @@ pub fn App(
                 }
             </ContextProvider<Lang>>
         </ContextProvider<Stores>>
+        </ContextProvider<DeletionStores>>
+        </ContextProvider<Workbench>>
     }
 }
 
@@ -59,7 +65,7 @@ pub fn App(
 #[component]
 fn CrashCheckpoints() -> Html {
     let (shell, cluster, forecast, playback) = (use_shell(), use_cluster(), use_forecast(), use_playback());
-    let host = use_stores().host().id();
+    let host = use_workbench().host().id();
     let checkpoint = cluster.source.clone().map(|source| Checkpoint {
         source,
         scenario: forecast.played().map(|played| played.scenario_file.clone()),

@@ -8,14 +8,17 @@ use super::rule_sheet::RuleSheet;
 use super::share_sheet::ShareSheet;
 use super::source_lists::{DrawingsSheet, ScenariosSheet};
 use super::top_bar::TopBar;
+use super::use_address::use_address;
+use super::use_drop::use_drop;
 use super::version_sheet::VersionSheet;
+use super::workbench::use_workbench;
 use crate::components::SourceNameListener;
-use crate::hooks::{use_address, use_drop, use_keys};
+use crate::hooks::use_keys;
 use crate::host::Controls;
 use crate::lenses::deletion::DeletionLens;
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
 use crate::state::{Lens, Sheet};
-use crate::store::{use_shell, use_stores};
+use crate::store::use_shell;
 use crate::ui::use_lang;
 use yew::prelude::*;
 
@@ -27,7 +30,7 @@ pub struct Props {
 /// The top bar, the current lens, and the sheet and notices over it. A visited lens stays mounted.
 #[component]
 pub fn Screens(props: &Props) -> Html {
-    let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
+    let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
     use_keys();
     use_address();
     let is_dragging = use_drop(tr!(lang, open_pasted_name));

@@ -1,9 +1,10 @@
 use super::embed_panel::EmbedPanel;
 use super::export_rows::{DeletionExports, save_scenario};
+use super::workbench::{Workbench, use_workbench};
 use crate::browser::copy;
 use crate::components::SheetFrame;
 use crate::state::{Lens, LinkError, SavedState};
-use crate::store::{Stores, use_cluster, use_shell, use_stores};
+use crate::store::{use_cluster, use_shell};
 use crate::ui::use_lang;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -11,7 +12,7 @@ use yew::prelude::*;
 /// The link to the current lens, and its exports.
 #[component]
 pub fn ShareSheet() -> Html {
-    let (lang, stores, lens) = (use_lang(), use_stores(), use_shell().lens);
+    let (lang, stores, lens) = (use_lang(), use_workbench(), use_shell().lens);
     let (copied, revision) = (use_state_eq(|| false), use_state_eq(|| 0_u32));
     let generation = use_cluster().generation;
     let saved = use_memo((lens, generation, *revision), |_| stores.saved_state(lens).ok());
@@ -91,7 +92,7 @@ pub fn ShareSheet() -> Html {
     }
 }
 
-fn copy_link(stores: Stores, copied: UseStateSetter<bool>) {
+fn copy_link(stores: Workbench, copied: UseStateSetter<bool>) {
     let (lang, link) = (stores.shell.language(), stores.link());
     spawn_local(async move {
         let problem = match link {

@@ -1,14 +1,15 @@
 //! The sheets that list built-in scenarios and saved drawings.
 
+use super::workbench::use_workbench;
 use crate::components::SheetFrame;
+use crate::lenses::deletion::state::{SavedDrawing, use_drawing};
 use crate::state::{ExampleScenario, Lens};
-use crate::store::{SavedDrawing, use_drawing, use_stores};
 use crate::ui::use_lang;
 use yew::prelude::*;
 
 #[component]
 pub fn ScenariosSheet() -> Html {
-    let (lang, stores) = (use_lang(), use_stores());
+    let (lang, stores) = (use_lang(), use_workbench());
     let open = Callback::from(move |example| stores.open_example(example));
     html! {
         <SheetFrame title={tr!(lang, scenario_examples)}>
@@ -27,7 +28,7 @@ pub fn ScenariosSheet() -> Html {
 
 #[component]
 pub fn DrawingsSheet() -> Html {
-    let (lang, stores, drawing) = (use_lang(), use_stores(), use_drawing());
+    let (lang, stores, drawing) = (use_lang(), use_workbench(), use_drawing());
     // Deleting cannot be undone, so it takes a second click.
     let to_confirm = use_state_eq(|| None);
     let row = |&SavedDrawing {

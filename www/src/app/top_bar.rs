@@ -1,8 +1,9 @@
 use super::menus::{preference_items, source_items, view_items};
+use super::workbench::{Workbench, use_workbench};
+use crate::lenses::deletion::state::use_drawing;
 use crate::state::{LEARN_ROUTE, Lens, Sheet};
-use crate::store::{DrawingState, DrawingStorage, Stores, use_cluster, use_drawing, use_shell, use_stores};
+use crate::store::{use_cluster, use_shell};
 use crate::ui::{Icon, MenuButton, Shape, use_lang};
-use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -14,7 +15,7 @@ pub struct Props {
 /// The navigation and the menus. In an element, it is a single menu.
 #[component]
 pub fn TopBar(props: &Props) -> Html {
-    let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
+    let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
     let (cluster, drawing) = (use_cluster(), use_drawing());
     let is_page = stores.host().is_page();
     let source_name = match (&props.source_name, &cluster.source) {
@@ -31,14 +32,10 @@ pub fn TopBar(props: &Props) -> Html {
             </MenuButton>
         }
     };
-    let on_click = |action: fn(&Stores)| {
+    let on_click = |action: fn(&Workbench)| {
         let stores = stores.clone();
         Callback::from(move |_: MouseEvent| action(&stores))
     };
-    let is_edited = drawing
-        .saved
-        .iter()
-        .any(|saved| Some(saved.id) == drawing.current);
     let sources = source_items(&stores, &cluster, &drawing);
     let content = if is_page {
         html! {
@@ -49,9 +46,6 @@ pub fn TopBar(props: &Props) -> Html {
                     </h1>
                     <a href={LEARN_ROUTE}>{tr!(lang, app_learn)}</a>
                     <MenuButton class="source" label={source_name.clone()}>{sources}</MenuButton>
-                    if is_edited && props.source_name.is_none() {
-                        {storage_status(&drawing, lang)}
-                    }
                 </div>
                 <nav class="lenses" aria-label={tr!(lang, app_views)}>
                     for lens in Lens::ALL {
@@ -92,22 +86,11 @@ pub fn TopBar(props: &Props) -> Html {
     }
 }
 
-fn lens_tab(stores: &Stores, lens: Lens, is_current: bool) -> Html {
+fn lens_tab(stores: &Workbench, lens: Lens, is_current: bool) -> Html {
     let (label, stores) = (lens.label(stores.shell.language()), stores.clone());
     html! {
         <a href={format!("#/{}", lens.slug())} aria-current={is_current.then_some("page")} data-label={label} onclick={move |_| stores.shell.show_lens(lens)}>{label}</a>
     }
-}
-
-/// Where the open drawing is stored.
-fn storage_status(drawing: &DrawingState, lang: Lang) -> Html {
-    let (class, text) = match drawing.storage {
-        DrawingStorage::Browser => ("saved", tr!(lang, source_stored_browser)),
-        DrawingStorage::Tab => ("unsaved", tr!(lang, source_stored_tab)),
-        DrawingStorage::Memory if drawing.at_risk => ("unsaved", tr!(lang, source_stored_nowhere)),
-        DrawingStorage::Memory => return Html::default(),
-    };
-    html! { <span class={classes!("storage", class)} role="status">{text}</span> }
 }
 
 fn logo() -> Html {

@@ -1,7 +1,9 @@
 use super::controller_picker::ControllerPicker;
+use super::workbench::use_workbench;
 use crate::components::{RuleLink, SheetFrame};
+use crate::lenses::deletion::state::use_forecast;
 use crate::state::Lens;
-use crate::store::{use_cluster, use_forecast, use_shell, use_stores};
+use crate::store::{use_cluster, use_shell};
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
@@ -21,7 +23,7 @@ const FORECAST_COMPONENTS: [&str; 6] = [
 /// Selects the simulated Kubernetes version and the controllers.
 #[component]
 pub fn VersionSheet() -> Html {
-    let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
+    let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
     let (cluster, forecast) = (use_cluster(), use_forecast());
     let choices = Vec::from_iter(COMPARED_MINORS.map(|minor| Segment::word(format!("1.{minor}"))));
     let chosen = COMPARED_MINORS.clone().position(|minor| minor == cluster.minor);

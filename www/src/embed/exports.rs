@@ -1,10 +1,10 @@
 use super::requests;
 use super::slot::{Props as SlotProps, Slot};
+use crate::app::Workbench;
 use crate::app::{AppProps, Bridge, OpenRequest};
 use crate::cluster::Sample;
 use crate::host::{Controls, ElementOptions, Host};
 use crate::state::{ExampleScenario, Lens, LensSource, Theme};
-use crate::store::Stores;
 use crate::ui::StepCommand;
 use js_sys::Function;
 use kubeloupe_engine::examples::Example;
@@ -149,7 +149,7 @@ impl Player {
         }
     }
 
-    fn stores(&self) -> Option<Stores> {
+    fn stores(&self) -> Option<Workbench> {
         self.app.as_ref().and_then(|(_, bridge)| bridge.stores())
     }
 

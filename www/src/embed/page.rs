@@ -1,12 +1,12 @@
 //! The workbench on the app's own page. `web/npm/src/site` shows the other screens.
 
 use super::exports::parse_theme;
+use crate::app::Workbench;
+use crate::app::open_dropped;
 use crate::app::{App, AppProps, Bridge, OpenRequest};
 use crate::browser::Dropped;
-use crate::hooks::open_dropped;
 use crate::host::Host;
 use crate::state::{Lens, ScenarioSource, Sheet};
-use crate::store::Stores;
 use js_sys::Function;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -78,7 +78,7 @@ impl Page {
         self.with(|stores| stores.shell.set_presenting(presenting));
     }
 
-    fn with(&self, action: impl FnOnce(&Stores)) {
+    fn with(&self, action: impl FnOnce(&Workbench)) {
         if let Some(stores) = self.0.stores() {
             action(&stores);
         }

@@ -1,6 +1,7 @@
 use super::*;
 use crate::cluster::{ObjectId, Source};
-use crate::state::{DumpParser, Inputs};
+use crate::lenses::deletion::model::DumpParser;
+use crate::state::Inputs;
 use kubeloupe_core::job::{WorkBudget, run_to_completion};
 use kubeloupe_engine::picture::{self, Rect, Shape};
 use kubeloupe_formats::text::Lang;

@@ -28,7 +28,7 @@ pub struct Timeline {
 }
 
 pub struct LensStore {
-    pub(super) requests: Observable<LensRequests>,
+    pub requests: Observable<LensRequests>,
     shell: Rc<ShellStore>,
     callbacks: RefCell<Callbacks>,
     /// The position to show once the timeline of the shown lens is complete.
@@ -45,7 +45,7 @@ struct Callbacks {
 }
 
 impl LensStore {
-    pub(super) fn new(shell: &Rc<ShellStore>) -> Self {
+    pub fn new(shell: &Rc<ShellStore>) -> Self {
         LensStore {
             requests: Observable::default(),
             shell: shell.clone(),
@@ -55,7 +55,7 @@ impl LensStore {
     }
 
     /// Drops the lenses' callbacks, which refer to the stores.
-    pub(super) fn clear(&self) {
+    pub fn clear(&self) {
         self.callbacks.take();
     }
 
@@ -63,7 +63,7 @@ impl LensStore {
         self.callbacks.borrow_mut().exports[lens as usize] = Some(Rc::new(exports));
     }
 
-    pub(super) fn exports(&self, lens: Lens) -> Option<Rc<LensExports>> {
+    pub fn exports(&self, lens: Lens) -> Option<Rc<LensExports>> {
         self.callbacks.borrow().exports[lens as usize].clone()
     }
 
@@ -72,7 +72,7 @@ impl LensStore {
         self.callbacks.borrow_mut().drop_receiver = receiver;
     }
 
-    pub(super) fn drop_receiver(&self) -> Option<DropReceiver> {
+    pub fn drop_receiver(&self) -> Option<DropReceiver> {
         self.callbacks.borrow().drop_receiver.clone()
     }
 
@@ -81,7 +81,7 @@ impl LensStore {
         self.callbacks.borrow_mut().picture_exporter = exporter;
     }
 
-    pub(super) fn export_picture(&self) -> Option<SavedPicture> {
+    pub fn export_picture(&self) -> Option<SavedPicture> {
         let exporter = self.callbacks.borrow().picture_exporter.clone();
         exporter?()
     }
@@ -92,7 +92,7 @@ impl LensStore {
     }
 
     /// Mounts a lens and asks it to show a state.
-    pub(super) fn request(&self, lens: Lens, state: LensState, scenario: Option<Arc<Scenario>>) {
+    pub fn request(&self, lens: Lens, state: LensState, scenario: Option<Arc<Scenario>>) {
         self.shell.mount_lens(lens);
         let request = Rc::new(LensRequest { state, scenario });
         self.requests
@@ -116,12 +116,12 @@ impl LensStore {
     }
 
     /// The timeline of the shown lens, if it has registered one.
-    pub(super) fn timeline(&self) -> Option<Timeline> {
+    pub fn timeline(&self) -> Option<Timeline> {
         let callbacks = self.callbacks.borrow();
         Some(callbacks.timelines[self.shell.state().lens as usize].as_ref()?.0)
     }
 
-    pub(super) fn command(&self, command: StepCommand) {
+    pub fn command(&self, command: StepCommand) {
         let mut callbacks = self.callbacks.borrow_mut();
         let Some((timeline, on_command)) = &mut callbacks.timelines[self.shell.state().lens as usize] else {
             return;
@@ -135,7 +135,7 @@ impl LensStore {
         on_command.emit(command);
     }
 
-    pub(super) fn seek_when_complete(&self, position: usize) {
+    pub fn seek_when_complete(&self, position: usize) {
         self.pending_position.set(Some(position));
         self.seek_if_complete();
     }

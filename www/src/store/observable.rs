@@ -5,25 +5,25 @@ use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
 #[derive(Default)]
-pub(super) struct Observable<T> {
+pub struct Observable<T> {
     value: RefCell<Rc<T>>,
-    pub(super) subscribers: Subscribers,
+    subscribers: Subscribers,
 }
 
 impl<T: Clone> Observable<T> {
-    pub(super) fn new(value: T) -> Self {
+    pub fn new(value: T) -> Self {
         Observable {
             value: RefCell::new(Rc::new(value)),
             subscribers: Subscribers::default(),
         }
     }
 
-    pub(super) fn get(&self) -> Rc<T> {
+    pub fn get(&self) -> Rc<T> {
         self.value.borrow().clone()
     }
 
     /// Replaces the value with a changed copy, so that equal pointers mean equal values.
-    pub(super) fn update(&self, change: impl FnOnce(&mut T)) {
+    pub fn update(&self, change: impl FnOnce(&mut T)) {
         let mut value = T::clone(&self.get());
         change(&mut value);
         self.value.replace(Rc::new(value));
@@ -33,7 +33,7 @@ impl<T: Clone> Observable<T> {
 
 impl<T: Clone + PartialEq> Observable<T> {
     /// Renders the subscribers only if the value differs.
-    pub(super) fn set(&self, value: T) {
+    pub fn set(&self, value: T) {
         if *self.get() != value {
             self.update(|current| *current = value);
         }
@@ -41,7 +41,7 @@ impl<T: Clone + PartialEq> Observable<T> {
 }
 
 #[derive(Default)]
-pub(super) struct Subscribers(RefCell<Vec<Weak<UseForceUpdateHandle>>>);
+struct Subscribers(RefCell<Vec<Weak<UseForceUpdateHandle>>>);
 
 impl Subscribers {
     fn notify(&self) {
@@ -55,14 +55,19 @@ impl Subscribers {
     }
 }
 
-/// Subscribes the component until it is unmounted.
+/// Reads the value, and renders the component again whenever it changes.
 #[hook]
-pub(super) fn use_subscription(subscribers: &Subscribers) {
+pub fn use_observed<T: Clone>(observable: &Observable<T>) -> Rc<T> {
     let component = use_force_update();
     let subscription = use_mut_ref(|| None);
     subscription.borrow_mut().get_or_insert_with(|| {
         let component = Rc::new(component);
-        subscribers.0.borrow_mut().push(Rc::downgrade(&component));
+        observable
+            .subscribers
+            .0
+            .borrow_mut()
+            .push(Rc::downgrade(&component));
         component
     });
+    observable.get()
 }

@@ -50,27 +50,27 @@ impl ShellState {
 
 /// A kind of background work. If several run, the progress of the first is shown.
 #[derive(Clone, Copy)]
-pub(super) enum Activity {
+pub enum Activity {
     Loading,
     Playback,
     Forecast,
 }
 
 pub struct ShellStore {
-    pub(super) host: Host,
-    pub(super) state: Observable<ShellState>,
-    pub(super) progress: Observable<[Option<Busy>; 3]>,
+    pub host: Host,
+    pub state: Observable<ShellState>,
+    pub progress: Observable<[Option<Busy>; 3]>,
     /// Receives the name and detail of each event for the host.
     pub on_event: RefCell<Callback<(&'static str, Value)>>,
     /// The language to switch to once its messages are loaded.
-    pub(super) requested_language: Cell<Lang>,
+    pub requested_language: Cell<Lang>,
     /// Whether captions and findings were computed with the Chinese messages.
-    pub(super) has_chinese_results: Cell<bool>,
+    pub has_chinese_results: Cell<bool>,
 }
 
 impl ShellStore {
     /// A page starts with the stored settings and its address. An element uses only its attributes.
-    pub(super) fn new(host: &Host) -> Self {
+    pub fn new(host: &Host) -> Self {
         let (language, theme, lens) = match host.options() {
             Some(options) => (options.language, options.theme, options.lens),
             None => (
@@ -109,7 +109,7 @@ impl ShellStore {
         self.state().language
     }
 
-    pub(super) fn set_language(&self, language: Lang) {
+    pub fn set_language(&self, language: Lang) {
         self.state.update(|state| state.language = language);
         self.remember(LANGUAGE_KEY, language.tag());
     }
@@ -153,7 +153,7 @@ impl ShellStore {
         }
     }
 
-    pub(super) fn mount_lens(&self, lens: Lens) {
+    pub fn mount_lens(&self, lens: Lens) {
         self.state.update(|state| state.visited[lens as usize] = true);
     }
 
@@ -193,21 +193,21 @@ impl ShellStore {
         }
     }
 
-    pub(super) fn set_progress(&self, activity: Activity, busy: Option<Busy>) {
+    pub fn set_progress(&self, activity: Activity, busy: Option<Busy>) {
         let mut progress = *self.progress.get();
         progress[activity as usize] = busy;
         self.progress.set(progress);
     }
 
     /// The version that the user last chose on the page, otherwise the default.
-    pub(super) fn preferred_minor(&self) -> u32 {
+    pub fn preferred_minor(&self) -> u32 {
         stored_setting(VERSION_KEY)
             .and_then(|text| text.strip_prefix("1.")?.parse().ok())
             .filter(|minor| self.host.is_page() && COMPARED_MINORS.contains(minor))
             .unwrap_or(DEFAULT_MINOR)
     }
 
-    pub(super) fn set_preferred_minor(&self, minor: u32) {
+    pub fn set_preferred_minor(&self, minor: u32) {
         self.remember(VERSION_KEY, &format!("1.{minor}"));
     }
 

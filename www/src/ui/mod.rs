@@ -20,7 +20,7 @@ pub use icon::{Icon, Shape};
 pub use job::{Job, JobSlot, TimeSlicer, paint, use_job};
 pub use menu::{Menu, MenuButton, MenuItem};
 pub use progress::Progress;
-pub use prompt::{Prompt, PromptEntry};
+pub use prompt::Prompt;
 pub use segments::{Segment, Segments};
 pub use select::Select;
 pub use stage::{Activation, Playhead, Stage, use_playhead};

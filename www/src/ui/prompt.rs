@@ -2,32 +2,30 @@
 
 use kubeloupe_engine::kubectl::{Completion, Outcome};
 use kubeloupe_formats::text::Lang;
-use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+const MAX_ENTRIES: usize = 50;
 const MAX_COMPLETIONS: usize = 8;
 /// The number of characters that fit in the dock's field. A longer line is repeated above it.
 const FIELD_CHARS: usize = 36;
 
 /// A command in the log.
 #[derive(Clone, PartialEq, Debug)]
-pub struct PromptEntry {
-    pub command: String,
-    pub outcome: Outcome,
+struct PromptEntry {
+    command: String,
+    outcome: Outcome,
 }
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub lang: Lang,
-    /// The log, whose commands are also the history.
-    pub entries: Rc<Vec<PromptEntry>>,
     /// The namespace of commands without `-n`.
     pub namespace: AttrValue,
     /// The commands that correspond to what the user did by other means. They end the history.
     #[prop_or_default]
     pub equivalents: Vec<String>,
-    pub on_submit: Callback<String>,
+    /// Runs a command at the shown step. Returns `None` if there is no cluster to run it against.
+    pub run: Callback<String, Option<Outcome>>,
     pub complete: Callback<String, Vec<Completion>>,
 }
 
@@ -44,11 +42,11 @@ struct Line {
 /// It is one field in a [`Dock`](super::Dock), whose log opens while it has the focus.
 #[component]
 pub fn Prompt(props: &Props) -> Html {
-    let (lang, input, log) = (props.lang, use_node_ref(), use_node_ref());
+    let (lang, input, log) = (super::use_lang(), use_node_ref(), use_node_ref());
+    let entries = use_state(Vec::<PromptEntry>::new);
     let line = use_state_eq(Line::default);
     let history = Vec::from_iter(
-        props
-            .entries
+        entries
             .iter()
             .map(|entry| &entry.command)
             .chain(&props.equivalents),
@@ -68,7 +66,7 @@ pub fn Prompt(props: &Props) -> Html {
         }
     });
     use_effect_with(
-        (props.entries.len(), text.is_empty(), scroll.clone()),
+        (entries.len(), text.is_empty(), scroll.clone()),
         |(.., scroll)| scroll.emit(()),
     );
     use_effect_with((text.clone(), input.clone()), |(_, input)| {
@@ -100,7 +98,8 @@ pub fn Prompt(props: &Props) -> Html {
         }
     };
     let onsubmit = {
-        let (input, replace, on_submit) = (input.clone(), replace.clone(), props.on_submit.clone());
+        let (input, replace, run, entries) =
+            (input.clone(), replace.clone(), props.run.clone(), entries.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
             // On a busy page, the field can be ahead of the last render.
@@ -110,8 +109,11 @@ pub fn Prompt(props: &Props) -> Html {
             let command = input.value().trim().to_owned();
             input.set_value("");
             replace.emit(String::new());
-            if !command.is_empty() {
-                on_submit.emit(command);
+            if !command.is_empty()
+                && let Some(outcome) = run.emit(command.clone())
+            {
+                let earlier = &entries[entries.len().saturating_sub(MAX_ENTRIES - 1)..];
+                entries.set([earlier, &[PromptEntry { command, outcome }]].concat());
             }
         }
     };
@@ -123,8 +125,7 @@ pub fn Prompt(props: &Props) -> Html {
         props.equivalents.join("; ")
     };
     let acted = text.is_empty()
-        && props
-            .entries
+        && entries
             .last()
             .is_some_and(|entry| !entry.outcome.actions.is_empty());
     let shows_equivalent = !props.equivalents.is_empty();
@@ -133,7 +134,7 @@ pub fn Prompt(props: &Props) -> Html {
             <div class="prompt-popup">
                 <div ref={log} class="prompt-log" role="log" tabindex="0" aria-label={tr!(lang, prompt_log)}>
                     <p class="prompt-note">{tr!(lang, prompt_about, namespace = props.namespace.as_str())}</p>
-                    {props.entries.iter().map(log_entry).collect::<Html>()}
+                    {entries.iter().map(log_entry).collect::<Html>()}
                     if shows_equivalent {
                         <div class="prompt-entry">
                             <p class="prompt-note">{tr!(lang, prompt_equivalent)}</p>

@@ -4,14 +4,14 @@ use super::edit::object_title;
 use super::presenter::Content;
 use crate::cluster::Source;
 use crate::components::RuleLink;
-use crate::state::narrate;
-use crate::store::{ForecastState, use_cluster, use_forecast, use_playback, use_stores};
+use crate::lenses::deletion::model::narrate;
+use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
+use crate::store::use_cluster;
 use crate::text::policy_name;
-use crate::ui::{Dock, Playhead, Prompt, PromptEntry, Terms, use_lang};
+use crate::ui::{Dock, Playhead, Prompt, Terms, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
-use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -22,7 +22,7 @@ pub struct Props {
 
 #[component]
 pub fn DeletionDock(props: &Props) -> Html {
-    let (lang, stores, cluster) = (use_lang(), use_stores(), use_cluster());
+    let (lang, stores, cluster) = (use_lang(), use_deletion(), use_cluster());
     let (forecast, playback) = (use_forecast(), use_playback());
     let frame = playback.frame.as_deref();
     // Hashing a large world is slow, so the digest waits until playback rests.
@@ -30,7 +30,7 @@ pub fn DeletionDock(props: &Props) -> Html {
         .filter(|frame| frame.complete && !playback.playing)
         .map(|frame| frame.revision);
     let digest = use_memo(resting, |resting| {
-        resting.and_then(|_| stores.cluster.with_world(World::digest))
+        resting.and_then(|_| stores.workspace.with_world(World::digest))
     });
     let caption = match frame.filter(|frame| frame.position > 0) {
         None => hint(lang, props.content, cluster.source.as_deref(), &forecast).into(),
@@ -94,10 +94,9 @@ fn hint(lang: Lang, content: Content, source: Option<&Source>, forecast: &Foreca
 /// Commands apply to the step that is shown.
 #[component]
 fn KubectlPrompt() -> Html {
-    let (lang, stores, cluster) = (use_lang(), use_stores(), use_cluster());
+    let (stores, cluster) = (use_deletion(), use_cluster());
     // The equivalent commands depend on both.
     let (forecast, _playback) = (use_forecast(), use_playback());
-    let entries = use_state(Rc::<Vec<PromptEntry>>::default);
     // The equivalents of a typed command would only repeat it.
     let typed = use_state_eq(Vec::new);
     use_effect_with(
@@ -113,19 +112,16 @@ fn KubectlPrompt() -> Html {
         (stores.clone(), namespace.clone()),
         |line: String, (stores, namespace)| stores.complete_kubectl(namespace, &line),
     );
-    let on_submit = use_callback(
-        (stores.clone(), namespace.clone(), entries.clone(), typed.setter()),
-        |command: String, (stores, namespace, entries, typed)| {
-            if let Some(outcome) = stores.run_kubectl(namespace, &command) {
-                typed.set(stores.equivalent_commands());
-                entries.set(Rc::new(
-                    [&entries[..], &[PromptEntry { command, outcome }]].concat(),
-                ));
-            }
+    let run = use_callback(
+        (stores.clone(), namespace.clone(), typed.setter()),
+        |command: String, (stores, namespace, typed)| {
+            let outcome = stores.run_kubectl(namespace, &command);
+            typed.set(stores.equivalent_commands());
+            outcome
         },
     );
     let equivalents = Some(stores.equivalent_commands())
         .filter(|commands| *commands != *typed)
         .unwrap_or_default();
-    html! { <Prompt {lang} entries={(*entries).clone()} namespace={(*namespace).clone()} {equivalents} {on_submit} {complete} /> }
+    html! { <Prompt namespace={(*namespace).clone()} {equivalents} {run} {complete} /> }
 }

@@ -1,15 +1,16 @@
 use super::canvas::Canvas;
 use super::dock::DeletionDock;
 use super::drawers::{ClusterSummary, DrawerButtons, DrawerKind, Drawers, Notices, Outcome};
-use super::edit::{EditButtons, Invitation, Popup, Popups, use_editor};
+use super::edit::{EditButtons, Invitation, Popup, Popups, StorageStatus, use_editor};
 use super::keys::use_deletion_keys;
 use super::presenter::{Content, Inputs, Presenter, control_id, object_of};
 use crate::cluster::ObjectId;
 use crate::hooks::use_main_tag;
-use crate::lenses::props::LensProps;
-use crate::store::{
-    Stores, use_cluster, use_drawing, use_forecast, use_playback, use_selection, use_shell, use_stores,
+use crate::lenses::deletion::state::{
+    DeletionStores, use_deletion, use_drawing, use_forecast, use_playback, use_selection,
 };
+use crate::lenses::props::LensProps;
+use crate::store::{use_cluster, use_shell};
 use crate::ui::{Activation, Stage, use_playhead};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::Viewport;
@@ -18,7 +19,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
-    let (stores, shell, cluster, selected) = (use_stores(), use_shell(), use_cluster(), use_selection());
+    let (stores, shell, cluster, selected) = (use_deletion(), use_shell(), use_cluster(), use_selection());
     let (forecast, playback, drawing) = (use_forecast(), use_playback(), use_drawing());
     let (lang, main, root, playhead) = (shell.language, use_main_tag(), use_node_ref(), use_playhead());
     let (viewport, drawer) = (
@@ -50,9 +51,15 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     let picture = picture.unwrap_or_default();
     let editor = use_editor(root.clone(), cluster.generation, selected, picture.clip.is_some());
     use_deletion_keys(hidden, editor.clone());
+    let paused = stores.playback.clone();
+    use_effect_with(hidden, move |&hidden| {
+        hidden
+            .then(|| paused.command(crate::ui::StepCommand::Play(false)))
+            .unwrap_or_default()
+    });
     use_effect_with((stores.clone(), root.clone()), {
         let presenter = presenter.clone();
-        move |(stores, root): &(Stores, NodeRef)| {
+        move |(stores, root): &(DeletionStores, NodeRef)| {
             let (stores, root) = (stores.clone(), root.clone());
             let export = move || presenter.borrow().export(&root.cast()?);
             stores.lenses.set_picture_exporter(Some(Rc::new(export)));
@@ -101,6 +108,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                     <button type="button" class="ghost" aria-pressed={whole.to_string()} onclick={toggle_scope.reform(drop)}>{tr!(lang, graph_whole_cluster)}</button>
                 }
                 <EditButtons editor={editor.clone()} />
+                <StorageStatus />
                 <Outcome {open} on_open={&on_open} />
             </div>
             <Notices {open} on_open={&on_open} />

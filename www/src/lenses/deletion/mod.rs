@@ -8,7 +8,9 @@ mod focus;
 mod keys;
 mod lens;
 mod marks;
+pub mod model;
 mod palette;
 mod presenter;
+pub mod state;
 
 pub use lens::DeletionLens;

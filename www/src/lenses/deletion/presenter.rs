@@ -6,8 +6,8 @@ use super::marks::{destroyed_volumes, destroys_data, forecast_of};
 use super::palette::Palette;
 use crate::browser::SavedPicture;
 use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
-use crate::state::{DeletionSession, Frame};
-use crate::store::Stores;
+use crate::lenses::deletion::model::{DeletionSession, Frame};
+use crate::lenses::deletion::state::DeletionStores;
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::figure::{DeletionPicture, Overlays, Playback, Step, Viewport};
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
@@ -97,7 +97,7 @@ impl Presenter {
     }
 
     /// Called on every render. The clip stays the same `Rc` unless it must change, so that its motion continues.
-    pub fn update(&mut self, stores: &Stores, inputs: &Inputs) -> Picture {
+    pub fn update(&mut self, stores: &DeletionStores, inputs: &Inputs) -> Picture {
         if self.generation != Some(inputs.generation) {
             *self = Presenter::default();
             self.generation = Some(inputs.generation);
@@ -179,7 +179,7 @@ impl Presenter {
         self.picture.scope += u64::from(std::mem::replace(&mut self.root_uids, root_uids) != self.root_uids);
     }
 
-    fn update_content(&mut self, stores: &Stores, inputs: &Inputs, new_objects: bool) {
+    fn update_content(&mut self, stores: &DeletionStores, inputs: &Inputs, new_objects: bool) {
         let (catalog, whole_cluster) = (&inputs.source.catalog, self.focus.whole_cluster);
         let has_subject = inputs.frame.is_some() || !self.root_uids.is_empty();
         self.picture.content = match self.picture.content {
@@ -187,7 +187,7 @@ impl Presenter {
             _ if !has_subject && !whole_cluster => Content::Summary,
             content @ (Content::Objects | Content::Canvas) if !new_objects => content,
             _ => match stores
-                .cluster
+                .workspace
                 .with_initial_world(|world| self.painter.select(world, &self.root_uids))
             {
                 Some(Ok(())) => Content::Objects,
@@ -201,7 +201,7 @@ impl Presenter {
     }
 
     /// Returns `None` without a viewport, and while the simulation is ahead of the source.
-    fn draw(&mut self, stores: &Stores, inputs: &Inputs, motion: Motion) -> Option<Clip> {
+    fn draw(&mut self, stores: &DeletionStores, inputs: &Inputs, motion: Motion) -> Option<Clip> {
         let (viewport, lang, position) = (inputs.viewport?, inputs.lang, self.position);
         let (catalog, outcomes) = (&inputs.source.catalog, inputs.outcomes.as_deref());
         let forecast = |uid| forecast_of(catalog, outcomes?, uid);
@@ -236,7 +236,7 @@ impl Presenter {
         };
         match motion {
             Motion::Jump(transition) if inputs.frame.is_none() => stores
-                .cluster
+                .workspace
                 .with_initial_world(|world| jump(Step::before_playback(world), transition)),
             Motion::Jump(transition) => stores
                 .playback

@@ -1,6 +1,6 @@
 use super::drawers::title;
 use super::state::{CompareWith, HashAction, HashState, LoadRequest, Panel, Workload};
-use crate::hooks::gather_list;
+use crate::browser::gather_list;
 use crate::state::{FILE_TYPES, LensSource};
 use crate::store::{Stores, use_stores};
 use crate::ui::{DrawerButton, MenuButton, MenuItem, Select, use_lang};
@@ -120,8 +120,8 @@ pub fn WorkloadOptions(OptionsProps { workloads, without }: &OptionsProps) -> Ht
 
 /// The cluster keeps no templates, so they are read again from its scenario or its files.
 async fn cluster_request(stores: &Stores, lang: Lang) -> Result<LoadRequest, String> {
-    if let Some(scenario) = &stores.forecast.state().scenario {
-        return LoadRequest::from_source(LensSource::Scenario(scenario.scenario_file.clone()), lang);
+    if let Some(file) = stores.cluster.scenario_file() {
+        return LoadRequest::from_source(LensSource::Scenario(file), lang);
     }
     let cluster = &stores.cluster;
     let inputs = cluster.read_again().await.filter(|_| cluster.has_templates());

@@ -1,12 +1,9 @@
 //! The files that the user opens, and what they turn out to be.
 
 mod detect;
-mod dump;
 mod lessons;
-mod visible_names;
 
 pub use detect::{DetectedScenario, is_scenario};
-pub use dump::{DumpParser, ParsedDump};
 pub use lessons::is_course_list;
 
 use super::SharedCluster;
@@ -103,7 +100,7 @@ impl Inputs {
         }
     }
 
-    fn title(&self) -> String {
+    pub fn title(&self) -> String {
         let first = self.files.first().map_or("", |file| file.name.as_str());
         // Files from one folder are named after it.
         let folder = first.split_once('/').map(|(folder, _)| folder);

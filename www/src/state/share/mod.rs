@@ -1,6 +1,5 @@
 //! Links, scenario files and flowcharts.
 
-mod action;
 mod lens_state;
 mod link;
 mod mermaid;
@@ -8,7 +7,6 @@ mod position;
 mod saved;
 mod scenario;
 
-pub use action::{fix_action, read_scenario_action};
 pub use lens_state::{LensExports, LensRequest, LensSource, LensState};
 pub use link::{LinkError, SharedCluster, checksum, pack_link, unpack_text};
 #[cfg(test)]

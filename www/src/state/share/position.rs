@@ -1,6 +1,5 @@
 //! How a link describes a position in a run.
 
-use crate::state::deletion_session::DeletionSession;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Fix;
@@ -91,11 +90,13 @@ impl SavedStep {
 }
 
 impl SharedPosition {
-    /// The position of a run. `None` if a link cannot represent one of its steps.
+    /// The position of a run. `None` if a link cannot represent one of its steps. `performed` has the user's requests
+    /// as scenario actions, each with the position before it.
     pub fn of(
         cascade: Cascade,
         schedule: Schedule,
-        run: Option<&DeletionSession>,
+        run: Option<&Run<impl Recorder>>,
+        performed: &[(usize, Value)],
         fixes: &[Fix],
     ) -> Option<Self> {
         let mut saved_position = SharedPosition {
@@ -107,7 +108,7 @@ impl SharedPosition {
         };
         if let Some(run) = run {
             saved_position.chosen = run.deviations(schedule, |before, taken| {
-                let written = run.performed.iter().find(|(at, _)| *at == before.position());
+                let written = performed.iter().find(|(at, _)| *at == before.position());
                 SavedStep::of(before, fixes, taken, written.map(|(_, action)| action))
             })?;
         }

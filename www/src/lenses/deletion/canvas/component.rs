@@ -3,8 +3,8 @@ use super::input::{Gesture, ZOOM_STEP};
 use crate::cluster::{Mark, ObjectId, Outcomes, Source};
 use crate::graph::{Expansion, Graph, MAX_BOXES, Node, Playback, Scene, Styles, Styling};
 use crate::hooks::use_size;
-use crate::state::Frame;
-use crate::store::{Stores, use_stores};
+use crate::lenses::deletion::model::Frame;
+use crate::lenses::deletion::state::{DeletionStores, use_deletion};
 use crate::ui::{Icon, Shape, use_job, use_lang};
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::job::WorkBudget;
@@ -46,7 +46,7 @@ struct Layout {
 
 #[component]
 pub fn Canvas(props: &Props) -> Html {
-    let (lang, stores, surface) = (use_lang(), use_stores(), &props.surface);
+    let (lang, stores, surface) = (use_lang(), use_deletion(), &props.surface);
     let (request, layout) = (use_state_eq(Request::default), use_state(|| None::<Layout>));
     let announcement = use_state_eq(String::new);
     use_surface(surface);
@@ -247,7 +247,7 @@ fn use_selection_in_view(
 
 /// Returns `None` while the simulation is ahead of the source.
 fn styles(
-    stores: &Stores,
+    stores: &DeletionStores,
     lang: Lang,
     source: &Source,
     scene: &Scene,
@@ -263,11 +263,11 @@ fn styles(
             changed: stores.playback.with_run(|run| run.log().objects().collect())?,
         }),
     };
-    stores.cluster.with_world(|world| {
+    stores.workspace.with_world(|world| {
         let styling = Styling {
             catalog: &source.catalog,
             world,
-            state: &|id| stores.cluster.status(id),
+            state: &|id| stores.workspace.status(id),
             forecast: outcomes.filter(|_| playback.is_none()),
             playback,
             lang,

@@ -1,7 +1,7 @@
 use super::metrics::CollectorMetrics;
 use super::parts::{limited_list, run};
-use crate::state::Frame;
-use crate::store::{Stores, use_playback, use_stores};
+use crate::lenses::deletion::model::Frame;
+use crate::lenses::deletion::state::{DeletionStores, use_deletion, use_playback};
 use crate::text::{describe_action, format_clock, timer_event, why_possible};
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::sim::{Action, Schedule};
@@ -32,9 +32,9 @@ pub fn Advanced() -> Html {
 
 #[component]
 fn Steps() -> Html {
-    let (lang, stores, playback) = (use_lang(), use_stores(), use_playback());
+    let (lang, stores, playback) = (use_lang(), use_deletion(), use_playback());
     let frame = playback.frame.as_deref();
-    let command = |action: fn(&Stores)| {
+    let command = |action: fn(&DeletionStores)| {
         let stores = stores.clone();
         run(move || action(&stores))
     };
@@ -96,7 +96,7 @@ fn Steps() -> Html {
 }
 
 /// Every step and fault that is possible now.
-fn choices(lang: Lang, stores: &Stores, frame: &Frame) -> Html {
+fn choices(lang: Lang, stores: &DeletionStores, frame: &Frame) -> Html {
     let texts = stores.playback.with_run(|session| {
         let (world, since_start) = (session.world(), |time| session.since_start(time));
         let fair = world.next(Schedule::Fair);

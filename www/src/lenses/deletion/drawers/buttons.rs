@@ -2,15 +2,17 @@ use super::scenario::checks_badge;
 use super::{DrawerKind, DrawerProps};
 use crate::components::FateMark;
 use crate::hooks::use_lens_keys;
-use crate::state::{Lens, mark_of};
-use crate::store::{use_cluster, use_drawing, use_forecast, use_playback, use_shell, use_stores};
+use crate::lenses::deletion::model::mark_of;
+use crate::lenses::deletion::state::{use_deletion, use_drawing, use_forecast, use_playback};
+use crate::state::Lens;
+use crate::store::{use_cluster, use_shell};
 use crate::ui::{DrawerButton, use_lang};
 use yew::prelude::*;
 
 /// The toolbar buttons that open the drawers, and their keyboard shortcuts.
 #[component]
 pub fn DrawerButtons(DrawerProps { open, on_open }: &DrawerProps) -> Html {
-    let (lang, stores, cluster, forecast) = (use_lang(), use_stores(), use_cluster(), use_forecast());
+    let (lang, stores, cluster, forecast) = (use_lang(), use_deletion(), use_cluster(), use_forecast());
     let all_steps = use_playback().all_steps;
     // The button stays after the last finding is resolved, so that the drawer can report that.
     let has_findings = [forecast.findings(), forecast.original_findings.as_ref()]

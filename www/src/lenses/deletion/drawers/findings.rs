@@ -2,8 +2,8 @@ use super::DrawerKind;
 use super::parts::{button, limited_list, object_link};
 use crate::cluster::{ObjectId, Source};
 use crate::components::{CopyButton, FateMark, RuleLink};
-use crate::state::{IndexedFindings, mark_of};
-use crate::store::{Stores, use_forecast, use_stores};
+use crate::lenses::deletion::model::{IndexedFindings, mark_of};
+use crate::lenses::deletion::state::{DeletionStores, use_deletion, use_forecast};
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_formats::diagnosis::CauseReport;
 use kubeloupe_formats::text::{Lang, outcome};
@@ -28,7 +28,7 @@ pub struct Props {
 /// The root causes, most urgent first. One can be expanded to its evidence and remedies.
 #[component]
 pub fn Findings(props: &Props) -> Html {
-    let (lang, stores, forecast) = (use_lang(), use_stores(), use_forecast());
+    let (lang, stores, forecast) = (use_lang(), use_deletion(), use_forecast());
     let causes = use_memo((forecast.findings().cloned(), lang), |(findings, lang)| {
         let causes = findings
             .iter()
@@ -93,7 +93,7 @@ pub fn Findings(props: &Props) -> Html {
 
 fn cause_details(
     lang: Lang,
-    stores: &Stores,
+    stores: &DeletionStores,
     props: &Props,
     findings: &IndexedFindings,
     cause_index: usize,

@@ -3,7 +3,7 @@ use super::parts::{button, full_name, limited_list, object_link, run, sentence_l
 use super::totals::Totals;
 use crate::cluster::{Mark, ObjectId, Outcomes, Source};
 use crate::components::FateMark;
-use crate::store::{use_forecast, use_stores};
+use crate::lenses::deletion::state::{use_deletion, use_forecast};
 use crate::text::{format_time, outcome_name, policy_description, policy_name};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
 use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
@@ -28,7 +28,7 @@ pub struct Props {
 /// The planned deletion under each policy, and the warnings and assumptions for the selected one.
 #[component]
 pub fn Forecast(props: &Props) -> Html {
-    let (lang, stores, forecast) = (use_lang(), use_stores(), use_forecast());
+    let (lang, stores, forecast) = (use_lang(), use_deletion(), use_forecast());
     let catalog = &props.source.catalog;
     let target = |id: ObjectId| {
         let (stores, targets) = (stores.clone(), forecast.targets.clone());

@@ -1,6 +1,7 @@
 use super::parts::{button, field_list, limited_list, run};
 use crate::browser::{download, read_text};
-use crate::store::{use_cluster, use_playback, use_stores};
+use crate::lenses::deletion::state::{use_deletion, use_playback};
+use crate::store::use_cluster;
 use crate::text::format_duration;
 use crate::ui::use_lang;
 use kubeloupe_core::gc::{DotForm, dot_nodes, write_dot};
@@ -17,14 +18,14 @@ const MAX_DIFFERENCES: usize = 200;
 /// The collector's metrics at the shown step (GC-61), and its graph: saved as DOT, or compared with a real one (GC-62).
 #[component]
 pub fn CollectorMetrics() -> Html {
-    let (lang, stores) = (use_lang(), use_stores());
+    let (lang, stores) = (use_lang(), use_deletion());
     // The world changes with either store.
     let _subscriptions = (use_cluster(), use_playback());
     let differences = use_state(Vec::<String>::new);
     let save = |form: DotForm, name: &'static str| {
         let stores = stores.clone();
         run(move || {
-            if let Some(text) = stores.cluster.with_world(|world| dot(world, form)) {
+            if let Some(text) = stores.workspace.with_world(|world| dot(world, form)) {
                 download(name, "text/vnd.graphviz", &text);
             }
         })
@@ -40,7 +41,7 @@ pub fn CollectorMetrics() -> Html {
             spawn_local(async move {
                 let text = read_text(&file).await;
                 let report = stores
-                    .cluster
+                    .workspace
                     .with_world(|world| compare(world, &file.name(), &text, lang));
                 let report = report.unwrap_or_default();
                 differences.set(
@@ -55,7 +56,7 @@ pub fn CollectorMetrics() -> Html {
     };
     html! {
         <>
-            if let Some(metrics) = stores.cluster.with_world(World::metrics) { {tables(lang, &metrics)} }
+            if let Some(metrics) = stores.workspace.with_world(World::metrics) { {tables(lang, &metrics)} }
             <h3>{tr!(lang, metrics_graph)}</h3>
             <p class="hint">{tr!(lang, metrics_graph_about)}</p>
             <p class="actions">

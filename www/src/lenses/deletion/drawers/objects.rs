@@ -3,7 +3,7 @@ use super::parts::{run, use_spoiler};
 use super::search::{Row, search};
 use crate::cluster::{Mark, ObjectId, ObjectStatus, Source};
 use crate::components::FateMark;
-use crate::store::{use_forecast, use_playback, use_selection, use_stores};
+use crate::lenses::deletion::state::{use_deletion, use_forecast, use_playback, use_selection};
 use crate::text::outcome_name;
 use crate::ui::use_lang;
 use std::rc::Rc;
@@ -31,7 +31,7 @@ pub struct Props {
 /// A searchable list of all objects with their forecasts. The search field keeps the focus and moves through the list.
 #[component]
 pub fn Objects(props: &Props) -> Html {
-    let (lang, stores, selected, spoiler) = (use_lang(), use_stores(), use_selection(), use_spoiler());
+    let (lang, stores, selected, spoiler) = (use_lang(), use_deletion(), use_selection(), use_spoiler());
     let (outcomes, is_running) = (use_forecast().outcomes().cloned(), use_playback().frame.is_some());
     let rows = use_memo(
         (props.source.clone(), outcomes.clone(), props.query.clone()),
@@ -120,7 +120,7 @@ pub fn Objects(props: &Props) -> Html {
             }
         });
         let live = if is_running {
-            stores.cluster.status(id)
+            stores.workspace.status(id)
         } else {
             ObjectStatus::Exists
         };

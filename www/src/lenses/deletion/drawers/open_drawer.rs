@@ -7,7 +7,8 @@ use super::objects::Objects;
 use super::parts::full_name;
 use super::scenario::Scenario;
 use crate::cluster::ObjectId;
-use crate::store::{use_cluster, use_selection, use_stores};
+use crate::lenses::deletion::state::{use_deletion, use_selection};
+use crate::store::use_cluster;
 use crate::ui::{Drawer, use_lang};
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ pub struct Props {
 /// The open drawer, if any.
 #[component]
 pub fn Drawers(props: &Props) -> Html {
-    let (lang, stores, cluster, selected) = (use_lang(), use_stores(), use_cluster(), use_selection());
+    let (lang, stores, cluster, selected) = (use_lang(), use_deletion(), use_cluster(), use_selection());
     // The search and the expanded cause outlive their drawers, but not the cluster.
     let query = use_state_eq(AttrValue::default);
     let cause = use_state_eq(|| None::<usize>);
@@ -38,7 +39,7 @@ pub fn Drawers(props: &Props) -> Html {
     };
     let on_open = props.on_open.clone();
     let on_select = props.on_show.reform(move |id| {
-        stores.cluster.select(Some(id));
+        stores.workspace.select(Some(id));
         id
     });
     let on_details = {

@@ -2,7 +2,7 @@ use super::parts::{run, use_spoiler};
 use super::totals::Totals;
 use super::{DrawerKind, DrawerProps};
 use crate::cluster::{Mark, Outcomes};
-use crate::store::{ForecastState, use_forecast, use_stores};
+use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast};
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_core::analyse::Cascade;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// The toolbar's summary of the forecast, which opens the Forecast drawer.
 #[component]
 pub fn Outcome(DrawerProps { open, on_open }: &DrawerProps) -> Html {
-    let (lang, stores, forecast, spoiler) = (use_lang(), use_stores(), use_forecast(), use_spoiler());
+    let (lang, stores, forecast, spoiler) = (use_lang(), use_deletion(), use_forecast(), use_spoiler());
     let totals = use_memo(requested_outcomes(&forecast).cloned(), |outcomes| {
         outcomes.as_deref().map(Totals::of)
     });

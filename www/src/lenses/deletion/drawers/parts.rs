@@ -1,7 +1,7 @@
 //! Markup that several drawers share.
 
 use crate::cluster::{Catalog, ObjectId};
-use crate::store::use_playback;
+use crate::lenses::deletion::state::use_playback;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 

@@ -1,7 +1,8 @@
 use super::DrawerKind;
 use super::parts::{button, limited_list, run, use_spoiler};
-use crate::state::{ExampleScenario, OpenScenario, call_detail};
-use crate::store::{use_forecast, use_playback, use_stores};
+use crate::lenses::deletion::model::call_detail;
+use crate::lenses::deletion::state::{use_deletion, use_forecast, use_playback};
+use crate::state::{ExampleScenario, OpenScenario};
 use crate::text::{describe_action, format_time};
 use crate::ui::{StepCommand, use_lang};
 use kubeloupe_core::sim::Action;
@@ -18,7 +19,7 @@ pub struct Props {
 /// The open scenario's actions, each of which goes to its step, and its expected and actual outcomes.
 #[component]
 pub fn Scenario(Props { on_open }: &Props) -> Html {
-    let (lang, stores, forecast, spoiler) = (use_lang(), use_stores(), use_forecast(), use_spoiler());
+    let (lang, stores, forecast, spoiler) = (use_lang(), use_deletion(), use_forecast(), use_spoiler());
     let position = use_playback().frame.as_ref().map_or(0, |frame| frame.position);
     let Some(scenario) = &forecast.scenario else {
         return html! { <p class="hint">{tr!(lang, scenario_closed)}</p> };

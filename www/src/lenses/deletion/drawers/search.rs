@@ -128,7 +128,7 @@ impl Query {
 mod tests {
     use super::search;
     use crate::cluster::Sample;
-    use crate::state::opened_sample;
+    use crate::lenses::deletion::model::opened_sample;
 
     #[test]
     fn rows_follow_owners_until_search_words_rank_them() {

@@ -3,8 +3,9 @@ use super::parts::{button, limited_list, run};
 use super::suggestions::{Reason, Suggestion, suggest};
 use crate::cluster::Catalog;
 use crate::components::FateMark;
-use crate::state::mark_of;
-use crate::store::{use_cluster, use_forecast, use_stores};
+use crate::lenses::deletion::model::mark_of;
+use crate::lenses::deletion::state::{use_deletion, use_forecast};
+use crate::store::use_cluster;
 use crate::ui::use_lang;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::{Map, Set};
@@ -24,7 +25,7 @@ pub struct Props {
 /// The first screen of a large cluster: what was read, its findings, and suggested deletions.
 #[component]
 pub fn ClusterSummary(props: &Props) -> Html {
-    let (lang, stores, cluster, forecast) = (use_lang(), use_stores(), use_cluster(), use_forecast());
+    let (lang, stores, cluster, forecast) = (use_lang(), use_deletion(), use_cluster(), use_forecast());
     let facts = use_memo(cluster.source.clone(), |source| {
         source
             .as_ref()

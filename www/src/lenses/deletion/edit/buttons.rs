@@ -1,7 +1,7 @@
 use super::defaults::COMMON_KINDS;
 use super::{Editor, Popup};
 use crate::cluster::ObjectId;
-use crate::store::{use_drawing, use_playback};
+use crate::lenses::deletion::state::{use_drawing, use_playback};
 use crate::ui::{Icon, MenuButton, MenuItem, Shape, use_lang};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;

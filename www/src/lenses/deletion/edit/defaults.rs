@@ -1,7 +1,7 @@
 //! The kind, name and namespace of an object that is added with one click.
 
 use crate::cluster::{Catalog, ObjectId, Source};
-use crate::state::{Draft, KindDraft, kind_choices, owner_of};
+use crate::lenses::deletion::model::{Draft, KindDraft, kind_choices, owner_of};
 
 /// The kinds that menus offer.
 pub const COMMON_KINDS: [&str; 9] = [

@@ -1,8 +1,8 @@
 use super::defaults::draft;
 use crate::cluster::ObjectId;
+use crate::lenses::deletion::model::{Change, Draft, Rejection, UserAction, owner_of};
 use crate::lenses::deletion::presenter::control_id;
-use crate::state::{Change, Draft, Rejection, UserAction, owner_of};
-use crate::store::{Stores, use_stores};
+use crate::lenses::deletion::state::{DeletionStores, use_deletion};
 use crate::ui::StepCommand;
 use kubeloupe_engine::picture::Rect;
 use std::cell::RefCell;
@@ -29,7 +29,7 @@ pub enum Popup {
 /// Turns gestures on the picture into user actions, and holds the open popup.
 #[derive(Clone)]
 pub struct Editor {
-    pub stores: Stores,
+    pub stores: DeletionStores,
     root: NodeRef,
     state: Rc<RefCell<State>>,
     /// The popup of the render that made this handle.
@@ -53,7 +53,7 @@ impl PartialEq for Editor {
 /// `root` is the lens, and `is_drawn` says whether it has a picture.
 #[hook]
 pub fn use_editor(root: NodeRef, generation: u64, selected: Option<ObjectId>, is_drawn: bool) -> Editor {
-    let (stores, update) = (use_stores(), use_force_update());
+    let (stores, update) = (use_deletion(), use_force_update());
     let state = use_memo(generation, |_| RefCell::<State>::default());
     // An edit or an undo renumbers the objects.
     let source = stores.cluster.source();
@@ -115,14 +115,14 @@ impl Editor {
         if let Some(Popup::ChooseOwner(dependent)) = self.popup() {
             return self.connect(dependent, id);
         }
-        self.stores.cluster.select(Some(id));
+        self.stores.workspace.select(Some(id));
         self.stores.playback.command(StepCommand::Play(false));
         self.open(Popup::Menu(id, anchor));
     }
 
     /// Handles a click beside all objects.
     pub fn dismiss(&self) {
-        self.stores.cluster.select(None);
+        self.stores.workspace.select(None);
         self.close();
     }
 
@@ -169,7 +169,7 @@ impl Editor {
     pub(super) fn add(&self, kind: &str, owner: Option<ObjectId>) {
         let source = self.stores.cluster.source();
         if let Some(draft) =
-            source.and_then(|source| draft(&source, kind, owner, self.stores.cluster.selected()))
+            source.and_then(|source| draft(&source, kind, owner, self.stores.workspace.selected()))
         {
             self.report(self.create(draft));
         }

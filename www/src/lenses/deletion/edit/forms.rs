@@ -2,7 +2,9 @@
 
 use super::{Editor, defaults, object_title};
 use crate::cluster::{ObjectId, Source};
-use crate::state::{Change, CustomDraft, Draft, KindDraft, UserAction, kind_choices, owner_of};
+use crate::lenses::deletion::model::{
+    Change, CustomDraft, Draft, KindDraft, UserAction, kind_choices, owner_of,
+};
 use crate::ui::{Drawer, use_lang};
 use kubeloupe_engine::picture::Rect;
 use std::rc::Rc;
@@ -35,7 +37,7 @@ pub fn NewObjectForm(
     let (lang, error) = (use_lang(), use_state_eq(|| None::<String>));
     let typed = use_state_eq(<[Option<String>; 6]>::default);
     let kinds = use_memo(source.clone(), |source| kind_choices(&source.cluster, ""));
-    let selected = editor.stores.cluster.selected();
+    let selected = editor.stores.workspace.selected();
     let kind = typed[KIND].as_deref().unwrap_or_default().trim();
     let known = defaults::draft(source, kind, owner, selected).filter(|_| !kind.is_empty());
     let is_custom = known.is_none() && !kind.is_empty();

@@ -3,8 +3,8 @@ use super::{Editor, Popup, object_title};
 use crate::cluster::{Mark, ObjectId, Outcomes, Source};
 use crate::lenses::deletion::drawers::outcome_note;
 use crate::lenses::deletion::marks::destroyed_volumes;
-use crate::state::{Change, UserAction};
-use crate::store::{use_forecast, use_playback, use_policy_forecasts};
+use crate::lenses::deletion::model::{Change, UserAction};
+use crate::lenses::deletion::state::{use_forecast, use_playback, use_policy_forecasts};
 use crate::text::policy_name;
 use crate::ui::{Menu, MenuItem, StepCommand, use_lang};
 use kubeloupe_core::analyse::Cascade;
@@ -50,7 +50,7 @@ pub fn ObjectMenu(props: &Props) -> Html {
     let (lang, forecast, editing) = (use_lang(), use_forecast(), use_playback().is_editing());
     let stores = &editor.stores;
     let metadata = stores
-        .cluster
+        .workspace
         .with_world(|world| metadata(world, source, id, editing))
         .flatten();
     let offers_deletion = metadata.is_some() && !is_new;

@@ -105,8 +105,8 @@ mod tests {
     use super::super::reader::WorkloadReader;
     use super::*;
     use crate::cluster::Sample;
-    use crate::state::opened_sample;
-    use crate::state::{Change, Document, Edit, apply};
+    use crate::lenses::deletion::model::opened_sample;
+    use crate::lenses::deletion::model::{Change, Document, Edit, apply};
     use kubeloupe_core::apiserver::Cluster;
     use kubeloupe_formats::text::Lang;
 

@@ -1,7 +1,7 @@
 use super::super::parts::limited_list;
 use super::fields::TextField;
 use super::subject::Subject;
-use crate::state::Change;
+use crate::lenses::deletion::model::Change;
 use crate::ui::{Icon, Shape};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;

@@ -2,7 +2,7 @@ use super::super::parts::{button, field_list};
 use super::fields::TextField;
 use super::subject::Subject;
 use crate::components::CopyButton;
-use crate::state::{Change, UserAction};
+use crate::lenses::deletion::model::{Change, UserAction};
 use crate::text::format_duration;
 use kubeloupe_core::object::{Duration, Facts, KindSource, Name, Object, Time};
 use kubeloupe_core::sim::World;

@@ -4,7 +4,7 @@ use super::fields::text_of;
 use super::subject::Subject;
 use crate::cluster::{Catalog, ObjectId, OwnerState, Ownership, Source, ownerships};
 use crate::components::RuleLink;
-use crate::state::{Change, OwnerDraft, UserAction, owner_of};
+use crate::lenses::deletion::model::{Change, OwnerDraft, UserAction, owner_of};
 use crate::text::reference_class;
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_core::sim::ReferenceClass;

@@ -3,8 +3,8 @@ use super::super::parts::{button, run, use_spoiler};
 use super::subject::Subject;
 use super::{finalizers, history, metadata, owners, verdict};
 use crate::cluster::{ObjectId, ObjectStatus, Source};
-use crate::state::UserAction;
-use crate::store::{ForecastState, use_forecast, use_playback, use_stores};
+use crate::lenses::deletion::model::UserAction;
+use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
 use crate::text::policy_name;
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::analyse::Cascade;
@@ -24,7 +24,7 @@ pub struct Props {
 /// One object at the shown step: its forecast, references, finalizers, metadata, history and YAML.
 #[component]
 pub fn Details(props: &Props) -> Html {
-    let (lang, stores, forecast, playback) = (use_lang(), use_stores(), use_forecast(), use_playback());
+    let (lang, stores, forecast, playback) = (use_lang(), use_deletion(), use_forecast(), use_playback());
     // Every rejection renders again, which resets a checkbox whose change was rejected.
     let (tab, rejection, spoiler) = (use_state_eq(|| 0), use_state(|| None::<String>), use_spoiler());
     let (id, catalog) = (props.id, &props.source.catalog);
@@ -40,7 +40,7 @@ pub fn Details(props: &Props) -> Html {
             rejection.set(result.err().map(|rejection| rejection.reason.message(lang)));
         })
     };
-    let (live, is_editing) = (stores.cluster.status(id), playback.is_editing());
+    let (live, is_editing) = (stores.workspace.status(id), playback.is_editing());
     let can_change = if is_editing {
         !(catalog.is_absent(id) || catalog.is_implied(id) || catalog.is_created(id))
     } else {

@@ -1,6 +1,6 @@
 use crate::cluster::{ObjectId, Source};
-use crate::state::{Change, UserAction};
-use crate::store::Stores;
+use crate::lenses::deletion::model::{Change, UserAction};
+use crate::lenses::deletion::state::DeletionStores;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// The selected object, with what the sections of the drawer need in order to show and change it.
 pub struct Subject<'a> {
     pub lang: Lang,
-    pub stores: &'a Stores,
+    pub stores: &'a DeletionStores,
     pub source: &'a Source,
     pub id: ObjectId,
     /// Whether changes edit the initial state, instead of being requests in the run.
@@ -27,7 +27,7 @@ impl Subject<'_> {
     /// owner has none.
     pub fn read<T>(&self, read: impl FnOnce(&World, &Arc<Object>) -> T) -> Option<T> {
         let initial = self.source.catalog.get(self.id).object.as_ref()?;
-        self.stores.cluster.with_world(|world| {
+        self.stores.workspace.with_world(|world| {
             let stored = world.api().get(&initial.key());
             let stored = stored.filter(|stored| !self.is_editing && stored.meta.uid == initial.meta.uid);
             read(world, stored.unwrap_or(initial))

@@ -1,7 +1,8 @@
 //! Runs that start from the open cluster.
 
 use super::*;
-use crate::state::{DumpParser, Inputs};
+use crate::lenses::deletion::model::DumpParser;
+use crate::state::Inputs;
 use kubeloupe_engine::nodes::Mark;
 
 /// The node `dead` was marked Unknown long ago, and `mute` has just stopped renewing its Lease.

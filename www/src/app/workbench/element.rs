@@ -1,0 +1,59 @@
+//! The operations behind the methods and attributes of `<kube-loupe>`.
+
+use super::Workbench;
+use super::links::can_play;
+use crate::lenses::deletion::model::Workspace;
+use crate::state::{Lens, LensSource};
+use crate::store::Timeline;
+use crate::ui::{StepCommand, paint};
+use wasm_bindgen_futures::spawn_local;
+
+impl Workbench {
+    /// Sends a command to the lens that is shown.
+    pub fn command(&self, command: impl FnOnce(Timeline) -> StepCommand) {
+        if self.shell.state().lens == Lens::Deletion {
+            let frame = self.playback.state().frame.clone();
+            self.playback.command(command(Timeline {
+                position: self.playback.position(),
+                length: frame.as_ref().map_or(0, |frame| frame.length),
+                complete: frame.as_ref().is_some_and(|frame| frame.complete),
+                time: frame.map(|frame| frame.time).unwrap_or_default(),
+            }));
+        } else if let Some(timeline) = self.lenses.timeline() {
+            self.lenses.command(command(timeline));
+        }
+    }
+
+    /// Shows a position once the source that was just opened has been simulated.
+    pub fn open_step(&self, position: usize) {
+        if self.shell.state().lens == Lens::Deletion {
+            return self.playback.start(position, None);
+        }
+        let lenses = self.lenses.clone();
+        spawn_local(async move {
+            // The lens reports its previous source until it has rendered.
+            paint().await;
+            lenses.seek_when_complete(position);
+        });
+    }
+
+    /// Shows Deletion at a position that counts the controllers' startup, as a figure's frames do.
+    pub fn open_frame_position(&self, position: usize) {
+        let startup = self.workspace.read(Workspace::startup_steps).unwrap_or(0);
+        self.playback
+            .start(position.saturating_sub(startup as usize), None);
+    }
+
+    /// Passes the played scenario to a lens that is not mounted yet and can play it. Call this before showing the lens.
+    pub fn offer_scenario(&self, lens: Lens) {
+        let shell = self.shell.state();
+        if let Some(file) = self.forecast.state().played().map(|played| &played.scenario_file)
+            && !shell.visited[lens as usize]
+            && file
+                .read(shell.language)
+                .is_ok_and(|scenario| can_play(lens, file, &scenario))
+        {
+            self.lenses.show_source(lens, LensSource::Scenario(file.clone()));
+        }
+    }
+}

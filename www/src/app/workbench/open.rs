@@ -1,0 +1,204 @@
+//! Opens samples, files and scenarios.
+
+use super::Workbench;
+use crate::browser::{Gathered, wants_yaml};
+use crate::cluster::Sample;
+use crate::lenses::deletion::model::Workspace;
+use crate::lenses::deletion::state::Replacement;
+use crate::state::{
+    Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensState, ScenarioSource, SharedCluster,
+    SharedPosition, is_scenario,
+};
+use crate::store::Origin;
+use kubeloupe_core::controllers::ControllerSet;
+
+/// Runs once a cluster is open.
+pub(super) type OnOpen = Box<dyn FnOnce(&Workbench)>;
+
+/// Where an opened scenario starts.
+pub(super) enum ScenarioStart {
+    /// In the lens that is shown, if that can play it. The state is for a lens other than Deletion.
+    InLens(Option<LensState>),
+    /// At a saved position in Deletion.
+    Saved(SharedPosition, OnOpen),
+}
+
+impl Workbench {
+    /// Opens a sample and plans its deletion.
+    pub fn open_sample(&self, sample: Sample) {
+        // The sample that loads at start-up must not dismiss an error about the address.
+        if self.cluster.source().is_some() {
+            self.dismiss_overlays();
+        }
+        let plan = move |stores: &Workbench| {
+            let (kind, namespace, name) = sample.target;
+            let target = stores
+                .cluster
+                .source()
+                .and_then(|source| source.catalog.find(kind, namespace, name));
+            stores.forecast.set_cascade(sample.cascade);
+            stores.plan_deletion(Vec::from_iter(target));
+        };
+        let inputs = Inputs::of_sample(sample);
+        let minor = Some(self.loader.default_minor());
+        self.open_dump(inputs, minor, Origin::Sample(sample), Box::new(plan));
+    }
+
+    pub fn open_example(&self, example: ExampleScenario) {
+        self.shell.enter_workbench();
+        self.open_scenario(
+            example.scenario_file(self.shell.language()),
+            ScenarioStart::InLens(None),
+        );
+    }
+
+    /// Shows a lens, and plays a scenario from its start.
+    pub fn open_in_lens(&self, lens: Lens, file: ScenarioSource) {
+        self.shell.show_lens(lens);
+        self.open_scenario(file, ScenarioStart::InLens(None));
+    }
+
+    /// Opens a scenario. A lens other than Deletion starts in `state`.
+    pub fn open_scenario_in(&self, file: ScenarioSource, state: LensState) {
+        self.open_scenario(file, ScenarioStart::InLens(Some(state)));
+    }
+
+    /// Opens inputs that cannot be read again.
+    pub fn open_files(&self, inputs: Inputs) {
+        self.open_inputs(inputs, Origin::Unavailable);
+    }
+
+    /// Opens the files that the user chose.
+    pub fn open_gathered(&self, Gathered { inputs, selection }: Gathered) {
+        if !inputs.files.is_empty() || !inputs.skipped.is_empty() {
+            self.open_inputs(inputs, Origin::Files(selection));
+        }
+    }
+
+    /// Passes dropped or pasted files to the lens that wants them, or opens them.
+    pub fn receive(&self, gathered: Gathered) {
+        match self.lenses.drop_receiver() {
+            Some(receiver)
+                if !gathered.inputs.files.iter().any(is_scenario) && gathered.inputs.lessons().is_none() =>
+            {
+                receiver(gathered.inputs)
+            }
+            _ => self.open_gathered(gathered),
+        }
+    }
+
+    /// Opens a saved cluster in the Deletion lens, at the saved step.
+    pub fn open_shared(&self, shared: SharedCluster) {
+        self.shell.show_lens(Lens::Deletion);
+        self.restore_cluster(shared, Box::new(|_| ()));
+    }
+
+    /// Simulates another version of Kubernetes.
+    pub fn set_version(&self, minor: u32) {
+        self.loader.set_version(minor);
+    }
+
+    pub fn set_controllers(&self, controllers: ControllerSet) {
+        self.loader.set_controllers(controllers);
+    }
+
+    fn open_inputs(&self, inputs: Inputs, origin: Origin) {
+        // A scenario in YAML is only recognised once the parser is loaded.
+        if wants_yaml(inputs.files.iter().map(|file| &*file.bytes)) {
+            return self.after_yaml(Box::new(|stores| stores.open_inputs(inputs, origin)));
+        }
+        if let Some(files) = inputs.lessons() {
+            self.dismiss_overlays();
+            return self.shell.notify_host("lessons", files);
+        }
+        match inputs.scenario() {
+            Some(DetectedScenario::Deletion(shared)) => self.open_shared(*shared),
+            Some(DetectedScenario::Played(file)) => {
+                self.shell.enter_workbench();
+                self.open_scenario(file, ScenarioStart::InLens(None));
+            }
+            None => {
+                self.shell.enter_workbench();
+                self.dismiss_overlays();
+                let plan_nothing = |stores: &Workbench| stores.forecast.plan(Vec::new());
+                self.open_dump(inputs, None, origin, Box::new(plan_nothing));
+            }
+        }
+    }
+
+    pub(super) fn restore_cluster(&self, shared: SharedCluster, on_open: OnOpen) {
+        if let Some(file) = shared.scenario_file {
+            return self.open_scenario(file, ScenarioStart::Saved(shared.saved_position, on_open));
+        }
+        self.dismiss_overlays();
+        let (inputs, origin) = (
+            Inputs::of_shared(&shared),
+            shared.sample().map_or(Origin::Unavailable, Origin::Sample),
+        );
+        let minor = shared.minor().unwrap_or_else(|| self.loader.default_minor());
+        let restore = move |stores: &Workbench| {
+            let targets = stores.workspace.read(|workspace| workspace.targets_of(&shared));
+            stores.forecast.set_cascade(shared.saved_position.cascade);
+            stores.plan_deletion(targets.unwrap_or_default());
+            stores.playback.restore(shared.saved_position);
+            on_open(stores);
+        };
+        self.open_dump(inputs, Some(minor), origin, Box::new(restore));
+    }
+
+    fn open_dump(&self, inputs: Inputs, minor: Option<u32>, origin: Origin, on_open: OnOpen) {
+        let stores = self.clone();
+        self.loader.start(Busy::Reading(0, 0), async move |loader, job| {
+            stores.install(loader.read(job, inputs, minor).await?, origin);
+            on_open(&stores);
+            Some(())
+        });
+    }
+
+    pub(super) fn open_scenario(&self, file: ScenarioSource, start: ScenarioStart) {
+        self.dismiss_overlays();
+        let stores = self.clone();
+        self.loader.start(Busy::Reading(0, 0), async move |loader, job| {
+            let origin = Origin::Scenario(file.clone());
+            let run = loader.parse_scenario(job, file).await?;
+            let saved = match start {
+                ScenarioStart::Saved(position, on_open) => Some((position, on_open)),
+                ScenarioStart::InLens(state) => {
+                    stores.route_scenario(&run.scenario_file, &run.scenario, state);
+                    None
+                }
+            };
+            stores.install(loader.run_scenario(job, run).await?, origin);
+            let (position, on_open) = saved.unzip();
+            stores.playback.play_scenario_at(position);
+            on_open.map(|on_open| on_open(&stores))
+        });
+    }
+
+    /// Makes a loaded workspace the open cluster. An open drawing stays available.
+    pub(super) fn install(&self, workspace: Workspace, origin: Origin) {
+        self.reload.finish_restoring();
+        self.drawing.close();
+        self.loader.install(workspace, Replacement::Opened(origin));
+    }
+
+    pub(super) fn dismiss_overlays(&self) {
+        self.shell.clear_problem();
+        self.shell.set_sheet(None);
+    }
+
+    /// Loads the YAML parser and then continues, or reports that the parser is unavailable.
+    pub(super) fn after_yaml(&self, resume: OnOpen) {
+        let stores = self.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            if crate::browser::load_yaml().await {
+                resume(&stores);
+            } else {
+                stores.shell.set_sheet(None);
+                stores
+                    .shell
+                    .report(tr!(stores.shell.language(), open_yaml_unavailable));
+            }
+        });
+    }
+}

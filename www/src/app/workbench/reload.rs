@@ -1,0 +1,229 @@
+//! Restores every lens after a reload, through the tab's `sessionStorage`.
+
+use super::Workbench;
+use crate::browser::{address, session_storage};
+use crate::cluster::Sample;
+use crate::lenses::deletion::state::open_drawing;
+use crate::state::{Lens, LensSource, LinkError, SavedState, SharedCluster, checksum};
+use gloo_events::{EventListener, EventListenerOptions};
+use kubeloupe_core::controllers::ControllerSet;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::cell::{Cell, RefCell};
+use yew::prelude::*;
+
+const STATE_KEY: &str = "kubeloupe.state";
+/// Where `www/boot.js` puts what was open when the program crashed.
+const CRASH_KEY: &str = "kubeloupe.carried";
+
+#[derive(Default)]
+pub(super) struct ReloadState {
+    /// The user allows the tab to store unfiltered files.
+    stores_private: Cell<bool>,
+    /// The record that is being restored, until its cluster is open.
+    restoring: RefCell<Option<String>>,
+}
+
+impl ReloadState {
+    pub(super) fn finish_restoring(&self) {
+        self.restoring.take();
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Record {
+    /// A checksum of the address. The address itself can be a link with private data.
+    address: u32,
+    state: Value,
+    /// The cluster is the open drawing.
+    drawing: bool,
+    stores_private: bool,
+    /// Why a part of the state is missing.
+    omitted: Vec<Omission>,
+}
+
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+enum Omission {
+    Private,
+    TooLarge,
+    LiveCluster,
+    Unsupported,
+}
+
+/// Workbench the state when the page is unloaded or hidden: browsers discard hidden tabs without notice. Asks before
+/// unloading if a drawing would be lost.
+#[hook]
+pub(super) fn use_reload(stores: &Workbench) {
+    use_effect_with(stores.clone(), |stores| {
+        let window = web_sys::window().filter(|_| stores.host().is_page());
+        let listeners = window.and_then(|window| {
+            let document = window.document()?;
+            let storing = ["pagehide", "visibilitychange"].map(|name| {
+                let (stores, document) = (stores.clone(), document.clone());
+                EventListener::new(&window, name, move |_| {
+                    // Restoring the state of a crash could repeat the crash.
+                    let has_crashed = document.get_element_by_id("crash").is_some();
+                    if !has_crashed && (name == "pagehide" || document.hidden()) {
+                        stores.store();
+                    } else {
+                        take(STATE_KEY);
+                    }
+                })
+            });
+            let (drawing, options) = (
+                stores.drawing.clone(),
+                EventListenerOptions::enable_prevent_default(),
+            );
+            let warning = EventListener::new_with_options(&window, "beforeunload", options, move |event| {
+                if drawing.state.get().at_risk {
+                    event.prevent_default();
+                }
+            });
+            Some((storing, warning))
+        });
+        move || drop(listeners)
+    });
+}
+
+impl Workbench {
+    /// Whether the user allows the tab to store scenario files and pod templates.
+    pub fn stores_private(&self) -> bool {
+        self.reload.stores_private.get()
+    }
+
+    /// Changes [`Workbench::stores_private`].
+    pub fn set_stores_private(&self, allowed: bool) {
+        self.reload.stores_private.set(allowed);
+    }
+
+    fn store(&self) {
+        let write =
+            |text: &str| session_storage().is_some_and(|storage| storage.set_item(STATE_KEY, text).is_ok());
+        if let Some(record) = &*self.reload.restoring.borrow()
+            && self.loader.is_running()
+        {
+            write(record);
+            return;
+        }
+        let mut record = Record {
+            address: checksum(&address()),
+            drawing: open_drawing().is_some(),
+            stores_private: self.stores_private(),
+            ..Record::default()
+        };
+        let mut all = SavedState {
+            minor: Some(self.cluster.state().minor),
+            ..SavedState::default()
+        };
+        for lens in Lens::ALL {
+            let omission = match self.saved_state(lens) {
+                Ok(saved) if saved.is_private() && !record.stores_private => Omission::Private,
+                Ok(saved) => {
+                    let is_needed = lens != Lens::Deletion || !self.is_initial();
+                    all.cluster = all.cluster.or(saved.cluster.filter(|_| is_needed));
+                    all.lenses.extend(saved.lenses);
+                    continue;
+                }
+                Err(LinkError::Loading) => continue,
+                Err(LinkError::TooLong) => Omission::TooLarge,
+                Err(LinkError::LiveCluster) => Omission::LiveCluster,
+                Err(_) => Omission::Unsupported,
+            };
+            if !record.omitted.contains(&omission) {
+                record.omitted.push(omission);
+            }
+        }
+        // If the storage is full, the second attempt has only presets.
+        for _ in 0..2 {
+            let state = all.to_json();
+            let omission = if state.is_some() {
+                Omission::TooLarge
+            } else {
+                Omission::Unsupported
+            };
+            record.state = state.unwrap_or_default();
+            if !record.state.is_null() && serde_json::to_string(&record).is_ok_and(|text| write(&text)) {
+                break;
+            }
+            record.omitted.push(omission);
+            all.cluster = None;
+            all.lenses
+                .retain(|(_, state)| matches!(state.source, LensSource::Preset(_)));
+        }
+    }
+
+    /// Whether the open cluster is empty, or as a new tab shows it.
+    fn is_initial(&self) -> bool {
+        let Some(source) = self
+            .cluster
+            .source()
+            .filter(|source| source.catalog.object_count() > 0)
+        else {
+            return true;
+        };
+        let (forecast, (kind, namespace, name)) = (self.forecast.state(), Sample::DEFAULT.target);
+        self.cluster.unedited_sample() == Some(Sample::DEFAULT)
+            && self.playback.state().frame.is_none()
+            && !self.shell.state().visited[1..].contains(&true)
+            && forecast.cascade == Sample::DEFAULT.cascade
+            && self.cluster.state().minor == self.shell.preferred_minor()
+            && source.controllers == Some(ControllerSet::all())
+            && **forecast.targets == *source.catalog.find(kind, namespace, name).as_slice()
+    }
+
+    /// Opens the first of these that exists: the state carried over a crash, a new link, the state before a reload, the
+    /// tab's drawing, the default sample.
+    pub fn open_page(&self) {
+        let (address, text) = (address(), take(STATE_KEY));
+        let record: Record = text
+            .as_deref()
+            .and_then(|text| serde_json::from_str(text).ok())
+            .unwrap_or_default();
+        self.set_stores_private(record.stores_private);
+        let is_reload = text.is_some() && record.address == checksum(&address);
+        if let Some(crashed) = take(CRASH_KEY).and_then(|text| SharedCluster::of_content(&text)) {
+            return self.open_shared(crashed);
+        }
+        if !is_reload && self.open_link(&address) {
+            return;
+        }
+        let lang = self.shell.language();
+        let notices = record.omitted.iter().map(|omission| match omission {
+            Omission::Private => tr!(lang, reload_private),
+            Omission::TooLarge => tr!(lang, reload_too_large),
+            Omission::LiveCluster => tr!(lang, reload_live_cluster),
+            Omission::Unsupported => tr!(lang, reload_unsupported),
+        });
+        let mut notice = notices.collect::<Vec<_>>().join(" ");
+        let saved = SavedState::from_json(&record.state);
+        let is_incomplete = saved.is_none() || !notice.is_empty();
+        let mut saved = saved.unwrap_or_default();
+        let drawing = record.drawing && saved.cluster.is_some();
+        if is_reload && is_incomplete && !record.drawing && self.open_link(&address) {
+            if !notice.is_empty() {
+                notice = tr!(lang, reload_from_link).to_owned();
+            }
+        } else {
+            if !drawing && open_drawing().is_some_and(|open| self.drawing.load(open.id)) {
+                (saved.cluster, saved.minor) = (None, None);
+                saved
+                    .lenses
+                    .retain(|(_, state)| state.source != LensSource::Cluster);
+            }
+            let has_cluster = saved.cluster.is_some();
+            self.restore(saved, drawing);
+            self.reload.restoring.replace(text.filter(|_| has_cluster));
+        }
+        if !notice.is_empty() {
+            self.shell.report(notice);
+        }
+    }
+}
+
+/// Reads and removes an item of the tab's storage, so that a state that crashes is not opened again and again.
+fn take(key: &str) -> Option<String> {
+    let storage = session_storage()?;
+    let text = storage.get_item(key).ok()?;
+    storage.remove_item(key).ok().and(text)
+}

@@ -1,0 +1,138 @@
+//! The editable form of a cluster.
+
+use crate::cluster::Source;
+use crate::lenses::deletion::model::version::as_minor;
+use kubeloupe_core::Set;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{KindId, Name, Object, ObjectKey, Time, builtin_kinds};
+use kubeloupe_core::sim::Config;
+use kubeloupe_formats::dump::{Epoch, Note};
+use kubeloupe_formats::versions::InferredVersion;
+use std::sync::Arc;
+
+/// The initial state of a cluster: everything that a workspace is built from.
+#[derive(Clone, Debug)]
+pub struct Document {
+    pub title: String,
+    pub cluster: Cluster,
+    pub objects: Vec<Arc<Object>>,
+    /// The kinds of which `objects` contains every object.
+    pub listed: Set<KindId>,
+    pub config: Config,
+    /// What was skipped or assumed while reading the input.
+    pub notes: Vec<Note>,
+    pub epoch: Epoch,
+    /// Nodes whose kubelets had stopped renewing their leases.
+    pub silent_nodes: Vec<Name>,
+    /// The evidence for the version, if it was inferred.
+    pub inferred_version: Option<InferredVersion>,
+}
+
+impl Document {
+    /// A cluster of version 1.`minor` with only the Namespace `default`.
+    pub fn blank(title: String, minor: u32) -> Self {
+        let mut cluster = Cluster {
+            minor,
+            ..Cluster::default()
+        };
+        let kinds = builtin_kinds(Arc::make_mut(&mut cluster.names), minor);
+        cluster.kinds = Arc::new(kinds);
+        let mut blank = Document {
+            title,
+            cluster,
+            objects: Vec::new(),
+            listed: Set::default(),
+            config: Config {
+                minor,
+                ..Config::default()
+            },
+            notes: Vec::new(),
+            epoch: Epoch::default(),
+            silent_nodes: Vec::new(),
+            inferred_version: None,
+        };
+        super::apply::make_namespace(&mut blank, "default").expect("a namespace can be called default");
+        blank
+    }
+
+    /// Converts it to another version, unless it was read from a live cluster.
+    #[must_use]
+    pub fn in_minor(self, minor: u32) -> Self {
+        if self.cluster.minor == minor || !self.listed.is_empty() {
+            return self;
+        }
+        Document {
+            cluster: as_minor(&self.cluster, minor),
+            config: Config { minor, ..self.config },
+            inferred_version: None,
+            ..self
+        }
+    }
+
+    pub fn source(&self) -> Source {
+        Source {
+            epoch: self.epoch,
+            inferred_version: self.inferred_version.clone(),
+            silent_nodes: self.silent_nodes.clone(),
+            ..Source::new(
+                self.title.clone(),
+                &self.objects,
+                &self.cluster,
+                self.notes.clone(),
+            )
+        }
+    }
+
+    /// The title as a file name without an extension.
+    pub fn file_stem(&self) -> String {
+        let stem = self.title.split('.').next().filter(|stem| !stem.is_empty());
+        let characters = stem.unwrap_or("kubeloupe").chars().take(60);
+        characters
+            .map(|c| if c.is_alphanumeric() { c } else { '-' })
+            .collect()
+    }
+
+    pub fn position(&self, key: &ObjectKey) -> Option<usize> {
+        self.objects.iter().position(|object| object.key() == *key)
+    }
+
+    pub fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
+        self.objects.iter().find(|object| object.key() == *key)
+    }
+
+    pub(super) fn intern(&mut self, text: &str) -> Name {
+        match self.cluster.names.find(text) {
+            Some(name) => name,
+            None => Arc::make_mut(&mut self.cluster.names).intern(text),
+        }
+    }
+
+    pub(super) fn namespace_kind(&self) -> Option<KindId> {
+        self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)
+    }
+
+    pub fn namespaces(&self) -> Vec<&Arc<Object>> {
+        let kind = self.namespace_kind();
+        let objects = self.objects.iter();
+        objects.filter(|object| Some(object.kind) == kind).collect()
+    }
+
+    /// Assigns an unused UID and resourceVersion.
+    pub(super) fn identify(&mut self, object: &mut Object) {
+        let newest = self
+            .objects
+            .iter()
+            .map(|object| object.meta.resource_version)
+            .max();
+        object.meta.resource_version = newest.unwrap_or(0).saturating_add(1);
+        object.meta.creation_timestamp = Some(Time::START);
+        let mut number = self.objects.len() + 1;
+        object.meta.uid = loop {
+            let uid = format!("d1a30000-0000-4000-8000-{number:012x}");
+            if self.cluster.names.find(&uid).is_none() {
+                break self.intern(&uid);
+            }
+            number += 1;
+        };
+    }
+}

@@ -1,0 +1,58 @@
+//! The format of a drawing in the browser's storage: a scenario file, with its epoch and the time of the last edit.
+
+use super::{Document, MAX_STORED_BYTES};
+use crate::cluster::Source;
+use crate::state::{SharedCluster, scenario};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_formats::dump::Epoch;
+use serde_json::{Value, json};
+
+/// A lower bound for the size of a stored object, which avoids serializing clusters that cannot fit.
+const MIN_OBJECT_BYTES: usize = 100;
+
+pub struct StoredDrawing {
+    pub cluster: SharedCluster,
+    /// Milliseconds since 1970. Earlier releases did not store it.
+    pub updated: u64,
+}
+
+impl StoredDrawing {
+    /// Serializes a drawing. Returns `None` if it is too large to store.
+    pub fn text(document: &Document, updated: u64) -> Option<String> {
+        if document.objects.len() > MAX_STORED_BYTES / MIN_OBJECT_BYTES {
+            return None;
+        }
+        let source = Source {
+            controllers: document
+                .config
+                .selected()
+                .filter(|_| document.config.is_snapshot()),
+            ..document.source()
+        };
+        let scenario = scenario(&source, &[], Cascade::Background);
+        let text =
+            json!({ "epoch": source.epoch.unix_s, "updated": updated, "scenario": scenario }).to_string();
+        (text.len() <= MAX_STORED_BYTES).then_some(text)
+    }
+
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut stored: Value = serde_json::from_str(text).ok()?;
+        let unix_s = stored["epoch"].as_i64()?;
+        let scenario = Some(stored["scenario"].take()).filter(Value::is_object)?;
+        Some(StoredDrawing {
+            updated: stored["updated"].as_u64().unwrap_or(0),
+            cluster: SharedCluster {
+                epoch: Some(Epoch { unix_s }),
+                ..SharedCluster::of_scenario(scenario)
+            },
+        })
+    }
+
+    pub fn title(&self) -> &str {
+        self.cluster.scenario["title"].as_str().unwrap_or_default()
+    }
+
+    pub fn object_count(&self) -> usize {
+        self.cluster.scenario["objects"].as_array().map_or(0, Vec::len)
+    }
+}

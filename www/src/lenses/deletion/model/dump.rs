@@ -1,0 +1,221 @@
+//! Parses dumps in slices, and builds their workspace.
+
+use super::visible_names::visible_names;
+use crate::cluster::Source;
+use crate::lenses::deletion::model::Workspace;
+use crate::lenses::deletion::model::draw::declare_kinds;
+use crate::state::Inputs;
+use kubeloupe_core::Set;
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::job::WorkBudget;
+use kubeloupe_core::object::{KindId, Names, builtin_kinds};
+use kubeloupe_core::sim::Config;
+use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options, Progress};
+use kubeloupe_formats::live::LiveSnapshot;
+use kubeloupe_formats::text::{Lang, describe_error, describe_note};
+use kubeloupe_formats::versions::InferredVersion;
+use kubeloupe_formats::{LoadError, Problem};
+use std::rc::Rc;
+use std::sync::Arc;
+
+pub struct DumpParser {
+    title: String,
+    language: Lang,
+    reader: DumpReader<'static>,
+    lacks_yaml: bool,
+    inferred_version: Option<InferredVersion>,
+    controllers: Option<ControllerSet>,
+}
+
+/// Parsed objects, with their names and kinds.
+pub struct ParsedDump {
+    title: String,
+    cluster: Cluster,
+    dump: Dump,
+    inferred_version: Option<InferredVersion>,
+    controllers: Option<ControllerSet>,
+    /// The kinds that were listed completely.
+    listed: Set<KindId>,
+}
+
+impl DumpParser {
+    /// Starts to read files as a cluster of version 1.`minor`. Errors are messages in `language`.
+    pub fn new(inputs: Inputs, minor: u32, language: Lang) -> Self {
+        let mut names = Names::default();
+        let kinds = builtin_kinds(&mut names, minor);
+        let mut cluster = Cluster {
+            names: Arc::new(names),
+            kinds: Arc::new(kinds),
+            minor,
+            ..Cluster::default()
+        };
+        declare_kinds(&mut cluster, &inputs.kinds);
+        let title = inputs.title();
+        let options = Options {
+            epoch: inputs.epoch,
+            ..Options::default()
+        };
+        let mut reader = DumpReader::new(cluster, options);
+        if inputs.controllers.is_none() {
+            reader.keep_shared_uids();
+        }
+        for file in inputs.files {
+            match file.blob {
+                Some(blob) => reader.add_streamed(file.name, blob.size() as u64, file.found),
+                None if file.found => reader.add_from_folder(file.name, file.bytes),
+                None => reader.add(file.name, file.bytes),
+            }
+        }
+        for (name, why) in inputs.skipped {
+            reader.note_skipped_file(name, why);
+        }
+        DumpParser {
+            title,
+            language,
+            reader,
+            lacks_yaml: false,
+            inferred_version: None,
+            controllers: inputs.controllers,
+        }
+    }
+
+    /// Parses about `bytes` more bytes.
+    pub fn advance(&mut self, bytes: usize) -> Result<Progress, String> {
+        let read = self.reader.advance(bytes);
+        read.map_err(|error| {
+            self.lacks_yaml = error.problem == Problem::YamlNotBuiltIn;
+            self.refuse(&error)
+        })
+    }
+
+    /// The index of the streamed file whose next chunk is needed, if any.
+    pub fn wanted(&self) -> Option<usize> {
+        self.reader.awaited_source()
+    }
+
+    /// Supplies the next chunk of that file. An empty chunk ends it.
+    pub fn supply(&mut self, chunk: &[u8]) {
+        self.reader.supply(chunk);
+    }
+
+    /// Clears [`DumpParser::lacks_yaml`], once the parser is loaded.
+    pub fn resume(&mut self) {
+        self.lacks_yaml = false;
+    }
+
+    /// Whether the last error was that the YAML parser is not loaded. Reading can resume once it is.
+    pub fn lacks_yaml(&self) -> bool {
+        self.lacks_yaml
+    }
+
+    /// Switches to the version that the objects indicate, if any. Call it once everything is read.
+    pub fn infer_version(&mut self) {
+        self.inferred_version = self.reader.infer_version();
+    }
+
+    fn refuse(&self, error: &LoadError) -> String {
+        let why = describe_error(error, self.language);
+        format!("{} {why}", tr!(self.language, open_failed, name = self.title))
+    }
+
+    #[cfg(test)]
+    pub fn finish(self) -> Result<ParsedDump, String> {
+        kubeloupe_core::job::run_to_completion(self.finish_in_slices(&mut WorkBudget::default()))
+    }
+
+    /// Returns the objects. Call it when [`DumpParser::advance`] reports that it is done.
+    pub async fn finish_in_slices(self, work_budget: &mut WorkBudget) -> Result<ParsedDump, String> {
+        let DumpParser {
+            title,
+            language,
+            reader,
+            controllers,
+            inferred_version,
+            ..
+        } = self;
+        let refuse = |why: &str| format!("{} {why}", tr!(language, open_failed, name = title));
+        let (cluster, dump) = reader.finish_in_slices(work_budget).await;
+        let dump = dump.map_err(|error| refuse(&describe_error(&error, language)))?;
+        if dump.objects.is_empty() {
+            // If everything was skipped, report the first reason.
+            let omitted = dump.notes.iter().find(|note| {
+                matches!(
+                    note,
+                    Note::FileSkipped(_) | Note::FilesPassedOver { .. } | Note::Skipped { .. }
+                )
+            });
+            let why = omitted.map(|note| describe_note(note, &cluster, language));
+            return Err(refuse(
+                &why.unwrap_or_else(|| tr!(language, open_no_objects).to_owned()),
+            ));
+        }
+        Ok(ParsedDump {
+            title,
+            cluster,
+            dump,
+            controllers,
+            inferred_version,
+            listed: Set::default(),
+        })
+    }
+}
+
+impl ParsedDump {
+    pub fn of_cluster(title: String, read: LiveSnapshot, language: Lang) -> Result<Self, String> {
+        let LiveSnapshot {
+            cluster,
+            dump,
+            listed,
+            ..
+        } = read;
+        if dump.objects.is_empty() {
+            return Err(format!(
+                "{} {}",
+                tr!(language, open_failed, name = title),
+                tr!(language, open_no_objects)
+            ));
+        }
+        Ok(ParsedDump {
+            title,
+            cluster,
+            dump,
+            controllers: Some(ControllerSet::all()),
+            inferred_version: None,
+            listed: listed.into_iter().collect(),
+        })
+    }
+
+    /// Indexes the objects and prepares their simulation.
+    pub async fn into_workspace(self, work_budget: &mut WorkBudget) -> Workspace {
+        let ParsedDump {
+            title,
+            mut cluster,
+            dump,
+            listed,
+            controllers,
+            inferred_version,
+        } = self;
+        if let Some(plain) = visible_names(&cluster.names, work_budget).await {
+            cluster.names = Arc::new(plain);
+        }
+        let config = dump.config(controllers.map_or_else(Config::default, Config::for_snapshot));
+        let mut objects = Vec::with_capacity(dump.objects.len());
+        for object in dump.objects {
+            objects.push(Arc::new(object));
+            work_budget.record_work(1).await;
+        }
+        let source = Source {
+            epoch: dump.epoch,
+            inferred_version,
+            silent_nodes: dump.silent_nodes,
+            ..Source::in_slices(title, &objects, &cluster, dump.notes, work_budget).await
+        };
+        Workspace::in_slices(Rc::new(source), cluster, objects, listed, config, work_budget).await
+    }
+
+    #[cfg(test)]
+    pub fn into_workspace_now(self) -> Workspace {
+        kubeloupe_core::job::run_to_completion(self.into_workspace(&mut WorkBudget::default()))
+    }
+}

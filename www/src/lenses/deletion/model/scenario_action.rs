@@ -1,0 +1,77 @@
+//! Reads scenario actions for a running world, and writes the requests of fixes as such actions.
+
+use crate::lenses::deletion::model::{Rejection, RejectionReason};
+use crate::state::target;
+use kubeloupe_core::apiserver::{Request, Verb};
+use kubeloupe_core::object::{DiscoveryFailure, Name, merge_fields};
+use kubeloupe_core::sim::{Action, Fault, World};
+use kubeloupe_engine::kubectl::patch_body;
+use kubeloupe_formats::dump::Epoch;
+use kubeloupe_formats::input::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::read_action;
+use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::wire::{body, object_json};
+use serde_json::{Value, json};
+
+/// Parses a scenario action. This can add names to the world.
+pub fn read_scenario_action(world: &mut World, epoch: Epoch, value: &Value) -> Result<Action, Rejection> {
+    let text = value.to_string();
+    let source = Source {
+        name: "action",
+        bytes: text.as_bytes(),
+    };
+    let mut action =
+        read_action(source, world, epoch, Limits::default()).map_err(|error| RejectionReason::Api {
+            code: 400,
+            message: describe_error(&error, Lang::En),
+        })?;
+    // The app creates objects without spec fields, so drop the placeholder uid that would attach them.
+    if let Action::Client(request) = &mut action
+        && let Verb::Create(create) = &mut request.verb
+    {
+        create.object.meta.uid = Name::EMPTY;
+    }
+    Ok(action)
+}
+
+/// One of a fix's actions in the scenario format.
+pub fn fix_action(world: &World, epoch: Epoch, action: &Action) -> Option<Value> {
+    match action {
+        Action::Client(request) => request_action(world, epoch, request),
+        Action::Fault(Fault::Discovery(None)) => Some(json!({ "fault": { "discoveryRecovers": {} } })),
+        Action::Fault(Fault::Discovery(Some(DiscoveryFailure::Groups(groups)))) => {
+            let versions: Vec<&str> = groups
+                .iter()
+                .map(|one| world.cluster().names.text(one.group_version))
+                .collect();
+            Some(json!({ "fault": { "discoveryFails": { "groupVersions": versions } } }))
+        }
+        _ => None,
+    }
+}
+
+fn request_action(world: &World, epoch: Epoch, request: &Request) -> Option<Value> {
+    let cluster = world.cluster();
+    let text = |name| cluster.names.text(name);
+    let mut fields = target(cluster, request.target.key());
+    match &request.verb {
+        Verb::Delete(options) if !options.malformed => {
+            let options = body(&cluster.names, &request.verb)?;
+            for (key, value) in options.as_object()? {
+                fields[key.as_str()] = value.clone();
+            }
+            Some(json!({ "delete": fields }))
+        }
+        Verb::Patch(_) => {
+            merge_fields(&mut fields, &patch_body(&cluster.names, request)?);
+            Some(json!({ "patch": fields }))
+        }
+        Verb::Finalize(finalize) => {
+            let finalizers: Vec<&str> = finalize.spec_finalizers.iter().map(|one| text(*one)).collect();
+            Some(json!({ "finalize": { "name": fields["name"], "finalizers": finalizers } }))
+        }
+        Verb::Create(create) => Some(json!({ "create": object_json(cluster, epoch, &[], &create.object) })),
+        _ => None,
+    }
+}

@@ -1,0 +1,85 @@
+use super::*;
+use crate::graph::{Expansion, Graph};
+
+#[test]
+fn link_replays_a_chosen_step() {
+    let (mut workspace, web) = delete_web(Cascade::Foreground);
+    restart_controllers_at(&mut workspace, 25);
+    seek(&mut workspace, 40);
+    let shared = workspace
+        .shared(&[web], Cascade::Foreground, Schedule::Fair)
+        .unwrap();
+    assert_eq!(shared.saved_position.step, Some(40));
+    assert_eq!(
+        shared.saved_position.chosen,
+        [(25, SavedStep::Action("restart controllers".to_owned()))]
+    );
+    assert_eq!(digest(&open_link(&shared)), digest(&workspace));
+}
+
+#[test]
+fn trace_ends_at_the_shown_step() {
+    let (mut workspace, _) = delete_web(Cascade::Orphan);
+    seek(&mut workspace, 9);
+    let run = workspace.run().unwrap();
+    let trace = run.trace(100);
+    assert_eq!(
+        (trace.len(), trace[8].step, &trace[8].at),
+        (9, 8, &run.now().to_string())
+    );
+    assert_eq!(run.trace(3).len(), 3);
+    assert!(trace.iter().all(|step| !step.effects.is_empty()));
+}
+
+#[test]
+fn flowchart_has_every_object_and_reference() {
+    let workspace = open_sample(Sample::SHOP);
+    let id = target_of(&workspace, Sample::SHOP);
+    let outcomes = forecast(&workspace, id, Cascade::Foreground);
+    let source = workspace.source();
+    let graph = Graph::new(source, &[id], &Expansion::UpTo(160), None);
+    let text = mermaid(source, &[id], Some(&outcomes));
+    assert!(text.starts_with("flowchart BT\n"));
+    assert_eq!(
+        text.matches("==>").count() + text.matches("-->").count(),
+        graph.edges.len()
+    );
+    assert!(text.contains("[\"✕ Deployment web\"]"), "{text}");
+    assert!(text.contains("classDef deleted "), "{text}");
+}
+
+#[test]
+fn v1_link_that_is_shared_again_keeps_its_controllers() {
+    let release: serde_json::Value =
+        serde_json::from_str(include_str!("../../../../../../tests/compat/v0.1.0/app.json")).unwrap();
+    let read = |name: &str| {
+        read_link(release["links"][name]["hash"].as_str().unwrap())
+            .unwrap()
+            .unwrap()
+    };
+    for name in ["branched", "fix"] {
+        let old = read(name);
+        let workspace = open_link(&old);
+        let new = workspace
+            .shared(
+                &workspace.targets_of(&old),
+                old.saved_position.cascade,
+                old.saved_position.schedule,
+            )
+            .unwrap();
+        assert!(
+            !new.saved_position
+                .chosen
+                .iter()
+                .any(|(_, step)| matches!(step, SavedStep::Candidate(_)))
+        );
+        assert_eq!(
+            format!("{:032x}", digest(&open_link(&new))),
+            release["links"][name]["state"]["position"]["digest"]
+        );
+    }
+    let again = read_link(&link(&read("scenario-sets")).unwrap())
+        .unwrap()
+        .unwrap();
+    assert!(!again.scenario_file.unwrap().reconcilers);
+}

@@ -1,0 +1,139 @@
+//! Tests of the workspace, and their helpers.
+
+mod fixes;
+mod forecasts;
+mod inputs;
+mod links;
+mod playback;
+mod scenarios;
+mod snapshots;
+mod user_actions;
+
+use super::*;
+use crate::cluster::*;
+use crate::state::*;
+use kubeloupe_core::analyse::{Cascade, ImpactRun};
+use kubeloupe_core::job::run_to_completion;
+use kubeloupe_core::sim::{Action, Fault, Schedule};
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+
+fn read(inputs: Inputs) -> Result<ParsedDump, String> {
+    let mut parser = DumpParser::new(inputs, 37, Lang::En);
+    while !parser.advance(1 << 10)?.done {}
+    parser.finish()
+}
+
+fn open(inputs: Inputs) -> Workspace {
+    prepare(read(inputs).unwrap().into_workspace_now())
+}
+
+pub(super) fn open_sample(sample: Sample) -> Workspace {
+    open(Inputs::of_sample(sample))
+}
+
+pub fn opened_sample(sample: Sample) -> Rc<Source> {
+    open_sample(sample).source().clone()
+}
+
+/// Does what the loader does before it installs a workspace.
+pub(super) fn prepare(mut workspace: Workspace) -> Workspace {
+    while !workspace.warm_up(64) {}
+    let mut run = workspace.forecast(&[], Cascade::Background);
+    while !run.advance(64) {}
+    run_to_completion(workspace.set_baseline(&run, &mut Default::default()));
+    let findings = workspace.diagnose(run).finish();
+    workspace.set_findings(findings);
+    workspace
+}
+
+/// A scenario at its start.
+fn open_scenario(file: ScenarioSource) -> Workspace {
+    let mut preview = file.preview(Lang::En).unwrap();
+    while !preview.advance(1000) {}
+    let mut workspace = prepare(Workspace::from_scenario(preview.finish()));
+    assert!(workspace.start_scenario());
+    workspace
+}
+
+fn target_of(workspace: &Workspace, sample: Sample) -> ObjectId {
+    let (kind, namespace, name) = sample.target;
+    workspace.source().catalog.find(kind, namespace, name).unwrap()
+}
+
+/// The shop sample at the start of the deletion of its Deployment, which has been simulated.
+fn delete_web(cascade: Cascade) -> (Workspace, ObjectId) {
+    let mut workspace = open_sample(Sample::SHOP);
+    let web = target_of(&workspace, Sample::SHOP);
+    workspace.start_deletion(&[web], cascade).unwrap();
+    simulate(&mut workspace, Schedule::Fair, 0);
+    (workspace, web)
+}
+
+fn forecast(workspace: &Workspace, target: ObjectId, cascade: Cascade) -> Outcomes {
+    let mut run = ImpactRun::new(workspace.forecast(&[target], cascade));
+    std::iter::repeat_with(|| workspace.advance(&mut run, 64))
+        .flatten()
+        .next()
+        .unwrap()
+}
+
+/// Simulates the run to its end, and shows a position.
+fn simulate(workspace: &mut Workspace, schedule: Schedule, position: usize) -> Frame {
+    workspace
+        .play(|run| while !run.run_ahead(schedule, 64).unwrap() {})
+        .unwrap();
+    seek(workspace, position)
+}
+
+fn play_to_end(workspace: &mut Workspace) {
+    simulate(workspace, Schedule::Fair, usize::MAX);
+}
+
+fn seek(workspace: &mut Workspace, position: usize) -> Frame {
+    workspace.show(position, None, 1).unwrap().unwrap()
+}
+
+fn perform(workspace: &mut Workspace, action: &UserAction) -> Result<(), Rejection> {
+    let action = workspace.scenario_action(action)?;
+    workspace.perform(&action)
+}
+
+/// Takes a step that no schedule would choose, and plays the rest of the run.
+fn restart_controllers_at(workspace: &mut Workspace, position: usize) {
+    seek(workspace, position);
+    let restart = Action::Fault(Fault::RestartControllers);
+    workspace
+        .play(|run| run.replace_next_step(&restart, None))
+        .unwrap()
+        .unwrap();
+    play_to_end(workspace);
+}
+
+fn digest(workspace: &Workspace) -> u128 {
+    workspace.run().unwrap().world().digest()
+}
+
+/// Encodes a link and opens it in a new workspace.
+fn open_link(shared: &SharedCluster) -> Workspace {
+    let decoded = read_link(&link(shared).unwrap()).unwrap().unwrap();
+    assert_eq!(&decoded, shared);
+    let position = &decoded.saved_position;
+    let mut workspace = decoded.scenario_file.clone().map_or_else(
+        || {
+            let mut workspace = open(Inputs::of_shared(&decoded));
+            let targets = workspace.targets_of(&decoded);
+            workspace
+                .start_deletion(if position.deletes { &targets } else { &[] }, position.cascade)
+                .unwrap();
+            workspace
+        },
+        open_scenario,
+    );
+    for (at, step) in &position.chosen {
+        simulate(&mut workspace, position.schedule, *at);
+        workspace.replay(*at, step).unwrap();
+    }
+    simulate(&mut workspace, position.schedule, position.step.unwrap());
+    workspace
+}

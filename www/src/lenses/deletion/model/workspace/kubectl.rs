@@ -1,0 +1,59 @@
+//! Connects the simulated kubectl to the open cluster.
+
+use super::Workspace;
+use crate::cluster::ObjectId;
+use crate::lenses::deletion::model::UserAction;
+use crate::lenses::deletion::model::scenario_action::read_scenario_action;
+use kubeloupe_core::analyse::{Cascade, delete_request};
+use kubeloupe_core::sim::Action;
+use kubeloupe_engine::kubectl::{Context, equivalent_command};
+use kubeloupe_formats::text::Lang;
+
+impl Workspace {
+    /// The context of a command at the step that is shown.
+    pub fn kubectl<'a>(&'a self, namespace: &'a str, lang: Lang) -> Context<'a> {
+        Context {
+            world: self.world(),
+            epoch: self.source().epoch,
+            namespace,
+            lang,
+        }
+    }
+
+    /// The command that is equivalent to a user action at the shown step.
+    pub fn kubectl_for(&self, action: &UserAction) -> Option<String> {
+        let source = self.source();
+        if let &UserAction::Delete(id, cascade) = action {
+            UserAction::key(source, id).ok()?;
+            return self.delete_commands(&[id], cascade).pop();
+        }
+        let value = action.to_scenario_action(source, self.world()).ok()?;
+        let mut world = self.world().clone();
+        let request = read_scenario_action(&mut world, source.epoch, &value).ok()?;
+        equivalent_command(&world, &request)
+    }
+
+    /// The command for the last request up to the step that is shown; before that, those that delete `targets`.
+    pub fn equivalent_commands(&self, targets: &[ObjectId], cascade: Cascade) -> Vec<String> {
+        let world = self.world();
+        let played = self.run().and_then(|run| {
+            let mut actions = (0..run.position()).filter_map(|position| run.action(position));
+            actions.rfind(|action| matches!(action, Action::Client(_)))
+        });
+        if let Some(action) = played {
+            return Vec::from_iter(equivalent_command(world, action));
+        }
+        self.delete_commands(targets, cascade)
+    }
+
+    fn delete_commands(&self, targets: &[ObjectId], cascade: Cascade) -> Vec<String> {
+        let (world, question) = (self.world(), self.question(targets, cascade));
+        let requests = question
+            .delete
+            .iter()
+            .map(|&key| delete_request(world, key, &question));
+        requests
+            .filter_map(|request| equivalent_command(world, &Action::Client(Box::new(request))))
+            .collect()
+    }
+}

@@ -1,0 +1,263 @@
+//! An open cluster with its simulated worlds: the initial one, the forecasts that start from it, and the run that is
+//! played.
+
+mod export;
+mod forecast;
+mod kubectl;
+mod playback;
+mod requests;
+mod revision;
+
+pub use revision::RevisedForecast;
+
+use super::draw::Document;
+use super::version::as_minor;
+use super::{DeletionSession, IndexedFindings};
+use crate::cluster::{Forest, Source};
+use crate::state::{PreviewedScenario, ScenarioSource};
+use kubeloupe_core::Set;
+use kubeloupe_core::analyse::diagnosis::Fix;
+use kubeloupe_core::analyse::{Baseline, ForecastRun};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_core::job::{WorkBudget, run_to_completion};
+use kubeloupe_core::object::{KindId, Name, Object};
+use kubeloupe_core::sim::{Config, World};
+use kubeloupe_formats::snapshot::Snapshot;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// A new workspace needs [`Workspace::warm_up`] and [`Workspace::set_baseline`] before it can forecast or play.
+#[derive(Debug)]
+pub struct Workspace {
+    /// It includes the objects that the run has created.
+    source: Rc<Source>,
+    /// The source without those objects, if there are any.
+    original_source: Option<Rc<Source>>,
+    /// The cluster after warm-up, before any deletion.
+    start: ForecastRun,
+    /// The world during warm-up.
+    loading: Option<World>,
+    /// The objects that warm-up has yet to load, in reverse order.
+    unloaded: Vec<Arc<Object>>,
+    /// The UIDs of the placeholders for owners that are not in the source.
+    assumed_owners: Set<Name>,
+    baseline: Option<Baseline>,
+    findings: Option<Rc<IndexedFindings>>,
+    /// The candidate fixes that `#v1/` links refer to by index.
+    v1_fixes: Vec<Fix>,
+    /// The kinds that were listed completely. Empty unless a live cluster was read.
+    listed: Set<KindId>,
+    run: Option<DeletionSession>,
+    previewed: Option<Rc<PreviewedScenario>>,
+    /// The world in which the scenario starts: the caches are filled, but the controllers have not acted.
+    scenario_world: Option<World>,
+    startup_steps: u64,
+}
+
+impl Workspace {
+    /// Prepares a dump for simulation. `listed` has the kinds of which `objects` contains every object.
+    pub fn new(
+        source: Rc<Source>,
+        cluster: Cluster,
+        objects: Vec<Arc<Object>>,
+        listed: Set<KindId>,
+        config: Config,
+    ) -> Self {
+        run_to_completion(Self::in_slices(
+            source,
+            cluster,
+            objects,
+            listed,
+            config,
+            &mut WorkBudget::default(),
+        ))
+    }
+
+    /// [`Workspace::new`] in slices.
+    pub async fn in_slices(
+        source: Rc<Source>,
+        cluster: Cluster,
+        objects: Vec<Arc<Object>>,
+        listed: Set<KindId>,
+        config: Config,
+        work_budget: &mut WorkBudget,
+    ) -> Self {
+        let config = Config {
+            minor: cluster.minor,
+            ..config
+        };
+        let snapshot = Snapshot::in_slices(cluster, objects, &listed, config, 1, work_budget).await;
+        Workspace {
+            listed,
+            ..Workspace::from_snapshot(source, snapshot, work_budget).await
+        }
+    }
+
+    /// Adds the implied Namespaces to the source, so that they can be deleted.
+    async fn from_snapshot(mut source: Rc<Source>, snapshot: Snapshot, work_budget: &mut WorkBudget) -> Self {
+        let Snapshot {
+            world,
+            objects,
+            assumed,
+            ..
+        } = snapshot;
+        if world.config().is_snapshot() {
+            let source = Rc::make_mut(&mut source);
+            source.controllers = world.config().selected();
+            source.catalog.extend_names(world.cluster());
+            let before = source.catalog.entry_count();
+            for object in &objects[source.catalog.opened().len()..] {
+                if world.cluster().is_kind(object.kind, ("", "Namespace")) {
+                    source.catalog.add_implied(object);
+                }
+            }
+            if source.catalog.entry_count() > before {
+                source.forest = Forest::new(&source.catalog, work_budget).await;
+            }
+        }
+        Workspace::in_world(source, world, objects, assumed)
+    }
+
+    pub fn from_scenario(previewed: PreviewedScenario) -> Self {
+        let scenario = &previewed.scenario;
+        let source = Rc::new(previewed.source());
+        let (config, objects) = (scenario.config.clone(), scenario.objects.clone());
+        let workspace = if config.is_snapshot() {
+            let snapshot = Snapshot::new(
+                previewed.cluster(),
+                objects,
+                &Set::default(),
+                config,
+                scenario.seed,
+            );
+            run_to_completion(Workspace::from_snapshot(
+                source,
+                snapshot,
+                &mut WorkBudget::default(),
+            ))
+        } else {
+            let mut world = World::new(config, previewed.cluster(), scenario.seed);
+            if scenario.namespaces_assumed {
+                world.assume_namespaces();
+            }
+            Workspace::in_world(source, world, objects, Set::default())
+        };
+        Workspace {
+            previewed: Some(Rc::new(previewed)),
+            ..workspace
+        }
+    }
+
+    fn in_world(
+        source: Rc<Source>,
+        world: World,
+        mut unloaded: Vec<Arc<Object>>,
+        assumed_owners: Set<Name>,
+    ) -> Self {
+        unloaded.reverse();
+        let start = forecast::without_deletion(world.clone(), assumed_owners.clone());
+        Workspace {
+            source,
+            original_source: None,
+            start,
+            loading: Some(world),
+            unloaded,
+            assumed_owners,
+            baseline: None,
+            findings: None,
+            v1_fixes: Vec::new(),
+            listed: Set::default(),
+            run: None,
+            previewed: None,
+            scenario_world: None,
+            startup_steps: 0,
+        }
+    }
+
+    pub fn from_document(document: Document) -> Self {
+        let source = Rc::new(document.source());
+        let Document {
+            cluster,
+            objects,
+            listed,
+            config,
+            ..
+        } = document;
+        Workspace::new(source, cluster, objects, listed, config)
+    }
+
+    /// The initial state, for editing.
+    pub fn document(&self) -> Document {
+        let source = &self.source;
+        let catalog = &source.catalog;
+        Document {
+            title: source.name.clone(),
+            cluster: Cluster {
+                names: catalog.names().clone(),
+                ..source.cluster.clone()
+            },
+            objects: catalog
+                .opened()
+                .filter_map(|id| catalog.get(id).object.clone())
+                .collect(),
+            listed: self.listed.clone(),
+            config: self.start.world().config().clone(),
+            notes: source.notes.clone(),
+            inferred_version: source.inferred_version.clone(),
+            epoch: source.epoch,
+            silent_nodes: source.silent_nodes.clone(),
+        }
+    }
+
+    /// The same objects under the rules of another version. A live cluster keeps the kinds that it reported.
+    pub fn with_minor(&self, minor: u32) -> Self {
+        let source = &self.source;
+        let cluster = if self.listed.is_empty() {
+            as_minor(&source.cluster, minor)
+        } else {
+            Cluster {
+                minor,
+                ..source.cluster.clone()
+            }
+        };
+        let objects: Vec<Arc<Object>> = source
+            .catalog
+            .opened()
+            .filter_map(|id| source.catalog.get(id).object.clone())
+            .collect();
+        let source = Source {
+            epoch: source.epoch,
+            silent_nodes: source.silent_nodes.clone(),
+            ..Source::new(source.name.clone(), &objects, &cluster, source.notes.clone())
+        };
+        let config = self.start.world().config().clone();
+        Workspace::new(Rc::new(source), cluster, objects, self.listed.clone(), config)
+    }
+
+    /// The same objects as a snapshot on which these controllers run.
+    pub fn with_controllers(&self, controllers: ControllerSet) -> Self {
+        let mut document = self.document();
+        document.config = Config {
+            silent_nodes: document.config.silent_nodes,
+            unconfirmed_pods: document.config.unconfirmed_pods,
+            guessed_owners: document.config.guessed_owners,
+            ..Config::for_snapshot(controllers)
+        };
+        Workspace::from_document(document)
+    }
+
+    pub fn source(&self) -> &Rc<Source> {
+        &self.source
+    }
+
+    /// The scenario file that was opened, if any.
+    pub fn scenario_file(&self) -> Option<&ScenarioSource> {
+        self.previewed.as_ref().map(|previewed| &previewed.scenario_file)
+    }
+
+    /// The world before any deletion or playback.
+    pub fn initial_world(&self) -> &World {
+        self.start.world()
+    }
+}

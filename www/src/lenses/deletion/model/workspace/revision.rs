@@ -1,0 +1,120 @@
+//! Recomputes outcomes and findings for a run in which the user applied a fix or made a request.
+
+use super::Workspace;
+use crate::cluster::Outcomes;
+use crate::lenses::deletion::model::IndexedFindings;
+use kubeloupe_core::Set;
+use kubeloupe_core::analyse::diagnosis::Finding;
+use kubeloupe_core::analyse::{ForecastRun, Impact};
+use kubeloupe_core::sim::Action;
+use kubeloupe_formats::diagnosis::DiagnosisRun;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+
+/// The state at the end of the run.
+#[derive(Debug)]
+pub struct RevisedForecast {
+    /// The outcome for every object.
+    pub outcomes: Rc<Outcomes>,
+    /// The findings that remain.
+    pub findings: Rc<IndexedFindings>,
+    /// How many of the original findings are gone.
+    pub resolved: usize,
+}
+
+impl RevisedForecast {
+    /// The result in one or two sentences.
+    pub fn summary(&self, lang: Lang) -> String {
+        let findings = tr!(
+            lang,
+            findings_after_changes,
+            resolved = self.resolved,
+            count = self.findings.list().len()
+        );
+        match self.data_loss(lang) {
+            Some(data_loss) => format!("{findings} {data_loss}"),
+            None => findings,
+        }
+    }
+
+    /// The summary, which mentions findings only if there are or were any.
+    pub fn caption(&self, lang: Lang) -> Option<String> {
+        if self.resolved == 0 && self.findings.list().is_empty() {
+            self.data_loss(lang)
+        } else {
+            Some(self.summary(lang))
+        }
+    }
+
+    fn data_loss(&self, lang: Lang) -> Option<String> {
+        let verdicts = self.outcomes.impact.relevant_verdicts();
+        let destroyed = verdicts.filter(|verdict| verdict.destroys_data()).count();
+        (destroyed > 0).then(|| tr!(lang, findings_after_data_loss, count = destroyed))
+    }
+}
+
+/// Computes a [`RevisedForecast`] in slices: replays the run, then diagnoses its last state.
+pub struct RevisionRun {
+    replay: ForecastRun,
+    actions: std::vec::IntoIter<Action>,
+    original: Rc<IndexedFindings>,
+    diagnosis: Option<DiagnosisRun>,
+}
+
+impl Workspace {
+    /// Returns `None` if the user has not acted in the run.
+    pub fn start_revision(&self) -> Option<RevisionRun> {
+        let run = self.run().filter(|run| run.has_user_actions())?;
+        let (world, actions) = run.recording()?;
+        Some(RevisionRun {
+            replay: ForecastRun::from_now(world, self.assumed_owners.clone()),
+            actions: actions.into_iter(),
+            original: self.findings()?.clone(),
+            diagnosis: None,
+        })
+    }
+}
+
+impl RevisionRun {
+    /// Takes up to `steps` steps, and returns the result when there is one.
+    pub fn advance(&mut self, workspace: &Workspace, steps: u32) -> Option<RevisedForecast> {
+        for action in self.actions.by_ref().take(steps as usize) {
+            self.replay.apply(&action);
+        }
+        if self.actions.len() > 0 || !self.replay.advance(steps.into()) {
+            return None;
+        }
+        let diagnosis = self.diagnosis.get_or_insert_with(|| {
+            let end = ForecastRun::from_now(self.replay.world().clone(), workspace.assumed_owners.clone());
+            DiagnosisRun::from_earlier_findings(end, &self.original.findings)
+        });
+        let catalog = &workspace.source().catalog;
+        let indexed = IndexedFindings::new(catalog, diagnosis.advance(steps.into())?);
+        // A pending deletion that has started since is still the same finding.
+        let remaining: Set<_> = indexed
+            .list()
+            .iter()
+            .map(|one| {
+                (
+                    one.object.meta.uid,
+                    (!one.object.meta.is_deleting()).then_some(&one.problem),
+                )
+            })
+            .collect();
+        let is_resolved = |one: &&Finding| {
+            [None, Some(&one.problem)]
+                .iter()
+                .all(|problem| !remaining.contains(&(one.object.meta.uid, *problem)))
+        };
+        let mut impact = Impact::new(
+            self.replay.initial_cluster(),
+            self.replay.finish(workspace.baseline.as_ref()),
+        );
+        indexed.mark_progress(catalog, &mut impact);
+        Some(RevisedForecast {
+            resolved: self.original.list().iter().filter(is_resolved).count(),
+            outcomes: Rc::new(Outcomes::new(catalog, impact)),
+            findings: Rc::new(indexed),
+        })
+    }
+}

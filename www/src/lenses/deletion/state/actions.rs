@@ -1,0 +1,99 @@
+//! What the user does to the open cluster, by click or by kubectl.
+
+use super::DeletionStores;
+use crate::cluster::ObjectId;
+use crate::lenses::deletion::model::{Rejection, RejectionReason, UserAction, Workspace};
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_engine::kubectl::{self, Completion, Outcome};
+
+impl DeletionStores {
+    /// Forecasts the deletion of `targets` without playing it. This ends playback.
+    pub fn plan_deletion(&self, targets: Vec<ObjectId>) {
+        self.playback.reset();
+        self.workspace
+            .select(targets.last().copied().or(self.workspace.selected()));
+        self.forecast.plan(targets);
+    }
+
+    /// Selects the policy of the planned deletion. A change ends playback. A scenario has its own policies.
+    pub fn set_cascade(&self, cascade: Cascade) {
+        let forecast = self.forecast.state();
+        if forecast.plays_scenario {
+            return;
+        }
+        if forecast.cascade != cascade {
+            self.playback.reset();
+            self.forecast.set_cascade(cascade);
+        }
+        if forecast.cancelled {
+            self.forecast.resume();
+        }
+    }
+
+    /// Performs an action at the shown step and plays its effects.
+    ///
+    /// While [`is_editing`](super::PlaybackState::is_editing), a deletion starts the run instead, and any other action
+    /// is an undoable edit of the initial state.
+    pub fn perform(&self, action: &UserAction) -> Result<(), Rejection> {
+        let source = self.cluster.source().ok_or(RejectionReason::Gone)?;
+        let is_at_start = self.playback.position() == 0;
+        let is_edit = is_at_start && (self.playback.state().is_editing() || !action.is_request());
+        match action {
+            &UserAction::Delete(id, cascade) if is_edit => {
+                UserAction::key(&source, id)?;
+                self.set_cascade(cascade);
+                if **self.forecast.state().targets != [id] {
+                    self.plan_deletion(vec![id]);
+                }
+                self.playback.start_and_play();
+                Ok(())
+            }
+            _ if is_edit => self.drawing.edit(&action.to_edit(&source)?),
+            _ => {
+                let request = self
+                    .workspace
+                    .write(|workspace| workspace.scenario_action(action));
+                self.playback.perform(&[request.ok_or(RejectionReason::Gone)??])
+            }
+        }
+    }
+
+    /// The kubectl command that is equivalent to an action at the shown step.
+    pub fn kubectl_for(&self, action: &UserAction) -> Option<String> {
+        self.workspace
+            .read_shown(|workspace| workspace.kubectl_for(action))?
+    }
+
+    /// Runs a command at the shown step and plays its effects.
+    pub fn run_kubectl(&self, namespace: &str, line: &str) -> Option<Outcome> {
+        let lang = self.shell.language();
+        let outcome = self.workspace.write(|workspace| {
+            workspace.return_to_position();
+            kubectl::run(workspace.kubectl(namespace, lang), line)
+        })?;
+        if let Err(rejection) = self.playback.perform(&outcome.actions) {
+            self.shell.report(rejection.reason.message(lang));
+        }
+        Some(outcome)
+    }
+
+    pub fn complete_kubectl(&self, namespace: &str, line: &str) -> Vec<Completion> {
+        let lang = self.shell.language();
+        let complete = |workspace: &Workspace| kubectl::complete(workspace.kubectl(namespace, lang), line);
+        self.workspace.read(complete).unwrap_or_default()
+    }
+
+    /// The namespace of commands without `-n`.
+    pub fn default_namespace(&self) -> String {
+        let namespace = |workspace: &Workspace| kubectl::default_namespace(workspace.initial_world());
+        self.workspace.read(namespace).unwrap_or_default()
+    }
+
+    /// The command for the last request up to the shown step, or else the commands for the planned deletion.
+    pub fn equivalent_commands(&self) -> Vec<String> {
+        let forecast = self.forecast.state();
+        self.workspace
+            .read(|workspace| workspace.equivalent_commands(&forecast.targets, forecast.cascade))
+            .unwrap_or_default()
+    }
+}

@@ -1,0 +1,108 @@
+//! Edits the open drawing, with undo and redo. An edit is stored at once, and shown when it has been loaded.
+
+use super::DrawingStore;
+use super::entry::Drawing;
+use crate::lenses::deletion::model::{
+    Applied, Document, Edit, EditHistory, Rejection, RejectionReason, Workspace, apply,
+};
+use crate::lenses::deletion::state::Replacement;
+use crate::state::Busy;
+use kubeloupe_core::object::ObjectKey;
+use std::rc::Rc;
+
+impl DrawingStore {
+    /// Edits the initial state of the open cluster. This ends playback.
+    pub fn edit(self: &Rc<Self>, edit: &Edit) -> Result<(), Rejection> {
+        let before = self.document().ok_or(RejectionReason::Gone)?;
+        let Applied {
+            document,
+            name,
+            focus,
+        } = apply(&before, edit)?;
+        if self.current.get().is_none() {
+            let drawing = Drawing::new(self.new_id(), !self.loader.workspace.is_built_in());
+            self.current.set(Some(drawing.id));
+            self.drawings.borrow_mut().push(drawing);
+        }
+        self.change_history(|history| history.push(name, before, &document.cluster.names));
+        self.show(document, focus);
+        Ok(())
+    }
+
+    pub fn undo(self: &Rc<Self>) {
+        if self.state.get().undo.is_some() {
+            self.travel(EditHistory::undo);
+        }
+    }
+
+    pub fn redo(self: &Rc<Self>) {
+        if self.state.get().redo.is_some() {
+            self.travel(EditHistory::redo);
+        }
+    }
+
+    /// Reverts the edits whose loading was cancelled.
+    pub fn discard_pending_edits(&self) {
+        if let Some(history) = self.history_before_pending.take() {
+            self.with_current(|drawing| drawing.history = history);
+            self.document().inspect(|document| self.record(document.clone()));
+        }
+    }
+
+    /// The open cluster, including edits that are still being loaded.
+    pub(super) fn document(&self) -> Option<Document> {
+        let is_pending = self.history_before_pending.borrow().is_some();
+        let pending = self.with_current(|drawing| drawing.document.clone().filter(|_| is_pending));
+        pending
+            .flatten()
+            .or_else(|| self.loader.workspace.read(Workspace::document))
+    }
+
+    fn travel(self: &Rc<Self>, step: fn(&mut EditHistory, Document) -> Option<Document>) {
+        let document = self
+            .document()
+            .and_then(|now| self.change_history(|history| step(history, now))?);
+        if let Some(document) = document {
+            self.show(document.in_minor(self.loader.cluster.state().minor), None);
+        }
+    }
+
+    fn change_history<T>(&self, change: impl FnOnce(&mut EditHistory) -> T) -> Option<T> {
+        self.with_current(|drawing| {
+            self.history_before_pending
+                .borrow_mut()
+                .get_or_insert_with(|| drawing.history.clone());
+            change(&mut drawing.history)
+        })
+    }
+
+    /// DeletionStores an edited document, loads it and selects `focus`.
+    fn show(self: &Rc<Self>, document: Document, focus: Option<ObjectKey>) {
+        self.record(document.clone());
+        self.loader.shell.clear_problem();
+        let store = self.clone();
+        self.loader.start(Busy::WarmingUp, async move |loader, job| {
+            let workspace = loader.prepare(job, Workspace::from_document(document)).await?;
+            let focus = focus.and_then(|key| workspace.source().catalog.by_key(&key));
+            store.history_before_pending.take();
+            loader
+                .forecast
+                .plan(loader.install(workspace, Replacement::Edited));
+            loader.workspace.select(focus.or(loader.workspace.selected()));
+            Some(())
+        });
+    }
+
+    fn record(&self, document: Document) {
+        let now = self.new_id();
+        let id = self.with_current(|drawing| {
+            drawing.set_document(document);
+            (drawing.updated, drawing.is_modified, drawing.is_downloaded) = (now, true, false);
+            if self.is_page() {
+                drawing.save(now);
+            }
+            drawing.id
+        });
+        self.set_current(id);
+    }
+}

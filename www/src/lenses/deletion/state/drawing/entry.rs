@@ -1,0 +1,94 @@
+//! One drawing with its edit history, and its copy in the browser's storage.
+
+use super::storage::DrawingStorage;
+use crate::lenses::deletion::model::{Document, EditHistory, StoredDrawing};
+use crate::state::checksum;
+
+pub(super) struct Drawing {
+    pub(super) id: u64,
+    pub(super) title: String,
+    pub(super) objects: usize,
+    /// The time of the last edit, in milliseconds since 1970.
+    pub(super) updated: u64,
+    /// `None` until it has been opened in this tab.
+    pub(super) document: Option<Document>,
+    pub(super) history: EditHistory,
+    /// It derives from the user's data, so it must not outlive the tab.
+    pub(super) is_private: bool,
+    /// It was edited at least once. Only such drawings are stored and listed.
+    pub(super) is_modified: bool,
+    /// It was downloaded since the last edit.
+    pub(super) is_downloaded: bool,
+    /// Where its latest state is.
+    pub(super) storage: DrawingStorage,
+    /// The checksum of the stored text that this tab last read or wrote.
+    pub(super) checksum: Option<u32>,
+}
+
+impl Drawing {
+    pub(super) fn new(id: u64, is_private: bool) -> Self {
+        Drawing {
+            id,
+            title: String::new(),
+            objects: 0,
+            updated: id,
+            document: None,
+            history: EditHistory::default(),
+            is_private,
+            is_modified: false,
+            is_downloaded: false,
+            storage: DrawingStorage::Memory,
+            checksum: None,
+        }
+    }
+
+    pub(super) fn from_storage(storage: DrawingStorage, id: u64) -> Option<Self> {
+        let text = storage.read(id)?;
+        let stored = StoredDrawing::parse(&text)?;
+        Some(Drawing {
+            title: stored.title().to_owned(),
+            objects: stored.object_count(),
+            updated: stored.updated,
+            is_modified: true,
+            storage,
+            checksum: Some(checksum(&text)),
+            ..Drawing::new(id, storage != DrawingStorage::Browser)
+        })
+    }
+
+    pub(super) fn set_document(&mut self, document: Document) {
+        (self.title, self.objects) = (document.title.clone(), document.objects.len());
+        self.document = Some(document);
+    }
+
+    /// Writes the drawing to the most durable storage that is allowed and has room.
+    ///
+    /// If another tab has changed the stored copy, both are kept: this one continues under `spare_id`.
+    pub(super) fn save(&mut self, spare_id: u64) {
+        let stored = DrawingStorage::Browser.read(self.id);
+        if stored.is_some_and(|text| Some(checksum(&text)) != self.checksum) {
+            self.id = spare_id;
+        }
+        let text = self
+            .document
+            .as_ref()
+            .and_then(|document| StoredDrawing::text(document, self.updated));
+        let write = |storage: DrawingStorage| text.as_ref().is_some_and(|text| storage.write(self.id, text));
+        self.storage = if !self.is_private && write(DrawingStorage::Browser) {
+            self.checksum = text.as_deref().map(checksum);
+            DrawingStorage::Browser
+        } else if write(DrawingStorage::Tab) {
+            DrawingStorage::Tab
+        } else {
+            DrawingStorage::Memory
+        };
+        if self.storage != DrawingStorage::Tab {
+            DrawingStorage::Tab.remove(self.id);
+        }
+    }
+
+    /// Whether closing the tab would lose edits.
+    pub(super) fn is_at_risk(&self) -> bool {
+        self.is_modified && !self.is_downloaded && self.storage != DrawingStorage::Browser
+    }
+}

@@ -1,0 +1,295 @@
+//! The user's drawings. The first edit of the open cluster makes it one, and opening something else keeps it.
+
+mod edits;
+mod entry;
+mod storage;
+
+pub use storage::DrawingStorage;
+pub use storage::open_drawing;
+
+use super::Replacement;
+use super::loader::Loader;
+use crate::browser::download;
+use crate::lenses::deletion::model::{Document, EditHistory, EditName, StoredDrawing, Workspace, manifest};
+use crate::state::{Busy, Inputs, Lens};
+use crate::store::Observable;
+use crate::store::Origin;
+use entry::Drawing;
+use kubeloupe_core::analyse::Cascade;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use storage::{OpenDrawing, migrate_legacy_drawing, set_open_drawing};
+
+/// The title of the first blank drawing. Later ones get a number.
+const BLANK_TITLE: &str = "drawn-cluster";
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct DrawingState {
+    pub undo: Option<EditName>,
+    pub redo: Option<EditName>,
+    /// The id of the open drawing, if the open cluster is one.
+    pub current: Option<u64>,
+    /// All drawings that were edited, most recent first.
+    pub saved: Vec<SavedDrawing>,
+    /// Where the open drawing is kept.
+    pub storage: DrawingStorage,
+    /// Whether closing the tab would lose edits of any drawing.
+    pub at_risk: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SavedDrawing {
+    pub id: u64,
+    pub title: String,
+    pub objects: usize,
+}
+
+pub struct DrawingStore {
+    pub state: Observable<DrawingState>,
+    loader: Rc<Loader>,
+    drawings: RefCell<Vec<Drawing>>,
+    current: Cell<Option<u64>>,
+    /// While edits are being loaded, the history before them.
+    history_before_pending: RefCell<Option<EditHistory>>,
+}
+
+impl DrawingStore {
+    pub(super) fn new(loader: &Rc<Loader>) -> Self {
+        let store = DrawingStore {
+            state: Observable::default(),
+            loader: loader.clone(),
+            drawings: RefCell::default(),
+            current: Cell::new(None),
+            history_before_pending: RefCell::default(),
+        };
+        store.read_storage();
+        store
+    }
+
+    /// Shows the open drawing if it was edited, or else the latest one, or else a blank one.
+    pub fn resume(self: &Rc<Self>) {
+        self.read_storage();
+        let state = self.state.get();
+        let open = state.saved.iter().find(|saved| Some(saved.id) == state.current);
+        match open
+            .or(state.saved.first())
+            .map(|saved| saved.id)
+            .or(state.current)
+        {
+            Some(id) => self.open(id),
+            None => self.start_new(),
+        }
+    }
+
+    /// Opens a blank drawing. The previous one stays in the list.
+    pub fn start_new(self: &Rc<Self>) {
+        let saved = &self.state.get().saved;
+        let numbered = (2..).map(|number| format!("{BLANK_TITLE}-{number}"));
+        let mut titles = [BLANK_TITLE.to_owned()].into_iter().chain(numbered);
+        let title = titles.find(|title| saved.iter().all(|other| other.title != *title));
+        let mut drawing = Drawing::new(self.new_id(), false);
+        drawing.set_document(Document::blank(
+            title.unwrap_or_default(),
+            self.loader.default_minor(),
+        ));
+        let id = drawing.id;
+        self.drawings.borrow_mut().push(drawing);
+        self.open(id);
+    }
+
+    /// Shows a drawing in the Deletion lens.
+    pub fn open(self: &Rc<Self>, id: u64) {
+        self.loader.shell.show_lens(Lens::Deletion);
+        self.loader.shell.clear_problem();
+        if self.current.get() != Some(id) {
+            self.load(id);
+        }
+    }
+
+    /// Makes a drawing the open cluster. Returns whether it exists.
+    pub fn load(self: &Rc<Self>, id: u64) -> bool {
+        let Some((document, storage)) = self.with(id, |drawing| (drawing.document.clone(), drawing.storage))
+        else {
+            return false;
+        };
+        let store = self.clone();
+        self.loader.start(Busy::WarmingUp, async move |loader, job| {
+            let workspace = if let Some(document) = document {
+                loader.prepare(job, Workspace::from_document(document)).await?
+            } else {
+                let text = storage.read(id);
+                let missing = || tr!(loader.shell.language(), drawing_missing).to_owned();
+                let stored =
+                    loader.or_report(text.as_deref().and_then(StoredDrawing::parse).ok_or_else(missing))?;
+                store.with(id, |drawing| {
+                    drawing.checksum = text.as_deref().map(crate::state::checksum)
+                });
+                let minor = stored.cluster.minor().unwrap_or_else(|| loader.default_minor());
+                loader
+                    .read(job, Inputs::of_shared(&stored.cluster), Some(minor))
+                    .await?
+            };
+            let is_from_earlier_release = store.with(id, |drawing| drawing.updated == 0)?;
+            store.save_current();
+            store.set_current(Some(id));
+            loader.install(workspace, Replacement::Opened(Origin::Unavailable));
+            // Those releases selected Foreground by default.
+            if is_from_earlier_release {
+                loader.forecast.set_cascade(Cascade::Foreground);
+            }
+            loader.forecast.plan(Vec::new());
+            Some(())
+        });
+        true
+    }
+
+    /// Removes a drawing from the list and from the browser's storage. If it is open, its objects stay on screen.
+    pub fn delete(&self, id: u64) {
+        self.drawings.borrow_mut().retain(|drawing| drawing.id != id);
+        if self.is_page() {
+            DrawingStorage::Browser.remove(id);
+            DrawingStorage::Tab.remove(id);
+        }
+        self.set_current(self.current.get().filter(|&current| current != id));
+    }
+
+    /// Downloads the open cluster as manifests for `kubectl apply`.
+    pub fn download_manifests(&self) {
+        let (shell, Some(document)) = (&self.loader.shell, self.document()) else {
+            return;
+        };
+        let text = manifest(&document, tr!(shell.language(), editor_manifest_header));
+        if download(
+            &format!("{}.yaml", document.file_stem()),
+            "application/yaml",
+            &text,
+        ) {
+            self.mark_downloaded();
+        } else {
+            shell.report(tr!(shell.language(), app_save_failed));
+        }
+    }
+
+    /// Records that the user has a file with the open drawing.
+    pub fn mark_downloaded(&self) {
+        self.with_current(|drawing| drawing.is_downloaded = true);
+        self.publish();
+    }
+
+    /// Puts the open drawing aside, before another cluster replaces it.
+    pub fn close(&self) {
+        self.save_current();
+        self.set_current(None);
+    }
+
+    /// Treats the cluster that was restored after a reload as this drawing.
+    pub fn adopt(&self, OpenDrawing { id, checksum }: OpenDrawing) {
+        if self.with(id, |drawing| drawing.checksum = checksum).is_none() {
+            // It was blank, and so not stored.
+            self.drawings.borrow_mut().push(Drawing::new(id, false));
+        }
+        self.set_current(Some(id));
+    }
+
+    pub fn clear(&self) {
+        self.drawings.take();
+        self.history_before_pending.take();
+    }
+
+    /// Keeps the open drawing's document in memory, with its current version and controllers.
+    fn save_current(&self) {
+        if let Some(document) = self.current.get().and_then(|_| self.document()) {
+            self.with_current(|drawing| drawing.set_document(document));
+        }
+        self.history_before_pending.take();
+    }
+
+    fn set_current(&self, id: Option<u64>) {
+        self.current.set(id);
+        self.drawings
+            .borrow_mut()
+            .retain(|drawing| drawing.is_modified || Some(drawing.id) == id);
+        if self.is_page() {
+            let open = self.with_current(|drawing| {
+                let can_be_restored = drawing.storage != DrawingStorage::Memory || !drawing.is_modified;
+                can_be_restored.then_some(OpenDrawing {
+                    id: drawing.id,
+                    checksum: drawing.checksum,
+                })
+            });
+            set_open_drawing(open.flatten());
+        }
+        self.publish();
+    }
+
+    /// Adds the stored drawings that are not in the list yet, such as those of other tabs.
+    fn read_storage(&self) {
+        if !self.is_page() {
+            return;
+        }
+        migrate_legacy_drawing();
+        // A drawing is in both places if `localStorage` was full at its last edit.
+        for storage in [DrawingStorage::Tab, DrawingStorage::Browser] {
+            for id in storage.ids() {
+                if self.with(id, |_| ()).is_none() {
+                    self.drawings
+                        .borrow_mut()
+                        .extend(Drawing::from_storage(storage, id));
+                }
+            }
+        }
+        self.publish();
+    }
+
+    fn publish(&self) {
+        let mut drawings = self.drawings.borrow_mut();
+        kubeloupe_core::sorted::sort_by(&mut drawings, |one, other| other.updated.cmp(&one.updated));
+        let current = drawings
+            .iter()
+            .find(|drawing| Some(drawing.id) == self.current.get());
+        let saved = drawings
+            .iter()
+            .filter(|drawing| drawing.is_modified)
+            .map(|drawing| SavedDrawing {
+                id: drawing.id,
+                title: drawing.title.clone(),
+                objects: drawing.objects,
+            });
+        self.state.set(DrawingState {
+            undo: current.and_then(|drawing| drawing.history.next_undo()),
+            redo: current.and_then(|drawing| drawing.history.next_redo()),
+            current: self.current.get(),
+            saved: saved.collect(),
+            storage: current.map(|drawing| drawing.storage).unwrap_or_default(),
+            at_risk: drawings.iter().any(Drawing::is_at_risk),
+        });
+    }
+
+    /// The current time in milliseconds, made later than every id and edit so far.
+    fn new_id(&self) -> u64 {
+        let latest = self
+            .drawings
+            .borrow()
+            .iter()
+            .map(|drawing| drawing.updated.max(drawing.id))
+            .max();
+        (js_sys::Date::now() as u64).max(latest.unwrap_or(0).saturating_add(1))
+    }
+
+    fn with<T>(&self, id: u64, change: impl FnOnce(&mut Drawing) -> T) -> Option<T> {
+        self.drawings
+            .borrow_mut()
+            .iter_mut()
+            .find(|drawing| drawing.id == id)
+            .map(change)
+    }
+
+    fn with_current<T>(&self, change: impl FnOnce(&mut Drawing) -> T) -> Option<T> {
+        self.with(self.current.get()?, change)
+    }
+
+    /// An element never uses the browser's storage.
+    fn is_page(&self) -> bool {
+        self.loader.shell.host.is_page()
+    }
+}

@@ -1,0 +1,105 @@
+//! DeletionStores drawings in the browser, one key for each.
+//!
+//! `localStorage` holds only drawings that started empty or from built-in data. An edited upload or link can contain a
+//! real cluster, so it goes to `sessionStorage` and disappears with the tab.
+
+use crate::browser::{local_storage, session_storage};
+use web_sys::Storage;
+
+/// The id of the drawing follows.
+const KEY_PREFIX: &str = "kubeloupe.drawing.";
+/// Holds the tab's [`OpenDrawing`].
+const OPEN_KEY: &str = "kubeloupe.open-drawing";
+/// Earlier releases kept one drawing in `sessionStorage` under this key.
+const LEGACY_KEY: &str = "kubeloupe.drawing";
+/// The id that such a drawing gets. All other ids are timestamps.
+const LEGACY_ID: u64 = 1;
+
+/// Where a drawing is kept.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum DrawingStorage {
+    /// It survives closing the tab.
+    Browser,
+    /// It survives a reload.
+    Tab,
+    #[default]
+    Memory,
+}
+
+/// The drawing that is open in this tab.
+#[derive(Clone, Copy)]
+pub struct OpenDrawing {
+    pub id: u64,
+    /// The checksum of the stored text that this tab last read or wrote.
+    pub(super) checksum: Option<u32>,
+}
+
+impl DrawingStorage {
+    fn storage(self) -> Option<Storage> {
+        match self {
+            DrawingStorage::Browser => local_storage(),
+            DrawingStorage::Tab => session_storage(),
+            DrawingStorage::Memory => None,
+        }
+    }
+
+    /// The ids of the stored drawings.
+    pub(super) fn ids(self) -> Vec<u64> {
+        let Some(storage) = self.storage() else {
+            return Vec::new();
+        };
+        let id = |index| storage.key(index).ok()??.strip_prefix(KEY_PREFIX)?.parse().ok();
+        (0..storage.length().unwrap_or(0)).filter_map(id).collect()
+    }
+
+    pub(super) fn read(self, id: u64) -> Option<String> {
+        self.storage()?.get_item(&key(id)).ok()?
+    }
+
+    /// Returns `false` if the storage is full or unavailable.
+    pub(super) fn write(self, id: u64, text: &str) -> bool {
+        self.storage()
+            .is_some_and(|storage| storage.set_item(&key(id), text).is_ok())
+    }
+
+    pub(super) fn remove(self, id: u64) {
+        if let Some(storage) = self.storage() {
+            // Storage that refuses access holds nothing.
+            let _ = storage.remove_item(&key(id));
+        }
+    }
+}
+
+fn key(id: u64) -> String {
+    format!("{KEY_PREFIX}{id}")
+}
+
+pub fn open_drawing() -> Option<OpenDrawing> {
+    migrate_legacy_drawing();
+    let (id, checksum) = serde_json::from_str(&session_storage()?.get_item(OPEN_KEY).ok()??).ok()?;
+    Some(OpenDrawing { id, checksum })
+}
+
+pub(super) fn set_open_drawing(drawing: Option<OpenDrawing>) {
+    let Some(storage) = session_storage() else { return };
+    // Without this key, a reload opens the default sample and the drawing stays in the list.
+    let _ = match drawing {
+        Some(OpenDrawing { id, checksum }) => {
+            storage.set_item(OPEN_KEY, &serde_json::json!([id, checksum]).to_string())
+        }
+        None => storage.remove_item(OPEN_KEY),
+    };
+}
+
+pub(super) fn migrate_legacy_drawing() -> Option<()> {
+    let storage = session_storage()?;
+    let text = storage.get_item(LEGACY_KEY).ok()??;
+    // Removing it first frees the space for the copy.
+    storage.remove_item(LEGACY_KEY).ok()?;
+    DrawingStorage::Tab.write(LEGACY_ID, &text).then_some(())?;
+    set_open_drawing(Some(OpenDrawing {
+        id: LEGACY_ID,
+        checksum: Some(crate::state::checksum(&text)),
+    }));
+    Some(())
+}

@@ -1,0 +1,97 @@
+//! The files that Share offers for this lens: scenarios, reports, graphs and traces.
+
+use super::DeletionStores;
+use crate::lenses::deletion::model::Workspace;
+use crate::state::mermaid;
+use kubeloupe_formats::forecast::{impact_markdown, with_skipped_input};
+use serde_json::json;
+
+/// The maximum number of objects in a flowchart without a target or a selection.
+const MAX_FLOWCHART_OBJECTS: usize = 200;
+const MAX_TRACE_STEPS: usize = 20_000;
+
+impl DeletionStores {
+    /// The Deletion lens as a scenario file, with the user's actions.
+    pub fn scenario_text(&self) -> String {
+        let text = |workspace: &Workspace| {
+            let forecast = self.forecast.state();
+            workspace.scenario_text(forecast.plays_scenario, &forecast.targets, forecast.cascade)
+        };
+        self.workspace.read(text).unwrap_or_default()
+    }
+
+    /// The forecasts as Markdown, or the findings once the user has acted during playback.
+    pub fn report_text(&self) -> String {
+        let forecast = self.forecast.state();
+        let Some(source) = self.cluster.source().filter(|_| forecast.revised.is_none()) else {
+            return self.findings_text();
+        };
+        let targets = forecast.targets.iter();
+        let targets: Vec<_> = targets
+            .filter_map(|&id| source.catalog.get(id).object.clone())
+            .collect();
+        // The headline describes the first policy.
+        let mut policies = forecast.policies.clone();
+        policies[..=forecast.cascade as usize].rotate_right(1);
+        let impacts: Vec<_> = policies
+            .iter()
+            .flatten()
+            .map(|outcomes| outcomes.impact.clone())
+            .collect();
+        self.with_skipped_input(impact_markdown(&targets, &impacts, self.shell.language()))
+    }
+
+    fn with_skipped_input(&self, report: String) -> String {
+        match self.cluster.source() {
+            Some(source) => with_skipped_input(
+                report,
+                &source.notes,
+                &source.cluster,
+                self.shell.language(),
+                true,
+            ),
+            None => report,
+        }
+    }
+
+    /// The findings as Markdown. If the user has acted, those actions and the remaining findings follow.
+    pub fn findings_text(&self) -> String {
+        let (forecast, lang) = (self.forecast.state(), self.shell.language());
+        let original = forecast.original_findings.as_ref();
+        let original = original
+            .map(|indexed| self.with_skipped_input(indexed.findings.markdown(lang)))
+            .unwrap_or_default();
+        let Some(revised) = &forecast.revised else {
+            return original;
+        };
+        let actions = self.workspace.read(Workspace::user_actions).unwrap_or_default();
+        let actions: Vec<String> = actions.iter().map(ToString::to_string).collect();
+        format!(
+            "{original}\n---\n\n# {}\n\n```json\n{}\n```\n\n{}",
+            revised.summary(lang),
+            actions.join("\n"),
+            revised.findings.findings.markdown(lang)
+        )
+    }
+
+    /// The owners and dependents of the targets, or else of the selection, as a Mermaid flowchart.
+    pub fn mermaid_text(&self) -> String {
+        let Some(source) = self.cluster.source() else {
+            return String::new();
+        };
+        let forecast = self.forecast.state();
+        let focus = match self.workspace.selected() {
+            _ if !forecast.targets.is_empty() => forecast.targets.to_vec(),
+            Some(id) => vec![id],
+            None => source.catalog.objects().take(MAX_FLOWCHART_OBJECTS).collect(),
+        };
+        mermaid(&source, &focus, forecast.outcomes().map(|outcomes| &**outcomes))
+    }
+
+    /// The steps up to the shown one with their effects, as JSON.
+    pub fn trace_text(&self) -> String {
+        let version = format!("1.{}", self.cluster.state().minor);
+        let trace = self.playback.with_run(|run| run.trace(MAX_TRACE_STEPS));
+        json!({ "kubeloupe": "v1", "kubernetes": version, "trace": trace.unwrap_or_default() }).to_string()
+    }
+}

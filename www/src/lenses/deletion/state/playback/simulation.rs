@@ -1,0 +1,155 @@
+//! Starts a run and simulates it to its end in the background.
+
+use super::PlaybackStore;
+use crate::cluster::ObjectId;
+use crate::lenses::deletion::model::{DeletionSession, Workspace};
+use crate::lenses::deletion::state::BATCH_STEPS;
+use crate::state::{Busy, SavedStep, SharedPosition};
+use crate::store::Activity;
+use crate::ui::{Job, StepCommand};
+use kubeloupe_core::sim::HistoryError;
+use kubeloupe_core::sim::Schedule;
+use std::rc::Rc;
+
+impl PlaybackStore {
+    /// Starts the planned deletion or the scenario, and shows a position.
+    pub fn start(self: &Rc<Self>, position: usize, stepped_from: Option<usize>) {
+        let forecast = self.forecast.state();
+        if forecast.plays_scenario {
+            self.command(StepCommand::Seek(position));
+        } else if !forecast.targets.is_empty() && self.begin_deletion(&forecast.targets) {
+            self.simulate(Vec::new(), position, stepped_from);
+        }
+    }
+
+    pub fn start_and_play(self: &Rc<Self>) {
+        self.start(1, Some(0));
+        self.autoplay();
+    }
+
+    pub(super) fn autoplay(&self) {
+        if self.is_simulating() && self.state().schedule != Schedule::Manual {
+            self.deferred.borrow_mut().push(StepCommand::Play(true));
+        }
+    }
+
+    fn begin_deletion(&self, targets: &[ObjectId]) -> bool {
+        self.reset();
+        let cascade = self.forecast.state().cascade;
+        let result = self
+            .workspace
+            .write(|workspace| workspace.start_deletion(targets, cascade));
+        result.is_some_and(|result| result.map_err(|error| self.report(error)).is_ok())
+    }
+
+    /// Replays the planned deletion up to the position that a link describes.
+    pub fn restore(self: &Rc<Self>, saved: SharedPosition) {
+        self.use_schedule(saved.schedule);
+        let targets = self.forecast.state().targets.clone();
+        if let Some(position) = saved.step
+            && self.begin_deletion(if saved.deletes { &targets } else { &[] })
+        {
+            self.simulate(saved.chosen, position, None);
+        }
+    }
+
+    /// Shows the open scenario at its start, or at the position that a link describes.
+    pub fn play_scenario_at(self: &Rc<Self>, saved: Option<SharedPosition>) {
+        let started = self
+            .workspace
+            .read(|workspace| workspace.scenario_file().map(|_| workspace.schedule()));
+        let Some(schedule) = started.flatten() else { return };
+        self.reset();
+        self.workspace.write(Workspace::start_scenario);
+        self.publish_scenario();
+        self.use_schedule(saved.as_ref().map_or(schedule, |saved| saved.schedule));
+        let (chosen, position) = saved.map(|saved| (saved.chosen, saved.step)).unwrap_or_default();
+        self.simulate(chosen, position.unwrap_or(0), None);
+    }
+
+    fn publish_scenario(&self) {
+        let scenario = self.workspace.read(Workspace::open_scenario).flatten();
+        self.forecast.set_scenario(scenario.map(Rc::new), true);
+    }
+
+    /// Stops the simulation. The steps so far can still be played.
+    pub fn cancel(self: &Rc<Self>) {
+        self.deferred.take();
+        self.finish_simulation(self.position(), None);
+    }
+
+    /// Changes the run at the shown step, and simulates the rest of it again.
+    pub(super) fn continue_after(
+        self: &Rc<Self>,
+        change: impl FnOnce(&mut DeletionSession) -> Result<(), HistoryError>,
+    ) {
+        let before = self.position();
+        match self.run(change) {
+            None => {}
+            Some(Err(error)) => self.report(error),
+            Some(Ok(())) => self.simulate(Vec::new(), self.position(), Some(before)),
+        }
+    }
+
+    /// Takes the `chosen` steps and follows the schedule to the end of the run. Then shows `position`.
+    pub(super) fn simulate(
+        self: &Rc<Self>,
+        chosen: Vec<(usize, SavedStep)>,
+        position: usize,
+        stepped_from: Option<usize>,
+    ) {
+        self.set_playing(false);
+        self.deferred.take();
+        let store = self.clone();
+        self.simulation.start(async move |mut job| {
+            let mut position = position;
+            for (at, step) in &chosen {
+                store.advance_to(&mut job, *at).await?;
+                if let Err(error) = store.workspace.write(|workspace| workspace.replay(*at, step))? {
+                    store.report(error);
+                    position = 0;
+                    break;
+                }
+                store.replace_actions(*at, true);
+            }
+            store.advance_to(&mut job, usize::MAX).await?;
+            store.finish_simulation(position, stepped_from);
+            Some(())
+        });
+    }
+
+    /// Simulates until `length` steps are known or the run ends.
+    async fn advance_to(&self, job: &mut Job, length: usize) -> Option<()> {
+        let schedule = self.state().schedule;
+        loop {
+            let (result, known) = self.run(|run| (run.run_ahead(schedule, BATCH_STEPS), run.length()))?;
+            let has_ended = result.map_err(|error| self.report(error)).unwrap_or(true);
+            if has_ended || known >= length {
+                return Some(());
+            }
+            if job.checkpoint().await? {
+                let progress = Busy::RunningAhead(known as u64);
+                self.shell.set_progress(Activity::Playback, Some(progress));
+            }
+        }
+    }
+
+    fn finish_simulation(self: &Rc<Self>, position: usize, stepped_from: Option<usize>) {
+        self.stop_simulating();
+        self.show(position, stepped_from);
+        let forecast = self.forecast.state();
+        if let Some((scenario, positions)) = forecast.played().zip(self.run(|run| run.action_positions())) {
+            self.forecast
+                .set_scenario(Some(Rc::new(scenario.with_action_positions(positions))), true);
+        }
+        self.forecast.revise();
+        for command in self.deferred.take() {
+            self.command(command);
+        }
+    }
+
+    pub(super) fn stop_simulating(&self) {
+        self.simulation.cancel();
+        self.shell.set_progress(Activity::Playback, None);
+    }
+}

@@ -1,0 +1,128 @@
+//! The simulation of the open cluster, and the selected object.
+
+use crate::cluster::{ObjectId, ObjectStatus, Source};
+use crate::lenses::deletion::model::Workspace;
+use crate::state::ExampleScenario;
+use crate::store::{ClusterStore, Observable, Origin};
+use kubeloupe_core::sim::World;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// How a new workspace relates to the one that it replaces.
+pub enum Replacement {
+    Opened(Origin),
+    Edited,
+    /// It has the same objects, with another version or other controllers.
+    Reconfigured,
+}
+
+impl Replacement {
+    /// The id of an object of `before` in the source that replaces it.
+    pub(super) fn map_id(&self, before: &Source, after: &Source, id: ObjectId) -> Option<ObjectId> {
+        match self {
+            Replacement::Opened(_) => None,
+            Replacement::Edited => after.catalog.carried(&before.catalog, id),
+            Replacement::Reconfigured => after.catalog.has_id(id).then_some(id),
+        }
+    }
+}
+
+pub struct WorkspaceStore {
+    pub(super) selection: Observable<Option<ObjectId>>,
+    pub(super) cluster: Rc<ClusterStore>,
+    workspace: RefCell<Option<Workspace>>,
+}
+
+impl WorkspaceStore {
+    pub(super) fn new(cluster: &Rc<ClusterStore>) -> Self {
+        WorkspaceStore {
+            selection: Observable::default(),
+            cluster: cluster.clone(),
+            workspace: RefCell::default(),
+        }
+    }
+
+    pub fn selected(&self) -> Option<ObjectId> {
+        *self.selection.get()
+    }
+
+    pub fn select(&self, id: Option<ObjectId>) {
+        let exists = |id: &ObjectId| {
+            self.cluster
+                .source()
+                .is_some_and(|source| source.catalog.has_id(*id))
+        };
+        self.selection.set(id.filter(exists));
+    }
+
+    /// Reads the world at the shown step. Returns `None` while it has names that the source cannot resolve yet.
+    pub fn with_world<T>(&self, read: impl FnOnce(&World) -> T) -> Option<T> {
+        self.read_shown(|workspace| read(workspace.world()))
+    }
+
+    /// Reads the world before playback.
+    pub fn with_initial_world<T>(&self, read: impl FnOnce(&World) -> T) -> Option<T> {
+        self.read(|workspace| read(workspace.initial_world()))
+    }
+
+    /// The state of an object at the shown step.
+    pub fn status(&self, id: ObjectId) -> ObjectStatus {
+        self.read(|workspace| {
+            workspace
+                .source()
+                .catalog
+                .has_id(id)
+                .then(|| workspace.status(id))
+        })
+        .flatten()
+        .unwrap_or(ObjectStatus::Exists)
+    }
+
+    /// Whether the cluster is a sample or a built-in scenario, and so holds none of the user's data.
+    pub fn is_built_in(&self) -> bool {
+        let example = self.read(|workspace| ExampleScenario::of_scenario_file(workspace.scenario_file()?));
+        self.cluster.unedited_sample().is_some() || example.flatten().is_some()
+    }
+
+    pub fn read<T>(&self, read: impl FnOnce(&Workspace) -> T) -> Option<T> {
+        self.workspace.borrow().as_ref().map(read)
+    }
+
+    /// Like [`WorkspaceStore::read`], but only if the source can resolve all of the world's names.
+    pub fn read_shown<T>(&self, read: impl FnOnce(&Workspace) -> T) -> Option<T> {
+        self.read(|workspace| (!workspace.is_source_stale()).then(|| read(workspace)))?
+    }
+
+    /// Changes the workspace, and publishes its source if that changed.
+    pub fn write<T>(&self, change: impl FnOnce(&mut Workspace) -> T) -> Option<T> {
+        let result = self.workspace.borrow_mut().as_mut().map(change);
+        self.publish_source();
+        result
+    }
+
+    fn publish_source(&self) {
+        let source = self.read(|workspace| workspace.source().clone());
+        if source != self.cluster.source() {
+            self.cluster.set_source(source);
+            self.select(self.selected());
+        }
+    }
+
+    pub(super) fn replace(&self, workspace: Workspace, replacement: Replacement) {
+        let source = workspace.source().clone();
+        let selected = self.selected().zip(self.cluster.source());
+        let selected = selected.and_then(|(id, before)| replacement.map_id(&before, &source, id));
+        self.workspace.replace(Some(workspace));
+        match replacement {
+            Replacement::Opened(origin) => self.cluster.replace(source, Some(origin), false),
+            Replacement::Edited => self.cluster.replace(source, None, true),
+            Replacement::Reconfigured => self.cluster.replace(source, None, false),
+        }
+        self.select(selected);
+    }
+
+    pub(super) fn clear(&self) {
+        self.workspace.take();
+        self.cluster.clear();
+    }
+}
