@@ -16,8 +16,7 @@ import {
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, transformSync } from "esbuild";
-import { checkAppScript } from "./app-script.mjs";
-import { optionalFluent, writeMessages } from "./message-script.mjs";
+import { optionalFluent, writeMessages } from "./bundler/message-script.mjs";
 
 const folder = fileURLToPath(new URL(".", import.meta.url));
 const manifest = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
@@ -78,7 +77,6 @@ for (const schema of ["lesson.schema.json", "puzzle.schema.json"]) {
   copyFileSync(join(folder, "src", schema), join(folder, "dist", schema));
 }
 writeMessages();
-await checkAppScript();
 const texts = writeTexts();
 // The element lists the built-in figures, which this entry point draws.
 await build({ ...lazy, entryPoints: ["src/figure.ts"], platform: "neutral" });

@@ -95,11 +95,8 @@ fn run(args: &[&str]) -> TaskResult {
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),
-        // Run by a build hook in Trunk.toml, to add the text files that the web app loads on demand.
-        ["texts"] => {
-            let folder = env::var("TRUNK_STAGING_DIR").map_err(|_| "only Trunk runs this command")?;
-            texts::write(&workspace, folder.as_ref())
-        }
+        // Run by a build hook in Trunk.toml, to add the files that Trunk does not build.
+        ["trunk-hook"] => trunk::add_files(&workspace),
         ["schema"] => schema::run(&workspace),
         ["schema", release] => schema::add_release(&workspace, release),
         ["bench", options @ ..] => bench::run(&workspace, options),

@@ -16,9 +16,9 @@ use crate::{
     workspace::Workspace,
 };
 
-/// The web app's module. `www/boot.js` imports it by this name.
+/// The web app's module. `boot.js` imports it by this name.
 pub(crate) const APP_MODULE: &str = "kubeloupe-www";
-/// The YAML parser's module, which `www/boot.js` imports too.
+/// The YAML parser's module, which `boot.js` imports too.
 pub(crate) const YAML_MODULE: &str = "kubeloupe-yaml";
 /// The npm package's module, without a UI.
 pub(crate) const ENGINE_MODULE: &str = "kubeloupe_web";

@@ -52,7 +52,15 @@ pub(crate) fn test_app(context: &Context, counts: &mut TestCounts) -> TaskResult
     let site = workspace.target_dir().join("site/tested");
     // Precompute only one lesson, so that the tests cover both precomputed lessons and those that the app computes.
     let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
-    site::assemble(workspace, &bindings, Some(&lessons), &site, FileNaming::Hashed)?;
+    let script = site::bundle_script(workspace)?;
+    site::assemble(
+        workspace,
+        &script,
+        &bindings,
+        Some(&lessons),
+        &site,
+        FileNaming::Hashed,
+    )?;
     let mut tests = test_files(&workspace.browser_tests_dir())?;
     tests.push(workspace.path(APP_COMPAT_TEST));
     run(

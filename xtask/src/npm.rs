@@ -14,8 +14,10 @@ use crate::{
 /// The oldest supported major version of Node. Older ones lack test runner and WebAssembly features that the tests use.
 const MIN_NODE_MAJOR: u32 = 20;
 
-/// A copy of the lock file from the last installation.
+/// A copy of the lock file from the last complete installation.
 const INSTALLED_LOCK_FILE: &str = "node_modules/.kubeloupe-installed.json";
+/// The same for an installation of only the bundler.
+const BUNDLER_LOCK_FILE: &str = "node_modules/.kubeloupe-bundler.json";
 
 /// Finds Node and checks its version.
 pub(crate) fn find_node() -> TaskResult<PathBuf> {
@@ -51,9 +53,22 @@ pub(crate) fn install_packages(workspace: &Workspace) -> TaskResult {
 
 /// Runs `npm ci` in `package`, unless its lock file is unchanged since the last installation.
 pub(crate) fn install(package: &Path) -> TaskResult {
+    clean_install(package, INSTALLED_LOCK_FILE, &[])
+}
+
+/// Installs only the `bundler` workspace of `package`. `npm ci` removes other packages, so a complete installation is
+/// updated instead.
+pub(crate) fn install_bundler(package: &Path) -> TaskResult {
+    if package.join(INSTALLED_LOCK_FILE).exists() {
+        return install(package);
+    }
+    clean_install(package, BUNDLER_LOCK_FILE, &["--workspace=bundler"])
+}
+
+fn clean_install(package: &Path, installed_lock_file: &str, options: &[&str]) -> TaskResult {
     let lock = fs::read(package.join("package-lock.json"))
         .map_err(|error| format!("cannot read package-lock.json in {}: {error}", package.display()))?;
-    let installed_lock_path = package.join(INSTALLED_LOCK_FILE);
+    let installed_lock_path = package.join(installed_lock_file);
     if fs::read(&installed_lock_path).is_ok_and(|installed_lock| installed_lock == lock) {
         return Ok(());
     }
@@ -75,6 +90,7 @@ pub(crate) fn install(package: &Path) -> TaskResult {
                 "--no-fund",
                 "--loglevel=error",
             ])
+            .args(options)
             .current_dir(package),
     )?;
     fs::write(&installed_lock_path, lock)

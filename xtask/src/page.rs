@@ -23,7 +23,6 @@ pub(crate) enum AssetKind {
     Css,
     Icon,
     Rust,
-    Script,
 }
 
 impl Page {
@@ -64,27 +63,17 @@ fn parse_assets(html: &str) -> TaskResult<Vec<Asset>> {
         if !tag.contains("data-trunk") {
             continue;
         }
-        let (kind, file, end) = if tag.starts_with("<script") {
-            let close = "</script>";
-            let end = html[end..]
-                .find(close)
-                .map(|offset| end + offset + close.len())
-                .ok_or("index.html: a script is not closed")?;
-            (AssetKind::Script, attribute(tag, "src"), end)
-        } else {
-            let kind = match attribute(tag, "rel") {
-                Some("css") => AssetKind::Css,
-                Some("icon") => AssetKind::Icon,
-                Some("rust") => AssetKind::Rust,
-                other => {
-                    return Err(format!(
-                        "index.html: xtask does not know the asset rel={other:?} in {tag}"
-                    ));
-                }
-            };
-            (kind, attribute(tag, "href"), end)
+        let kind = match attribute(tag, "rel") {
+            Some("css") => AssetKind::Css,
+            Some("icon") => AssetKind::Icon,
+            Some("rust") => AssetKind::Rust,
+            other => {
+                return Err(format!(
+                    "index.html: xtask does not know the asset rel={other:?} in {tag}"
+                ));
+            }
         };
-        let file = file
+        let file = attribute(tag, "href")
             .ok_or_else(|| format!("index.html: {tag} names no file"))?
             .to_owned();
         assets.push(Asset {
@@ -92,7 +81,6 @@ fn parse_assets(html: &str) -> TaskResult<Vec<Asset>> {
             file,
             span: start..end,
         });
-        search_start = end;
     }
     Ok(assets)
 }
@@ -120,17 +108,17 @@ mod tests {
 
     #[test]
     fn only_data_trunk_tags_are_replaced() {
-        let html = r#"<link rel="x" href="y"><link data-trunk rel="css" href="a.css" /><script data-trunk src="b.js"></script><p>"#;
+        let html = r#"<link rel="x" href="y"><link data-trunk rel="css" href="a.css" /><link data-trunk rel="icon" href="b.svg"><p>"#;
         let page = Page {
             html: html.to_owned(),
             assets: parse_assets(html).unwrap(),
         };
         assert_eq!(files(&page, AssetKind::Css), ["a.css"]);
-        assert_eq!(files(&page, AssetKind::Script), ["b.js"]);
+        assert_eq!(files(&page, AssetKind::Icon), ["b.svg"]);
         let replaced = page
             .replace_asset_tags(|asset| Ok(format!("[{}]", asset.file)))
             .unwrap();
-        assert_eq!(replaced, r#"<link rel="x" href="y">[a.css][b.js]<p>"#);
+        assert_eq!(replaced, r#"<link rel="x" href="y">[a.css][b.svg]<p>"#);
     }
 
     #[test]

@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// The paths that `--watch` polls.
-const WATCHED_PATHS: [&str; 11] = [
+const WATCHED_PATHS: [&str; 12] = [
     "locales",
     "engine",
     "puzzle",
@@ -27,6 +27,7 @@ const WATCHED_PATHS: [&str; 11] = [
     "yaml",
     "formats",
     "web/yaml",
+    "web/npm/src",
     "www",
     "index.html",
     "Cargo.toml",
@@ -75,6 +76,7 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult {
 fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> TaskResult {
     site::assemble(
         workspace,
+        &site::bundle_script(workspace)?,
         &modules::build_app(workspace, profile)?,
         None,
         folder,

@@ -3,17 +3,21 @@
 use std::{
     hash::{DefaultHasher, Hash, Hasher},
     path::Path,
+    process::Command,
 };
 
 use crate::{
     TaskResult,
     files::{self, read, read_text, recreate_folder, write},
     modules::{APP_MODULE, ENGINE_MODULE, YAML_MODULE},
+    npm,
     page::{AssetKind, Page},
-    texts,
+    process, texts,
     workspace::Workspace,
 };
 
+/// The name of the app's script in `index.html`.
+pub(crate) const SCRIPT: &str = "boot.js";
 /// The service worker that caches the app for offline use.
 const SERVICE_WORKER: &str = "www/offline/worker.js";
 /// Replaces the service worker during development, and unregisters itself.
@@ -52,10 +56,18 @@ impl Site<'_> {
     }
 }
 
-/// Writes `index.html` and its assets to `out`. `bindings` is the folder that [`crate::modules::build_app`] returns,
-/// and `lessons` is the folder that [`crate::lessons::precompute`] returns.
+/// Bundles `web/npm/src/site` and returns the script.
+pub(crate) fn bundle_script(workspace: &Workspace) -> TaskResult<String> {
+    let package = workspace.npm_package_dir();
+    npm::install_bundler(&package)?;
+    process::read_stdout(Command::new(npm::find_node()?).arg(package.join("bundler/app-script.mjs")))
+}
+
+/// Writes `index.html` and its assets to `out`. `script` comes from [`bundle_script`], `bindings` from
+/// [`crate::modules::build_app`], and `lessons` from [`crate::lessons::precompute`].
 pub(crate) fn assemble(
     workspace: &Workspace,
+    script: &str,
     bindings: &Path,
     lessons: Option<&Path>,
     out: &Path,
@@ -93,12 +105,9 @@ pub(crate) fn assemble(
                 format!("<link rel=\"stylesheet\" href=\"./{name}\">")
             }),
             AssetKind::Icon => format!("<link rel=\"icon\" href=\"./{}\">", site.write(file, &bytes)?),
-            AssetKind::Script => format!(
-                "<script type=\"module\" src=\"./{}\"></script>",
-                site.write(file, &bytes)?
-            ),
         })
     })?;
+    let html = html.replace(SCRIPT, &site.write(SCRIPT, script.as_bytes())?);
     let (head, rest) = html
         .split_once("  </head>")
         .ok_or("index.html: the head is not closed")?;
@@ -207,7 +216,7 @@ mod tests {
         let lessons = folder.join("lessons");
         recreate_folder(&lessons).unwrap();
         write(&lessons.join("a.en.wide.json"), b"{}").unwrap();
-        assemble(&workspace, &bindings, Some(&lessons), &out, naming).unwrap();
+        assemble(&workspace, "", &bindings, Some(&lessons), &out, naming).unwrap();
         let read = |file: &str| fs::read_to_string(out.join(file)).unwrap();
         let (worker, html) = (read("offline.js"), read("index.html"));
         for line in worker.lines().filter_map(|line| line.strip_prefix("  \"./")) {
@@ -237,6 +246,7 @@ mod tests {
         }
         // The worker must not cache itself, or it could never be updated.
         assert!(!worker.contains("\"./offline.js\",") && !worker.contains("index.html\","));
+        assert!(html.contains("<script type=\"module\" src=\"./boot-"), "{html}");
         assert!(html.contains("data-offline") && html.contains("\"kubeloupe-www.js\":[\"kubeloupe-www-"));
         assert!(
             html.contains("\"lessons/a.en.wide.json\":[\"lessons/a.en.wide-")

@@ -125,11 +125,10 @@ impl Stage {
             Self::Biome => npm::install(&workspace.lint_package_dir()),
             Self::NoStd => tools::install_rust_targets(&[NO_STD_TARGET]),
             Self::Api => npm::install_packages(workspace),
-            Self::Dist => {
+            Self::Dist | Self::Trunk => {
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 npm::install_packages(workspace)
             }
-            Self::Trunk => tools::install_rust_targets(&[WASM_TARGET]),
             Self::Wasm => {
                 tools::install_rust_targets(&[WASM_TARGET])?;
                 chromium::find_or_install()?;

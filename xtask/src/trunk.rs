@@ -1,13 +1,23 @@
 //! Installs Trunk, and checks the page that it builds.
 
-use std::{fs, path::PathBuf, process::Command};
+use std::{env, fs, path::PathBuf, process::Command};
 
-use crate::{TaskResult, bindgen, process, tools, workspace::Workspace};
+use crate::{TaskResult, bindgen, files, process, site, texts, tools, workspace::Workspace};
 
 const VERSION: &str = "0.21.14";
 
 pub(crate) fn find_or_install(workspace: &Workspace) -> TaskResult<PathBuf> {
     tools::install_with_conda_or_cargo(workspace, "trunk", VERSION)
+}
+
+/// Adds the app's script and texts to the site that Trunk is building.
+pub(crate) fn add_files(workspace: &Workspace) -> TaskResult {
+    let folder = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").ok_or("only Trunk runs this command")?);
+    files::write(
+        &folder.join(site::SCRIPT),
+        site::bundle_script(workspace)?.as_bytes(),
+    )?;
+    texts::write(workspace, &folder)
 }
 
 pub(crate) fn check(workspace: &Workspace) -> TaskResult {
@@ -41,13 +51,14 @@ pub(crate) fn check(workspace: &Workspace) -> TaskResult {
         return Err("trunk wrote an inline script, which the page's policy refuses".to_owned());
     }
     for file in [
+        site::SCRIPT,
         "kubeloupe-www.js",
         "kubeloupe-www_bg.wasm",
         "kubeloupe-yaml.js",
         "kubeloupe-yaml_bg.wasm",
     ] {
         if !workspace.path("dist/trunk").join(file).is_file() {
-            return Err(format!("trunk wrote no {file}, which www/boot.js imports"));
+            return Err(format!("trunk wrote no {file}, which the page loads"));
         }
     }
     Ok(())

@@ -1,4 +1,4 @@
-// The app's entry point. `app-script.mjs` bundles it into `www/boot.js`.
+// The app's entry point. `bundler/app-script.mjs` bundles it into `boot.js`.
 import { CARRIED_KEY } from "./crash.js";
 import { listenForFiles } from "./drops.js";
 import { HOME_NARROW } from "./home.js";

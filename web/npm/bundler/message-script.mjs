@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse, Visitor } from "@fluent/syntax";
 
-const folder = fileURLToPath(new URL(".", import.meta.url));
+const folder = fileURLToPath(new URL("..", import.meta.url));
 
 /** An esbuild plugin that keeps the Fluent runtime out of the bundles that use no message with a selector. */
 export const optionalFluent = {
