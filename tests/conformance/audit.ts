@@ -4,16 +4,6 @@ import { readFileSync } from "node:fs";
 import type { ControlPlane } from "./control-plane.ts";
 import { SECRET_DATA } from "./manifests.ts";
 
-export const AUDIT_POLICY = {
-  apiVersion: "audit.k8s.io/v1",
-  kind: "Policy",
-  omitStages: ["RequestReceived"],
-  rules: [
-    { level: "RequestResponse", users: ["audited"], resources: [{ group: "", resources: ["secrets"] }] },
-    { level: "Metadata", users: ["audited"] },
-  ],
-};
-
 interface AuditEvent {
   verb: string;
   requestURI: string;

@@ -6,11 +6,20 @@ import { type AddressInfo, createServer } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { ApiClient } from "./api-client.ts";
-import { AUDIT_POLICY } from "./audit.ts";
 import type { Binaries } from "./binaries.ts";
 import type { CollectorGate } from "./collector-gate.ts";
 import { type KubeObject, listJson } from "./objects.ts";
 import { kill, run, track, waitFor } from "./processes.ts";
+
+const AUDIT_POLICY = {
+  apiVersion: "audit.k8s.io/v1",
+  kind: "Policy",
+  omitStages: ["RequestReceived"],
+  rules: [
+    { level: "RequestResponse", users: ["audited"], resources: [{ group: "", resources: ["secrets"] }] },
+    { level: "Metadata", users: ["audited"] },
+  ],
+};
 
 /** Name, uid and group of each user. `audited` may do everything, so RBAC cannot hide an unwanted request. */
 const USERS = {

@@ -1,18 +1,7 @@
 // Workloads that depend on a particular field or kind. Each namespace has one of each, and each round deletes a pod of each.
 import { claimSpec, PRIORITY_CLASSES } from "./manifests.ts";
 import type { Random } from "./random.ts";
-import type { WorkloadKind } from "./workloads.ts";
-
-export interface Shape {
-  kind: WorkloadKind;
-  spec: object;
-  /** Fields of the pod spec. */
-  pod?: object;
-  /** The spec of a claim that all pods mount. */
-  claim?: object;
-  /** Whether the pods have their own ServiceAccount. */
-  account?: boolean;
-}
+import type { Shape } from "./workloads.ts";
 
 /** A dump does not show whether a container exits on SIGTERM (143) or is killed (137), so no rule separates them. */
 const SIGNALLED = { operator: "In", values: [137, 143] };

@@ -9,7 +9,6 @@ import {
 } from "./manifests.ts";
 import { type KubeObject, referenceTo } from "./objects.ts";
 import type { Random } from "./random.ts";
-import type { Shape } from "./shapes.ts";
 
 export const WORKLOAD_KINDS = [
   "Deployment",
@@ -22,6 +21,17 @@ export const WORKLOAD_KINDS = [
   "Pod",
 ] as const;
 export type WorkloadKind = (typeof WORKLOAD_KINDS)[number];
+
+export interface Shape {
+  kind: WorkloadKind;
+  spec: object;
+  /** Fields of the pod spec. */
+  pod?: object;
+  /** The spec of a claim that all pods mount. */
+  claim?: object;
+  /** Whether the pods have their own ServiceAccount. */
+  account?: boolean;
+}
 
 /** Half a year away, so that the schedule never fires during a run. */
 const DISTANT_SCHEDULE = `0 3 1 ${((new Date().getMonth() + 6) % 12) + 1} *`;

@@ -1,9 +1,9 @@
 // Registers `<kube-loupe>`. Importing this module on a server does nothing.
 import { FIGURES } from "../dist/generated/element.js";
 import type { Rescued } from "./crash.js";
+import { button } from "./dom.js";
 import { Attributes } from "./element/attributes.js";
 import { Course } from "./element/course.js";
-import { button } from "./element/dom.js";
 import { Downloads } from "./element/downloads.js";
 import { type Engine, PlayerView } from "./element/player-view.js";
 import type { Puzzle } from "./element/puzzles.js";

@@ -1,5 +1,7 @@
 // The format of scenario files. test/scenario-types.test.mjs compares these fields with those that the reader accepts.
-import type { Controller, Fate, Reason, RefusedVerb } from "./types.js";
+import type { Fate } from "./object-types.js";
+import type { Controller } from "./report-types.js";
+import type { Reason, RefusedVerb } from "./view-types.js";
 
 /** An API request or a fault. Set exactly one field. */
 export type Request = Omit<TimedRequest, "at">;

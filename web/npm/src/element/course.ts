@@ -1,7 +1,7 @@
+import { button, create, setAttributes } from "../dom.js";
 import { isPuzzleName } from "../lesson/course-file.js";
 import { fileId, type LessonProgress, loadProgress, progressButtons, saveProgress } from "../lesson/progress.js";
 import { type Strings, Wording } from "../lesson/strings.js";
-import { button, create, setAttributes } from "./dom.js";
 import { isUrl, type Source } from "./source.js";
 
 interface Entry {

@@ -1,8 +1,8 @@
 import tokens from "../../../../www/style/tokens.css";
 import { RESERVE_CSS } from "../../dist/generated/element.js";
+import { create } from "../dom.js";
 import type { Wording } from "../lesson/strings.js";
 import lessonCss from "../lesson/styles.js";
-import { create } from "./dom.js";
 import css from "./element.css";
 import { Site } from "./site.js";
 

@@ -1,4 +1,4 @@
-import { create } from "./dom.js";
+import { create } from "../dom.js";
 
 /**
  * Observes the theme and language of the surrounding page.

@@ -1,5 +1,5 @@
 // What the reader can do to the things in a picture: cards that stay open, and menus that open on a click.
-import { button, create, showBeside } from "../element/dom.js";
+import { button, create, showBeside } from "../dom.js";
 import type { Pictures } from "./pictures.js";
 import { type Box, place } from "./placement.js";
 import { plain } from "./script.js";

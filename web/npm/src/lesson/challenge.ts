@@ -1,5 +1,5 @@
 // A lesson's last scene, in which the running engine turns the reader's moves into pictures.
-import { button, create, setAttributes } from "../element/dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import type { Action } from "./actions.js";
 import { type ChallengeHandle, type LoadEngine, withFigure } from "./engine.js";
 import { Prompt } from "./prompt.js";

@@ -1,4 +1,4 @@
-import { create, setAttributes } from "../element/dom.js";
+import { create, setAttributes } from "../dom.js";
 import { plain } from "./script.js";
 import type { Wording } from "./strings.js";
 import { richText } from "./text.js";

@@ -1,4 +1,4 @@
-import { button, create, setAttributes } from "../element/dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import type { Wording } from "./strings.js";
 
 /** The main button. With `href` it is a link, and with neither that nor `run` it is disabled. */

@@ -1,5 +1,5 @@
 // The pictures of one scene: a single one, or variants side by side or behind tabs.
-import { button, create, setAttributes } from "../element/dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import type { Clip, Group } from "../figure-types.js";
 import { bounds } from "../stage/blend.js";
 import type { Progress } from "../stage/picture.js";

@@ -1,5 +1,5 @@
 // Plays a figure or a lesson from its frame file.
-import { button, create, setAttributes } from "../element/dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import { Challenge, type ChallengeOptions } from "./challenge.js";
 import type { LoadEngine, TryRequest } from "./engine.js";
 import type { MainAction } from "./navigation.js";

@@ -1,6 +1,6 @@
 // A reader's progress, in `localStorage`. Each lesson has its own key, so tabs do not overwrite each other.
-import { button, create } from "../element/dom.js";
-import type { PuzzleState } from "../puzzle/player.js";
+import { button, create } from "../dom.js";
+import type { PuzzleState } from "../puzzle-state.js";
 import { between, flag, list, object, oneOf, optional, string } from "./check.js";
 import { type Strings, Wording } from "./strings.js";
 

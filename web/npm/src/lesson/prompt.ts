@@ -1,4 +1,4 @@
-import { button, create } from "../element/dom.js";
+import { button, create } from "../dom.js";
 import type { Wording } from "./strings.js";
 import type { Turn } from "./types.js";
 

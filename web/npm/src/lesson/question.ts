@@ -1,5 +1,5 @@
 // A prediction's answers and its feedback.
-import { button, create, setAttributes } from "../element/dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import type { Route } from "./route.js";
 import type { Wording } from "./strings.js";
 import { feedback, richText } from "./text.js";

@@ -1,6 +1,6 @@
 // The player's own text, which a lesson, a course or a page can replace.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import type { RichText } from "./types.js";
 
 const DEFAULTS = {

@@ -1,5 +1,5 @@
 // Renders lesson text. Its content only ever becomes text nodes.
-import { create, showBeside } from "../element/dom.js";
+import { create, showBeside } from "../dom.js";
 import type { RichText, Script } from "./types.js";
 
 type Terms = NonNullable<Script["terms"]>;

@@ -1,5 +1,5 @@
 // The elements of the player. `player.ts` decides what they show.
-import { button, create } from "../element/dom.js";
+import { button, create } from "../dom.js";
 import { Actions } from "./actions.js";
 import { Goals } from "./goals.js";
 import { Navigation } from "./navigation.js";

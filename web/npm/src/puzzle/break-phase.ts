@@ -1,6 +1,6 @@
 // Break it: the learner chooses the order of events.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import type { MainAction } from "../lesson/navigation.js";
 import type { Move, Turn, Verdict } from "../puzzle-types.js";
 import type { Phase, PhaseContext } from "./phase.js";

@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { button, create } from "../element/dom.js";
+import { button, create } from "../dom.js";
 import type { Line } from "../puzzle-types.js";
 
 export function showGo(parent: HTMLElement, lang: string, code: string): void {

@@ -1,4 +1,4 @@
-import { button, create, setAttributes } from "../element/dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import type { MainAction } from "../lesson/navigation.js";
 
 /** Four places for the phase's buttons, and one for Undo. */

@@ -1,6 +1,6 @@
 // Turns pointer and key events on the program into edits.
 import * as messages from "../../dist/locales/messages.js";
-import { button, create, setAttributes } from "../element/dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import { showPalette } from "./dialogs.js";
 import { drag } from "./drag.js";
 import { add, type Draft, move, remove, rewrite } from "./edits.js";

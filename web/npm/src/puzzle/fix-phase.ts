@@ -1,6 +1,6 @@
 // Fix it: the learner edits the program, and a search tries every order of events.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import type { MainAction } from "../lesson/navigation.js";
 import { feedback, richText } from "../lesson/text.js";
 import type { Verdict } from "../puzzle-types.js";

@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import type { Line, Part } from "../puzzle-types.js";
 
 /** The numbered lines of the program. */

@@ -2,8 +2,6 @@ import type { Attempt } from "./attempt.js";
 import type { Puzzle } from "./engine.js";
 import type { View } from "./view.js";
 
-export type PhaseName = "break" | "fix";
-
 /** Controls the view while its tab is selected. */
 export interface Phase {
   hint(): void;

@@ -1,25 +1,18 @@
 // Plays a puzzle: the learner breaks a reconciler, and then fixes it.
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import type { LessonPlayerOptions } from "../lesson/player.js";
-import type { Move } from "../puzzle-types.js";
+import type { PhaseName, PuzzleState } from "../puzzle-state.js";
 import { Attempt } from "./attempt.js";
 import { BreakPhase } from "./break-phase.js";
 import { showGo } from "./dialogs.js";
 import { isSame } from "./edits.js";
 import { Puzzle, type PuzzleEngine, type PuzzleSource } from "./engine.js";
 import { FixPhase } from "./fix-phase.js";
-import type { Phase, PhaseName } from "./phase.js";
+import type { Phase } from "./phase.js";
 import { DEFAULT_LAYOUT } from "./scene.js";
 import { View } from "./view.js";
 
 export type { PuzzleEngine } from "./engine.js";
-
-/** What a link or the browser's storage keeps. */
-export interface PuzzleState {
-  phase: PhaseName;
-  program: string[];
-  moves: Move[];
-}
 
 type Labels = Pick<LessonPlayerOptions, "kicker" | "onward">;
 

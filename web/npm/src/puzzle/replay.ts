@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import type { MainAction } from "../lesson/navigation.js";
 import type { Move } from "../puzzle-types.js";
 import { prefersReducedMotion } from "../stage/picture.js";

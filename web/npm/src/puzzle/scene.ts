@@ -1,4 +1,4 @@
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { blendTo } from "../lesson/script.js";
 import type { Layout } from "../lesson/types.js";
 import type { Move, Turn } from "../puzzle-types.js";

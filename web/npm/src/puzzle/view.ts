@@ -1,13 +1,13 @@
 // The elements of the puzzle player. The phases decide what they show.
 import * as messages from "../../dist/locales/messages.js";
-import { button, create } from "../element/dom.js";
+import { button, create } from "../dom.js";
 import { feedback, richText } from "../lesson/text.js";
+import type { PhaseName } from "../puzzle-state.js";
 import type { Level, Verdict } from "../puzzle-types.js";
 import { Dock } from "./dock.js";
 import type { Program } from "./edits.js";
 import type { Puzzle } from "./engine.js";
 import { Listing } from "./listing.js";
-import type { PhaseName } from "./phase.js";
 import { Scene } from "./scene.js";
 
 export interface ViewOptions {

@@ -1,5 +1,5 @@
 // Controls with the markup of the workbench's, so that `www/style` styles both.
-import { create, setAttributes } from "../element/dom.js";
+import { create, setAttributes } from "../dom.js";
 
 const ICONS = {
   more: "M2 5.7a1.3 1.3 0 1 0 0 2.6 1.3 1.3 0 0 0 0-2.6zm5 0a1.3 1.3 0 1 0 0 2.6 1.3 1.3 0 0 0 0-2.6zm5 0a1.3 1.3 0 1 0 0 2.6 1.3 1.3 0 0 0 0-2.6z",

@@ -1,7 +1,7 @@
 // The app's crash screen. It calls only `rescue`, because the module's state cannot be trusted after a trap.
 import * as messages from "../../dist/locales/messages.js";
 import { crashDetails, type Rescued } from "../crash.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 
 /** Holds what was open until the next start. `www/src/store/reload.rs` reads it. */
 export const CARRIED_KEY = "kubeloupe.carried";

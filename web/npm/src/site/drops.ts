@@ -1,6 +1,6 @@
 // Receives what is dropped anywhere on the page, or pasted outside a text field.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { language } from "./preferences.js";
 
 /** Entries can be folders. A file without an entry is among `files`. */

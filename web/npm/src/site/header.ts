@@ -1,6 +1,6 @@
 // What the screens of lessons and puzzles add to their players.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { Wording } from "../lesson/strings.js";
 import { button } from "./controls.js";
 import { type Course, type Entry, isPuzzle, sectionOf } from "./library.js";

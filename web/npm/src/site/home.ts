@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { LessonPlayer } from "../lesson/player.js";
 import { HOME_FIGURE } from "./compile.js";
 import { button } from "./controls.js";

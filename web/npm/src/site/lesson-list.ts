@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { loadProgress, progressButtons } from "../lesson/progress.js";
 import { Wording } from "../lesson/strings.js";
 import { type Course, type Entry, isPuzzle, sectionOf } from "./library.js";

@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { scenarioOf, type TryRequest } from "../lesson/engine.js";
 import { LessonPlayer } from "../lesson/player.js";
 import { loadProgress, saveProgress } from "../lesson/progress.js";

@@ -1,6 +1,6 @@
 // Errors, and the progress of downloads.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { button, icon } from "./controls.js";
 import { isCrash } from "./crash.js";
 import type { OnProgress } from "./module.js";

@@ -1,4 +1,4 @@
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import playerStyles from "../lesson/styles.js";
 import siteStyles from "./player.css";
 

@@ -1,9 +1,10 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { loadProgress, saveProgress } from "../lesson/progress.js";
-import type { PuzzlePlayer, PuzzleState } from "../puzzle/player.js";
+import type { PuzzlePlayer } from "../puzzle/player.js";
 import puzzleStyles from "../puzzle/styles.js";
 import { resumePuzzle } from "../puzzle-host.js";
+import type { PuzzleState } from "../puzzle-state.js";
 import { labels, shareControls } from "./header.js";
 import type { Course, Puzzle } from "./library.js";
 import { type Module, prepare } from "./module.js";

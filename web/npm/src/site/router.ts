@@ -1,6 +1,6 @@
 // Finds the screen for a route, and holds the lessons that the user opened.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { Home } from "./home.js";
 import { LessonList } from "./lesson-list.js";
 import { LessonScreen } from "./lesson-screen.js";

@@ -1,4 +1,4 @@
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import type { Layout } from "./compile.js";
 
 /** What fills the page below the top bar. */

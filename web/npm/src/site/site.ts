@@ -1,6 +1,6 @@
 // Shows either the workbench, or the home page, the lesson list or a lesson, as the address says.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { logo } from "./controls.js";
 import { isInTextField } from "./drops.js";
 import { prepare } from "./module.js";

@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { button, logo, menuItem, moreMenu } from "./controls.js";
 import { type Language, language, THEMES, type Theme, theme } from "./preferences.js";
 import { HOME, LEARN } from "./routes.js";

@@ -1,6 +1,6 @@
 // Starts the workbench when it is first needed, and keeps what the user asks of it until then.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../element/dom.js";
+import { create } from "../dom.js";
 import { button } from "./controls.js";
 import { type Module, type OnProgress, prepare } from "./module.js";
 import { withProgress } from "./notices.js";
