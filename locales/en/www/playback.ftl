@@ -29,6 +29,21 @@ timer_discovery = the garbage collector refreshes API discovery
 timer_client = the client rate limiter allows the next API call
 timer_nodes = a Lease renewal, node health check or eviction is due
 
+wait_grace_period = { $count ->
+    [0] { $pod } is in its grace period, in which the kubelet stops its containers.
+    [one] { $pod } and 1 other Pod are in their grace periods, in which the kubelet stops their containers.
+   *[other] { $pod } and { $count } other Pods are in their grace periods, in which the kubelet stops their containers.
+}
+wait_cleanup = { $object } waits while the controller of its finalizer { $finalizer } cleans up.
+wait_pod_gc = The Pod garbage collector waits before it deletes the Pods of { $node }.
+wait_reconciler = The { $controller } controller waits before it processes { $object }.
+wait_namespace = Namespace { $namespace } waits for the next pass of the namespace controller.
+wait_toleration = { $pod } stays until its node has a NoExecute taint for longer than the Pod tolerates.
+wait_back_off = The garbage collector waits for the back-off of a requeued item to end.
+wait_timer = Time passes until { $event }.
+wait_action = Time passes until the next action.
+wait_remaining_timers = Time passes while the controllers run their remaining timers and retries.
+
 metrics_queue = Queue
 metrics_depth = depth
 metrics_delayed = delayed

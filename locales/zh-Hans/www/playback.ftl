@@ -29,6 +29,20 @@ timer_discovery = 垃圾收集器刷新 API 发现信息
 timer_client = 客户端限流器放行下一次 API 调用
 timer_nodes = 执行续租、节点健康检查或驱逐
 
+wait_grace_period = { $count ->
+    [0] { $pod } 处于宽限期，kubelet 在此期间停止其容器。
+   *[other] { $pod } 和另外 { $count } 个 Pod 处于宽限期，kubelet 在此期间停止它们的容器。
+}
+wait_cleanup = { $object } 在等待其 finalizer { $finalizer } 的控制器完成清理。
+wait_pod_gc = Pod 垃圾收集器先等待一段时间，再删除 { $node } 上的 Pod。
+wait_reconciler = { $controller } 控制器先等待一段时间，再处理 { $object }。
+wait_namespace = Namespace { $namespace } 在等待命名空间控制器的下一轮处理。
+wait_toleration = { $pod } 会一直保留，直到其节点带有 NoExecute 污点的时间超过它的容忍时间。
+wait_back_off = 垃圾收集器在等待重新入队的条目结束退避。
+wait_timer = 时间流逝，直到{ $event }。
+wait_action = 时间流逝，直到下一个操作。
+wait_remaining_timers = 时间流逝，控制器在执行剩余的定时任务和重试。
+
 metrics_queue = 队列
 metrics_depth = 深度
 metrics_delayed = 延迟

@@ -64,7 +64,7 @@ impl KeySteps {
 
     /// Whether the run has affected this UID at or before `position`. The informers' initial list and unrelated
     /// retries do not count.
-    pub(crate) fn has_affected(&self, uid: Name, position: usize) -> bool {
+    pub fn has_affected(&self, uid: Name, position: usize) -> bool {
         self.first_affected_at
             .get(&uid)
             .is_some_and(|&first_position| first_position <= position)

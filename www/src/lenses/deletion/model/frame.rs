@@ -2,12 +2,14 @@
 
 use super::caption::Captions;
 use super::session::DeletionSession;
+use super::waits::Waits;
 use crate::cluster::{Catalog, ObjectId};
 use crate::text::{call_path, call_verb};
 use kubeloupe_core::apiserver::{Body, Cluster, OwnerPatch, Patch, Policy, Verb};
 use kubeloupe_core::object::{Name, Names, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, ActionKind, Actor, Call, DueReason, Effect};
 use kubeloupe_engine::events::EdgeStates;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -29,6 +31,7 @@ pub struct Frame {
     /// Whether the run plays a scenario.
     pub scripted: bool,
     pub(super) captions: Captions,
+    waits: Waits,
     /// The classifications of owner references.
     pub edges: Arc<EdgeStates>,
     /// Whether the run has been simulated to its end.
@@ -80,6 +83,13 @@ impl Frame {
         self.complete && self.position == self.length
     }
 
+    /// What the run waits for at a virtual time, in seconds since its start. `None` at the time of a key step, and
+    /// during a wait that is too short to be shown.
+    pub fn wait_caption(&self, lang: Lang, seconds: f64) -> Option<String> {
+        self.waits
+            .caption(lang, &self.cluster, Time((seconds * 1e9).round() as i64))
+    }
+
     pub(super) fn new(
         run: &DeletionSession,
         catalog: &Catalog,
@@ -104,6 +114,7 @@ impl Frame {
             marks: marks.take(MAX_MARKS).collect(),
             scripted: run.is_scripted(),
             captions: Captions::of(run),
+            waits: run.waits(),
             edges: run.key_steps().edges().clone(),
             complete: run.is_complete(),
             time: run.now(),

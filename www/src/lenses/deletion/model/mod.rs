@@ -13,6 +13,7 @@ mod tests;
 mod user_action;
 mod version;
 mod visible_names;
+mod waits;
 mod workspace;
 
 pub use caption::narrate;
@@ -23,6 +24,7 @@ pub use draw::{
 pub use dump::{DumpParser, ParsedDump};
 pub use findings::{IndexedFindings, mark_of};
 pub use frame::{Frame, call_detail};
+pub use kubeloupe_core::analyse::diagnosis::Fix as SimulatedFix;
 pub use session::DeletionSession;
 #[cfg(test)]
 pub use tests::opened_sample;

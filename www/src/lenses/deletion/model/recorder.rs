@@ -1,9 +1,10 @@
 //! What the Deletion lens records about each step.
 
+use super::waits::WaitLog;
 use crate::cluster::{Catalog, ObjectLog, Source};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{BranchId, Effect};
+use kubeloupe_core::sim::{Action, BranchId, DueReason, Effect, World};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::borrow::Cow;
@@ -19,12 +20,15 @@ pub struct DeletionRecorder {
     /// The time at which the run starts.
     pub(super) origin: Time,
     pub(super) branches: Vec<BranchRecord>,
+    /// The timer to which the step in progress advances the clock.
+    due_timer: Option<DueReason>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct BranchRecord {
     pub(super) log: ObjectLog,
     pub(super) key_steps: KeySteps,
+    pub(super) waits: WaitLog,
 }
 
 impl DeletionRecorder {
@@ -37,6 +41,7 @@ impl DeletionRecorder {
                 key_steps,
                 ..BranchRecord::default()
             }],
+            due_timer: None,
         }
     }
 
@@ -62,6 +67,12 @@ impl DeletionRecorder {
 }
 
 impl Recorder for DeletionRecorder {
+    fn before(&mut self, world: &World, action: &Action) -> bool {
+        let due = (*action == Action::Advance).then(|| world.next_due_with_reason());
+        self.due_timer = due.flatten().map(|(_, timer)| timer);
+        true
+    }
+
     fn record(&mut self, step: &RecordedStep<'_>) {
         self.add_created(step);
         let catalog = self.extended.as_ref().unwrap_or(&self.source.catalog);
@@ -71,21 +82,26 @@ impl Recorder for DeletionRecorder {
             .log
             .record(catalog, step.position, time, &relative(self.origin, step.effects));
         branch.key_steps.record(step);
+        branch.waits.record(step, time, self.due_timer, &branch.key_steps);
     }
 
     fn truncate(&mut self, branch: BranchId, length: usize) {
         self.branches[branch.0].key_steps.truncate(branch, length);
         let branch = &mut self.branches[branch.0];
         branch.log = branch.log.up_to(length);
+        branch.waits.truncate(length);
     }
 
     fn branched(&mut self, parent: BranchId, length: usize) {
         let mut key_steps = self.branches[parent.0].key_steps.clone();
         key_steps.truncate(parent, length);
         let parent = &self.branches[parent.0];
+        let mut waits = parent.waits.clone();
+        waits.truncate(length);
         self.branches.push(BranchRecord {
             log: parent.log.up_to(length),
             key_steps,
+            waits,
         });
     }
 

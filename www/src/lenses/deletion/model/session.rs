@@ -1,6 +1,7 @@
 //! The run of the Deletion lens.
 
 use super::recorder::{DeletionRecorder, relative};
+use super::waits::Waits;
 use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Effect, HistoryError, Schedule, World};
@@ -119,6 +120,15 @@ impl DeletionSession {
     /// The key steps of the current branch.
     pub fn key_steps(&self) -> &KeySteps {
         &self.recorder.branches[self.branch().0].key_steps
+    }
+
+    /// What the current branch waits for between its key steps.
+    pub(super) fn waits(&self) -> Waits {
+        let end = self
+            .times()
+            .last()
+            .map_or(Time::START, |&end| self.since_start(end));
+        self.recorder.branches[self.branch().0].waits.until(end)
     }
 
     /// The position that is `offset` key steps away, limited to the start and the end.

@@ -4,9 +4,8 @@ use super::Workspace;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::draw::{Rejection, RejectionReason, rejection_of};
 use crate::lenses::deletion::model::scenario_action::{fix_action, read_scenario_action};
-use crate::lenses::deletion::model::{DeletionSession, UserAction};
+use crate::lenses::deletion::model::{DeletionSession, SimulatedFix, UserAction};
 use crate::state::SavedStep;
-use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::{Names, Object};
 use kubeloupe_core::sim::HistoryError;
@@ -47,7 +46,7 @@ impl Workspace {
     }
 
     /// Applies a fix at the shown step, as scenario actions.
-    pub fn apply(&mut self, fix: &Fix) -> Result<(), Rejection> {
+    pub fn apply(&mut self, fix: &SimulatedFix) -> Result<(), Rejection> {
         self.return_to_position();
         let (world, epoch) = (self.world(), self.source.epoch);
         let actions = fix.actions(world);
