@@ -1,18 +1,24 @@
 // The app opens the links, files, browser storage and routes of each release in the same state as that release.
+import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
 import { startBrowser } from "../e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
 import {
+  exportProgress,
+  importProgress,
+  listedRoutes,
   openFile,
   openLessonFile,
   openSourceDialog,
+  savedDrawings,
   screenName,
   screenState,
   settingsState,
   VIEWPORT,
 } from "./helpers/app-state.mjs";
-import { frozen, frozenPath, RELEASES } from "./helpers/fixtures.mjs";
+import { COURSE_FILES, frozen, frozenPath, RELEASES } from "./helpers/fixtures.mjs";
+import { removed, shape } from "./helpers/shape.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
 
 // All tests share one tab. An error on its console fails this file.
@@ -23,8 +29,25 @@ async function assertScreen(route, screen) {
   await eventuallyEqual(() => screenName(page), screen);
 }
 
+/** The records of a progress file that have any progress, without titles and keys that were added later. */
+const started = ({ lessons }) =>
+  lessons
+    .filter(({ page, completed, puzzle }) => page > 0 || completed || puzzle)
+    .map(({ id, file, page, completed, puzzle: { phase, program, moves } = {} }) => ({
+      id,
+      file,
+      page,
+      completed,
+      puzzle: { phase, program, moves },
+    }))
+    .sort((one, other) => one.id.localeCompare(other.id));
+
+/** A link to a state that no exported scenario has. The default sample would already match its own export. */
+const UNEXPORTED = frozen("app.json", "ff55295").links.request;
+
 for (const release of RELEASES) {
-  const { links, scenarios, storage, settings, lessons = {} } = frozen("app.json", release);
+  const recorded = frozen("app.json", release);
+  const { links, scenarios, storage, settings, drawings, lessons = {}, puzzles, progress = {} } = recorded;
 
   for (const [name, link] of Object.entries(links)) {
     test(`${release}: a link opens in the same state: ${name}`, async () => {
@@ -35,9 +58,8 @@ for (const release of RELEASES) {
 
   for (const [file, state] of Object.entries(scenarios)) {
     test(`${release}: an exported scenario opens in the same state: ${file}`, async () => {
-      // Start from a state that no export has. The default sample would already match its own export.
-      await visit(page, links.request);
-      await eventuallyEqual(() => screenState(page), links.request.state);
+      await visit(page, UNEXPORTED);
+      await eventuallyEqual(() => screenState(page), UNEXPORTED.state);
       await assertScreen(`#/${state.screen ?? "deletion"}`, state.screen ?? "deletion");
       await openFile(page, frozenPath(file, release));
       // v0.1.0 created no pods for StatefulSets and DaemonSets, so this scenario now has more objects and steps.
@@ -77,6 +99,47 @@ for (const release of RELEASES) {
         });
       }
     });
+  }
+
+  if (drawings !== undefined) {
+    test(`${release}: each saved drawing opens with its objects, owners and finalizers`, async () => {
+      await visit(page, drawings);
+      assert.deepEqual(await savedDrawings(page), drawings.state);
+    });
+  }
+
+  if (puzzles !== undefined) {
+    test(`${release}: each puzzle resumes its stored moves, and its file opens`, async (t) => {
+      await visit(page, { hash: "#/learn", storage: recorded.puzzleStorage });
+      for (const [file, { route, state, resumed }] of Object.entries(puzzles)) {
+        await t.test(file, async () => {
+          await navigate(page, route);
+          await eventuallyEqual(() => screenState(page), resumed);
+          await assertScreen("#/learn", "lessons");
+          await openLessonFile(page, frozenPath(file, release));
+          await eventuallyEqual(() => screenState(page), state);
+        });
+      }
+    });
+  }
+
+  for (const [name, { file, storage, course, state }] of Object.entries(progress)) {
+    for (const source of ["browser storage", "a file"]) {
+      test(`${release}: progress from ${source} is listed and exported: ${name}`, async () => {
+        await visit(page, { hash: "#/learn", storage: source === "a file" ? {} : storage });
+        if (course !== undefined) {
+          await openLessonFile(page, COURSE_FILES);
+          await eventuallyEqual(() => listedRoutes(page), course);
+        }
+        if (source === "a file") {
+          await importProgress(page, frozenPath(file, release));
+        }
+        await eventuallyEqual(() => screenState(page), state);
+        const [before, now] = [frozen(file, release), await exportProgress(page)];
+        assert.deepEqual(started(now), started(before));
+        assert.deepEqual(removed(shape(before), shape(now)), []);
+      });
+    }
   }
 }
 

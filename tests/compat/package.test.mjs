@@ -1,7 +1,7 @@
 // The npm package keeps the exports, CLI flags, exit codes, JSON keys, events and scenario results of each release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { figureState } from "./helpers/app-state.mjs";
+import { figureState, motionState } from "./helpers/app-state.mjs";
 import { mount } from "./helpers/element-page.mjs";
 import { FIGURE_VIEWS } from "./helpers/element-probes.mjs";
 import { frozen, RELEASES } from "./helpers/fixtures.mjs";
@@ -57,10 +57,21 @@ for (const release of RELEASES) {
   }
 }
 
-for (const view of FIGURE_VIEWS) {
-  test(`ff55295: the element shows each frame of the ${view} frame file`, async () => {
-    const { frames, wide } = frozen(`figures/${view}.json`, "ff55295");
-    const { element, call, event } = await mount({ controls: "figure", src: `/compat/ff55295/figures/${view}.json` });
+/** The frame files of b0935944 that have `motion`. */
+const MOVING_VIEWS = ["deletion", "expectations"];
+
+const FRAME_FILES = [
+  ...FIGURE_VIEWS.map((view) => ["ff55295", view]),
+  ...MOVING_VIEWS.map((view) => ["b0935944", view]),
+];
+
+for (const [release, view] of FRAME_FILES) {
+  test(`${release}: the element shows each frame of the ${view} frame file`, async () => {
+    const { frames, wide } = frozen(`figures/${view}.json`, release);
+    const { element, call, event } = await mount({
+      controls: "figure",
+      src: `/compat/${release}/figures/${view}.json`,
+    });
     for (const [step, { caption, seconds }] of frames.entries()) {
       const detail = await event("step", { step });
       assert.deepEqual([detail.steps, detail.seconds], [frames.length - 1, seconds]);
@@ -69,6 +80,37 @@ for (const view of FIGURE_VIEWS) {
       assert.deepEqual(await figureState(element), { caption, shapes: shapes.length, texts });
       await call("step");
     }
+  });
+}
+
+for (const view of MOVING_VIEWS) {
+  test(`b0935944: the element plays the motion of the ${view} frame file`, async () => {
+    const { wide, motion } = frozen(`figures/${view}.json`, "b0935944");
+    const keysOf = (groups) => groups.map((group) => wide.groups[group].key);
+    // Blending the frames directly would not show these groups.
+    const inFrames = new Set(keysOf(wide.frames.flat()));
+    const between = motion.wide.map((keyframes) =>
+      keysOf(keyframes.flatMap(({ groups }) => groups)).filter((key) => !inFrames.has(key)),
+    );
+    const step = between.findIndex((keys) => keys.length > 0);
+    assert.notEqual(step, -1, "the fixture has no group that only its motion shows");
+
+    const attributes = { controls: "figure", src: `/compat/b0935944/figures/${view}.json`, step: String(step) };
+    const { page, element, call, event } = await mount(attributes, { motion: true });
+    await event("step", { step });
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 60_000);
+    await call("step");
+    const missing = new Set(between[step]);
+    for (let isMoving = true; isMoving; await page.clock.runFor(50)) {
+      const state = await motionState(element);
+      isMoving = state.isMoving;
+      for (const key of state.keys) {
+        missing.delete(key);
+      }
+    }
+    await page.clock.resume();
+    assert.deepEqual([...missing], []);
   });
 }
 

@@ -1,64 +1,43 @@
 // Records links, exported scenarios, browser storage and lessons by operating a released app. See README.md.
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { extname } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import { copied, openApp, WORKBENCH } from "../e2e/helpers/app.mjs";
-import { startBrowser } from "../e2e/helpers/browser.mjs";
-import { openFile, openLessonFile, openSourceDialog, settingsState, VIEWPORT } from "./helpers/app-state.mjs";
-import { frozen, frozenPath } from "./helpers/fixtures.mjs";
+import { copied, WORKBENCH } from "../e2e/helpers/app.mjs";
+import {
+  listedRoutes,
+  openFile,
+  openLessonFile,
+  openSourceDialog,
+  savedDrawings,
+  settingsState,
+} from "./helpers/app-state.mjs";
+import { frozenPath } from "./helpers/fixtures.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
-import { chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
+import { chooseMore, chooseSource, chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
 import { DELETION_CASES, draw } from "./record/deletion.mjs";
-import { path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
+import { recordLearning } from "./record/learn.mjs";
+import { open, recorded, savedFile, storedOver, withState } from "./record/recording.mjs";
+import { path, RELEASE, since, writeFixture } from "./record/release.mjs";
+import { addObject, drawOnStage, STAGE_CASES } from "./record/stage.mjs";
 import { VIEW_CASES } from "./record/views.mjs";
 
 /**
  * `prepare` operates the app, starting at `route`. Each case is recorded as a link; also as a scenario file if it is
  * `exported`, and as browser storage if it is `stored`.
  */
-const CASES = { ...DELETION_CASES, ...(since("ff55295") ? VIEW_CASES : {}) };
-
-const browser = await startBrowser(after);
-const recorded = existsSync(frozenPath("app.json", RELEASE))
-  ? frozen("app.json", RELEASE)
-  : { links: {}, scenarios: {}, storage: {} };
-after(() => writeJson("app.json", recorded));
-
-async function open(t, hash = WORKBENCH, expected = undefined) {
-  const permissions = ["clipboard-read", "clipboard-write"];
-  const page = await openApp(browser, t, { viewport: VIEWPORT, permissions, hash, expected });
-  await stableState(page);
-  return page;
-}
-
-/** Adds the state in which the release opens a link or browser storage. */
-async function withState(t, start) {
-  const page = await open(t, "#/hash");
-  await visit(page, start);
-  const state = await stableState(page);
-  await page.close();
-  return { ...start, state };
-}
-
-/** Calls `reload`, and returns the route and what was stored before the app started again and removed entries. */
-async function storedOver(page, reload = () => page.reload()) {
-  await page.addInitScript(() => {
-    globalThis.stored = {
-      hash: location.hash,
-      storage: { local: { ...localStorage }, session: { ...sessionStorage } },
-    };
-  });
-  await Promise.all([page.waitForEvent("load"), reload()]);
-  return page.evaluate(() => globalThis.stored);
-}
+const CASES = {
+  "v0.1.0": DELETION_CASES,
+  ff55295: { ...DELETION_CASES, ...VIEW_CASES },
+  b0935944: STAGE_CASES,
+}[RELEASE];
 
 async function recordExport(t, page, name, route) {
-  const [download] = await Promise.all([page.waitForEvent("download"), click(page, LABELS.export)]);
-  const file = `scenarios/${name}${extname(download.suggestedFilename())}`;
-  writeFixture(file, readFileSync(await download.path()));
+  const saved = await savedFile(page, LABELS.export);
+  const file = `scenarios/${name}${extname(saved.name)}`;
+  writeFixture(file, saved.bytes);
   const fresh = await open(t, route);
   await openFile(fresh, frozenPath(file, RELEASE));
   recorded.scenarios[file] = await stableState(fresh);
@@ -97,17 +76,36 @@ for (const [name, { route, prepare, exported, stored }] of Object.entries(CASES)
   });
 }
 
-test("unsaved drawing", async (t) => {
-  const page = await open(t);
-  await draw(page);
-  await stableState(page);
-  // Only the drawing is stored until the page is hidden.
-  const storage = await page.evaluate(() => ({ local: { ...localStorage }, session: { ...sessionStorage } }));
-  recorded.storage["unsaved drawing"] = await withState(t, { storage });
-});
+if (since("b0935944")) {
+  test("saved drawings", async (t) => {
+    const page = await open(t);
+    await addObject(page, "Pod");
+    await drawOnStage(page);
+    await chooseSource(page, "New drawing");
+    await addObject(page, "Deployment");
+    // An edited upload is kept in `sessionStorage`.
+    await openFile(page, path("tests/compat/inputs/volume.json"));
+    await stableState(page);
+    await addObject(page, "ConfigMap");
+    page.on("dialog", (dialog) => dialog.accept());
+    const stored = await storedOver(page);
+    await visit(page, stored);
+    recorded.drawings = { ...stored, state: await savedDrawings(page) };
+    assert.equal(recorded.drawings.state.length, 4);
+  });
+} else {
+  test("unsaved drawing", async (t) => {
+    const page = await open(t);
+    await draw(page);
+    await stableState(page);
+    // Only the drawing is stored until the page is hidden.
+    const storage = await page.evaluate(() => ({ local: { ...localStorage }, session: { ...sessionStorage } }));
+    recorded.storage["unsaved drawing"] = await withState(t, { storage });
+  });
+}
 
 test("crash recovery", async (t) => {
-  const page = await open(t, recorded.links.drawn.hash);
+  const page = await open(t, (recorded.links.drawn ?? recorded.links["drawn-actions"]).hash);
   await page.evaluate(() => {
     dispatchEvent(new ErrorEvent("error", { error: new WebAssembly.RuntimeError("unreachable") }));
   });
@@ -118,20 +116,29 @@ test("crash recovery", async (t) => {
 test("settings", async (t) => {
   const page = await open(t, WORKBENCH, /404/);
   await chooseVersion(page, "1.32");
-  await click(page, /^Theme/);
-  await click(page, /^Theme/);
+  if (since("b0935944")) {
+    await chooseMore(page, "Light");
+  } else {
+    await click(page, /^Theme/);
+    await click(page, /^Theme/);
+  }
   await openSourceDialog(page);
   await page.locator("#cluster-base").fill("/cluster/");
   await page.locator("#cluster-namespace").fill("shop");
   await click(page, "Read this cluster");
-  await page.locator("button.language").click();
+  if (since("b0935944")) {
+    await page.keyboard.press("Escape");
+    await chooseMore(page, "中文");
+  } else {
+    await page.locator("button.language").click();
+  }
   const storage = { local: (await storedOver(page)).storage.local, session: {} };
   await visit(page, { hash: WORKBENCH, storage });
   await openSourceDialog(page);
   recorded.settings = { storage, state: await settingsState(page) };
 });
 
-if (since("ff55295")) {
+if (RELEASE === "ff55295") {
   // No release wrote `#v2/`. Its content is that of `#v3/` for a dump, without `minor` and with every field of `place`.
   test("v2", async (t) => {
     const packed = Buffer.from(recorded.links["no-namespaces-1.34"].hash.slice("#v3/".length), "base64url");
@@ -164,10 +171,16 @@ if (since("ff55295")) {
     // A built-in lesson can gain or lose pages.
     delete recorded.storage["started lesson"].state.pages;
   });
+}
 
+if (since("b0935944")) {
+  recordLearning();
+}
+
+if (since("ff55295")) {
   test("lessons", async (t) => {
     const page = await open(t, "#/learn");
-    const routes = await page.locator(".lesson-list li a").evaluateAll((links) => links.map(({ hash }) => hash));
+    const routes = await listedRoutes(page);
     const names = readdirSync(path("www/lessons")).filter((name) => name.endsWith(".yaml"));
     recorded.lessons = {};
     for (const [index, name] of names.sort().entries()) {

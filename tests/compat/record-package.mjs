@@ -6,25 +6,33 @@ import { isDeepStrictEqual } from "node:util";
 import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
 import { frozen, frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
 import { probesOf } from "./helpers/package-probes.mjs";
-import { path, RELEASE, since, writeFixture, writeJson } from "./record/release.mjs";
+import { path, RELEASE, writeFixture, writeJson } from "./record/release.mjs";
 
-/** The scenario of each view's frame file. */
+/** The scenario and the view of each frame file. */
 const FIGURES = {
-  deletion: "www/samples/lessons/finalizer.yaml",
-  nodes: "tests/compat/ff55295/scenarios/nodes-changed.json",
-  expectations: "www/samples/expectations/restart.json",
-  hash: "www/samples/hash/collision.yaml",
+  ff55295: {
+    deletion: ["www/samples/lessons/finalizer.yaml", "deletion"],
+    nodes: ["tests/compat/ff55295/scenarios/nodes-changed.json", "nodes"],
+    expectations: ["www/samples/expectations/restart.json", "expectations"],
+    hash: ["www/samples/hash/collision.yaml", "hash"],
+  },
+  b0935944: {
+    deletion: ["www/samples/lessons/finalizer.yaml", "deletion"],
+    expectations: ["www/samples/expectations/restart.json", "expectations"],
+    options: ["tests/compat/inputs/options.yaml", "deletion"],
+    challenge: ["tests/compat/inputs/lesson.yaml", "deletion"],
+  },
 };
 
-if (since("ff55295")) {
+if (RELEASE === "ff55295") {
   for (const name of ["lost-add.json", "lost-deletion.json"]) {
     writeFixture(`scenarios/${name}`, readFileSync(path(`www/samples/expectations/${name}`)));
   }
-  for (const [view, scenario] of Object.entries(FIGURES)) {
-    const output = frozenPath(`figures/${view}.json`, RELEASE);
-    const { code, stderr } = await kubeloupe(["figure", path(scenario), "--lens", view, "-o", output]);
-    assert.equal(code, 0, stderr);
-  }
+}
+for (const [name, [scenario, view]] of Object.entries(FIGURES[RELEASE] ?? {})) {
+  const output = frozenPath(`figures/${name}.json`, RELEASE);
+  const { code, stderr } = await kubeloupe(["figure", path(scenario), "--lens", view, "-o", output]);
+  assert.equal(code, 0, stderr);
 }
 
 const earlier = RELEASES.filter((other) => !isAtLeast(other, RELEASE)).map((other) => frozen("probes.json", other));

@@ -12,7 +12,7 @@ import { frozenPath, isAtLeast, RELEASES } from "./helpers/fixtures.mjs";
 const ENTRY_POINTS = ["index", "inline", "worker", "define", "figure", "remark", "markdown-it"];
 
 /** The program in `inputs` that uses what a release added. */
-const CONSUMERS = { "v0.1.0": "consumer.ts", ff55295: "consumer-ff55295.ts" };
+const CONSUMERS = { "v0.1.0": "consumer.ts", ff55295: "consumer-ff55295.ts", b0935944: "consumer-b0935944.ts" };
 
 const declarations = (release, module) => readFileSync(frozenPath(`types/${module}.d.ts`, release), "utf8");
 

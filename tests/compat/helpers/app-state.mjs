@@ -1,6 +1,6 @@
 // Reads the state of the app and the element without depending on their wording. The tests have no other selectors, so
 // only this file changes with the markup.
-import { chooseSource, openFiles } from "../../e2e/helpers/shell.mjs";
+import { chooseSource, download, openFiles } from "../../e2e/helpers/shell.mjs";
 
 export const VIEWPORT = { width: 1440, height: 900 };
 
@@ -72,17 +72,34 @@ const hashState = (page) =>
     };
   });
 
+/** A lesson or a puzzle. They share a screen. */
 const lessonState = (page) =>
   page.evaluate(() => {
-    const { page, pages } =
-      document.querySelector(".lesson-screen .player-host")?.shadowRoot.querySelector(".loupe-player").dataset ?? {};
-    return { page: Number(page), pages: Number(pages) };
+    const player = document.querySelector(".lesson-screen .player-host")?.shadowRoot.querySelector(".loupe-player");
+    const board = player?.querySelector(".board");
+    if (!board) {
+      return { page: Number(player?.dataset.page), pages: Number(player?.dataset.pages) };
+    }
+    const program = [...board.querySelectorAll(".listing li")].map((row) => {
+      const text = row.querySelector(".text").cloneNode(true);
+      for (const select of text.querySelectorAll("select")) {
+        select.remove();
+      }
+      return `${row.classList.contains("nested") ? "  " : ""}${text.textContent}`;
+    });
+    const { phase, outcome } = board.dataset;
+    const moves = Number(board.querySelector(".count-moves")?.textContent.match(/\d+/)[0]);
+    return phase === "break" ? { phase, program, moves, outcome } : { phase, program };
   });
 
 const lessonListState = (page) =>
   page.evaluate(() => ({
     completed: [...document.querySelectorAll(".lesson-list .completed a")].map(({ hash }) => hash).sort(),
   }));
+
+/** The routes of the lessons and puzzles in the list that is shown. */
+export const listedRoutes = (page) =>
+  page.locator(".lesson-list li a").evaluateAll((links) => links.map(({ hash }) => hash));
 
 /** The screen that is shown: `home`, `lessons`, `lesson`, or the name of a view. */
 export const screenName = (page) =>
@@ -133,7 +150,39 @@ export async function openFile(page, path) {
   await openFiles(page, path);
 }
 
-/** Opens a lesson file from the lesson list. */
+/** An object's identity, owners and finalizers, as one line. */
+function objectLine({ kind, metadata: { namespace = "", name, ownerReferences = [], finalizers = [] } }) {
+  const owners = ownerReferences.map((owner) => `${owner.kind}/${owner.name}`);
+  return `${kind} ${namespace}/${name} owners=${owners} finalizers=${finalizers}`;
+}
+
+/** Opens each saved drawing, and reads its objects from its exported scenario. Both levels are sorted. */
+export async function savedDrawings(page) {
+  const rows = page.locator(".sheet-choices li");
+  const drawings = [];
+  for (let index = 0, count = 1; index < count; index += 1) {
+    await idle(page);
+    await chooseSource(page, "Saved drawings");
+    await rows.first().waitFor();
+    count = await rows.count();
+    await rows.nth(index).getByRole("button").first().click();
+    await rows.first().waitFor({ state: "detached" });
+    await idle(page);
+    await page.getByRole("button", { name: "Share", exact: true }).click();
+    const { bytes } = await download(page, page.getByRole("button", { name: "Save scenario" }));
+    await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
+    drawings.push(JSON.parse(bytes).objects.map(objectLine).sort());
+  }
+  return drawings.sort();
+}
+
+/** The content of the progress file that the lesson list exports. */
+export const exportProgress = async (page) =>
+  JSON.parse((await download(page, page.locator(".loupe-progress .export"))).bytes);
+
+export const importProgress = (page, path) => page.locator(".loupe-progress input").setInputFiles(path);
+
+/** Opens a lesson, a puzzle or the files of a course from the lesson list. */
 export const openLessonFile = (page, path) => page.locator('.lesson-own input[type="file"]').setInputFiles(path);
 
 /** The caption of the figure in a `<kube-loupe>`, and the number of shapes and the texts in its picture. */
@@ -146,6 +195,13 @@ export async function figureState(element) {
   }));
 }
 
+/** Whether the picture of a `<kube-loupe>` is moving, and the keys of its groups of shapes. */
+export const motionState = (element) =>
+  element.evaluate(({ shadowRoot }) => ({
+    isMoving: shadowRoot.querySelector("[data-moving]") !== null,
+    keys: [...shadowRoot.querySelectorAll('[part="picture"] [data-key]')].map(({ dataset }) => dataset.key),
+  }));
+
 /** The parts of a `<kube-loupe>`, such as `::part(caption)`. */
 export const partNames = (element) =>
   element.evaluate(({ shadowRoot }) =>
@@ -157,3 +213,28 @@ export const tryFigure = (element) => element.locator("button.try").click();
 
 /** Waits until a `<kube-loupe>` shows a lesson. */
 export const lessonShown = (element) => element.locator(".lesson").waitFor();
+
+/** Waits until a `<kube-loupe>` shows a puzzle. */
+export const puzzleShown = (element) => element.locator('[part="puzzle"]').waitFor();
+
+/** Takes the option of a lesson's choice that has this label in the lesson's file. */
+export const chooseOption = (element, label) => element.getByRole("button", { name: label }).click();
+
+/** Selects the answer with this label in the lesson's file, and checks it. */
+export async function answerQuestion(element, label) {
+  await element.locator(".options button", { hasText: label }).click();
+  await element.locator(".next").click();
+}
+
+/** Checks the program of a puzzle that is being fixed. */
+export const checkProgram = (element) => element.locator(".dock .next").click();
+
+/** Waits until the player in a `<kube-loupe>` shows its kubectl prompt. */
+export const promptShown = (element) => element.locator(".prompt input:visible").waitFor();
+
+/** Runs a kubectl command in a lesson's challenge. */
+export async function runInChallenge(element, command) {
+  await element.locator(".challenge .loading").waitFor({ state: "detached" });
+  await element.locator(".prompt input").fill(command);
+  await element.locator(".prompt input").press("Enter");
+}

@@ -1,7 +1,7 @@
 // The probes of `kubeloupe` and `kubectl loupe`: the exit code of each command line, and the shape of its JSON.
 import { execFile } from "node:child_process";
 import { readdirSync } from "node:fs";
-import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -14,6 +14,7 @@ import { shape } from "./shape.mjs";
 export const SHOP = "dumps/shop-cluster/everything.json";
 export const STUCK = "dumps/stuck-cluster/everything.json";
 export const VOLUME = "compat/inputs/volume.json";
+const FULL = "dumps/full-cluster/everything.json.gz";
 const SMALL = "compat/inputs/no-namespaces.json";
 const SCENARIO = "compat/v0.1.0/scenarios/drawn.json";
 const VERSION =
@@ -60,12 +61,29 @@ const COMMAND_LINES = {
     "hash -h",
     "-V",
   ],
+  b0935944: [
+    `forecast ${VOLUME} pvc --all -n db --fail-on outage,not-simulated -o json`,
+    `forecast ${VOLUME} -f compat/inputs/helm-manifest.yaml --helm-uninstall -n db --fail-on data-loss`,
+    `forecast ${VOLUME} -f compat/inputs/pruned.txt -n db --fail-on data-loss`,
+    `forecast ${FULL} configmap/web-config -n store --fail-on outage -o json`,
+    `forecast ${FULL} node/worker-2 -o json`,
+    `forecast ${SMALL} deploy/web --controllers attachdetach,ttl-after-finished,cronjob`,
+    "hash compat/inputs/deployment.yaml --kubernetes 1.38 --json",
+    "run compat/inputs/options.yaml --json",
+    "run compat/inputs/puzzle.yaml --markdown",
+  ],
 };
 
 const PLUGIN_COMMAND_LINES = [
   "forecast deploy/web --context shop --kubeconfig config --as jane --as-group dev --skip-secrets --cascade background -o json",
   "diagnose --namespace shop --all-namespaces -o json",
   `diagnose ${SMALL}`,
+];
+
+/** The flags that b0935944 passes on to kubectl, which is a mock that ignores their values. */
+const KUBECTL_FLAGS = [
+  "forecast deploy/web -n shop --as-uid 1 --cluster main --user jane --server main -s main --token none",
+  "forecast deploy/web -n shop --certificate-authority ca.crt --client-certificate jane.crt --client-key jane.key --tls-server-name main --insecure-skip-tls-verify --request-timeout 5s",
 ];
 
 const observe = (line, { code, stdout }) => ({
@@ -103,6 +121,20 @@ const lineProbes = (program, lines, execute) =>
 
 const commandProbes = (release) => lineProbes("kubeloupe", COMMAND_LINES[release], (_, args) => run(args));
 
+/** Runs the release's copies of its lessons or puzzles. `summarize` gives what is compared of each result. */
+async function runEach(release, folder, summarize) {
+  const files = readdirSync(frozenPath(folder, release)).sort();
+  const { code, stdout } = await run(["run", ...files.map((file) => `compat/${release}/${folder}/${file}`)]);
+  const results = stdout.trim().split("\n").map(JSON.parse);
+  const summaries = results.map((result, index) => [files[index], summarize(result)]);
+  return { exact: { code, ...Object.fromEntries(summaries) }, names: shape(results) };
+}
+
+const hasPassed = (report) => report?.checks.length > 0 && report.checks.every(({ ok }) => ok);
+
+const runLessons = (release) => () =>
+  runEach(release, "lessons", ({ steps, digest, lesson }) => ({ steps, digest, passed: hasPassed(lesson) }));
+
 export const cliProbes = {
   "v0.1.0": commandProbes("v0.1.0"),
   ff55295: {
@@ -122,15 +154,22 @@ export const cliProbes = {
     async "rule ids"() {
       return { names: JSON.parse((await run(["explain", "--json"])).stdout).map(({ id }) => id) };
     },
-    async "kubeloupe run of each lesson"() {
-      const files = readdirSync(frozenPath("lessons", "ff55295")).sort();
-      const { code, stdout } = await run(["run", ...files.map((file) => `compat/ff55295/lessons/${file}`)]);
-      const results = stdout.trim().split("\n").map(JSON.parse);
-      const lessons = results.map(({ steps, digest, lesson }, index) => [
-        files[index],
-        { steps, digest, passed: lesson?.checks.length > 0 && lesson.checks.every(({ ok }) => ok) },
-      ]);
-      return { exact: { code, ...Object.fromEntries(lessons) }, names: shape(results) };
+    "kubeloupe run of each lesson": runLessons("ff55295"),
+  },
+  b0935944: {
+    ...commandProbes("b0935944"),
+    ...lineProbes("kubectl loupe", KUBECTL_FLAGS, runPlugin),
+    async "kubeloupe figure --width --lang"(t) {
+      const folder = await temporaryFolder(t);
+      const [json, svg] = ["figure.json", "figure.svg"].map((name) => join(folder, name));
+      const options = ["-o", json, "-o", svg, "--width", "narrow", "--lang", "de"];
+      const { code } = await run(["figure", "compat/inputs/options.yaml", ...options]);
+      const { title } = JSON.parse(await readFile(json, "utf8")).lesson;
+      const [, width] = (await readFile(svg, "utf8")).match(/ width="(\d+)/);
+      return { exact: { code, lang: title.lang, isNarrow: Number(width) < 640 } };
     },
+    "kubeloupe run of each lesson of b0935944": runLessons("b0935944"),
+    "kubeloupe run of each puzzle": () =>
+      runEach("b0935944", "puzzles", ({ puzzle }) => ({ passed: hasPassed(puzzle) })),
   },
 };

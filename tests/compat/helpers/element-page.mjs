@@ -7,7 +7,7 @@ import { frozenPath } from "./fixtures.mjs";
 const PAGE = `<!doctype html><html lang="en"><title>Figures</title>
 <link rel="stylesheet" href="/kubeloupe/style.css"><script type="module" src="/kubeloupe/define.js"></script>`;
 
-let opening;
+const pages = {};
 const cleanUps = [];
 after(async () => {
   for (const cleanUp of cleanUps) {
@@ -15,23 +15,29 @@ after(async () => {
   }
 });
 
-/** One page serves all tests of a file, so that the player's module is compiled once. */
-async function openPage() {
+/** The tests of a file share a page, so that the player's module is compiled once. */
+async function openPage(reducedMotion) {
   const scope = { after: (cleanUp) => cleanUps.push(cleanUp) };
   const { url } = await serveSite(scope, { "/": PAGE }, { folders: { "/compat/": frozenPath("..") } });
   const browser = await launch();
   scope.after(() => browser.close());
-  const options = { url: `${url}/`, hash: "", expected: /^kube-loupe: /, reducedMotion: "reduce" };
+  const options = { url: `${url}/`, hash: "", expected: /^kube-loupe: /, reducedMotion };
   return openApp(browser, scope, options);
 }
 
 /**
  * Replaces the page's content with a `<kube-loupe>` and loads it. The fixtures are served at `/compat/`.
  * `call` calls one of its methods, and `event` waits for the latest event of a type whose detail includes `fields`.
+ * `storage` replaces `localStorage`. With `motion`, the page is a separate one, whose clock the caller may control.
  */
-export async function mount(attributes) {
-  opening ??= openPage();
-  const page = await opening;
+export async function mount(attributes, { storage = {}, motion = false } = {}) {
+  const reducedMotion = motion ? "no-preference" : "reduce";
+  pages[reducedMotion] ??= openPage(reducedMotion);
+  const page = await pages[reducedMotion];
+  await page.evaluate((storage) => {
+    localStorage.clear();
+    Object.assign(localStorage, storage);
+  }, storage);
   await page.evaluate((attributes) => {
     const element = document.createElement("kube-loupe");
     for (const [name, value] of Object.entries(attributes)) {
@@ -39,7 +45,7 @@ export async function mount(attributes) {
     }
     const latest = {};
     globalThis.latest = latest;
-    for (const type of ["step", "verdict", "error"]) {
+    for (const type of ["step", "verdict", "answer", "complete", "error"]) {
       element.addEventListener(type, ({ detail }) => Object.assign(latest, { [type]: detail }));
     }
     document.body.replaceChildren(element);
@@ -47,6 +53,7 @@ export async function mount(attributes) {
   }, attributes);
   const element = page.locator("kube-loupe");
   return {
+    page,
     element,
     call: (method, ...args) => element.evaluate((element, [method, args]) => element[method](...args), [method, args]),
     forgetEvents: () => page.evaluate(() => Object.assign(latest, { step: undefined, verdict: undefined })),

@@ -1,6 +1,16 @@
 // The probes of `<kube-loupe>` in a browser.
 import { readFileSync } from "node:fs";
-import { lessonShown, partNames, tryFigure } from "./app-state.mjs";
+import {
+  answerQuestion,
+  checkProgram,
+  chooseOption,
+  lessonShown,
+  partNames,
+  promptShown,
+  puzzleShown,
+  runInChallenge,
+  tryFigure,
+} from "./app-state.mjs";
 import { mount } from "./element-page.mjs";
 import { frozen, frozenPath } from "./fixtures.mjs";
 import { shape } from "./shape.mjs";
@@ -70,3 +80,82 @@ for (const view of FIGURE_VIEWS) {
     return { exact: position(await event("step", { complete: true, seconds })) };
   };
 }
+
+/** The keys of `strings` in b0935944. */
+const STRING_KEYS = `back next play pause try return returnLesson workbench restart step picture variants clock seconds
+  minutes hours choose tried chooseAgain predict selectOne selectAll check reveal rightAnswer wrongAnswer correct
+  incorrect explanation never goalMet goalUnmet goalFailed challenge selectObject wait undo reset hint solution
+  hideSolution solved loading retry delete deleteForeground deleteOrphan deleteForce removeFinalizer removeOwner addOwner
+  allGoalsMet goalLost goalsMetForNow unchanged prompt promptAbout output completions run lesson nextLesson puzzle
+  nextPuzzle completed progress export import imported importInvalid`.split(/\s+/);
+
+const OPTIONS_FRAMES = "/compat/b0935944/figures/options.json";
+
+/** The probes of lessons with options, puzzles and courses, and of the other additions of b0935944. */
+export const learningProbes = {
+  async "element: options, answers and completion"() {
+    const { element, call, event } = await mount({ lesson: OPTIONS_FRAMES });
+    await chooseOption(element, "Orphan the Secret");
+    await answerQuestion(element, "1");
+    const answer = await event("answer");
+    await call("step");
+    const complete = await event("complete");
+    return {
+      exact: { step: answer.step, answers: answer.answers, correct: answer.correct, lesson: complete.lesson },
+      names: [...shape({ answer, complete }), ...(await partNames(element))],
+    };
+  },
+  async "element: challenge of a frame file"() {
+    const { element, call, event } = await mount({ lesson: "/compat/b0935944/figures/challenge.json" });
+    await call("seek", 3);
+    await runInChallenge(element, "kubectl delete cm b");
+    return { exact: (await event("complete")).title };
+  },
+  async "element: puzzles"() {
+    const names = [];
+    for (const puzzle of ["late-finalizer", "/compat/inputs/puzzle.yaml"]) {
+      const { element } = await mount({ puzzle });
+      await puzzleShown(element);
+      names.push(...(await partNames(element)));
+    }
+    return { names: [...new Set(names)] };
+  },
+  async "element: a course resumes a stored fix"() {
+    const { storage } = frozen("app.json", "b0935944").progress["built-in"];
+    const course = "cascade puzzles/late-finalizer";
+    const id = "kubeloupe.lesson.puzzles/late-finalizer";
+    // A course opens at its first unfinished entry.
+    const unfinished = JSON.stringify({ ...JSON.parse(storage.local[id]), completed: false });
+    const { element, event } = await mount({ course }, { storage: { ...storage.local, [id]: unfinished } });
+    await checkProgram(element);
+    const complete = await event("complete");
+    return {
+      exact: [complete.lesson, complete.program, complete.course.completed, complete.course.total],
+      names: [...shape(complete), ...(await partNames(element))],
+    };
+  },
+  async "element: a course list resumes the lesson at a URL"() {
+    const storage = {
+      "kubeloupe.lesson.owners": '{"page":0,"completed":true}',
+      "kubeloupe.lesson./compat/inputs/options.yaml": '{"page":1,"completed":false}',
+    };
+    const { event } = await mount({ course: "/compat/inputs/course.json" }, { storage });
+    return { exact: position(await event("step")) };
+  },
+  async "element: keys of strings"() {
+    const { page } = await mount({ lesson: OPTIONS_FRAMES });
+    const warnings = new Set();
+    const listener = (message) => message.type() === "warning" && warnings.add(message.text());
+    page.on("console", listener);
+    // Each unknown key causes one warning.
+    const strings = JSON.stringify(Object.fromEntries([...STRING_KEYS, "unknown"].map((key) => [key, key])));
+    await lessonShown((await mount({ lesson: OPTIONS_FRAMES, strings })).element);
+    page.off("console", listener);
+    return { exact: { unknownKeys: warnings.size } };
+  },
+  async "element: three-zones and the prompt"() {
+    const { element, event } = await mount({ controls: "prompt", scenario: "three-zones" });
+    await promptShown(element);
+    return { names: shape(await event("step", { complete: true })) };
+  },
+};

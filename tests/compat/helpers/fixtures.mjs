@@ -2,7 +2,12 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 /** The fixture folders, oldest first. */
-export const RELEASES = ["v0.1.0", "ff55295"];
+export const RELEASES = ["v0.1.0", "ff55295", "b0935944"];
+
+/** The paths of a course list and of the files that it names. */
+export const COURSE_FILES = ["course.json", "options.yaml", "puzzle.yaml"].map((name) =>
+  fileURLToPath(new URL(`../inputs/${name}`, import.meta.url)),
+);
 
 /** The path of a file recorded from a release. */
 export const frozenPath = (name, release = RELEASES[0]) =>

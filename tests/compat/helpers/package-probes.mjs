@@ -3,7 +3,7 @@
 import { createReadStream, readdirSync, readFileSync } from "node:fs";
 import { fixture } from "../../../web/npm/test/helpers/cli.mjs";
 import { cliProbes, SHOP, STUCK, VOLUME } from "./cli-probes.mjs";
-import { elementProbes } from "./element-probes.mjs";
+import { elementProbes, learningProbes } from "./element-probes.mjs";
 import { frozenPath, isAtLeast, RELEASES } from "./fixtures.mjs";
 import { shape } from "./shape.mjs";
 
@@ -63,7 +63,7 @@ const scenarioProbes = (release) =>
         const result = await (await entry(".")).run(readFileSync(frozenPath(`scenarios/${file}`, release)));
         const { kubernetes, quiescent, time, steps, digest } = result;
         const objects = result.objects.map(({ ref, fate, at }) => `${ref} ${fate} ${at}`);
-        // For ff55295, the lessons cover the shape of a result.
+        // For later releases, the lessons cover the shape of a result.
         const names = release === "v0.1.0" ? shape(result) : [];
         return { exact: { kubernetes, quiescent, time, steps, digest, objects }, names };
       },
@@ -155,13 +155,39 @@ const ff55295 = {
   async "remark plugin"() {
     const tree = { children: [{ type: "code", lang: "kubeloupe", meta: FENCE_OPTIONS, value: figureScenario() }] };
     (await entry("./remark")).default()(tree, {});
-    return { exact: tree.children[0].data.hName, names: shape(tree) };
+    // `block` is the plugin's own record of the fenced block.
+    const names = shape(tree).filter((path) => !path.startsWith(".children[].block"));
+    return { exact: tree.children[0].data.hName, names };
   },
   async "markdown-it plugin"() {
     const token = { type: "fence", info: `kubeloupe ${FENCE_OPTIONS}`, content: figureScenario(), map: null };
     const ruler = { push: (_, rule) => rule({ tokens: [token] }) };
     (await entry("./markdown-it")).default({ core: { ruler } });
     return { exact: { type: token.type, tag: token.content.match(/^<([\w-]+)/)?.[1] } };
+  },
+};
+
+const input = (name) => readFileSync(fixture(`compat/inputs/${name}`), "utf8");
+
+const b0935944 = {
+  ...cliProbes.b0935944,
+  ...learningProbes,
+  async "forecast() with helmUninstall"() {
+    const { forecast } = await entry(".");
+    const question = { manifests: input("helm-manifest.yaml"), namespace: "db", cascade: "background" };
+    const deleted = async (helmUninstall) => {
+      const { forecasts } = await forecast(input("volume.json"), { ...question, helmUninstall });
+      return forecasts[0].objects
+        .filter(({ fate }) => fate === "deleted")
+        .map(({ ref }) => ref)
+        .sort();
+    };
+    return { exact: { kubectl: await deleted(false), helm: await deleted(true) } };
+  },
+  async "figure() of a lesson"() {
+    const result = (await entry("./figure")).figure(input("options.yaml"), { layouts: { wide: { width: 880 } } });
+    const frames = JSON.parse(result.frames, (key, value) => (key === "groups" ? [] : value));
+    return { exact: { wide: frames.wide.width, hasNarrow: "narrow" in frames }, names: shape({ ...result, frames }) };
   },
 };
 
@@ -173,6 +199,7 @@ const ADDED = {
     ...scenarioProbes("v0.1.0"),
   }),
   ff55295: () => ({ ...ff55295, ...scenarioProbes("ff55295") }),
+  b0935944: () => ({ ...b0935944, ...scenarioProbes("b0935944") }),
 };
 
 /** The probes that apply to a release, by name. */

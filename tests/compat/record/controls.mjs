@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import { screenState } from "../helpers/app-state.mjs";
-import { RELEASE } from "./release.mjs";
+import { RELEASE, since } from "./release.mjs";
 
 export const LABELS = {
   "v0.1.0": {
@@ -20,6 +20,12 @@ export const LABELS = {
     applyFix: "Simulate this fix",
     removeFinalizer: "Remove finalizer: example.com/hold",
     export: /^(JSON|YAML|Save scenario)$/,
+  },
+  b0935944: {
+    copyLink: "Copy link",
+    manual: "Manual",
+    applyFix: "Simulate this fix",
+    export: "Save scenario",
   },
 }[RELEASE];
 
@@ -49,8 +55,17 @@ export async function press(page, ...keys) {
   }
 }
 
+/** Chooses an item of one of the top bar's menus, which exist since b0935944. */
+async function chooseInTopBar(page, menu, hasText) {
+  await page.locator(`.top ${menu} > button`).click();
+  await page.locator(`.top ${menu} [role^="menuitem"]`, { hasText }).first().click();
+}
+
+export const chooseSource = (page, name) => chooseInTopBar(page, ".source", name);
+export const chooseMore = (page, name) => chooseInTopBar(page, ".more-menu", name);
+
 export async function chooseVersion(page, name) {
-  await page.locator(".version-button").click();
+  await (since("b0935944") ? chooseSource(page, "Kubernetes version") : page.locator(".version-button").click());
   await page.getByRole("radio", { name }).click();
   await page.keyboard.press("Escape");
   await stableState(page);

@@ -1,0 +1,172 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+objects:
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: web, namespace: shop, uid: a1f3 }
+    spec: &spec
+      replicas: 1
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: { containers: [{ name: web, image: nginx }] }
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata:
+      name: web-1
+      namespace: shop
+      uid: b27c
+      labels: { app: web }
+      ownerReferences:
+        - { apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3, controller: true, blockOwnerDeletion: true }
+    spec: *spec
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      name: web-1-a
+      namespace: shop
+      labels: { app: web }
+      ownerReferences:
+        - { apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: b27c, controller: true, blockOwnerDeletion: true }
+    spec: { nodeName: node-1, terminationGracePeriodSeconds: 30 }
+    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+actions:
+  - delete: { kind: Deployment, namespace: shop, name: web, propagationPolicy: Background }
+expect:
+  objects:
+    - { ref: Deployment shop/web, fate: deleted, at: 0s }
+    - { ref: Pod shop/web-1-a, fate: deleted, at: ">= 30s" }
+
+lesson:
+  title:
+    en: Background, foreground and orphan
+    zh: 后台、前台与孤立删除
+  question:
+    en: When a Deployment is gone, are its Pods gone too?
+    zh: Deployment 消失时，它的 Pod 也消失了吗？
+  variants:
+    - name: background
+      label: { en: Background, zh: "后台 `background`" }
+    - name: foreground
+      label: { en: Foreground, zh: "前台 `foreground`" }
+      set:
+        actions: [{ delete: { kind: Deployment, namespace: shop, name: web, propagationPolicy: Foreground } }]
+    - name: orphan
+      label: { en: Orphan, zh: "孤立 `orphan`" }
+      set:
+        actions: [{ delete: { kind: Deployment, namespace: shop, name: web, propagationPolicy: Orphan } }]
+  steps:
+    - say:
+        en: Here are three copies of one app, whose Pod takes 30 seconds to stop. Delete each Deployment with a different `--cascade` option.
+        zh: 这是同一个应用的三份副本，其中的 Pod 需要 30 秒才能停止。请分别用不同的 `--cascade` 选项删除各个 Deployment。
+      options:
+        # Each variant's own action is the deletion.
+        - label: { en: Delete all three, zh: 三个都删除 }
+          command: kubectl delete deployment web --cascade=POLICY
+    - at: request Deployment shop/web
+      say:
+        en: Background is kubectl's default. That Deployment is gone at once, while its Pod still runs.
+        zh: 后台删除是 kubectl 的默认方式。Deployment 立即消失，而它的 Pod 还在运行。
+    - in: foreground
+      ask:
+        en: The marker `foregroundDeletion`, a *finalizer*, keeps an owner until its dependents are gone. They are deleted in the same way. Which object disappears first?
+        zh: '`foregroundDeletion` 这个标记是一个 *Finalizer*，它把属主保留到依赖对象消失为止。依赖对象也以同样的方式删除。哪个对象最先消失？'
+      next: removed
+      choices:
+        - value: Deployment shop/web
+          why:
+            en: The Deployment gets the first request, but it waits for the ReplicaSet.
+            zh: Deployment 最先收到请求，但它要等待 ReplicaSet。
+        - value: ReplicaSet shop/web-1
+          why:
+            en: The ReplicaSet is an owner too, so it waits for the Pod.
+            zh: ReplicaSet 也是属主，所以它要等待 Pod。
+        - Pod shop/web-1-a
+      why:
+        en: The requests travel down from the owner, and the objects disappear from the bottom up.
+        zh: 删除请求从属主向下传递，对象则自下而上地消失。
+    - in: orphan
+      ask:
+        en: The `orphan` finalizer keeps an owner until no object refers to it any more. Which objects will lose an owner reference?
+        zh: '`orphan` Finalizer 把属主保留到不再有对象引用它为止。哪些对象会失去属主引用？'
+      all: referenceRemoved
+      choices:
+        - value: ReplicaSet shop/web-1
+          why:
+            en: The ReplicaSet refers to the Deployment, so its reference has to go.
+            zh: ReplicaSet 引用了 Deployment，所以这个引用必须移除。
+        - value: Pod shop/web-1-a
+          why:
+            en: The Pod refers to the ReplicaSet, which nobody deleted.
+            zh: Pod 引用的是 ReplicaSet，而 ReplicaSet 并没有被删除。
+      why:
+        en: Orphaning affects only direct dependents.
+        zh: 孤立只影响直接的依赖对象。
+    - at: removed Deployment shop/web
+      in: orphan
+      say:
+        en: "Orphan: the garbage collector removes the ReplicaSet's reference, and then the finalizer. The Deployment disappears alone."
+        zh: 孤立：垃圾收集器先移除 ReplicaSet 的引用，再移除 Finalizer。只有 Deployment 消失了。
+    - at: terminating Pod shop/web-1-a
+      say:
+        en: With background and with foreground deletion, the Pod starts to stop within a second. Neither policy stops it faster.
+        zh: 无论后台还是前台删除，Pod 都在一秒内开始停止。哪种策略都不会让它停得更快。
+    - at: 1s
+      in: foreground
+      say:
+        en: "But the foreground owners are still there. Each waits for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
+        zh: "但前台删除的属主都还在。它们各自等待下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
+      options:
+        - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
+    - at: removed Pod shop/web-1-a
+      say:
+        en: Both Pods stop at the same time. In the background, the Pod outlived its Deployment by 30 seconds.
+        zh: 两个 Pod 同时停止。在后台删除中，Pod 比它的 Deployment 多存在了 30 秒。
+    - at: removed ReplicaSet shop/web-1
+      in: foreground
+      say:
+        en: "Foreground: nothing blocks the ReplicaSet now, so the collector removes its finalizer. The Deployment is next."
+        zh: 前台：ReplicaSet 不再被阻塞，垃圾收集器移除了它的 Finalizer。接下来轮到 Deployment。
+    - at: end
+      say:
+        en: Only foreground deletion keeps the Deployment until its Pods are gone. Background cleans up afterwards, and orphan leaves them running.
+        zh: 只有前台删除会把 Deployment 保留到 Pod 消失之后。后台删除是事后清理，孤立删除则让 Pod 继续运行。
+  challenge:
+    task:
+      en: You want to debug this Pod with no controller managing it. Remove the Deployment *and* the ReplicaSet, but keep the Pod. Their controllers are running.
+      zh: 你想在没有控制器干预的情况下调试这个 Pod。请把 Deployment 和 ReplicaSet *都*删除，但保留 Pod。注意，它们的控制器正在运行。
+    wait: 30s
+    set:
+      controllers: [garbagecollector, kubelet, deployment, replicaset]
+    goals:
+      - say: { en: The Deployment and the ReplicaSet are gone, zh: Deployment 和 ReplicaSet 都已消失 }
+        expect:
+          - { ref: Deployment shop/web, fate: deleted }
+          - { ref: ReplicaSet shop/web-1, fate: deleted }
+      - say: { en: The Pod keeps running, zh: Pod 继续运行 }
+        keeps: [Pod shop/web-1-a]
+        why:
+          en: The Pod is being deleted. Only an orphan deletion of its owner leaves it running.
+          zh: Pod 正在被删除。只有以孤立方式删除它的属主，它才会继续运行。
+      - say: { en: No replacement is created, zh: 没有创建任何替代对象 }
+        never: created
+        why:
+          en: An owner that still exists replaces the dependent that it has lost.
+          zh: 只要属主还在，它就会为失去的依赖对象创建替代品。
+    hint:
+      en: "`--cascade=orphan` cuts one level. What does a Deployment do when its ReplicaSet disappears?"
+      zh: "`--cascade=orphan` 只断开一层关系。想一想：ReplicaSet 消失后，Deployment 会做什么？"
+    why:
+      en: You orphaned one level at a time, from the top. In the other order, the Deployment would have created a new ReplicaSet.
+      zh: 你自上而下逐层孤立。如果顺序相反，Deployment 会创建新的 ReplicaSet。
+    right:
+      - [kubectl delete deployment web --cascade=orphan, kubectl delete replicaset web-1 --cascade=orphan]
+    wrong:
+      - do: [kubectl delete deployment web --cascade=orphan, kubectl delete replicaset web-1]
+        why:
+          en: Orphaning the ReplicaSet did not change the Pod. It still belonged to the ReplicaSet.
+          zh: 孤立 ReplicaSet 并不会改变 Pod，它仍然属于 ReplicaSet。
+      - do: [kubectl delete replicaset web-1 --cascade=orphan]
+        why:
+          en: The Deployment still wanted a ReplicaSet, so it created one.
+          zh: Deployment 仍然需要一个 ReplicaSet，于是又创建了一个。

@@ -1,0 +1,220 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+title: Expectations and slow start
+kubernetes: "1.35"
+controllers: [replicaset, kubelet]
+stepByRequest: true
+# Pods stay pending, so that their only watch events are creations and deletions.
+latency: { podStart: 24h }
+objects:
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: web, namespace: shop, uid: web, generation: 1 }
+    spec:
+      replicas: 0
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: { containers: [{ name: web, image: nginx }] }
+actions:
+  - { at: 0s, fault: { lagEvents: { kind: Pod, by: 5s } } }
+  - { at: 2s, fault: { lagEvents: { kind: Pod, by: 0s } } }
+  - { at: 20s, fault: { quota: { namespace: shop, pods: 8 } } }
+until: 21s
+lesson:
+  title:
+    en: Expectations and slow start
+    zh: 预期与慢启动
+  question:
+    en: Why doesn't a stale cache cause duplicate Pods?
+    zh: 缓存过时，为什么不会导致 Pod 被重复创建？
+  view: expectations
+  variants:
+    - name: real
+      label:
+        en: With expectations
+        zh: 启用预期
+    - name: naive
+      label:
+        en: Without (hypothetical)
+        zh: 停用预期（假设）
+      set:
+        actions:
+          - { at: 0s, fault: { ignoreExpectations: {} } }
+          - { at: 0s, fault: { lagEvents: { kind: Pod, by: 5s } } }
+          - { at: 2s, fault: { lagEvents: { kind: Pod, by: 0s } } }
+          - { at: 20s, fault: { quota: { namespace: shop, pods: 8 } } }
+  steps:
+    - at: 1s
+      say:
+        en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones in the API server. Here, watch events take 5 seconds to reach the cache.
+        zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并在 API 服务器中创建缺少的部分。这里的监视事件需要 5 秒才能到达缓存。
+      options:
+        - label:
+            en: Scale `web` to 3
+            zh: 把 `web` 扩容到 3
+          on: ReplicaSet shop/web
+          kubectl: kubectl scale replicaset web --replicas=3
+    - at: expectsCreations
+      say:
+        en: "Before it sends any request, the real controller records its **expectations**: 3 creations that it has not observed yet."
+        zh: 真实的控制器在发送请求之前先记下**预期**：有 3 次创建尚未观察到。
+    - at: batch (2)
+      say:
+        en: Both controllers have created 3 Pods. The ADD events are still on their way, so both caches are empty.
+        zh: 两个控制器都创建了 3 个 Pod。ADD 事件还在路上，因此两边的缓存都是空的。
+    - in: naive
+      ask:
+        en: Another sync starts at once. **Without** expectations, how many more Pods are created before the first event arrives?
+        zh: 下一次同步马上开始。**停用**预期时，在第一个事件到达之前还会创建几个 Pod？
+      count: created
+      before: observed
+      choices:
+        - value: 0
+          why:
+            en: The controller never counts in the API server, and this one has no record of its own requests.
+            zh: 控制器从不在 API 服务器中计数，而这个控制器也不记得自己发出的请求。
+        - value: 1
+          why:
+            en: A sync does not stop after one Pod. It creates the whole difference.
+            zh: 一次同步不会只创建一个 Pod，而是补足全部差额。
+        - 3
+      why:
+        en: The sync counts 0 Pods in the cache and wants 3.
+        zh: 同步时缓存中有 0 个 Pod，而期望是 3 个。
+    - at: 1500ms
+      say:
+        en: Without expectations, that makes 6 Pods. The real controller also counts 0 of 3, but it still expects 3 events, so it creates nothing.
+        zh: 停用预期时，这样就有了 6 个 Pod。真实的控制器同样数到 0 个，但它还在等 3 个事件，因此不会创建。
+    - at: fulfilled
+      in: real
+      say:
+        en: Each Pod that reaches the cache lowers the counter, whichever event brings it there. At 0, the controller can scale again. Expectations that are 5 minutes old no longer count.
+        zh: 每有一个 Pod 到达缓存，计数就减一，无论是哪种事件带来的。减到 0 后，控制器可以再次扩缩容。超过 5 分钟的预期不再生效。
+    - at: terminating
+      nth: 3
+      in: naive
+      say:
+        en: The other controller now counts 6 Pods, and has to delete 3 of them.
+        zh: 另一个控制器现在数到 6 个 Pod，只好删除其中 3 个。
+    - at: 20s
+      say:
+        en: Next, a quota limits the namespace to 8 Pods. The controller does not know about it.
+        zh: 接下来，配额把命名空间限制为 8 个 Pod。控制器并不知道这一点。
+      options:
+        - label:
+            en: Scale `web` to 100
+            zh: 把 `web` 扩容到 100
+          on: ReplicaSet shop/web
+          kubectl: kubectl scale replicaset web --replicas=100
+    - at: batch (2)
+      in: real
+      say:
+        en: The sync needs 97 Pods, but does not send 97 requests at once. With **slow start**, it sends 1, then 2, and doubles each batch until one has a failure.
+        zh: 这次同步需要 97 个 Pod，但不会一次发出 97 个请求。它采用**慢启动**：先发 1 个，再发 2 个，每批翻倍，直到某一批出现失败。
+    - in: real
+      ask:
+        en: There are 6 Pods, and the quota is 8. How many requests does the API server reject in this sync?
+        zh: 现在有 6 个 Pod，配额是 8。本次同步中，API 服务器会拒绝几个请求？
+      detail: batchFailed
+      choices:
+        - value: 1
+          why:
+            en: The requests of a batch are sent together, so the first rejection cannot stop the others.
+            zh: 同一批请求是一起发出的，第一个被拒绝并不能拦住其余的。
+        - 2
+        - value: 4
+          why:
+            en: The next batch has 4 requests, but the quota still has room for 2.
+            zh: 下一批有 4 个请求，但配额还容得下 2 个。
+        - value: 92
+          why:
+            en: 92 Pods do not fit, but the controller stops after the first batch with a failure.
+            zh: 有 92 个 Pod 放不下，但控制器在第一个出现失败的批次之后就停止了。
+      why:
+        en: The next batch has 4 requests, and 2 of them fit the quota. A batch with a failure is the last one.
+        zh: 下一批有 4 个请求，其中 2 个在配额之内。某一批出现失败后，就不再发送后续批次。
+    - at: batchFailed
+      in: real
+      say:
+        en: 2 requests fail, and 90 are never sent. The controller subtracts all 92 from its expectations, because no watch event will come for them.
+        zh: 2 个请求失败，90 个根本没有发出。控制器从预期中减去这 92 个，因为它们不会产生监视事件。
+    - at: batchFailed (1)
+      in: real
+      say:
+        en: Each retry starts with a batch of 1, so it costs one rejected request instead of 92. Expectations prevent duplicates, and slow start keeps failures cheap.
+        zh: 每次重试都从 1 个请求开始，因此只有 1 个请求被拒绝，而不是 92 个。预期防止重复创建，慢启动降低失败的代价。
+  challenge:
+    task:
+      en: The watch event of one new Pod was lost, so scaling `web` to 5 does nothing. Normally that Pod's next update repairs this, but these Pods never change. Get to 5 Pods without creating a sixth.
+      zh: 一个新 Pod 的监视事件丢失了，因此把 `web` 扩容到 5 后毫无反应。通常该 Pod 的下一次更新就能修复，但这里的 Pod 从不变化。请达到 5 个 Pod，且不能创建第 6 个。
+    set:
+      actions:
+        - { at: 0s, fault: { loseNextAdd: { kind: Pod } } }
+        - { at: 1s, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 3 } }
+        - { at: 30s, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 5 } }
+      until: 30m
+    wait: 3m
+    moves:
+      - name: touch
+        label:
+          en: Add a label
+          zh: 添加一个标签
+        on: Pod *
+        kubectl: kubectl label pod $name touched=true --overwrite
+      - name: sync
+        label:
+          en: Add a label, which triggers a sync
+          zh: 添加一个标签以触发同步
+        on: ReplicaSet shop/web
+        kubectl: kubectl label replicaset web touched=true --overwrite
+      - name: restart
+        label:
+          en: Restart the controller manager
+          zh: 重启控制器管理器
+        on: controller
+        actions: [{ fault: { restartControllers: {} } }]
+    goals:
+      - say:
+          en: The missing Pods are created
+          zh: 缺少的 Pod 被创建
+        happens: created
+        times: ">= 5"
+      - say:
+          en: No sixth Pod is created
+          zh: 没有创建第 6 个 Pod
+        happens: created
+        times: "<= 5"
+        why:
+          en: The expectations expired, so the sync trusted a cache that still lacks a Pod. It counted 2 and created 3.
+          zh: 预期已过期，于是同步相信了仍然缺少一个 Pod 的缓存。它数到 2 个，又创建了 3 个。
+    hint:
+      en: Both the counter and the cache are wrong. Find the Pod that the cache lacks. Any event about it would repair both.
+      zh: 计数和缓存都不对。请找出缓存中缺少的那个 Pod，关于它的任何事件都能同时修复两者。
+    why:
+      en: The missing Pod has reached the cache, so the sync counts 3 and creates 2. An update of that Pod is enough. A restart also works, because it lists all Pods again.
+      zh: 缺少的 Pod 进入了缓存，于是同步数到 3 个，再创建 2 个。更新一次该 Pod 就够了。重启也可以，因为它会重新列举所有 Pod。
+    right:
+      - [touch Pod shop/web-87lvh]
+      - [restart]
+    wrong:
+      - do: [sync]
+        why:
+          en: The sync ran, but it still expects one creation, so it created nothing.
+          zh: 同步运行了，但它还在等待一次创建，因此什么也没有创建。
+      - do: [wait, wait]
+        why:
+          en: The expectations have expired, but that neither starts a sync nor repairs the cache.
+          zh: 预期已经过期，但这既不会触发同步，也不会修复缓存。
+      - do: [touch Pod shop/web-p7wr2]
+        why:
+          en: The cache already had that Pod, so the counter did not change.
+          zh: 缓存中本来就有那个 Pod，因此计数没有变化。
+      - do: [touch Pod shop/web-769nl]
+        why:
+          en: That Pod was observed long ago. Look for the one with no copy in the cache.
+          zh: 那个 Pod 早已被观察到。请找在缓存中没有副本的那个。
+      - do: [wait, wait, sync]
+        why:
+          en: With expired expectations, the sync trusted a cache that lacks a Pod. It counted 2 and created 3.
+          zh: 预期过期后，同步相信了缺少一个 Pod 的缓存。它数到 2 个，又创建了 3 个。

@@ -1,0 +1,199 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+controllers: [garbagecollector, kubelet, statefulset, nodelifecycle, tainteviction, podgc]
+settle: true
+until: 9m
+objects:
+  - &node1
+    apiVersion: v1
+    kind: Node
+    metadata: { name: node-1 }
+    status: &ready { conditions: [{ type: Ready, status: "True" }] }
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: &db { name: db, namespace: shop, uid: a1f3 }
+    spec:
+      replicas: 1
+      selector: &selector { matchLabels: { app: db } }
+      template: &template
+        metadata: { labels: { app: db } }
+        spec: { containers: [{ name: db, image: postgres }] }
+  - &node2 { apiVersion: v1, kind: Node, metadata: { name: node-2 }, status: *ready }
+
+lesson:
+  title:
+    en: A StatefulSet's Pod on a dead node
+    zh: 故障节点上的 StatefulSet Pod
+  question:
+    en: A node is gone. Why does nothing replace my database Pod?
+    zh: 节点没了，为什么我的数据库 Pod 一直没有被替换？
+  hide: [ControllerRevision]
+  steps:
+    - say:
+        en: A StatefulSet never has two Pods with the same name, so that two copies of `db-0` never run at once. Disconnect the node that runs `db-0`.
+        zh: StatefulSet 绝不会同时有两个同名的 Pod，以免两个 `db-0` 同时运行。请断开运行 `db-0` 的节点。
+      options:
+        - label: { en: Cut its network, zh: 切断它的网络 }
+          on: Node node-1
+          after: 1s
+          actions: [{ fault: { nodeOutage: { node: node-1 } } }]
+    - at: evictionScheduled Pod shop/db-0
+      say:
+        en: After 50 seconds without heartbeats, the node is tainted as unreachable. It could be dead, or only cut off. The Pod tolerates the taint for 300 seconds.
+        zh: 50 秒没有心跳之后，节点被打上 unreachable 污点。它可能已经宕机，也可能只是失联。Pod 可以容忍这个污点 300 秒。
+      options:
+        - label: { en: Wait 5 minutes, zh: 等待 5 分钟 }
+    - at: terminating Pod shop/db-0
+      ask:
+        en: "`db-0` is evicted. It stays Terminating until its kubelet confirms that the containers have stopped. If you do nothing, when is a new `db-0` created?"
+        zh: "`db-0` 被驱逐了。在 kubelet 确认容器已经停止之前，它会一直处于 Terminating 状态。如果你什么也不做，新的 `db-0` 何时创建？"
+      time: created Pod shop/db-0
+      before: request Node node-1
+      choices:
+        - value: 350s
+          label: { en: Now, zh: 现在 }
+          why:
+            en: A ReplicaSet would create a Pod now, under another name. A StatefulSet needs this name, and it is still taken.
+            zh: ReplicaSet 会立即用另一个名称创建 Pod。但 StatefulSet 需要的正是这个名称，而它还被占用着。
+        - value: 385s
+          label: { en: After the grace period, zh: 宽限期结束后 }
+          why:
+            en: The kubelet enforces the grace period, and it cannot be reached. The API server removes nothing by itself.
+            zh: 宽限期由 kubelet 执行，而它已经失联。API 服务器不会自行移除对象。
+        - value: never
+          label: { en: Not while the node is away, zh: 只要节点不恢复就不会 }
+      why:
+        en: Kubernetes cannot know that the old Pod has stopped, so it prefers no copy to two.
+        zh: Kubernetes 无法得知旧的 Pod 是否已经停止，所以宁可一个也没有，也不要同时有两个。
+    - at: 7m
+      say:
+        en: The grace period is over, and nothing has changed. Only you can find out whether the machine is really off. There are three ways to tell Kubernetes that it is.
+        zh: 宽限期已过，却没有任何变化。只有你才能查明这台机器是否真的关机了。有三种方法可以把这一点告诉 Kubernetes。
+      options:
+        - label: { en: Force its deletion, zh: 强制删除 }
+          on: Pod shop/db-0
+          kubectl: kubectl delete pod db-0 --force --grace-period=0
+          steps:
+            - at: 425s
+              say:
+                en: The object is removed at once, and a new `db-0` starts on `node-2`. **Nothing has stopped the old containers.** If `node-1` is only cut off, two databases now run.
+                zh: 对象立即被移除，新的 `db-0` 在 `node-2` 上启动。**旧的容器并没有被停止。** 如果 `node-1` 只是失联，现在就有两个数据库在运行。
+        - label: { en: Delete the Node, zh: 删除 Node }
+          on: Node node-1
+          kubectl: kubectl delete node node-1
+          steps:
+            - at: removed Node node-1
+              say:
+                en: The Node is gone, but it was not the Pod's owner, so the garbage collector does not react.
+                zh: Node 消失了，但它并不是 Pod 的属主，所以垃圾收集器没有任何反应。
+              options:
+                - label: { en: Wait a minute, zh: 等待一分钟 }
+            - at: 485s
+              say:
+                en: Another controller, PodGC, force-deletes the Pods of a missing Node after about a minute. This suits a machine that will never return.
+                zh: 另一个控制器 PodGC 会在大约一分钟后，强制删除已不存在的 Node 上的 Pod。这适用于再也不会回来的机器。
+        - label: &outOfService { en: Mark it as out of service, zh: 标记为停止服务 }
+          on: Node node-1
+          command: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+          actions:
+            - patch:
+                kind: Node
+                name: node-1
+                spec:
+                  taints: &taints
+                    - { key: node.kubernetes.io/unreachable, effect: NoSchedule }
+                    - { key: node.kubernetes.io/unreachable, effect: NoExecute }
+                    - { key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }
+    - at: request Node node-1
+      ask:
+        en: The `out-of-service` taint is your promise that the machine is shut down, so Kubernetes stops waiting for its kubelet. Which objects will be removed?
+        zh: "`out-of-service` 污点代表你保证这台机器已经关机，于是 Kubernetes 不再等待它的 kubelet。哪些对象会被移除？"
+      all: removed
+      choices:
+        - value: Pod shop/db-0
+          why:
+            en: The Pod was waiting only for the kubelet's confirmation, which your promise replaces.
+            zh: Pod 等的只是 kubelet 的确认，而你的保证取代了它。
+        - value: Node node-1
+          why:
+            en: A taint does not delete a Node. It stays, so that the machine can return after its repair.
+            zh: 污点不会删除 Node。Node 会保留下来，机器修好之后还可以回来。
+      why:
+        en: The taint frees the node's Pods, and keeps the Node. Kubernetes also detaches their volumes without the usual wait of 6 minutes.
+        zh: 这个污点放行节点上的 Pod，同时保留 Node。Kubernetes 还会立即解除这些 Pod 的卷挂接，不必像通常那样等待 6 分钟。
+    - at: removed Pod shop/db-0
+      say:
+        en: The PodGC controller force-deletes every Terminating Pod of a node that is not ready and has this taint. On a real cluster, it checks every 20 seconds.
+        zh: 对于未就绪且带有这个污点的节点，PodGC 控制器会强制删除其上所有 Terminating 的 Pod。在真实集群中，它每 20 秒检查一次。
+    - at: 425s
+      say:
+        en: The name is free, so a new `db-0` starts on `node-2`. The taint keeps new Pods away from `node-1`.
+        zh: 名称空了出来，新的 `db-0` 在 `node-2` 上启动。污点会阻止新的 Pod 调度到 `node-1`。
+    - say:
+        en: None of the three ways stops a container. **Power the machine off first**, then add the taint, and remove it when the node is repaired.
+        zh: 三种方法都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。
+  challenge:
+    task:
+      en: Two nodes are unreachable. `node-1` is powered off for repair. `node-2` has only lost its network. Bring both Pods back by minute 4, without risking a second copy.
+      zh: 两个节点都失联了。`node-1` 已断电送修，`node-2` 只是网络中断。请在第 4 分钟之前让两个 Pod 都恢复，并且不能冒出现两个副本的风险。
+    wait: 1m
+    startAt: 90s
+    set:
+      until: 8m
+      objects:
+        - *node1
+        - apiVersion: apps/v1
+          kind: StatefulSet
+          metadata: *db
+          spec: { replicas: 2, selector: *selector, template: *template }
+        - *node2
+        - { apiVersion: v1, kind: Node, metadata: { name: node-3 }, status: *ready }
+      actions:
+        - { at: 1s, fault: { nodeOutage: { node: node-1 } } }
+        - { at: 1s, fault: { nodeOutage: { node: node-2 } } }
+    moves:
+      - name: taint
+        label: *outOfService
+        on: Node *
+        command: kubectl taint node $name node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+        actions: [{ patch: { kind: Node, name: $name, spec: { taints: *taints } } }]
+      - name: reconnect
+        label: { en: Repair its network, zh: 修复它的网络 }
+        on: Node node-2
+        actions: [{ fault: { nodeRecovers: { node: node-2 } } }]
+    goals:
+      - say: { en: "`db-0` is replaced by minute 4", zh: "`db-0` 在第 4 分钟之前被替换" }
+        happens: created Pod shop/db-0
+        at: "< 4m"
+      - say: { en: "`node-2` is Ready by minute 4", zh: "`node-2` 在第 4 分钟之前恢复就绪" }
+        happens: nodeReady Node node-2
+        at: "< 4m"
+      - say: { en: "`db-1` is never replaced", zh: "`db-1` 始终没有被替换" }
+        keeps: [Pod shop/db-1]
+        why:
+          en: "`db-1` is still running on `node-2`. A replacement would be a second copy."
+          zh: "`db-1` 仍在 `node-2` 上运行，替换它就会出现第二个副本。"
+      - say: { en: Both Nodes are kept, zh: 两个 Node 都得以保留 }
+        keeps: [Node node-1, Node node-2]
+        why:
+          en: Both machines will return, and a deleted Node loses the labels and taints that you gave it.
+          zh: 两台机器都会回来，而 Node 一旦删除，你给它设置的标签和污点就丢失了。
+    hint:
+      en: The two nodes look the same, but you know that only one of them is off. Make a promise only about that one.
+      zh: 两个节点看起来一样，但你知道其中只有一个关机了。只对那一个做出保证。
+    why:
+      en: You freed only the Pod that you knew had stopped. The other one kept running, and needed only its network.
+      zh: 你只放行了确知已经停止的那个 Pod。另一个一直在运行，需要的只是恢复网络。
+    right:
+      - [taint Node node-1, reconnect, wait]
+      - [kubectl delete pod db-0 --force --grace-period=0, reconnect, wait]
+    wrong:
+      - do: [taint Node node-1, taint Node node-2, wait]
+        why:
+          en: The taint promised that `node-2` was off, but `db-1` was still running there.
+          zh: 污点保证了 `node-2` 已经关机，可 `db-1` 其实还在那里运行。
+      - do: [kubectl delete pod db-0 --wait=false, reconnect, wait]
+        why:
+          en: An ordinary deletion waits for the kubelet of `node-1`, which is off.
+          zh: 普通的删除要等待 `node-1` 的 kubelet，而它已经关机了。
+      - [kubectl delete node node-1, reconnect, wait, wait]

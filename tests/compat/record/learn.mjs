@@ -1,0 +1,126 @@
+// Records puzzles, a course and progress files, which exist since b0935944.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { copied } from "../../e2e/helpers/app.mjs";
+import { listedRoutes, openLessonFile } from "../helpers/app-state.mjs";
+import { COURSE_FILES, frozenPath } from "../helpers/fixtures.mjs";
+import { navigate } from "../helpers/visit.mjs";
+import { click, LABELS, press, stableState } from "./controls.mjs";
+import { open, recorded, savedFile, withState } from "./recording.mjs";
+import { path, RELEASE, writeFixture } from "./release.mjs";
+
+const localStorageOf = (page) => page.evaluate(() => ({ local: { ...localStorage }, session: {} }));
+
+/** Follows the hints until the puzzle's goal is reached. */
+async function breakPuzzle(page) {
+  while ((await page.locator('.board[data-outcome="open"]').count()) > 0) {
+    await click(page, "Hint");
+    await page.locator(".hinted").click();
+  }
+}
+
+/** Solves the first built-in puzzle, whose last two lines must be swapped. */
+async function fixFirstPuzzle(page) {
+  await click(page, "2 Fix it");
+  await page.locator(".listing li button").last().click();
+  await page.keyboard.press("Shift+ArrowUp");
+  await click(page, "Check");
+  await page.locator('.board[data-verdict="holds"]').waitFor();
+}
+
+async function recordLink(t, page, name) {
+  const sender = await stableState(page);
+  await page.evaluate(() => navigator.clipboard.writeText(""));
+  await click(page, LABELS.copyLink);
+  recorded.links[name] = await withState(t, { hash: new URL(await copied(page, /#\/learn\/./)).hash });
+  assert.deepEqual(recorded.links[name].state, sender);
+}
+
+/** Exports the progress of the list that is shown. */
+async function recordProgress(page, name) {
+  const state = await stableState(page);
+  const file = `progress/${name}.json`;
+  writeFixture(file, (await savedFile(page, "Export progress")).bytes);
+  return { file, storage: await localStorageOf(page), state };
+}
+
+export function recordLearning() {
+  test("puzzles", async (t) => {
+    const page = await open(t, "#/learn");
+    recorded.puzzles = {};
+    for (const name of readdirSync(path("www/puzzles")).sort()) {
+      const file = `puzzles/${name}`;
+      const route = `#/learn/puzzles/${name.replace(/^\d+-|\.yaml$/g, "")}`;
+      writeFixture(file, readFileSync(path(`www/${file}`)));
+      await navigate(page, "#/learn");
+      await openLessonFile(page, frozenPath(file, RELEASE));
+      const state = await stableState(page);
+      await navigate(page, route);
+      await stableState(page);
+      // The sandbox has no goal, and so no hint.
+      await (name.includes("sandbox") ? page.locator(".dock .run").click() : breakPuzzle(page));
+      recorded.puzzles[file] = { route, state, resumed: await stableState(page) };
+    }
+    recorded.puzzleStorage = await localStorageOf(page);
+  });
+
+  test("puzzle links", async (t) => {
+    const page = await open(t, "#/learn/puzzles/late-finalizer");
+    await page.locator(".dock .run").click();
+    await page.locator(".dock .crash").click();
+    await breakPuzzle(page);
+    await recordLink(t, page, "broken puzzle");
+    await click(page, "2 Fix it");
+    await page.locator(".listing li button").last().click();
+    await page.keyboard.press("Shift+ArrowUp");
+    await recordLink(t, page, "edited puzzle");
+    await navigate(page, "#/learn");
+    await openLessonFile(page, path("tests/compat/inputs/puzzle.yaml"));
+    for (const move of ["run", "run", "run", "act", "overtake", "fail"]) {
+      await page.locator(`.dock .${move}`).click();
+    }
+    await recordLink(t, page, "puzzle file");
+  });
+
+  test("link to a lesson with options", async (t) => {
+    const page = await open(t, "#/learn");
+    await openLessonFile(page, path("tests/compat/inputs/options.yaml"));
+    await recordLink(t, page, "lesson with options");
+  });
+
+  test("progress of the built-in lessons", async (t) => {
+    const page = await open(t, "#/learn/cascade");
+    await press(page, "End");
+    for (const target of ["deployment web", "replicaset web-1"]) {
+      await page.locator(".lesson .prompt input").fill(`kubectl delete ${target} --cascade=orphan`);
+      await page.keyboard.press("Enter");
+    }
+    await page.locator(".lesson[data-solved]").waitFor();
+    await navigate(page, "#/learn/jobs");
+    await press(page, "End", "ArrowLeft");
+    await navigate(page, "#/learn/puzzles/late-finalizer");
+    await fixFirstPuzzle(page);
+    await navigate(page, "#/learn/puzzles/foreground");
+    await stableState(page);
+    await breakPuzzle(page);
+    await navigate(page, "#/learn");
+    recorded.progress = { ...recorded.progress, "built-in": await recordProgress(page, "built-in") };
+  });
+
+  test("progress of a course", async (t) => {
+    const page = await open(t, "#/learn");
+    await openLessonFile(page, COURSE_FILES);
+    await stableState(page);
+    await navigate(page, "#/learn/course/2");
+    await press(page, "End");
+    await navigate(page, "#/learn/course/3");
+    await fixFirstPuzzle(page);
+    await navigate(page, "#/learn/course/4");
+    await stableState(page);
+    await page.locator(".dock .run").click();
+    await navigate(page, "#/learn/course");
+    const progress = await recordProgress(page, "course");
+    recorded.progress = { ...recorded.progress, course: { ...progress, course: await listedRoutes(page) } };
+  });
+}
