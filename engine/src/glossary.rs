@@ -55,6 +55,7 @@ pub fn terms(lang: Lang) -> Vec<Term> {
         glossary_resource_version: glossary_resource_version_about,
         glossary_slow_start: glossary_slow_start_about,
         glossary_solid: glossary_solid_about,
+        glossary_sync: glossary_sync_about,
         glossary_taint: glossary_taint_about,
         glossary_template_hash: glossary_template_hash_about,
         glossary_terminating: glossary_terminating_about,

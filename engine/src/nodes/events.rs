@@ -5,6 +5,7 @@ use super::{Mark, NodeStateFlags, describe_rate, evicted_pod_node, taint_rate};
 use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
+use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{NodeAction, NodeEffect, ZoneState};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
@@ -13,7 +14,7 @@ use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::{Lang, describe_request, zone_name};
 
 /// Formats a caption from the language, a Pod's name, and the number of Pods that the event has happened to.
-type PodCaption = fn(Lang, &str, usize) -> String;
+type PodCaption = Box<dyn Fn(Lang, &str, usize) -> String>;
 
 /// Collects the events of the nodes view. `NodeEvents::default()` records every event, which lessons and figures need.
 #[derive(Default)]
@@ -26,6 +27,10 @@ pub(crate) struct NodeEvents {
     is_condensed: bool,
     /// If `Some`, the Pod events with the same name in one step are merged into one event.
     batches: Option<Vec<PodBatch>>,
+    /// The nodes whose Ready condition is Unknown now, and those that are tainted now.
+    unknown: Set<Name>,
+    tainted: Set<Name>,
+    evicted_count: usize,
 }
 
 /// Counts the Pods that had the event `name` since the last fault.
@@ -52,6 +57,14 @@ impl NodeEvents {
     }
 
     pub(crate) fn record(&mut self, step: &RecordedStep<'_>) {
+        if step.position == 1 {
+            let nodes = step
+                .world
+                .api()
+                .objects()
+                .filter(|object| matches!(object.facts, Facts::Node(_)));
+            nodes.for_each(|node| self.count_node(node, true));
+        }
         let timeline = &mut self.timeline;
         match step.action {
             Action::Fault(Fault::Nodes(fault)) => {
@@ -84,12 +97,16 @@ impl NodeEvents {
             match effect {
                 Effect::Nodes { effect, .. } => self.record_node_effect(step, *effect),
                 Effect::Written {
-                    before: Some(before),
+                    change,
+                    before,
                     after,
                     by: actor,
                     ..
                 } if matches!(after.facts, Facts::Node(_)) => {
-                    self.record_node_write(step, before, after, *actor)
+                    self.count_node(after, *change != Change::Deleted);
+                    if let Some(before) = before {
+                        self.record_node_write(step, before, after, *actor);
+                    }
                 }
                 _ => self.record_pod_write(step, effect),
             }
@@ -110,7 +127,7 @@ impl NodeEvents {
         step: &RecordedStep<'_>,
         (name, importance): (&'static str, Importance),
         pod: &Object,
-        caption: PodCaption,
+        caption: impl Fn(Lang, &str, usize) -> String + 'static,
     ) {
         let subject = subject_of(step.world.cluster(), pod);
         let Some(batches) = &mut self.batches else {
@@ -121,7 +138,7 @@ impl NodeEvents {
         };
         let batch_index = batches.iter().position(|batch| batch.name == name);
         let count = batch_index.map_or(0, |index| batches.remove(index).count) + 1;
-        let pending = Some((subject, importance, caption));
+        let pending = Some((subject, importance, Box::new(caption) as PodCaption));
         batches.push(PodBatch { name, count, pending });
     }
 
@@ -248,12 +265,28 @@ impl NodeEvents {
         }
     }
 
+    fn count_node(&mut self, node: &Object, exists: bool) {
+        let flags = NodeStateFlags::from_node(node);
+        let is_unknown = !matches!(flags.status_mark(), Mark::Ready | Mark::NotReady);
+        for (nodes, applies) in [
+            (&mut self.unknown, is_unknown),
+            (&mut self.tainted, flags.has(NodeStateFlags::TAINTED)),
+        ] {
+            if exists && applies {
+                nodes.insert(node.meta.name);
+            } else {
+                nodes.remove(&node.meta.name);
+            }
+        }
+    }
+
     fn record_node_write(&mut self, step: &RecordedStep<'_>, before: &Object, after: &Object, actor: Actor) {
         let (timeline, subject) = (&mut self.timeline, node_subject(step, after.meta.name));
         let (old, new) = (
             NodeStateFlags::from_node(before),
             NodeStateFlags::from_node(after),
         );
+        let (unknown_count, tainted_count) = (self.unknown.len(), self.tainted.len());
         if new.status_mark() != old.status_mark() {
             match new.status_mark() {
                 Mark::Ready => timeline
@@ -266,8 +299,8 @@ impl NodeEvents {
                 _ => timeline
                     .add(step, "nodeNotReady", &subject, Importance::FirstAndLastInSeries)
                     .detail("Unknown")
-                    .caption(|lang, name, count| {
-                        tr!(lang, node_event_ready_unknown, name = name, count = count)
+                    .caption(move |lang, name, _| {
+                        tr!(lang, node_event_ready_unknown, name = name, count = unknown_count)
                     }),
             }
         }
@@ -278,7 +311,9 @@ impl NodeEvents {
         ) {
             (Actor::NodeLifecycle, false, true) => timeline
                 .add(step, "tainted", &subject, Importance::FirstAndLastInSeries)
-                .caption(|lang, name, count| tr!(lang, node_event_tainted, name = name, count = count)),
+                .caption(move |lang, name, _| {
+                    tr!(lang, node_event_tainted, name = name, count = tainted_count)
+                }),
             (Actor::NodeLifecycle, true, false) => timeline
                 .add(step, "untainted", &subject, Importance::LastInSeries)
                 .caption(|lang, name, count| tr!(lang, node_event_untainted, name = name, count = count)),
@@ -301,11 +336,13 @@ impl NodeEvents {
             return;
         }
         if evicted_pod_node(effect).is_some() {
+            self.evicted_count += 1;
+            let count = self.evicted_count;
             self.add_pod_event(
                 step,
                 ("evicted", Importance::FirstAndLastInSeries),
                 after,
-                |lang, name, count| tr!(lang, node_event_pod_evicted, name = name, count = count),
+                move |lang, name, _| tr!(lang, node_event_pod_evicted, name = name, count = count),
             );
         }
         let was_ready = || {

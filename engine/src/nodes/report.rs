@@ -1,9 +1,10 @@
 //! A run as the app's nodes view plays it: its history, its key steps (at which playback stops) and their captions.
 
-use super::{NodeHistory, NodeRecorder};
+use super::history::PodSample;
+use super::{Mark, NodeHistory, NodeRecorder, NodeStateFlags};
 use crate::events::KeyEvent;
 use crate::run::Run;
-use crate::text::{format_duration, format_time};
+use crate::text::format_countdown;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
@@ -115,8 +116,7 @@ impl NodeReport {
             .map(|step| self.key_events[step.end - 1].time)
     }
 
-    /// Describes the key step at `time`. Between key steps, the caption names the next node to be tainted, or else
-    /// repeats the last event.
+    /// Describes the key step at `time`. Between key steps, it describes an event that has just happened, or else the wait.
     pub fn caption(&self, time: Time, lang: Lang) -> String {
         let past_count = self.key_events.partition_point(|event| event.time <= time);
         let Some(last_event) = self.key_events[..past_count].last() else {
@@ -134,10 +134,52 @@ impl NodeReport {
                 let evicted_count: usize = last_samples().map(|zone| zone.evicted_count).sum();
                 self.history.end_caption(tainted_count, evicted_count, lang)
             }
-            None => self.next_taint_caption(time, lang).unwrap_or_else(|| {
-                let (time, event) = (format_time(lang, last_event.time), last_event.caption(lang));
-                tr!(lang, node_caption_earlier_event, time = time, event = event)
-            }),
+            None if time - last_event.time <= KEY_STEP_WINDOW => last_event.caption(lang).to_owned(),
+            None => self.wait_caption(time, lang),
+        }
+    }
+
+    /// Says what the run waits for at `time`.
+    pub fn wait_caption(&self, time: Time, lang: Lang) -> String {
+        let (history, position) = (&self.history, self.history.moment_at(time).position);
+        let nodes = || (0..history.nodes.len()).map(|node| history.node_at_position(node, position));
+        let silent_count = nodes()
+            .filter(|node| node.has(NodeStateFlags::SILENT) && node.status_mark() == Mark::Ready)
+            .count();
+        let evictions = history
+            .pods
+            .iter()
+            .filter_map(|pod| match pod.samples.at(position)? {
+                PodSample::Tolerating { due, .. } => Some(*due).filter(|due| *due > time),
+                _ => None,
+            });
+        let cache = history.cache.at(position).copied().unwrap_or_default();
+        let zones = || history.zones.iter().filter_map(|zone| zone.at(position));
+        let not_ready_count: usize = zones().map(|zone| zone.counts.total - zone.counts.ready).sum();
+        let tainted_count = nodes().filter(|node| node.has(NodeStateFlags::TAINTED)).count();
+        if let Some(caption) = self.next_taint_caption(time, lang) {
+            caption
+        } else if cache.is_breaker_open {
+            tr!(lang, node_wait_breaker).into()
+        } else if silent_count > 0 {
+            tr!(lang, node_wait_grace_period, count = silent_count)
+        } else if let Some(due) = evictions.min() {
+            tr!(
+                lang,
+                node_wait_toleration,
+                time = format_countdown(lang, due - time)
+            )
+        } else if cache.is_stalled {
+            tr!(lang, node_wait_stale_cache).into()
+        } else if not_ready_count + tainted_count > 0 {
+            tr!(
+                lang,
+                node_wait_not_ready,
+                count = not_ready_count,
+                tainted = tainted_count
+            )
+        } else {
+            tr!(lang, node_wait_healthy).into()
         }
     }
 
@@ -194,7 +236,7 @@ impl NodeReport {
         let next_taints =
             zones.filter_map(|zone| Some((zone.limiter.as_ref()?.next_token(time)?, *zone.queue.first()?)));
         let (delay, node) = next_taints.min()?;
-        let delay = format_duration(lang, Duration::from_secs(super::round_to_seconds(delay)));
+        let delay = format_countdown(lang, delay);
         let name = history.roster.nodes[node].name.as_str();
         Some(tr!(lang, node_caption_next_taint, name = name, time = delay))
     }

@@ -7,4 +7,5 @@ mod time;
 pub use crate::compat::renamed::text::*;
 pub use kinds::short_kind;
 pub use shorten::{short_uid, shorten};
+pub(crate) use time::format_countdown;
 pub use time::{format_clock, format_duration, format_time};

@@ -49,6 +49,12 @@ pub fn format_duration(lang: Lang, duration: Duration) -> String {
     format!("{sign}{text}")
 }
 
+/// Formats the rest of a wait: in whole seconds, unless less than one is left.
+pub(crate) fn format_countdown(lang: Lang, rest: Duration) -> String {
+    let rounded = Duration(rest.0.saturating_add(SECOND / 2) / SECOND * SECOND);
+    format_duration(lang, if rest.0 < SECOND { rest } else { rounded })
+}
+
 /// Formats the playback clock. Times below a minute always have three decimals, which keeps the width stable.
 pub fn format_clock(lang: Lang, time: Time) -> String {
     if (0..MINUTE).contains(&time.0) {

@@ -9,7 +9,7 @@ mod scene;
 pub use crate::compat::renamed::workloads::*;
 pub(crate) use playback::select_waypoints;
 
-pub use playback::{caption, key_positions, outcome, timeline_position, waypoints};
+pub use playback::{caption, conclusion, key_positions, outcome, timeline_position, wait_caption, waypoints};
 pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
 pub use run_view::{PodState, PodView, ReplicaSetView, RunView};
 pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME};

@@ -4,7 +4,7 @@
 use super::recording::{Recording, RequestKind};
 use super::scene::Scene;
 use crate::session::Session;
-use crate::text::format_duration;
+use crate::text::format_countdown;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_formats::text::Lang;
@@ -64,40 +64,78 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
     match candidates.find_map(|(index, important_only)| event_caption(index, important_only)) {
         Some(found) => found,
         None if position == 0 => (0, tr!(lang, expectations_event_start).into()),
-        None => (0, status_text(scene, lang)),
+        None => (
+            0,
+            status_text(scene, scene.time, lang)
+                .unwrap_or_else(|| tr!(lang, expectations_status_steady).into()),
+        ),
     }
+}
+
+/// Says what the runs wait for at `time`, which is before the next step after `scenes`.
+pub fn wait_caption(scenes: &[Scene], time: Time, lang: Lang) -> String {
+    let other_status = || {
+        let text = status_text(scenes.get(1)?, time, lang)?;
+        Some(tr!(lang, expectations_event_in_comparison_run, event = text))
+    };
+    let status = status_text(&scenes[0], time, lang).or_else(other_status);
+    status.unwrap_or_else(|| tr!(lang, expectations_status_idle).into())
 }
 
 /// Summarizes the runs, which must have ended.
 pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
-    let created_count = |recording: &Recording| recording.timeline.count("created");
-    let recording = &session.primary().recorder;
-    if let Some(other_run) = session.runs().get(1) {
-        return tr!(
+    let [count, deleted, rejected] = request_counts(&session.primary().recorder);
+    match session.runs().get(1) {
+        Some(other_run) => tr!(
             lang,
             expectations_outcome_compared,
-            count = created_count(recording),
-            count_without_expectations = created_count(&other_run.recorder)
-        );
+            count = count,
+            count_without_expectations = request_counts(&other_run.recorder)[0]
+        ),
+        None => tr!(
+            lang,
+            expectations_outcome,
+            count = count,
+            deleted = deleted,
+            rejected = rejected
+        ),
     }
-    let request_count = |kind, succeeded: bool| {
+}
+
+/// The caption of the last position, which compares the runs.
+pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
+    let mut counts = session.runs().iter().map(|run| request_counts(&run.recorder));
+    let [count, deleted, _] = counts.next().unwrap_or_default();
+    let first = tr!(lang, expectations_conclusion, count = count, deleted = deleted);
+    match counts.next() {
+        None => first,
+        Some(other) if other[..2] == [count, deleted] => {
+            tr!(lang, expectations_conclusion_same, first = first)
+        }
+        Some([count, deleted, _]) => tr!(
+            lang,
+            expectations_conclusion_compared,
+            first = first,
+            count = count,
+            deleted = deleted
+        ),
+    }
+}
+
+/// The numbers of Pods that the controller created, deleted, and failed to create.
+fn request_counts(recording: &Recording) -> [usize; 3] {
+    [
+        (RequestKind::Create, true),
+        (RequestKind::Delete, true),
+        (RequestKind::Create, false),
+    ]
+    .map(|(kind, succeeded)| {
         let results = recording
             .syncs
             .iter()
             .flat_map(|sync| sync.results(kind, usize::MAX));
         results.filter(|&ok| ok == succeeded).count()
-    };
-    let (deleted_count, rejected_count) = (
-        request_count(RequestKind::Delete, true),
-        request_count(RequestKind::Create, false),
-    );
-    tr!(
-        lang,
-        expectations_outcome,
-        count = created_count(recording),
-        deleted = deleted_count,
-        rejected = rejected_count
-    )
+    })
 }
 
 /// A few evenly spread positions between `from` and `to`, followed by `to`.
@@ -114,19 +152,19 @@ pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usi
         .collect()
 }
 
-/// A sentence that says what the first ReplicaSet in `scene` is waiting for.
-fn status_text(scene: &Scene, lang: Lang) -> String {
+/// A sentence that says what the first ReplicaSet in `scene` is waiting for at `now`. `None` if it is steady.
+fn status_text(scene: &Scene, now: Time, lang: Lang) -> Option<String> {
     let Some(replica_set) = scene.replica_sets.first() else {
-        return tr!(lang, expectations_status_absent).into();
+        return Some(tr!(lang, expectations_status_absent).into());
     };
-    let format_time_until = |time: Time| format_duration(lang, time - scene.time);
+    let format_time_until = |time: Time| format_countdown(lang, time - now);
     let (counts, unobserved_count) = (
         replica_set.counts,
         replica_set.counts.add.max(0) + replica_set.counts.del.max(0),
     );
-    match (replica_set.verdict, replica_set.expected) {
+    Some(match (replica_set.verdict, replica_set.expected) {
         (Some(ExpectationsCheck::Waiting), Some(expected)) => match scene.pending_events().next() {
-            Some((_, due)) if due > scene.time => {
+            Some((_, due)) if due > now => {
                 tr!(
                     lang,
                     expectations_status_waiting,
@@ -134,7 +172,7 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
                     delay = format_time_until(due)
                 )
             }
-            None if scene.requests.drawn_requests_progress.is_none() && expected.set_at < scene.time => {
+            None if scene.requests.drawn_requests_progress.is_none() && expected.set_at < now => {
                 tr!(
                     lang,
                     expectations_status_no_pending_event,
@@ -169,6 +207,6 @@ fn status_text(scene: &Scene, lang: Lang) -> String {
                 cached = counts.cached
             )
         }
-        _ => tr!(lang, expectations_status_steady).into(),
-    }
+        _ => return None,
+    })
 }

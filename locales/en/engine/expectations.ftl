@@ -80,6 +80,7 @@ expectations_status_stale_cache = { $count ->
    *[other] The API server has { $count } active Pods, but the cache has { $cached }.
     }
 expectations_status_steady = The API server and the cache both have the desired number of Pods.
+expectations_status_idle = Time passes. The API server and the cache both have the desired number of active Pods.
 expectations_status_expecting = { $count ->
     [one] The controller will not scale again until it observes { $count } more Pod change.
    *[other] The controller will not scale again until it observes { $count } more Pod changes.
@@ -92,6 +93,12 @@ expectations_outcome_compared = { $count ->
     [one] Outcome: { $count } Pod created with expectations, { $count_without_expectations } without
    *[other] Outcome: { $count } Pods created with expectations, { $count_without_expectations } without
     }
+expectations_conclusion = { $count ->
+    [one] In the end, the controller has created { $count } Pod and deleted { $deleted }.
+   *[other] In the end, the controller has created { $count } Pods and deleted { $deleted }.
+    }
+expectations_conclusion_compared = { $first } Without expectations, it has created { $count } and deleted { $deleted }.
+expectations_conclusion_same = { $first } Without expectations, these numbers are the same.
 
 ## Picture
 

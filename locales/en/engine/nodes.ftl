@@ -58,7 +58,7 @@ node_event_queued = { $count ->
     }
 node_event_tainted = { $count ->
     [1] { $name } takes its zone's token and gets a NoExecute taint.
-   *[other] { $name } takes its zone's token and gets a NoExecute taint ({ $count } so far).
+   *[other] { $name } takes its zone's token and gets a NoExecute taint, which { $count } nodes now have.
     }
 node_event_untainted = { $count ->
     [1] The controller removes the NoExecute taint from { $name }, which cancels any pending evictions.
@@ -102,9 +102,17 @@ node_event_pod_created = { $count ->
 ## Captions between key events
 
 node_caption_pair = { $first } { $second }
-node_caption_earlier_event = At { $time }: { $event }
 node_caption_next_taint = Each token taints one node: { $name } is next, in { $time }.
 node_caption_avoided_taint = Real clusters may taint a node first.
+node_wait_breaker = Health checks are paused until the Lease cache catches up.
+node_wait_stale_cache = The cached Leases get older, because the cache receives no watch events.
+node_wait_grace_period = { $count ->
+    [one] { $count } node sends no heartbeats, but stays Ready until the grace period ends.
+   *[other] { $count } nodes send no heartbeats, but stay Ready until the grace period ends.
+    }
+node_wait_toleration = Pods tolerate the taint for a limited time. The next eviction is in { $time }.
+node_wait_not_ready = Time passes. Nodes that are not ready: { $count }. Nodes with a NoExecute taint: { $tainted }.
+node_wait_healthy = Time passes, and all nodes are Ready.
 
 ## Picture
 

@@ -65,9 +65,13 @@ expectations_status_mismatch = ReplicaSet 有 { $count } 个活跃 Pod，期望�
 expectations_status_retry = 同步已失败 { $count } 次，将在 { $delay }后重试。
 expectations_status_stale_cache = API 服务器中有 { $count } 个活跃 Pod，而缓存中有 { $cached } 个。
 expectations_status_steady = API 服务器和缓存中的 Pod 数都与期望值一致。
+expectations_status_idle = 时间流逝。API 服务器和缓存中的活动 Pod 数都与期望一致。
 expectations_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
 expectations_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
 expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $count_without_expectations } 个
+expectations_conclusion = 最终，控制器共创建了 { $count } 个 Pod，删除了 { $deleted } 个。
+expectations_conclusion_compared = { $first }停用预期时，它创建了 { $count } 个，删除了 { $deleted } 个。
+expectations_conclusion_same = { $first }停用预期时，这些数字相同。
 
 ## Picture
 

@@ -57,7 +57,7 @@ node_event_queued = { $count ->
     }
 node_event_tainted = { $count ->
     [1] { $name } 取得所在可用区的令牌，被添加 NoExecute 污点。
-   *[other] { $name } 取得所在可用区的令牌，被添加 NoExecute 污点，至此共 { $count } 个节点。
+   *[other] { $name } 取得所在可用区的令牌，被添加 NoExecute 污点，现有 { $count } 个节点带有该污点。
     }
 node_event_untainted = { $count ->
     [1] 控制器移除 { $name } 的 NoExecute 污点，尚未执行的驱逐随之取消。
@@ -101,9 +101,14 @@ node_event_pod_created = { $count ->
 ## Captions between key events
 
 node_caption_pair = { $first }{ $second }
-node_caption_earlier_event = { $time }时：{ $event }
 node_caption_next_taint = 每个令牌可为一个节点添加污点。{ $time }后轮到 { $name }。
 node_caption_avoided_taint = 真实集群可能会先给一个节点添加污点。
+node_wait_breaker = 健康检查已暂停，直到 Lease 缓存追上为止。
+node_wait_stale_cache = 缓存收不到监视事件，缓存中的 Lease 越来越旧。
+node_wait_grace_period = { $count } 个节点没有发送心跳，但在宽限期结束前仍为 Ready。
+node_wait_toleration = Pod 只在有限时间内容忍该污点。下一次驱逐将在 { $time }后发生。
+node_wait_not_ready = 时间流逝。未就绪的节点：{ $count } 个。带有 NoExecute 污点的节点：{ $tainted } 个。
+node_wait_healthy = 时间流逝，所有节点都处于 Ready 状态。
 
 ## Picture
 
