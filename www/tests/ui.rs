@@ -65,38 +65,6 @@ fn spy<T: 'static>() -> (Rc<RefCell<Vec<T>>>, Callback<T>) {
     )
 }
 
-fn dock(position: usize, playing: bool, on_command: &Callback<StepCommand>) -> Html {
-    html! { <Dock {position} length={3} complete=true {playing} time={Time::START} caption={Html::default()} playhead={Playhead::default()} {on_command} /> }
-}
-
-#[wasm_bindgen_test]
-async fn dock_cannot_pass_the_end_and_replays_from_the_start() {
-    let (calls, on_command) = spy();
-    let page = Page::new(dock(3, false, &on_command)).await;
-    // Next, Back, Play.
-    for index in [3, 1, 2] {
-        page.get(&format!(".dock-buttons > :nth-child({index})")).click();
-    }
-    assert_eq!(
-        calls.take(),
-        [StepCommand::Back, StepCommand::Seek(0), StepCommand::Play(true)]
-    );
-}
-
-#[wasm_bindgen_test]
-async fn dock_ticks_until_the_end() {
-    let (calls, on_command) = spy();
-    let mut page = Page::new(dock(0, true, &on_command)).await;
-    while calls.borrow().is_empty() {
-        TimeoutFuture::new(10).await;
-    }
-    assert_eq!(calls.take()[0], StepCommand::Tick(1));
-    page.update(dock(3, true, &on_command)).await;
-    while calls.borrow().last() != Some(&StepCommand::Play(false)) {
-        TimeoutFuture::new(10).await;
-    }
-}
-
 #[wasm_bindgen_test]
 async fn chart_shows_the_value_at_the_cursor_and_labels_as_text() {
     let series = vec![Series::steps("<i>a</i>", "ink", [(0.0, 1.0), (0.5, 7.0)])];

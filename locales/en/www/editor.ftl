@@ -11,8 +11,24 @@ menu_rename = Rename
 menu_details = Details and YAML
 menu_erase = Remove from the drawing
 
-editor_reset = Start over
 editor_last_request = the last request
+editor_schedule_change = the change of order
+editor_adds_to_run = Create in this run only
+status_run = Changes apply to this run
+status_run_changed = Run changes are not saved
+status_saved = Saved
+status_in_tab = In this tab only
+status_not_saved = Not saved
+status_keep = { $count ->
+    [one] Keep { $count } new object
+   *[other] Keep { $count } new objects
+    }
+status_keep_help = End the run, and add the objects that you created in it to the drawing
+drawings_rename = Rename
+drawings_save_name = Save
+drawings_name = Name of the drawing
+drawings_rename_failed = The new name was not stored, because the browser's storage is full or another tab has deleted this drawing.
+drawings_edited = { $objects } · edited { $date }
 editor_other_kind = Another kind or name…
 editor_dependent_of = New dependent of { $object }
 editor_choose_owner = Select the owner of { $object }.

@@ -4,7 +4,6 @@ expectations_settings = Settings
 expectations_charts = Charts
 expectations_charts_label = Expectations and Pods over simulated time. Idle periods are compressed.
 expectations_reset_help = Discard your actions and restart the scenario
-expectations_reset = Reset
 expectations_picture = The ReplicaSet controller and the API server
 expectations_preset_title = { $slug ->
     [behind] Stale cache
@@ -20,7 +19,7 @@ expectations_preset_title = { $slug ->
    *[burst] Burst of 600 Pods
     }
 expectations_preset_summary = { $slug ->
-    [behind] The cache sees 3 new Pods 5 seconds late. Expectations count them, so the next sync does not create them again.
+    [behind] The ReplicaSet needs 3 Pods and has none. Each sync counts the Pods in the informer cache, a local copy that watch events update. Here they arrive 5 seconds late.
     [lost-add] The watch event for one new Pod is lost. Any later update of that Pod would repair the cache, but here none follows. After expectations expire in 5 minutes, the next sync creates an extra Pod. A relist corrects the cache.
     [expiry] Watch events take 6 minutes, but expectations expire after 5. The next sync then creates the Pods again. Expiry itself does not trigger a sync.
     [quota] The ReplicaSet needs 100 Pods, but for 20 seconds a quota allows only 10. Pods are created in batches that double in size until a request fails.
@@ -39,7 +38,7 @@ expectations_more = { $count } more
 expectations_presets = Examples
 expectations_failed = The simulation stopped because of an internal error. Choose an example to start again.
 expectations_no_replica_set = The open cluster has no ReplicaSet { $name } with a selector and a Pod template. Open a dump that includes its spec.
-expectations_too_many_actions = A simulation can have at most { $count } of your actions. Select Reset to start again.
+expectations_too_many_actions = A simulation can have at most { $count } of your actions. Select Start over to discard them.
 
 ## Menus in the picture
 

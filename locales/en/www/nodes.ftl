@@ -10,7 +10,6 @@ nodes_preset_all_zones = All zones fail
 nodes_preset_stale_breaker = Stale Leases, circuit breaker on
 nodes_preset_stale_no_breaker = Stale Leases, circuit breaker off
 nodes_use_cluster = Use the open cluster
-nodes_start_over = Start over
 nodes_dump_end = { $count ->
     [1] 1 Pod was evicted.
    *[other] { $count } Pods were evicted.

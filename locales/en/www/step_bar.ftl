@@ -5,3 +5,5 @@ step_bar_count = step { $position } of { $length }
 dock_back = Back
 dock_next = Next
 dock_label = Playback
+dock_start_over = Start over
+dock_undo_start_over = Undo Start over

@@ -4,7 +4,6 @@ expectations_settings = 设置
 expectations_charts = 图表
 expectations_charts_label = 预期和 Pod 数随模拟时间的变化。空闲时段已压缩。
 expectations_reset_help = 放弃手动操作并重新开始场景
-expectations_reset = 重置
 expectations_picture = ReplicaSet 控制器与 API 服务器
 expectations_preset_title = { $slug ->
     [behind] 缓存过时
@@ -20,7 +19,7 @@ expectations_preset_title = { $slug ->
    *[burst] 一次扩容 600 个 Pod
     }
 expectations_preset_summary = { $slug ->
-    [behind] 控制器创建了 3 个 Pod，但缓存 5 秒后才看到它们。预期（Expectations）记录尚未观察到的 Pod 数，因此下一次同步不会重复创建。
+    [behind] ReplicaSet 需要 3 个 Pod，目前一个也没有。每次同步都会统计 Informer 缓存中的 Pod；该缓存是由监视事件更新的本地副本。在这里，事件会迟到 5 秒。
     [lost-add] 一个新 Pod 的监视事件丢失。该 Pod 之后的任何更新都能修复缓存，但这里没有后续更新。预期在 5 分钟后过期，下一次同步会多创建一个 Pod。重新列举后缓存恢复正确。
     [expiry] 监视事件延迟 6 分钟，而预期 5 分钟后过期，之后的同步会重复创建 Pod。过期本身不会触发同步。
     [quota] ReplicaSet 需要 100 个 Pod，但前 20 秒配额只允许 10 个。Pod 分批创建，每批数量翻倍，直到有请求失败。
@@ -39,7 +38,7 @@ expectations_more = 另有 { $count } 项
 expectations_presets = 示例
 expectations_failed = 模拟因内部错误而停止。请选择一个示例重新开始。
 expectations_no_replica_set = 当前集群中没有带选择算符和 Pod 模板的 ReplicaSet { $name }。请打开包含其 spec 的转储文件。
-expectations_too_many_actions = 一次模拟最多包含 { $count } 个手动操作。请点击“重置”重新开始。
+expectations_too_many_actions = 一次模拟最多包含 { $count } 个手动操作。请点击“重新开始”重新开始。
 
 ## Menus in the picture
 

@@ -10,7 +10,6 @@ nodes_preset_all_zones = 所有可用区故障
 nodes_preset_stale_breaker = Lease 缓存过期，启用断路器
 nodes_preset_stale_no_breaker = Lease 缓存过期，禁用断路器
 nodes_use_cluster = 使用已打开的集群
-nodes_start_over = 重新开始
 nodes_dump_end = 共有 { $count } 个 Pod 被驱逐。{ $replaces ->
     [yes] 此视图不运行转储中的其他工作负载控制器，因此只有 ReplicaSet 会替换 Pod。
    *[no] 此视图不运行转储中的工作负载控制器，因此 Pod 不会被替换。可在“设置”中启用 ReplicaSet。

@@ -1,9 +1,9 @@
 //! Connects the app to its host: the page's script, or a `<kube-loupe>` element.
 
 use super::workbench::{Workbench, use_workbench};
-use crate::lenses::deletion::state::{use_forecast, use_playback};
-use crate::state::Lens;
-use crate::store::{Timeline, use_busy, use_cluster, use_lens_requests, use_shell};
+use crate::lenses::deletion::state::use_forecast;
+use crate::store::{use_busy, use_cluster, use_lens_requests, use_shell};
+use crate::ui::Timeline;
 use js_sys::{Function, JSON};
 use kubeloupe_formats::forecast::impact_json;
 use serde_json::{Value, json};
@@ -85,27 +85,18 @@ pub struct Props {
 #[component]
 pub fn ElementEvents(Props { bridge }: &Props) -> Html {
     let (stores, shell, cluster, forecast) = (use_workbench(), use_shell(), use_cluster(), use_forecast());
-    let (playback, busy, requests) = (use_playback(), use_busy(), use_lens_requests());
-    let [observer, opened, stepped, computed, failed] = [(); 5].map(|()| bridge.clone());
+    let (busy, requests) = (use_busy(), use_lens_requests());
+    let [observer, opened, computed, failed] = [(); 4].map(|()| bridge.clone());
     stores
         .lenses
-        .observe_timelines(Callback::from(move |timeline| observer.emit_step(timeline)));
+        .timeline
+        .on_step
+        .replace(Callback::from(move |timeline| observer.emit_step(timeline)));
     // A link to a preset opens no cluster.
     let is_open = cluster.source.is_some() || busy.is_none() && requests.iter().any(Option::is_some);
     use_effect_with((is_open, cluster.generation), move |_| {
         if is_open {
             opened.emit("opened", "null");
-        }
-    });
-    let frame = playback.frame.clone().filter(|_| shell.lens == Lens::Deletion);
-    use_effect_with(frame, move |frame| {
-        if let Some(frame) = frame {
-            stepped.emit_step(Timeline {
-                position: frame.position,
-                length: frame.length,
-                complete: frame.complete,
-                time: frame.time,
-            });
         }
     });
     use_effect_with(forecast.planned().cloned(), move |outcomes| {

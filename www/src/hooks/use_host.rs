@@ -1,9 +1,8 @@
 //! Hooks that depend on whether the app is a page or an element.
 
 use crate::host::Host;
-use crate::state::{Lens, Theme};
-use crate::store::{Timeline, use_shell, use_stores};
-use crate::ui::StepCommand;
+use crate::state::Theme;
+use crate::store::use_stores;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -30,17 +29,5 @@ pub fn use_theme(host: &Host, theme: Theme, language: Lang) {
             Theme::Light => root.set_attribute("data-theme", "light"),
             Theme::Dark => root.set_attribute("data-theme", "dark"),
         };
-    });
-}
-
-/// Connects the timeline of a lens to the element's methods and `step` event. Deletion needs no such call.
-#[hook]
-pub fn use_remote(lens: Lens, timeline: Timeline, on_command: Callback<StepCommand>) {
-    let (lenses, is_shown) = (use_stores().lenses.clone(), use_shell().lens == lens);
-    lenses.register_timeline(lens, timeline, on_command);
-    use_effect_with((timeline, is_shown), move |&(timeline, is_shown)| {
-        if is_shown {
-            lenses.report_timeline(timeline);
-        }
     });
 }

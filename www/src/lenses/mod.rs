@@ -1,13 +1,15 @@
-//! The lenses beside the one of deletion, a room each. A lens is mounted when it is first looked through, and hidden, not
-//! removed, while another is.
+//! The four views of the workbench. A lens is mounted when it is first shown, and stays mounted while it is hidden.
 
 pub mod deletion;
+mod dock;
 mod expectations;
 mod hash;
 mod nodes;
 mod props;
 
+use dock::Dock;
 pub use expectations::ExpectationsLens;
 pub use hash::HashLens;
 pub use nodes::NodesLens;
 pub use props::{LensProps, use_lens_state};
+use props::{use_playing, use_timeline};

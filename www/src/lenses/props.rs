@@ -17,8 +17,8 @@
 //!   `ScenarioSource::read` parses it again, for example with another `minor`.
 
 use crate::state::{Lens, LensExports, LensState};
-use crate::store::{use_lens_requests, use_stores};
-use crate::ui::use_lang;
+use crate::store::{use_lens_requests, use_observed, use_shell, use_stores};
+use crate::ui::{Move, Timeline, use_lang};
 use kubeloupe_formats::scenario::Scenario;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -29,7 +29,7 @@ use yew::prelude::*;
 /// The properties of every lens.
 #[derive(Properties, Clone, PartialEq)]
 pub struct LensProps {
-    /// Another lens is shown, so this one must stop playback and ignore keys.
+    /// Another lens is shown, so this one must ignore keys.
     pub hidden: bool,
 }
 
@@ -93,6 +93,31 @@ where
             stores.shell.report(tr!(lang, share_rejected, cause = cause));
         }
     });
+}
+
+/// Connects a lens to the timeline controller, and so to the element's methods and `step` event. Returns whether it
+/// plays. A [`Dock`](super::Dock) calls this for its lens.
+#[hook]
+pub(super) fn use_timeline(lens: Lens, timeline: Option<Timeline>, on_move: Callback<Move>) -> bool {
+    let (controller, shell, playing) = (
+        use_stores().lenses.timeline.clone(),
+        use_shell(),
+        use_playing(lens),
+    );
+    controller.register(lens, timeline.unwrap_or_default(), on_move);
+    if !shell.shows(lens) {
+        controller.set_playing(lens, false);
+    }
+    use_effect_with(timeline.filter(|_| shell.lens == lens), move |timeline| {
+        timeline.inspect(|&timeline| controller.report(timeline));
+    });
+    playing
+}
+
+#[hook]
+pub(super) fn use_playing(lens: Lens) -> bool {
+    let stores = use_stores();
+    *use_observed(&stores.lenses.timeline.playing) == Some(lens)
 }
 
 fn without_defaults<O: Serialize + Default>(options: &O) -> Value {

@@ -8,12 +8,13 @@ mod hooks;
 mod lenses;
 mod observable;
 mod shell;
+mod timeline;
 
 pub use cluster::{ClusterState, ClusterStore, Origin};
 pub use hooks::{use_busy, use_cluster, use_lens_requests, use_shell, use_stores};
-pub use lenses::Timeline;
-pub use observable::{Observable, use_observed};
+pub use observable::{Observable, Store, use_observed, use_store};
 pub use shell::{Activity, ShellState, ShellStore};
+pub use timeline::TimelineController;
 
 use crate::host::Host;
 use lenses::LensStore;

@@ -1,6 +1,7 @@
-//! A value that renders the components that read it when it changes.
+//! A value that renders the components that read it when it changes. The shell and every lens keep their state in one.
 
 use std::cell::RefCell;
+use std::ops::Deref;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
@@ -70,4 +71,45 @@ pub fn use_observed<T: Clone>(observable: &Observable<T>) -> Rc<T> {
         component
     });
     observable.get()
+}
+
+/// An [`Observable`] that belongs to a component. It dereferences to the value of the render that made it.
+#[derive(Clone)]
+pub struct Store<T> {
+    observable: Rc<Observable<T>>,
+    rendered: Rc<T>,
+}
+
+#[hook]
+pub fn use_store<T: Clone + 'static, F: FnOnce() -> T>(initial: F) -> Store<T> {
+    let observable = use_memo((), |()| Observable::new(initial()));
+    let rendered = use_observed(&observable);
+    Store { observable, rendered }
+}
+
+impl<T: Clone + 'static> Store<T> {
+    /// Changes the latest value.
+    pub fn update(&self, change: impl FnOnce(&mut T)) {
+        self.observable.update(change);
+    }
+
+    /// A callback that changes the latest value.
+    pub fn callback<I>(&self, change: impl Fn(&mut T, I) + 'static) -> Callback<I> {
+        let observable = self.observable.clone();
+        Callback::from(move |input| observable.update(|value| change(value, input)))
+    }
+}
+
+impl<T> Deref for Store<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.rendered
+    }
+}
+
+impl<T> PartialEq for Store<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.rendered, &other.rendered)
+    }
 }

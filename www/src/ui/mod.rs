@@ -1,30 +1,32 @@
 //! Components and hooks that all lenses share. They know nothing about the app's state.
 
 pub mod chart;
-mod dock;
 mod drawer;
 mod focus;
 mod icon;
 mod job;
 mod menu;
+mod motion;
 mod progress;
 mod prompt;
 mod segments;
 mod select;
 mod stage;
 mod terms;
+mod timeline;
 
-pub use dock::{Dock, StepCommand};
 pub use drawer::{Drawer, DrawerButton};
 pub use icon::{Icon, Shape};
 pub use job::{Job, JobSlot, TimeSlicer, paint, use_job};
 pub use menu::{Menu, MenuButton, MenuItem};
+pub use motion::{Motion, use_motion};
 pub use progress::Progress;
 pub use prompt::Prompt;
 pub use segments::{Segment, Segments};
 pub use select::Select;
 pub use stage::{Activation, Playhead, Stage, use_playhead};
 pub use terms::{Glossary, Terms};
+pub use timeline::{Move, StepCommand, Timeline};
 
 /// The language of the page.
 #[yew::hook]

@@ -4,24 +4,14 @@ use super::Workbench;
 use super::links::can_play;
 use crate::lenses::deletion::model::Workspace;
 use crate::state::{Lens, LensSource};
-use crate::store::Timeline;
-use crate::ui::{StepCommand, paint};
+use crate::ui::{StepCommand, Timeline, paint};
 use wasm_bindgen_futures::spawn_local;
 
 impl Workbench {
     /// Sends a command to the lens that is shown.
     pub fn command(&self, command: impl FnOnce(Timeline) -> StepCommand) {
-        if self.shell.state().lens == Lens::Deletion {
-            let frame = self.playback.state().frame.clone();
-            self.playback.command(command(Timeline {
-                position: self.playback.position(),
-                length: frame.as_ref().map_or(0, |frame| frame.length),
-                complete: frame.as_ref().is_some_and(|frame| frame.complete),
-                time: frame.map(|frame| frame.time).unwrap_or_default(),
-            }));
-        } else if let Some(timeline) = self.lenses.timeline() {
-            self.lenses.command(command(timeline));
-        }
+        let controller = &self.lenses.timeline;
+        controller.command(command(controller.shown()));
     }
 
     /// Shows a position once the source that was just opened has been simulated.
@@ -33,7 +23,7 @@ impl Workbench {
         spawn_local(async move {
             // The lens reports its previous source until it has rendered.
             paint().await;
-            lenses.seek_when_complete(position);
+            lenses.timeline.seek_when_complete(position);
         });
     }
 

@@ -6,28 +6,40 @@ use crate::cluster::Source;
 use crate::components::RuleLink;
 use crate::lenses::deletion::model::narrate;
 use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
+use crate::lenses::{Dock, use_playing};
+use crate::state::Lens;
 use crate::store::use_cluster;
 use crate::text::policy_name;
-use crate::ui::{Dock, Playhead, Prompt, Terms, use_lang};
+use crate::ui::{Playhead, Prompt, Terms, Timeline, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
+use kubeloupe_engine::picture::Clip;
 use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties)]
 pub struct Props {
     pub playhead: Playhead,
+    pub clip: Option<Rc<Clip>>,
     pub content: Content,
+}
+
+impl PartialEq for Props {
+    /// Comparing clips would cost more than rendering this component.
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
 }
 
 #[component]
 pub fn DeletionDock(props: &Props) -> Html {
     let (lang, stores, cluster) = (use_lang(), use_deletion(), use_cluster());
-    let (forecast, playback) = (use_forecast(), use_playback());
+    let (forecast, playback, is_playing) = (use_forecast(), use_playback(), use_playing(Lens::Deletion));
     let frame = playback.frame.as_deref();
     // Hashing a large world is slow, so the digest waits until playback rests.
     let resting = frame
-        .filter(|frame| frame.complete && !playback.playing)
+        .filter(|frame| frame.complete && !is_playing)
         .map(|frame| frame.revision);
     let digest = use_memo(resting, |resting| {
         resting.and_then(|_| stores.workspace.with_world(World::digest))
@@ -52,18 +64,24 @@ pub fn DeletionDock(props: &Props) -> Html {
             }
         }
     };
+    let destination = playback.frame.clone();
+    let timeline = frame.map(|frame| Timeline {
+        position: frame.position,
+        length: frame.length,
+        complete: frame.complete,
+        time: frame.time,
+    });
     html! {
         <Dock
-            position={frame.map_or(0, |frame| frame.position)}
-            length={frame.map_or(0, |frame| frame.length)}
-            complete={frame.is_some_and(|frame| frame.complete)}
-            time={frame.map_or(Time::START, |frame| frame.time)}
+            lens={Lens::Deletion}
+            {timeline}
             marks={frame.map(|frame| frame.marks.clone()).unwrap_or_default()}
-            playing={playback.playing}
             can_start={frame.is_none() && !forecast.targets.is_empty()}
             digest={*digest}
+            clip={props.clip.clone()}
             playhead={props.playhead.clone()}
-            on_command={move |command| stores.playback.command(command)}
+            on_move={move |to| stores.playback.go(to)}
+            describe_wait={move |time: Time| destination.as_ref()?.wait_caption(lang, time.0 as f64 / 1e9)}
             {caption}
         >
             <KubectlPrompt key={cluster.generation} />

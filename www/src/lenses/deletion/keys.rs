@@ -1,6 +1,5 @@
 use super::edit::{Editor, Popup};
 use crate::hooks::use_lens_keys;
-use crate::ui::StepCommand;
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::analyse::Cascade;
 use wasm_bindgen::JsCast;
@@ -38,14 +37,10 @@ pub fn use_deletion_keys(hidden: bool, editor: Editor) {
 }
 
 fn press(editor: &Editor, key: &str) -> bool {
-    let (stores, playback) = (&editor.stores, &editor.stores.playback);
     match key {
-        " " => playback.command(StepCommand::Play(!playback.state().playing)),
-        "ArrowRight" => playback.command(StepCommand::Next),
-        "ArrowLeft" => playback.command(StepCommand::Back),
-        "Home" => playback.command(StepCommand::Start),
-        "End" => playback.command(StepCommand::End),
-        "1" | "2" | "3" | "4" => stores.set_cascade(Cascade::ALL[usize::from(key.as_bytes()[0] - b'1')]),
+        "1" | "2" | "3" | "4" => editor
+            .stores
+            .set_cascade(Cascade::ALL[usize::from(key.as_bytes()[0] - b'1')]),
         "a" | "A" => editor.open(Popup::NewObject(None)),
         "Escape" if editor.popup().is_some() => editor.close(),
         _ => return false,

@@ -1,7 +1,7 @@
 use super::canvas::Canvas;
 use super::dock::DeletionDock;
 use super::drawers::{ClusterSummary, DrawerButtons, DrawerKind, Drawers, Notices, Outcome};
-use super::edit::{EditButtons, Invitation, Popup, Popups, StorageStatus, use_editor};
+use super::edit::{EditButtons, EditStatus, Invitation, Popup, Popups, use_editor};
 use super::keys::use_deletion_keys;
 use super::presenter::{Content, Inputs, Presenter, control_id, object_of};
 use crate::cluster::ObjectId;
@@ -9,7 +9,8 @@ use crate::hooks::use_main_tag;
 use crate::lenses::deletion::state::{
     DeletionStores, use_deletion, use_drawing, use_forecast, use_playback, use_selection,
 };
-use crate::lenses::props::LensProps;
+use crate::lenses::{LensProps, use_playing};
+use crate::state::Lens;
 use crate::store::{use_cluster, use_shell};
 use crate::ui::{Activation, Stage, use_playhead};
 use kubeloupe_core::object::Time;
@@ -28,6 +29,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     );
     let (presenter, update) = (use_mut_ref(Presenter::default), use_force_update());
 
+    let is_playing = use_playing(Lens::Deletion);
     let outcomes = forecast
         .outcomes()
         .filter(|_| !shell.presenting || shell.revealed)
@@ -42,7 +44,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             selected,
             outcomes: outcomes.clone(),
             frame: frame.clone(),
-            is_playing: playback.playing,
+            is_playing,
             viewport: *viewport,
             lang,
         };
@@ -51,12 +53,6 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     let picture = picture.unwrap_or_default();
     let editor = use_editor(root.clone(), cluster.generation, selected, picture.clip.is_some());
     use_deletion_keys(hidden, editor.clone());
-    let paused = stores.playback.clone();
-    use_effect_with(hidden, move |&hidden| {
-        hidden
-            .then(|| paused.command(crate::ui::StepCommand::Play(false)))
-            .unwrap_or_default()
-    });
     use_effect_with((stores.clone(), root.clone()), {
         let presenter = presenter.clone();
         move |(stores, root): &(DeletionStores, NodeRef)| {
@@ -108,12 +104,12 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                     <button type="button" class="ghost" aria-pressed={whole.to_string()} onclick={toggle_scope.reform(drop)}>{tr!(lang, graph_whole_cluster)}</button>
                 }
                 <EditButtons editor={editor.clone()} />
-                <StorageStatus />
+                <EditStatus editor={editor.clone()} />
                 <Outcome {open} on_open={&on_open} />
             </div>
             <Notices {open} on_open={&on_open} />
             <Stage
-                clip={picture.clip} label={tr!(lang, graph_title)} {position} {time} playhead={playhead.clone()}
+                clip={picture.clip.clone()} label={tr!(lang, graph_title)} {position} {time} playhead={playhead.clone()}
                 selected={Vec::from_iter(ringed)} on_resize={move |size| viewport.set(Some(size))}
                 {on_activate} {on_connect} on_dismiss={&on_dismiss}
             >
@@ -132,7 +128,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                 <Drawers {open} on_open={&on_open} {on_show} />
                 <Popups editor={editor.clone()} on_details={on_open.reform(|()| Some(DrawerKind::Details))} />
             </Stage>
-            <DeletionDock {playhead} content={picture.content} />
+            <DeletionDock {playhead} clip={picture.clip} content={picture.content} />
         </@>
     }
 }

@@ -1,9 +1,10 @@
 //! The menu of presets, and of the ReplicaSets in the open cluster or scenario file.
 
-use super::handle::Handle;
 use super::state::{Comparison, replica_sets};
+use super::store::ExpectationsState;
 use crate::cluster::Source;
 use crate::state::LensSource;
+use crate::store::Store;
 use crate::ui::{MenuButton, MenuItem};
 use kubeloupe_engine::{Lens, examples::Example};
 use kubeloupe_formats::text::Lang;
@@ -43,8 +44,13 @@ pub fn file_sets(comparison: &Comparison) -> Option<SetList> {
     })
 }
 
-pub fn examples_menu(handle: &Handle, cluster: &SetList, on_more: Callback<()>, lang: Lang) -> Html {
-    let (comparison, open) = (handle.state.comparison.borrow(), handle.callback(Handle::open));
+pub fn examples_menu(
+    state: &Store<ExpectationsState>,
+    cluster: &SetList,
+    on_more: Callback<()>,
+    lang: Lang,
+) -> Html {
+    let (comparison, open) = (state.comparison.borrow(), state.callback(ExpectationsState::open));
     let focus = &comparison.session.primary().recorder.focus;
     let item = |label: String, source: LensSource, key: String| {
         let checked = source == comparison.source && (key.is_empty() || key == *focus);

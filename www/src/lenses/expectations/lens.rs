@@ -1,22 +1,24 @@
 use super::charts::{TimeAxis, chart_data};
 use super::examples::{cluster_sets, examples_menu};
-use super::handle::{Handle, use_handle};
 use super::menus::{control_menu, immediate_action};
 use super::prompt::use_prompt;
 use super::settings::settings;
 use super::state::{Comparison, MAX_STEPS, Motion};
+use super::store::{ExpectationsState, use_expectations};
 use super::sync_log::sync_log;
 use crate::components::use_source_name;
-use crate::hooks::{use_lens_keys, use_main_tag, use_remote};
-use crate::lenses::LensProps;
+use crate::hooks::use_main_tag;
+use crate::lenses::{Dock, LensProps};
 use crate::state::{Lens, LensSource};
-use crate::store::{Timeline, use_cluster};
+use crate::store::{use_cluster, use_stores};
 use crate::ui::chart::Charts;
-use crate::ui::{Activation, Dock, Drawer, DrawerButton, Stage, StepCommand, Terms, use_lang, use_playhead};
+use crate::ui::{
+    Activation, Drawer, DrawerButton, Stage, StepCommand, Terms, Timeline, use_lang, use_playhead,
+};
 use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
 use kubeloupe_engine::picture::{Clip, Transition};
 use kubeloupe_engine::text::format_clock;
-use kubeloupe_engine::workloads::{caption, key_positions, outcome};
+use kubeloupe_engine::workloads::{caption, conclusion, key_positions, outcome, wait_caption};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::Element;
@@ -31,31 +33,19 @@ enum Overlay {
 
 #[component]
 pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
-    let (lang, main, handle, playhead) = (use_lang(), use_main_tag(), use_handle(), use_playhead());
+    let (lang, main, state, playhead) = (use_lang(), use_main_tag(), use_expectations(), use_playhead());
     let (viewport, overlay) = (
         use_state_eq(|| None::<Viewport>),
         use_state_eq(|| None::<Overlay>),
     );
-    let (state, source) = (&handle.state, use_cluster().source.clone());
-    state.playing.update(|playing| playing && !hidden);
-    let (playing, on_command) = (state.playing.get(), handle.callback(Handle::step));
-    use_lens_keys(hidden, keys(playing, on_command.clone()));
+    let (stores, source) = (use_stores(), use_cluster().source.clone());
+    let on_command = Callback::from(move |command| stores.lenses.timeline.command(command));
     let sets = use_memo(source, |source| cluster_sets(source.as_deref()));
-    let prompt = use_prompt(&handle);
+    let prompt = use_prompt(&state);
 
     let comparison = state.comparison.borrow();
     let (session, time) = (&comparison.session, comparison.time());
     let (position, length, complete) = (session.position(), session.length(), comparison.is_complete());
-    use_remote(
-        Lens::Expectations,
-        Timeline {
-            position,
-            length,
-            complete,
-            time,
-        },
-        on_command.clone(),
-    );
     use_source_name(Lens::Expectations, source_name(&comparison, lang));
     let clip = use_clip(&comparison.motion, *viewport, lang);
     let (root, (run, caption)) = (use_node_ref(), caption_text(&comparison, lang));
@@ -68,7 +58,7 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
             }
         },
     );
-    let steps = (state.revision.get(), length, complete);
+    let steps = (state.revision, length, complete);
     let marks = use_memo(steps, |_| Vec::from_iter(key_positions(session)));
     let charts = use_memo(
         (steps, lang, *overlay == Some(Overlay::Charts)),
@@ -86,28 +76,27 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
         html! { <DrawerButton {open} on_toggle={show.reform(move |open: bool| open.then(|| drawer.clone()))}>{label}</DrawerButton> }
     };
     let on_activate = {
-        let (handle, show) = (handle.clone(), show.clone());
+        let (store, show, on_command) = (state.clone(), show.clone(), on_command.clone());
         move |activation: Activation| {
-            let action = immediate_action(&handle.state.comparison.borrow(), &activation.control);
+            let action = immediate_action(&store.comparison.borrow(), &activation.control);
             show.emit(action.is_none().then_some(Overlay::Menu(activation)));
             match action {
-                Some(action) => action.into_iter().for_each(|action| handle.perform(action)),
-                None => handle.step(StepCommand::Play(false)),
+                Some(action) => {
+                    store.update(|state| action.into_iter().for_each(|action| state.perform(action)))
+                }
+                None => on_command.emit(StepCommand::Play(false)),
             }
         }
     };
-    let (setter, reset) = (
-        viewport.setter(),
-        (comparison.source.clone(), comparison.options.replica_set.clone()),
-    );
+    let (setter, motion) = (viewport.setter(), comparison.motion.clone());
     let (selected, content) = match (&*overlay, &*charts) {
         (Some(Overlay::Menu(activation)), _) => (
             vec![activation.control.clone()],
-            control_menu(&handle, activation, close.clone(), lang),
+            control_menu(&state, activation, close.clone(), lang),
         ),
         (Some(Overlay::Settings), _) => (
             Vec::new(),
-            html! { <Drawer key="settings" title={tr!(lang, expectations_settings)} on_close={&close}>{settings(&handle, &sets, lang)}</Drawer> },
+            html! { <Drawer key="settings" title={tr!(lang, expectations_settings)} on_close={&close}>{settings(&state, &sets, lang)}</Drawer> },
         ),
         (_, Some((data, axis))) => {
             let (hovered, sought) = (axis.clone(), axis.clone());
@@ -128,22 +117,25 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
     html! {
         <@{main} ref={root} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
             <div class="toolbar">
-                {examples_menu(&handle, &sets, show.reform(|()| Some(Overlay::Settings)), lang)}
+                {examples_menu(&state, &sets, show.reform(|()| Some(Overlay::Settings)), lang)}
                 {drawer_button(Overlay::Settings, tr!(lang, expectations_settings))}
                 {drawer_button(Overlay::Charts, tr!(lang, expectations_charts))}
                 if !comparison.options.edits.is_empty() {
-                    <button type="button" class="ghost" title={tr!(lang, expectations_reset_help)} onclick={handle.callback(Handle::open).reform(move |_| reset.clone())}>{tr!(lang, expectations_reset)}</button>
+                    <button type="button" class="ghost" title={tr!(lang, expectations_reset_help)} onclick={state.callback(|state, _| state.start_over())}>{tr!(lang, dock_start_over)}</button>
+                } else if state.discarded.is_some() {
+                    <button type="button" class="ghost" onclick={state.callback(|state, _| state.undo_start_over())}>{tr!(lang, dock_undo_start_over)}</button>
                 }
                 <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
             </div>
             <Stage
-                {clip} label={tr!(lang, expectations_picture)} {position} {time} {selected} playhead={playhead.clone()}
+                clip={clip.clone()} label={tr!(lang, expectations_picture)} {position} {time} {selected} playhead={playhead.clone()}
                 on_resize={move |size| setter.set(Some(size))} {on_activate} on_dismiss={close}
             >
                 {content}
             </Stage>
             <Dock
-                {position} {length} {complete} {playing} {time} {on_command} {playhead} marks={(*marks).clone()}
+                lens={Lens::Expectations} timeline={Some(Timeline { position, length, complete, time })} on_move={state.callback(ExpectationsState::go)}
+                {clip} {playhead} marks={(*marks).clone()} describe_wait={move |time| Some(wait_caption(motion.scenes_at(time), time, lang))}
                 caption={html! { <p><Terms {lang} text={caption} /></p> }}
             >
                 {prompt}
@@ -193,20 +185,6 @@ fn scroll_to_run(root: &NodeRef, run: usize) -> Option<()> {
     Some(())
 }
 
-fn keys(playing: bool, on_command: Callback<StepCommand>) -> Callback<KeyboardEvent, bool> {
-    Callback::from(move |event: KeyboardEvent| {
-        on_command.emit(match event.key().as_str() {
-            " " => StepCommand::Play(!playing),
-            "ArrowRight" => StepCommand::Next,
-            "ArrowLeft" => StepCommand::Back,
-            "Home" => StepCommand::Start,
-            "End" => StepCommand::End,
-            _ => return false,
-        });
-        true
-    })
-}
-
 fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {
     match &comparison.source {
         LensSource::Preset(slug) => Some(tr!(lang, expectations_preset_title, slug = slug)),
@@ -215,14 +193,17 @@ fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {
     }
 }
 
-/// The index of a run and the caption about it. A source that has just been opened is introduced instead.
+/// The index of a run and the caption about it. The start introduces the source, and the end concludes.
 fn caption_text(comparison: &Comparison, lang: Lang) -> (usize, String) {
     let (position, scenes) = comparison.motion.end();
     match &comparison.source {
-        LensSource::Preset(slug) if comparison.is_new => {
+        LensSource::Preset(slug) if *position == 0 => {
             (0, tr!(lang, expectations_preset_summary, slug = slug))
         }
         LensSource::Cluster if comparison.is_new => (0, tr!(lang, expectations_cluster_summary).into()),
+        _ if comparison.is_complete() && *position == comparison.session.length() => {
+            (0, conclusion(&comparison.session, lang))
+        }
         _ => caption(&comparison.session, *position, &scenes[0], lang),
     }
 }

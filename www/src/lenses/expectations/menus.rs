@@ -1,8 +1,9 @@
 //! What the controls in the picture do. [`ExpectationsPicture`](kubeloupe_engine::figure::ExpectationsPicture) lists
 //! their ids.
 
-use super::handle::Handle;
 use super::state::{Comparison, MAX_REPLICAS, UserAction, WatchedKind};
+use super::store::ExpectationsState;
+use crate::store::Store;
 use crate::ui::{Activation, Menu, MenuItem};
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::object::Duration;
@@ -45,10 +46,15 @@ pub fn immediate_action(comparison: &Comparison, control: &str) -> Option<Option
     )
 }
 
-pub fn control_menu(handle: &Handle, activation: &Activation, on_close: Callback<()>, lang: Lang) -> Html {
-    let comparison = &*handle.state.comparison.borrow();
+pub fn control_menu(
+    state: &Store<ExpectationsState>,
+    activation: &Activation,
+    on_close: Callback<()>,
+    lang: Lang,
+) -> Html {
+    let comparison = &*state.comparison.borrow();
     let menu = parse(comparison, &activation.control).and_then(|(scene, kind, index)| {
-        let perform = handle.callback(Handle::perform);
+        let perform = state.callback(ExpectationsState::perform);
         let mut items = Items { comparison, scene, perform, lang, pod: "", list: Vec::new() };
         let label = match kind {
             "api-server" => items.api_server(),

@@ -2,12 +2,12 @@
 
 mod charts;
 mod examples;
-mod handle;
 mod lens;
 mod menus;
 mod prompt;
 mod settings;
 mod state;
+mod store;
 mod sync_log;
 
 pub use lens::ExpectationsLens;

@@ -1,38 +1,38 @@
 //! The kubectl prompt. Commands run against the run with expectations, and their requests go to both runs.
 
-use super::handle::Handle;
 use super::state::{Comparison, UserAction};
+use super::store::ExpectationsState;
+use crate::store::Store;
 use crate::ui::{Prompt, use_lang};
 use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 #[hook]
-pub fn use_prompt(handle: &Handle) -> Html {
-    let (lang, state, sender) = (use_lang(), handle.state.clone(), handle.clone());
+pub fn use_prompt(state: &Store<ExpectationsState>) -> Html {
+    let (lang, comparison, store) = (use_lang(), state.comparison.clone(), state.clone());
     let complete = Callback::from(move |line: String| {
         let mut completions = Vec::new();
         if !line.is_empty() {
-            with_context(&mut state.comparison.borrow_mut(), lang, &mut |context| {
+            with_context(&mut comparison.borrow_mut(), lang, &mut |context| {
                 completions = kubectl::complete(context, &line)
             });
         }
         completions
     });
     let run = Callback::from(move |command: String| {
-        let (mut comparison, mut outcome) =
-            (sender.state.comparison.borrow_mut(), kubectl::Outcome::default());
+        let (mut comparison, mut outcome) = (store.comparison.borrow_mut(), kubectl::Outcome::default());
         with_context(&mut comparison, lang, &mut |context| {
             outcome = kubectl::run(context, &command)
         });
         let action = UserAction::from_requests(&outcome.actions, &comparison.scenes()[0]);
         drop(comparison);
         if let Some(action) = action {
-            sender.perform(action);
+            store.update(|state| state.perform(action));
         }
         Some(outcome)
     });
-    let comparison = handle.state.comparison.borrow();
+    let comparison = state.comparison.borrow();
     let equivalents = Vec::from_iter(comparison.last_command.clone());
     html! { <Prompt namespace={comparison.namespace()} {equivalents} {run} {complete} /> }
 }

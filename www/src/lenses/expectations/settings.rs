@@ -1,8 +1,9 @@
 //! The content of the settings drawer: options, the shown ReplicaSet, and the scenario's upcoming actions.
 
 use super::examples::{SetList, file_sets};
-use super::handle::Handle;
 use super::state::{Comparison, Options, UserAction};
+use super::store::ExpectationsState;
+use crate::store::Store;
 use crate::text::describe_action;
 use crate::ui::{Icon, Select, Shape};
 use kubeloupe_core::informer::EventLoss;
@@ -15,12 +16,12 @@ use yew::prelude::*;
 
 const MAX_UPCOMING: usize = 20;
 
-pub fn settings(handle: &Handle, cluster: &SetList, lang: Lang) -> Html {
-    let comparison = &*handle.state.comparison.borrow();
+pub fn settings(state: &Store<ExpectationsState>, cluster: &SetList, lang: Lang) -> Html {
+    let comparison = &*state.comparison.borrow();
     let (options, config) = (&comparison.options, &comparison.scenario().config);
     let configure = |set: fn(&mut Options, bool)| {
         let options = options.clone();
-        handle.callback(Handle::configure).reform(move |on| {
+        state.callback(ExpectationsState::configure).reform(move |on| {
             let mut options = options.clone();
             set(&mut options, on);
             options
@@ -30,14 +31,14 @@ pub fn settings(handle: &Handle, cluster: &SetList, lang: Lang) -> Html {
     html! {
         <div class="ex-settings">
             {checkbox(tr!(lang, expectations_compare), tr!(lang, expectations_compare_help), !options.single, configure(|options, on| options.single = !on))}
-            {checkbox(tr!(lang, expectations_all_steps), tr!(lang, expectations_all_steps_help), handle.state.all_steps.get(), handle.callback(Handle::set_all_steps))}
+            {checkbox(tr!(lang, expectations_all_steps), tr!(lang, expectations_all_steps_help), state.all_steps, state.callback(|state, on| state.all_steps = on))}
             {checkbox(tr!(lang, expectations_by_request), tr!(lang, expectations_by_request_help), config.steps_by_request(), configure(|options, on| options.step_by_request = Some(on)))}
             if consistency.is_on_in(config.minor) {
                 {checkbox(tr!(lang, expectations_consistency), tr!(lang, expectations_consistency_help), config.switches().has(consistency), configure(|options, on| options.consistency = Some(on)))}
             }
-            {upcoming(comparison, &handle.callback(Handle::perform), lang)}
-            {file_sets(comparison).map(|list| set_choice(handle, &list, lang))}
-            {set_choice(handle, cluster, lang)}
+            {upcoming(comparison, &state.callback(ExpectationsState::perform), lang)}
+            {file_sets(comparison).map(|list| set_choice(state, &list, lang))}
+            {set_choice(state, cluster, lang)}
         </div>
     }
 }
@@ -48,8 +49,8 @@ fn checkbox(label: &'static str, help: &'static str, checked: bool, on_change: C
     html! { <label class="ex-option"><input type="checkbox" {checked} {onchange} /><b>{label}</b><span>{help}</span></label> }
 }
 
-fn set_choice(handle: &Handle, list: &SetList, lang: Lang) -> Html {
-    let (comparison, source) = (handle.state.comparison.borrow(), list.source.clone());
+fn set_choice(state: &Store<ExpectationsState>, list: &SetList, lang: Lang) -> Html {
+    let (comparison, source) = (state.comparison.borrow(), list.source.clone());
     let focus = &comparison.session.primary().recorder.focus;
     let value = if source == comparison.source {
         focus.clone()
@@ -60,7 +61,7 @@ fn set_choice(handle: &Handle, list: &SetList, lang: Lang) -> Html {
         if !list.keys.is_empty() {
             <label class="ex-choice">
                 <b>{tr!(lang, expectations_sets_in, name = list.name)}</b>
-                <Select {value} on_change={handle.callback(Handle::open).reform(move |key| (source.clone(), key))}>
+                <Select {value} on_change={state.callback(ExpectationsState::open).reform(move |key| (source.clone(), key))}>
                     <option value="" disabled=true>{tr!(lang, expectations_choose_set)}</option>
                     {for list.keys.iter().map(|key| html! { <option value={key.clone()}>{key}</option> })}
                 </Select>

@@ -1,5 +1,5 @@
 use super::StateProps;
-use super::state::{HashAction, MAX_EDITED_BYTES};
+use super::state::MAX_EDITED_BYTES;
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::hash::Form;
 use web_sys::HtmlTextAreaElement;
@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// The selected workload's manifest, and the form in which it is hashed.
 #[component]
-pub(super) fn Editor(StateProps { state, send }: &StateProps) -> Html {
+pub(super) fn Editor(StateProps { state }: &StateProps) -> Html {
     let (lang, node) = (use_lang(), use_node_ref());
     let (workload, error) = (state.workload().cloned(), &state.edit_error);
     // Invalid text stays in the field until another workload is selected or the edit is discarded.
@@ -27,20 +27,21 @@ pub(super) fn Editor(StateProps { state, send }: &StateProps) -> Html {
         return html! { <section class="hash-editor"></section> };
     };
     let original = workload.clone();
-    let oninput = send.reform(move |event: InputEvent| {
+    let oninput = state.callback(move |state, event: InputEvent| {
         match original.with_text(
             &event.target_unchecked_into::<HtmlTextAreaElement>().value(),
             lang,
         ) {
-            Ok(edited) => HashAction::Edit(edited.into()),
-            Err(error) => HashAction::RejectEdit(error.into()),
+            Ok(edited) => state.edit(edited.into()),
+            Err(error) => state.edit_error = Some(error.into()),
         }
     });
     let choices = vec![
         Segment::explained(tr!(lang, hash_manifest), tr!(lang, hash_manifest_about)),
         Segment::explained(tr!(lang, hash_stored), tr!(lang, hash_stored_about)),
     ];
-    let on_choose = send.reform(|index: usize| HashAction::SetForm([Form::Manifest, Form::Stored][index]));
+    let on_choose =
+        state.callback(|state, index: usize| state.set_form([Form::Manifest, Form::Stored][index]));
     html! {
         <section class="hash-editor" aria-labelledby="hash-editor-title">
             <header>
@@ -70,7 +71,7 @@ pub(super) fn Editor(StateProps { state, send }: &StateProps) -> Html {
                     <p class="note">{tr!(lang, hash_edit_hint)}</p>
                 }
                 if workload.is_edited || error.is_some() {
-                    <button type="button" class="ghost" onclick={send.reform(|_| HashAction::DiscardEdits)}>{tr!(lang, hash_revert)}</button>
+                    <button type="button" class="ghost" onclick={state.callback(|state, _| state.discard_edits())}>{tr!(lang, hash_revert)}</button>
                 }
             </div>
         </section>

@@ -1,11 +1,10 @@
 //! The lens's background work. Each job restarts when the state that it depends on changes.
 
 use super::state::{
-    Busy, CollisionFinder, HashAction, HashState, LabelMatches, LoadRequest, Search, VersionTable,
-    match_label,
+    Busy, CollisionFinder, HashState, LabelMatches, LoadRequest, Search, VersionTable, match_label,
 };
 use crate::browser::load_yaml;
-use crate::store::use_stores;
+use crate::store::{Store, use_stores};
 use crate::ui::{use_job, use_lang};
 use kubeloupe_formats::template::describe_hash_error;
 use std::rc::Rc;
@@ -18,11 +17,11 @@ const SLICE_TRIES: u32 = 4_096;
 
 /// Reads files, hashes the selected template in every version, matches labels to versions and searches for collisions.
 #[hook]
-pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
+pub fn use_jobs(state: &Store<HashState>) {
     let (lang, stores) = (use_lang(), use_stores());
     let report = Callback::from(move |problem: String| stores.shell.report(problem));
 
-    let (send, fail, is_empty) = (dispatch.clone(), report.clone(), state.workloads.is_empty());
+    let (store, fail) = (state.clone(), report.clone());
     use_job(state.load.clone(), async move |load, mut job| {
         let load = load?;
         // The editor uses YAML whatever the format of the files.
@@ -38,7 +37,7 @@ pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
             }
             if job.checkpoint().await? {
                 let (done, total) = reader.progress();
-                send.emit(HashAction::SetBusy(Busy::Reading(done, total)));
+                store.update(|state| state.busy = Some(Busy::Reading(done, total)));
             }
             if let Some(index) = reader.awaited_file() {
                 let chunk = chunks.next(index, lang).await;
@@ -53,23 +52,27 @@ pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
                 done => break done.and_then(|_| reader.finish()),
             }
         };
-        let finish = |action| send.emit(HashAction::FinishLoad(load.clone(), Box::new(action)));
-        match result {
+        store.update(|state| match result {
+            _ if !state.is_loading(&load) => {}
             Ok(read) => {
-                finish(HashAction::Open(read.workloads, read.notes));
-                fail.emit(tr!(lang, hash_skipped, cause = read.skip_reason?));
+                state.open(read.workloads, read.notes);
+                read.skip_reason
+                    .inspect(|cause| fail.emit(tr!(lang, hash_skipped, cause = cause)));
             }
             Err(cause) => {
                 fail.emit(tr!(lang, hash_open_failed, cause = cause));
-                finish(HashAction::Load(
-                    is_empty.then(|| Rc::new(LoadRequest::samples())),
-                ));
+                state.set_load(
+                    state
+                        .workloads
+                        .is_empty()
+                        .then(|| Rc::new(LoadRequest::samples())),
+                );
             }
-        }
+        });
         Some(())
     });
 
-    let send = dispatch.clone();
+    let store = state.clone();
     use_job(
         (state.workload().cloned(), state.collision_count()),
         async move |(workload, count), mut job| {
@@ -78,12 +81,12 @@ pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
             while !table.advance().map_err(fail).ok()? {
                 job.checkpoint().await?;
             }
-            send.emit(HashAction::SetVersions(Rc::new(table)));
+            store.update(|state| state.versions = Some(Rc::new(table)));
             Some(())
         },
     );
 
-    let send = dispatch.clone();
+    let store = state.clone();
     use_job(state.matching.clone(), async move |workloads, mut job| {
         let workloads = workloads?;
         let labelled: Vec<_> = (workloads.iter().filter(|workload| !workload.is_edited))
@@ -93,22 +96,21 @@ pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
         for (workload, label) in &labelled {
             matches.push(match_label(workload, label));
             if job.checkpoint().await? {
-                send.emit(HashAction::SetBusy(Busy::Matching(
-                    matches.len() as u64,
-                    labelled.len() as u64,
-                )));
+                store.update(|state| {
+                    state.busy = Some(Busy::Matching(matches.len() as u64, labelled.len() as u64))
+                });
             }
         }
-        send.emit(HashAction::SetLabelMatches(Rc::new(LabelMatches::new(matches))));
+        store.update(|state| state.set_label_matches(Rc::new(LabelMatches::new(matches))));
         Some(())
     });
 
-    let send = dispatch.reform(HashAction::SetSearch);
+    let publish = state.callback(|state, search| state.search = search);
     let target = state.workload().filter(|_| state.search.is_running()).cloned();
     use_job(
         (target, state.collision_image(), state.minor),
         async move |(workload, image, minor), mut job| {
-            let fail = |error| send.emit(Search::Failed(describe_hash_error(&error, lang).into()));
+            let fail = |error| publish.emit(Search::Failed(describe_hash_error(&error, lang).into()));
             let mut finder = CollisionFinder::new(&workload?, &image, minor)
                 .map_err(fail)
                 .ok()?;
@@ -116,11 +118,11 @@ pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
                 let yielded = job.checkpoint().await?;
                 let search = finder.advance(SLICE_TRIES).map_err(fail).ok()?;
                 if !search.is_running() {
-                    send.emit(search);
+                    publish.emit(search);
                     return Some(());
                 }
                 if yielded {
-                    send.emit(search);
+                    publish.emit(search);
                 }
             }
         },

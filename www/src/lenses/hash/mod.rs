@@ -12,13 +12,12 @@ mod toolbar;
 
 pub use lens::HashLens;
 
-use state::{HashAction, HashState};
-use std::rc::Rc;
+use crate::store::Store;
+use state::HashState;
 use yew::prelude::*;
 
 /// The properties that the parts of the lens share.
 #[derive(Properties, Clone, PartialEq)]
 struct StateProps {
-    state: Rc<HashState>,
-    send: Callback<HashAction>,
+    state: Store<HashState>,
 }

@@ -1,5 +1,5 @@
 use super::results::Results;
-use super::state::{HashAction, HashedTemplate, Panel};
+use super::state::{HashedTemplate, Panel};
 use crate::ui::{Activation, Stage, use_lang};
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_core::object::Time;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub struct Props {
     pub results: Option<Results>,
     pub collision_count: Option<i32>,
-    pub send: Callback<HashAction>,
+    pub on_open: Callback<Panel>,
 }
 
 /// The pipeline from the selected template to its name. Its controls open the drawers.
@@ -27,13 +27,11 @@ pub fn Picture(props: &Props) -> Html {
         clip.push(drawing, Transition::CHANGE, 0, Time::START);
         Some(Rc::new(clip))
     });
-    let on_activate = props.send.reform(|Activation { control, .. }| {
-        HashAction::ShowPanel(
-            Panel::ALL
-                .into_iter()
-                .find(|panel| panel.id() == control)
-                .unwrap_or_default(),
-        )
+    let on_activate = props.on_open.reform(|Activation { control, .. }| {
+        Panel::ALL
+            .into_iter()
+            .find(|panel| panel.id() == control)
+            .unwrap_or_default()
     });
     let on_resize = move |size| viewport.set(Some(size));
     html! { <Stage clip={(*clip).clone()} label={tr!(lang, hash_picture)} {on_resize} {on_activate} /> }

@@ -1,8 +1,8 @@
 use super::drawers::title;
-use super::state::{CompareWith, HashAction, HashState, LoadRequest, Panel, Workload};
+use super::state::{CompareWith, HashState, LoadRequest, Panel, Workload};
 use crate::browser::gather_list;
 use crate::state::{FILE_TYPES, LensSource};
-use crate::store::{Stores, use_stores};
+use crate::store::{Store, Stores, use_stores};
 use crate::ui::{DrawerButton, MenuButton, MenuItem, Select, use_lang};
 use kubeloupe_core::Set;
 use kubeloupe_formats::text::Lang;
@@ -13,18 +13,17 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub state: Rc<HashState>,
-    pub send: Callback<HashAction>,
+    pub state: Store<HashState>,
     pub on_load: Callback<LoadRequest>,
 }
 
 #[component]
-pub fn Toolbar(Props { state, send, on_load }: &Props) -> Html {
+pub fn Toolbar(Props { state, on_load }: &Props) -> Html {
     let (lang, stores, file_input) = (use_lang(), use_stores(), use_node_ref());
-    let send_selection = send.clone();
+    let store = state.clone();
     let on_change = move |key: String| {
         if let Some(CompareWith::Workload(index)) = CompareWith::from_key(&key) {
-            send_selection.emit(HashAction::Select(index));
+            store.update(|state| state.select(index));
         }
     };
     let input = file_input.clone();
@@ -81,13 +80,13 @@ pub fn Toolbar(Props { state, send, on_load }: &Props) -> Html {
                 <MenuItem label={tr!(lang, hash_samples)} on_select={on_load.reform(|()| LoadRequest::samples())} />
             </MenuButton>
             for panel in [Panel::Versions, Panel::Compare] {
-                <DrawerButton open={state.panel == panel} on_toggle={send.reform(move |open| HashAction::ShowPanel(if open { panel } else { Panel::Overview }))}>
+                <DrawerButton open={state.panel == panel} on_toggle={state.callback(move |state, open| state.panel = if open { panel } else { Panel::Overview })}>
                     {title(panel, lang)}
                 </DrawerButton>
             }
             <MenuButton label={tr!(lang, hash_tools)}>
                 for (panel, about) in tools {
-                    <MenuItem label={title(panel, lang)} detail={html! { {about} }} on_select={send.reform(move |()| HashAction::ShowPanel(panel))} />
+                    <MenuItem label={title(panel, lang)} detail={html! { {about} }} on_select={state.callback(move |state, ()| state.panel = panel)} />
                 }
             </MenuButton>
             <p class="outcome" aria-busy={state.current_versions().is_none().to_string()}>{outcome.unwrap_or_default()}</p>

@@ -1,5 +1,5 @@
 use super::StateProps;
-use super::state::{Msg, NodesState, SIDES};
+use super::state::{NodesState, SIDES};
 use crate::ui::chart::{ChartData, Charts, Plot, Series, Unit};
 use crate::ui::use_lang;
 use kubeloupe_core::nodes::ZoneState;
@@ -25,7 +25,7 @@ const TICK_INTERVALS: [i64; 15] = [
 ];
 
 #[component]
-pub fn ZoneCharts(StateProps { state, send }: &StateProps) -> Html {
+pub fn ZoneCharts(StateProps { state }: &StateProps) -> Html {
     let (lang, until) = (use_lang(), state.until());
     let reports = [0, 1].map(|side| state.report(side).cloned());
     let data = use_memo((reports, until, state.settings(), lang), |_| {
@@ -38,7 +38,7 @@ pub fn ZoneCharts(StateProps { state, send }: &StateProps) -> Html {
             label={tr!(lang, nodes_charts_about)}
             cursor={fraction(state.cursor(), until)}
             time_at={move |x| format_time(lang, time(x))}
-            on_seek={send.reform(move |x| Msg::Seek(time(x)))}
+            on_seek={state.callback(move |state, x| state.jump_to(time(x)))}
         />
     }
 }

@@ -1,6 +1,6 @@
 use super::StateProps;
 use super::fault_form::number;
-use super::state::{Msg, Preset, check_topology};
+use super::state::{Preset, check_topology};
 use crate::state::LensSource;
 use crate::ui::use_lang;
 use kubeloupe_formats::scenario::Topology;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The size of the cluster, what was assumed about a dump, and a form that generates another cluster.
 #[component]
-pub fn ClusterForm(StateProps { state, send }: &StateProps) -> Html {
+pub fn ClusterForm(StateProps { state }: &StateProps) -> Html {
     let lang = use_lang();
     let (fields, problem) = (
         use_memo((), |()| <[NodeRef; 4]>::default()),
@@ -39,7 +39,7 @@ pub fn ClusterForm(StateProps { state, send }: &StateProps) -> Html {
         set_problem.set(None);
     });
     let onsubmit = {
-        let (fields, send, problem) = (fields.clone(), send.clone(), problem.setter());
+        let (fields, store, problem) = (fields.clone(), state.clone(), problem.setter());
         move |event: SubmitEvent| {
             event.prevent_default();
             let mut size = Topology::default();
@@ -51,7 +51,7 @@ pub fn ClusterForm(StateProps { state, send }: &StateProps) -> Html {
             ] = fields.each_ref().map(|field| number(field).unwrap_or(0.0) as u32);
             problem.set(
                 check_topology(lang, size)
-                    .map(|()| send.emit(Msg::Generate(size)))
+                    .map(|()| store.update(|state| state.generate(size)))
                     .err(),
             );
         }
@@ -84,7 +84,7 @@ pub fn ClusterForm(StateProps { state, send }: &StateProps) -> Html {
                 <button type="submit" class="ghost">{tr!(lang, nodes_generate)}</button>
             </form>
             if !matches!(state.source, LensSource::Scenario(_)) {
-                <label class="check"><input type="checkbox" checked={replaces} onchange={send.reform(move |_| Msg::Replaces(!replaces))} />{tr!(lang, nodes_replaces)}</label>
+                <label class="check"><input type="checkbox" checked={replaces} onchange={state.callback(move |state, _| state.set_replaces(!replaces))} />{tr!(lang, nodes_replaces)}</label>
             }
         </>
     }

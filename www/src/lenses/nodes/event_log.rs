@@ -1,5 +1,4 @@
 use super::StateProps;
-use super::state::Msg;
 use crate::ui::use_lang;
 use kubeloupe_engine::text::format_time;
 use yew::prelude::*;
@@ -9,7 +8,7 @@ const CONTEXT: usize = 30;
 
 /// The events around the shown time. A click goes to an event.
 #[component]
-pub fn EventLog(StateProps { state, send }: &StateProps) -> Html {
+pub fn EventLog(StateProps { state }: &StateProps) -> Html {
     let lang = use_lang();
     let log = state
         .report(state.options.side)
@@ -26,7 +25,7 @@ pub fn EventLog(StateProps { state, send }: &StateProps) -> Html {
             <ol>
                 for (index, event) in listed {
                     <li key={index} class={classes!((index >= past).then_some("future"))} aria-current={(index + 1 == past).then_some("step")}>
-                        <button type="button" onclick={send.reform({ let time = event.time; move |_| Msg::Seek(time) })}>
+                        <button type="button" onclick={{ let time = event.time; state.callback(move |state, _| state.jump_to(time)) }}>
                             <b>{format_time(lang, event.time)}</b>{" "}<span>{event.caption(lang)}</span>
                         </button>
                     </li>

@@ -1,4 +1,4 @@
-use super::state::{FaultKind, FaultPlan, FaultTarget, MAX_SECONDS, Msg};
+use super::state::{FaultKind, FaultPlan, FaultTarget, MAX_SECONDS};
 use super::{StateProps, text};
 use crate::ui::{Select, use_lang};
 use kubeloupe_core::object::{Duration, Time};
@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// Adds a fault at any time, and optionally the recovery from it. The browser validates the fields.
 #[component]
-pub fn FaultForm(StateProps { state, send }: &StateProps) -> Html {
+pub fn FaultForm(StateProps { state }: &StateProps) -> Html {
     let (lang, cursor) = (use_lang(), state.cursor());
     let (fields, chosen) = (
         use_memo((), |()| <[NodeRef; 4]>::default()),
@@ -21,7 +21,7 @@ pub fn FaultForm(StateProps { state, send }: &StateProps) -> Html {
     let zone = chosen.filter(|zone| *zone < zones.len());
     let max = zone.map(|zone| zones[zone].nodes.len());
     let onsubmit = {
-        let (fields, send) = (fields.clone(), send.clone());
+        let (fields, store) = (fields.clone(), state.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
             let [kind, count, at, duration] = &*fields;
@@ -39,18 +39,20 @@ pub fn FaultForm(StateProps { state, send }: &StateProps) -> Html {
             let seconds =
                 |field| number(field).map(|value| Duration::from_millis((value * 1000.0).round() as i64));
             let at = seconds(at).map_or(cursor, |after| Time::START + after);
-            send.emit(Msg::AddFault(FaultPlan { at, kind, target }));
+            store.update(|state| state.add_fault(FaultPlan { at, kind, target }));
             if let Some(duration) = seconds(duration).filter(|duration| *duration > Duration::ZERO) {
                 let kind = if kind == FaultKind::CacheStalls {
                     FaultKind::CacheResumes
                 } else {
                     FaultKind::Recovers
                 };
-                send.emit(Msg::AddFault(FaultPlan {
-                    at: at + duration,
-                    kind,
-                    target,
-                }));
+                store.update(|state| {
+                    state.add_fault(FaultPlan {
+                        at: at + duration,
+                        kind,
+                        target,
+                    })
+                });
             }
         }
     };

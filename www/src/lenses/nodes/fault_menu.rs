@@ -1,4 +1,4 @@
-use super::state::{FaultKind, FaultTarget, Msg};
+use super::state::{FaultKind, FaultTarget};
 use super::{StateProps, text};
 use crate::ui::{Menu, MenuItem, use_lang};
 use kubeloupe_core::object::Time;
@@ -23,7 +23,7 @@ pub struct Props {
 /// The faults that can start on a node or in a zone at the shown time, and a node's details.
 #[component]
 pub fn FaultMenu(props: &Props) -> Html {
-    let (lang, StateProps { state, send }) = (use_lang(), &props.nodes);
+    let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let Some(report) = state.report(state.options.side) else {
         return Html::default();
     };
@@ -42,7 +42,7 @@ pub fn FaultMenu(props: &Props) -> Html {
     };
     let item = |kind: FaultKind, label: String| {
         let disabled = kind == FaultKind::Recovers && !nodes().any(NodeStateFlags::is_faulty);
-        html! { <MenuItem {label} {disabled} on_select={send.reform(move |()| Msg::Inject(kind, target))} /> }
+        html! { <MenuItem {label} {disabled} on_select={state.callback(move |state, ()| state.inject(kind, target))} /> }
     };
     let main = [FaultKind::Down, FaultKind::Recovers];
     let others = FaultKind::ALL

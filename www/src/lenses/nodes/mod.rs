@@ -2,7 +2,6 @@
 
 mod charts;
 mod cluster_form;
-mod dock;
 mod event_log;
 mod fault_form;
 mod fault_menu;
@@ -17,14 +16,7 @@ mod toolbar;
 pub use lens::NodesLens;
 
 /// The properties of the components that read the whole state.
-#[derive(yew::Properties, Clone)]
+#[derive(yew::Properties, Clone, PartialEq)]
 pub struct StateProps {
-    state: std::rc::Rc<state::NodesState>,
-    send: yew::Callback<state::Msg>,
-}
-
-impl PartialEq for StateProps {
-    fn eq(&self, other: &Self) -> bool {
-        std::rc::Rc::ptr_eq(&self.state, &other.state)
-    }
+    state: crate::store::Store<state::NodesState>,
 }

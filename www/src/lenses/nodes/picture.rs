@@ -1,7 +1,11 @@
 use super::StateProps;
 use super::fault_menu::FaultMenu;
-use super::state::{FaultKind, FaultTarget, Msg, NodesState, Report};
-use crate::ui::{Activation, Playhead, Stage, use_lang};
+use super::prompt::NodesPrompt;
+use super::state::{FaultKind, FaultTarget, NodesState, Report};
+use super::text;
+use crate::lenses::Dock;
+use crate::state::Lens;
+use crate::ui::{Activation, Stage, Timeline, use_lang, use_playhead};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::{Viewport, ZoneControl, ZonePicture};
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
@@ -12,7 +16,6 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub nodes: StateProps,
-    pub playhead: Playhead,
     /// The open drawer.
     pub children: Html,
 }
@@ -26,10 +29,10 @@ struct Shown {
     lang: Lang,
 }
 
-/// The stage, and the menus of its nodes and zones.
+/// The stage with the menus of its nodes and zones, and the dock.
 #[component]
 pub fn Picture(props: &Props) -> Html {
-    let (lang, StateProps { state, send }) = (use_lang(), &props.nodes);
+    let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let (viewport, previous) = (use_state_eq(|| None::<Viewport>), use_mut_ref(|| None::<Shown>));
     let (time, report) = (state.cursor(), state.report(state.options.side).cloned());
     let shown = report.zip(*viewport).map(|(report, viewport)| Shown {
@@ -47,10 +50,10 @@ pub fn Picture(props: &Props) -> Html {
     let menu = use_state_eq(|| None::<(u32, ZoneControl, Rect)>);
     let (generation, open) = (state.generation, menu.filter(|menu| menu.0 == state.generation));
     let on_activate = {
-        let (menu, send) = (menu.setter(), send.clone());
+        let (menu, store) = (menu.setter(), state.clone());
         move |Activation { control, anchor }| {
             let inject = |kind, zone| {
-                send.emit(Msg::Inject(kind, FaultTarget::Zone(zone)));
+                store.update(|state| state.inject(kind, FaultTarget::Zone(zone)));
                 None
             };
             menu.set(match ZoneControl::parse(&control) {
@@ -62,14 +65,30 @@ pub fn Picture(props: &Props) -> Html {
     };
     let (setter, resize) = (menu.setter(), viewport.setter());
     let on_close = Callback::from(move |()| setter.set(None));
+    let (playhead, report) = (use_playhead(), state.report(state.options.side).cloned());
+    let timeline = Timeline {
+        position: state.position_of(time),
+        length: state.position_of(state.until()),
+        complete: state.is_complete(state.options.side),
+        time,
+    };
+    let key_times = report.iter().flat_map(|report| report.key_times());
+    let marks = Vec::from_iter(key_times.map(|time| state.position_of(time)));
+    let caption = report
+        .as_ref()
+        .filter(|report| time <= report.history.end() || report.is_complete);
+    let caption = caption
+        .map(|report| text::caption(lang, state, report))
+        .unwrap_or_default();
     html! {
+        <>
         <Stage
             clip={(*clip).clone()}
             label={tr!(lang, nodes_picture)}
             position={state.position_of(time)}
             {time}
             selected={Vec::from_iter(open.map(|menu| menu.1.id()))}
-            playhead={props.playhead.clone()}
+            playhead={playhead.clone()}
             on_resize={move |viewport| resize.set(Some(viewport))}
             {on_activate}
             on_dismiss={on_close.clone()}
@@ -82,6 +101,15 @@ pub fn Picture(props: &Props) -> Html {
             }
             {props.children.clone()}
         </Stage>
+        <Dock
+            lens={Lens::Nodes} timeline={Some(timeline)} on_move={state.callback(NodesState::go)} clip={(*clip).clone()} {playhead} {marks}
+            caption={html! { {caption} }} describe_wait={move |time| Some(report.as_ref()?.wait_caption(time, lang))}
+        >
+            if state.loaded.as_ref().is_some_and(|loaded| loaded.is_small()) {
+                <NodesPrompt key={state.generation} ..props.nodes.clone() />
+            }
+        </Dock>
+        </>
     }
 }
 

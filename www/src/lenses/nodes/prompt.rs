@@ -1,5 +1,5 @@
 use super::StateProps;
-use super::state::{Msg, RunRequest};
+use super::state::RunRequest;
 use crate::ui::{Prompt, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The simulated kubectl. Runs keep no worlds, so a command simulates up to the shown time again.
 #[component]
-pub fn NodesPrompt(StateProps { state, send }: &StateProps) -> Html {
+pub fn NodesPrompt(StateProps { state }: &StateProps) -> Html {
     let lang = use_lang();
     let (request, time) = (state.request(state.options.side), state.cursor());
     // Completion uses the world of the last command, or the initial one.
@@ -36,12 +36,12 @@ pub fn NodesPrompt(StateProps { state, send }: &StateProps) -> Html {
         }
     };
     let run = {
-        let (namespace, send) = (namespace.clone(), send.clone());
+        let (namespace, store) = (namespace.clone(), state.clone());
         move |command: String| {
             let current = request.world_at(time, lang)?;
             let outcome = kubectl::run(context(&current, &request, &namespace, lang), &command);
             world.replace(Some(current));
-            send.emit(Msg::Request(outcome.actions.clone()));
+            store.update(|state| state.add_requests(outcome.actions.clone()));
             Some(outcome)
         }
     };

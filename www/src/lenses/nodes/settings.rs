@@ -1,6 +1,6 @@
 use super::cluster_form::ClusterForm;
 use super::fault_form::FaultForm;
-use super::state::{Flag, Msg, SIDES, Settings};
+use super::state::{Flag, SIDES, Settings};
 use super::{StateProps, text};
 use crate::ui::{Icon, Select, Shape, use_lang};
 use kubeloupe_core::object::{Duration, Time};
@@ -17,7 +17,7 @@ const MAX_SCRIPTED: usize = 50;
 /// The faults, the flags and the cluster.
 #[component]
 pub fn SettingsForm(props: &StateProps) -> Html {
-    let (lang, StateProps { state, send }) = (use_lang(), props);
+    let (lang, StateProps { state }) = (use_lang(), props);
     let (settings, base, compares) = (state.settings(), state.base_settings(), state.options.compares);
     let taints_first = settings.taint_during_pass == Some(true);
     let duration = DURATIONS
@@ -32,28 +32,28 @@ pub fn SettingsForm(props: &StateProps) -> Html {
             <h3>
                 {"kube-controller-manager"}
                 if compares { {format!(" ({})", SIDES[state.options.side])} }
-                <button type="button" class="link" disabled={settings == base} onclick={send.reform(move |_| Msg::Set(base))}>{tr!(lang, nodes_reset)}</button>
+                <button type="button" class="link" disabled={settings == base} onclick={state.callback(move |state, _| state.set_settings(base))}>{tr!(lang, nodes_reset)}</button>
             </h3>
             {for Flag::ALL.map(|flag| slider(lang, flag, props))}
             <label class="check">
-                <input type="checkbox" checked={settings.breaker} onchange={send.reform(move |_| Msg::Set(Settings { breaker: !settings.breaker, ..settings }))} />
+                <input type="checkbox" checked={settings.breaker} onchange={state.callback(move |state, _| state.set_settings(Settings { breaker: !settings.breaker, ..settings }))} />
                 <code>{"NodeControllerLeaseCircuitBreaker"}</code>
             </label>
             <p class="note">{tr!(lang, nodes_breaker_about)}</p>
             <label class="check">
-                <input type="checkbox" checked={taints_first} onchange={send.reform(move |_| Msg::Set(Settings { taint_during_pass: Some(!taints_first), ..settings }))} />
+                <input type="checkbox" checked={taints_first} onchange={state.callback(move |state, _| state.set_settings(Settings { taint_during_pass: Some(!taints_first), ..settings }))} />
                 {tr!(lang, nodes_taint_during_pass)}
             </label>
             <p class="note">{tr!(lang, nodes_taint_during_pass_about)}</p>
             <label class="check">
-                <input type="checkbox" checked={compares} onchange={send.reform(move |_| Msg::Compare(!compares))} />
+                <input type="checkbox" checked={compares} onchange={state.callback(move |state, _| state.compare(!compares))} />
                 {tr!(lang, nodes_compare)}
             </label>
 
             <h3>{tr!(lang, nodes_cluster)}</h3>
             <ClusterForm ..props.clone() />
             <label class="duration">{tr!(lang, nodes_duration)}
-                <Select value={duration.unwrap_or(0).to_string()} on_change={send.reform(|value: String| Msg::Until(value.parse().unwrap_or(DURATIONS[0])))}>
+                <Select value={duration.unwrap_or(0).to_string()} on_change={state.callback(|state, value: String| state.options.until = Some(value.parse().unwrap_or(DURATIONS[0])))}>
                     for seconds in DURATIONS { <option value={seconds.to_string()}>{format_time(lang, Time::from_secs(seconds))}</option> }
                     if duration.is_none() { <option value="0">{format_time(lang, state.until())}</option> }
                 </Select>
@@ -63,7 +63,7 @@ pub fn SettingsForm(props: &StateProps) -> Html {
 }
 
 /// The actions of a file, and the faults and requests that the user can remove.
-fn action_list(lang: Lang, StateProps { state, send }: &StateProps) -> Html {
+fn action_list(lang: Lang, StateProps { state }: &StateProps) -> Html {
     let Some(loaded) = &state.loaded else {
         return Html::default();
     };
@@ -71,7 +71,7 @@ fn action_list(lang: Lang, StateProps { state, send }: &StateProps) -> Html {
         let time = format_time(lang, at);
         html! {
             <li>
-                <button type="button" onclick={send.reform(move |_| Msg::Seek(at))}><b>{&time}</b>{" "}<span>{&label}</span></button>
+                <button type="button" onclick={state.callback(move |state, _| state.jump_to(at))}><b>{&time}</b>{" "}<span>{&label}</span></button>
                 if let Some(onclick) = remove {
                     <button type="button" class="square" aria-label={tr!(lang, nodes_remove_fault, fault = label, time = time)} {onclick}><Icon shape={Shape::Cross} /></button>
                 }
@@ -85,14 +85,14 @@ fn action_list(lang: Lang, StateProps { state, send }: &StateProps) -> Html {
         item(
             fault.at,
             text::fault(lang, &loaded.roster, fault),
-            Some(send.reform(move |_| Msg::RemoveFault(index))),
+            Some(state.callback(move |state, _| state.remove_fault(index))),
         )
     });
     let requests = state.options.requests.iter().enumerate().map(|(index, request)| {
         item(
             Time(request.at),
             request.summary(),
-            Some(send.reform(move |_| Msg::RemoveRequest(index))),
+            Some(state.callback(move |state, _| state.remove_request(index))),
         )
     });
     let items: Vec<Html> = scripted.chain(faults).chain(requests).collect();
@@ -102,18 +102,18 @@ fn action_list(lang: Lang, StateProps { state, send }: &StateProps) -> Html {
     }
 }
 
-fn slider(lang: Lang, flag: Flag, StateProps { state, send }: &StateProps) -> Html {
+fn slider(lang: Lang, flag: Flag, StateProps { state }: &StateProps) -> Html {
     let (settings, stops) = (state.settings(), flag.stops());
     let value = flag.get(&settings);
     let label = match flag.is_duration() {
         true => format_duration(lang, Duration::from_millis((value * 1e3) as i64)),
         false => value.to_string(),
     };
-    let oninput = send.reform(move |event: InputEvent| {
+    let oninput = state.callback(move |state, event: InputEvent| {
         let stop = event
             .target_unchecked_into::<HtmlInputElement>()
             .value_as_number();
-        Msg::Set(flag.set(settings, stops[stop as usize]))
+        state.set_settings(flag.set(settings, stops[stop as usize]))
     });
     html! {
         <label class={classes!("flag", (value != flag.get(&state.base_settings())).then_some("changed"))}>

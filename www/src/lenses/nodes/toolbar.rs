@@ -1,4 +1,4 @@
-use super::state::{Msg, NodesState, Preset, SIDES, has_nodes};
+use super::state::{NodesState, Preset, SIDES, has_nodes};
 use super::{StateProps, text};
 use crate::state::LensSource;
 use crate::ui::{DrawerButton, MenuButton, MenuItem, Segment, Segments, use_lang};
@@ -21,7 +21,7 @@ pub struct Props {
 
 #[component]
 pub fn Toolbar(props: &Props) -> Html {
-    let (lang, StateProps { state, send }) = (use_lang(), &props.nodes);
+    let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let cluster = use_memo(state.cluster.clone(), |cluster| {
         cluster
             .as_ref()
@@ -37,11 +37,11 @@ pub fn Toolbar(props: &Props) -> Html {
         <div class="toolbar">
             <MenuButton label={tr!(lang, nodes_examples)}>
                 for preset in Preset::ALL {
-                    <MenuItem label={(preset.label)(lang)} checked={slug == Some(preset.slug)} on_select={send.reform(move |()| Msg::Preset(preset))} />
+                    <MenuItem label={(preset.label)(lang)} checked={slug == Some(preset.slug)} on_select={state.callback(move |state, ()| state.open_preset(preset))} />
                 }
                 if let Some(name) = &*cluster {
                     <hr />
-                    <MenuItem label={tr!(lang, nodes_use_cluster)} detail={html! { {name} }} checked={state.source == LensSource::Cluster} on_select={send.reform(|()| Msg::UseCluster)} />
+                    <MenuItem label={tr!(lang, nodes_use_cluster)} detail={html! { {name} }} checked={state.source == LensSource::Cluster} on_select={state.callback(|state, ()| state.use_cluster())} />
                 }
             </MenuButton>
             {drawer_button(DrawerKind::Settings, tr!(lang, nodes_settings))}
@@ -50,10 +50,12 @@ pub fn Toolbar(props: &Props) -> Html {
                 <span class="nodes-sample" title={tr!(lang, nodes_sample_about)}>{tr!(lang, nodes_sample)}</span>
             }
             if options.compares {
-                <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={send.reform(Msg::Show)} />
+                <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={state.callback(|state, side| state.options.side = side)} />
             }
             if options.faults.is_some() || !options.requests.is_empty() {
-                <button type="button" class="ghost nodes-start-over" onclick={send.reform(|_| Msg::StartOver)}>{tr!(lang, nodes_start_over)}</button>
+                <button type="button" class="ghost nodes-start-over" onclick={state.callback(|state, _| state.start_over())}>{tr!(lang, dock_start_over)}</button>
+            } else if state.discarded.is_some() {
+                <button type="button" class="ghost nodes-start-over" onclick={state.callback(|state, _| state.undo_start_over())}>{tr!(lang, dock_undo_start_over)}</button>
             }
             <p class="outcome spoiler">{for (0..=usize::from(options.compares)).map(|side| outcome(lang, state, side))}</p>
         </div>

@@ -1,7 +1,7 @@
 use super::defaults::COMMON_KINDS;
 use super::{Editor, Popup};
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::state::{use_drawing, use_playback};
+use crate::lenses::deletion::state::{RunChange, use_drawing, use_playback};
 use crate::ui::{Icon, MenuButton, MenuItem, Shape, use_lang};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -15,19 +15,18 @@ pub struct Props {
 #[component]
 pub fn EditButtons(Props { editor }: &Props) -> Html {
     let (lang, drawing, playback) = (use_lang(), use_drawing(), use_playback());
-    let has_started = playback.frame.as_ref().is_some_and(|frame| frame.position > 0);
-    let (undo, redo) = if has_started {
-        (
-            playback
-                .can_undo_action
-                .then(|| tr!(lang, editor_last_request).to_owned()),
-            None,
-        )
-    } else {
-        [&drawing.undo, &drawing.redo]
-            .map(|edit| edit.as_ref().map(|edit| edit.label(lang)))
-            .into()
-    };
+    let has_started = playback.has_acted || playback.frame.as_ref().is_some_and(|frame| frame.position > 0);
+    let [undo, redo] = [&drawing.undo, &drawing.redo].map(|edit| {
+        edit.as_ref()
+            .filter(|_| playback.is_editing())
+            .map(|edit| edit.label(lang))
+    });
+    let run_change = playback.undo.map(|change| match change {
+        RunChange::Request => tr!(lang, editor_last_request),
+        RunChange::Schedule => tr!(lang, editor_schedule_change),
+        RunChange::StartOver => tr!(lang, dock_start_over),
+    });
+    let undo = run_change.map(str::to_owned).or(undo);
     let button = |label: String, shape, text: &str, action: fn(&Editor)| {
         let onclick = editor.callback(move |editor, _: MouseEvent| action(editor));
         html! { <button type="button" class="ghost with-icon" aria-label={label.clone()} title={label} {onclick}><Icon {shape} /><span class="wide-only">{text}</span></button> }
@@ -35,10 +34,13 @@ pub fn EditButtons(Props { editor }: &Props) -> Html {
     html! {
         <>
             <MenuButton label={tr!(lang, editor_add)} face={html! { <><Icon shape={Shape::Plus} /><span class="wide-only">{tr!(lang, editor_submit)}</span></> }}>
+                if !playback.is_editing() {
+                    <p class="menu-heading">{tr!(lang, editor_adds_to_run)}</p>
+                }
                 {kind_items(lang, editor, None)}
             </MenuButton>
             if has_started {
-                {button(tr!(lang, editor_reset).to_owned(), Shape::Rewind, tr!(lang, editor_reset), |editor| editor.stores.playback.stop())}
+                {button(tr!(lang, dock_start_over).to_owned(), Shape::Rewind, tr!(lang, dock_start_over), |editor| editor.stores.playback.start_over())}
             }
             if let Some(change) = undo {
                 {button(tr!(lang, editor_undo_change, change = change), Shape::Undo, tr!(lang, editor_undo), Editor::undo)}

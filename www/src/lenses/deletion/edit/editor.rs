@@ -136,28 +136,24 @@ impl Editor {
         }
     }
 
-    /// Takes back the last request of the run, or before its first step the last edit.
+    /// Takes back the last change of the run, or else the last edit unless a run is shown.
     pub fn undo(&self) {
-        if self.has_started() {
-            self.stores.playback.undo_action();
-        } else {
+        let playback = self.stores.playback.state();
+        if playback.undo.is_some() {
+            self.stores.playback.undo();
+        } else if playback.is_editing() {
             self.stores.drawing.undo();
         }
     }
 
     pub fn redo(&self) {
-        if !self.has_started() {
+        if self.stores.playback.state().is_editing() {
             self.stores.drawing.redo();
         }
     }
 
-    fn has_started(&self) -> bool {
-        self.stores
-            .playback
-            .state()
-            .frame
-            .as_ref()
-            .is_some_and(|frame| frame.position > 0)
+    pub(super) fn keep_added_objects(&self) {
+        self.report(self.stores.keep_added_objects());
     }
 
     /// Reports a rejection as a problem.

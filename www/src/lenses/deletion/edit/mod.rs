@@ -6,12 +6,12 @@ mod editor;
 mod forms;
 mod object_menu;
 mod popups;
-mod storage_status;
+mod status;
 
 pub use buttons::{EditButtons, Invitation};
 pub use editor::{Editor, Popup, use_editor};
 pub use popups::Popups;
-pub use storage_status::StorageStatus;
+pub use status::EditStatus;
 
 use crate::cluster::{ObjectId, Source};
 

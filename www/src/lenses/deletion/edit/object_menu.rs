@@ -6,7 +6,7 @@ use crate::lenses::deletion::marks::destroyed_volumes;
 use crate::lenses::deletion::model::{Change, UserAction};
 use crate::lenses::deletion::state::{use_forecast, use_playback, use_policy_forecasts};
 use crate::text::policy_name;
-use crate::ui::{Menu, MenuItem, StepCommand, use_lang};
+use crate::ui::{Menu, MenuItem, use_lang};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::picture::Rect;
@@ -67,9 +67,9 @@ pub fn ObjectMenu(props: &Props) -> Html {
     let open = |popup| editor.callback(move |editor, ()| editor.open(popup));
     let replay = |cascade| {
         editor.callback(move |editor, ()| {
-            editor.stores.playback.stop();
+            editor.stores.playback.start_over();
             editor.stores.set_cascade(cascade);
-            editor.stores.playback.command(StepCommand::Play(true));
+            editor.stores.playback.start_and_play();
         })
     };
     // Once a target's deletion has started, a second DELETE is rarely wanted, but another policy is.

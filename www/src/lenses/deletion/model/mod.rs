@@ -29,4 +29,4 @@ pub use session::DeletionSession;
 #[cfg(test)]
 pub use tests::opened_sample;
 pub use user_action::UserAction;
-pub use workspace::{RevisedForecast, Workspace};
+pub use workspace::{RevisedForecast, RunCopy, Workspace};

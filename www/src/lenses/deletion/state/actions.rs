@@ -2,14 +2,14 @@
 
 use super::DeletionStores;
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{Rejection, RejectionReason, UserAction, Workspace};
+use crate::lenses::deletion::model::{Edit, Rejection, RejectionReason, UserAction, Workspace};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_engine::kubectl::{self, Completion, Outcome};
 
 impl DeletionStores {
     /// Forecasts the deletion of `targets` without playing it. This ends playback.
     pub fn plan_deletion(&self, targets: Vec<ObjectId>) {
-        self.playback.reset();
+        self.playback.abandon();
         self.workspace
             .select(targets.last().copied().or(self.workspace.selected()));
         self.forecast.plan(targets);
@@ -22,7 +22,7 @@ impl DeletionStores {
             return;
         }
         if forecast.cascade != cascade {
-            self.playback.reset();
+            self.playback.abandon();
             self.forecast.set_cascade(cascade);
         }
         if forecast.cancelled {
@@ -30,14 +30,14 @@ impl DeletionStores {
         }
     }
 
-    /// Performs an action at the shown step and plays its effects.
+    /// Performs an action at the shown step.
     ///
     /// While [`is_editing`](super::PlaybackState::is_editing), a deletion starts the run instead, and any other action
     /// is an undoable edit of the initial state.
     pub fn perform(&self, action: &UserAction) -> Result<(), Rejection> {
         let source = self.cluster.source().ok_or(RejectionReason::Gone)?;
-        let is_at_start = self.playback.position() == 0;
-        let is_edit = is_at_start && (self.playback.state().is_editing() || !action.is_request());
+        let (state, is_at_start) = (self.playback.state(), self.playback.position() == 0);
+        let is_edit = is_at_start && (state.is_editing() || !action.is_request() && !state.has_acted);
         match action {
             &UserAction::Delete(id, cascade) if is_edit => {
                 UserAction::key(&source, id)?;
@@ -58,13 +58,20 @@ impl DeletionStores {
         }
     }
 
+    /// Adds the objects that the user created during the run to the drawing. This ends playback.
+    pub fn keep_added_objects(&self) -> Result<(), Rejection> {
+        let objects = self.workspace.read_shown(Workspace::added_objects);
+        self.drawing
+            .edit(&Edit::Keep(objects.ok_or(RejectionReason::Gone)?))
+    }
+
     /// The kubectl command that is equivalent to an action at the shown step.
     pub fn kubectl_for(&self, action: &UserAction) -> Option<String> {
         self.workspace
             .read_shown(|workspace| workspace.kubectl_for(action))?
     }
 
-    /// Runs a command at the shown step and plays its effects.
+    /// Runs a command at the shown step.
     pub fn run_kubectl(&self, namespace: &str, line: &str) -> Option<Outcome> {
         let lang = self.shell.language();
         let outcome = self.workspace.write(|workspace| {

@@ -220,6 +220,7 @@ impl Loader {
     /// Replaces the open workspace. Returns the targets of the planned deletion that still exist, with their new ids.
     pub fn install(&self, workspace: Workspace, replacement: Replacement) -> Vec<ObjectId> {
         self.playback.reset();
+        self.playback.clear_checkpoints();
         let (before, forecast) = (self.cluster.source(), self.forecast.state());
         let targets = forecast.targets.iter();
         let targets = targets

@@ -11,11 +11,11 @@ mod loader;
 mod playback;
 mod workspace;
 
-pub use drawing::{DrawingState, DrawingStorage, SavedDrawing, open_drawing};
+pub use drawing::{DrawingState, DrawingStorage, MAX_TITLE_CHARS, SavedDrawing, open_drawing};
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{use_deletion, use_drawing, use_forecast, use_playback, use_policy_forecasts, use_selection};
 pub use loader::Loader;
-pub use playback::PlaybackState;
+pub use playback::{PlaybackState, RunChange};
 pub use workspace::Replacement;
 
 use crate::store::Stores;
@@ -44,7 +44,7 @@ impl DeletionStores {
     pub fn new(shared: Stores) -> Self {
         let (shell, workspace) = (&shared.shell, Rc::new(WorkspaceStore::new(&shared.cluster)));
         let forecast = Rc::new(ForecastStore::new(shell, &workspace));
-        let playback = Rc::new(PlaybackStore::new(shell, &workspace, &forecast));
+        let playback = Rc::new(PlaybackStore::new(&shared, &workspace, &forecast));
         let loader = Rc::new(Loader::new(shell, &workspace, &forecast, &playback));
         DeletionStores {
             drawing: Rc::new(DrawingStore::new(&loader)),
@@ -72,6 +72,7 @@ impl DeletionStores {
     pub fn close(&self) {
         self.loader.cancel();
         self.playback.reset();
+        self.playback.clear_checkpoints();
         self.forecast.reset();
         self.drawing.clear();
         self.lenses.clear();

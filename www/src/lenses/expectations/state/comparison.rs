@@ -60,7 +60,7 @@ pub struct Comparison {
     pub options: Options,
     pub session: Session<Recording>,
     pub motion: Rc<Motion>,
-    /// Whether the user has neither moved nor acted since choosing the source.
+    /// Whether the user has neither moved nor acted since choosing a ReplicaSet of the open cluster.
     pub is_new: bool,
     /// The kubectl command for the user's last action, if the prompt can run it.
     pub last_command: Option<String>,
@@ -108,7 +108,7 @@ impl Comparison {
             file,
             options,
             motion: Motion::jump(&session).into(),
-            is_new: matches!(target, Target::Highlight | Target::Settled),
+            is_new: matches!(target, Target::Settled),
             last_command: None,
             animated: false,
             session,

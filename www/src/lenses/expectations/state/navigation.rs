@@ -4,7 +4,7 @@ use super::comparison::Comparison;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{HistoryError, World};
 use kubeloupe_engine::Session;
-use kubeloupe_engine::workloads::{Recording, Scene, timeline_position, waypoints};
+use kubeloupe_engine::workloads::{Recording, Scene, waypoints};
 
 /// A position to show once it has been simulated.
 #[derive(Clone, Copy, Debug)]
@@ -14,8 +14,6 @@ pub enum Target {
     Time(Time),
     /// Where every run has performed this many of the scenario's actions.
     Acted(usize),
-    /// Where expectations make the most difference.
-    Highlight,
     /// The end.
     Settled,
 }
@@ -34,6 +32,17 @@ impl Motion {
             start: None,
             waypoints: vec![waypoint(session)],
         }
+    }
+
+    /// The scenes that are drawn at a time on the way.
+    pub fn scenes_at(&self, time: Time) -> &[Scene] {
+        let waypoints = self.waypoints.iter().map(|waypoint| &waypoint.1);
+        let passed = self
+            .start
+            .iter()
+            .chain(waypoints)
+            .rfind(|scenes| scenes[0].time <= time);
+        passed.unwrap_or(&self.end().1)
     }
 
     pub fn end(&self) -> &(usize, Vec<Scene>) {
@@ -104,25 +113,7 @@ impl Comparison {
                 runs.all(|(index, run)| run.actions_done(session.run_position(index, at)) >= count)
             }),
             Target::Settled => None,
-            Target::Highlight => session.is_complete().then(|| self.highlight().unwrap_or(0)),
         }
-    }
-
-    /// Where the run without expectations has the most extra Pods; else the first failed sync; else the first wait.
-    fn highlight(&self) -> Option<usize> {
-        let session = &self.session;
-        let mut positions = 0..=session.length();
-        let excess =
-            |&at: &usize| self.sample(session.runs().len() - 1, at).surplus() - self.sample(0, at).surplus();
-        let worst = positions
-            .clone()
-            .rev()
-            .max_by_key(excess)
-            .filter(|at| excess(at) > 0);
-        let failed = session.primary().recorder.syncs.iter().find(|sync| sync.failed);
-        worst
-            .or_else(|| timeline_position(session, 0, failed?.start))
-            .or_else(|| positions.find(|&at| self.sample(0, at).add > 0 || self.sample(0, at).del > 0))
     }
 }
 

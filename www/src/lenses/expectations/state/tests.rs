@@ -3,7 +3,9 @@ use crate::state::{LensSource, ScenarioSource};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::workloads::ExpectationsCheck;
 use kubeloupe_engine::kubectl::{self, Context};
-use kubeloupe_engine::workloads::{RequestKind, RunView, SyncRecord, caption, key_positions};
+use kubeloupe_engine::workloads::{
+    RequestKind, RunView, SyncRecord, caption, conclusion, key_positions, wait_caption,
+};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
 use kubeloupe_formats::text::Lang::En;
 
@@ -150,19 +152,31 @@ fn the_deletion_of_a_recreated_pod_counts_once() {
 }
 
 #[test]
-fn a_preset_opens_where_expectations_matter() {
-    let lens = play("behind", Target::Highlight);
-    let set = &lens.scenes()[0].replica_sets[0];
+fn the_first_example_starts_without_pods_and_ends_with_the_comparison() {
+    assert_eq!(stored(&play("behind", Target::Position(0))), [0, 0]);
+    let lens = play("behind", END);
+    assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 9));
     assert_eq!(
-        (stored(&lens), set.verdict, set.counts.add),
-        ([3, 6], Some(ExpectationsCheck::Waiting), 3)
+        conclusion(&lens.session, En),
+        "In the end, the controller has created 3 Pods and deleted 0. Without expectations, it has created 9 and deleted 6."
     );
-    assert_eq!(
-        play("scale-down", Target::Highlight).scenes()[0].replica_sets[0]
-            .tracked
-            .len(),
-        3
+}
+
+#[test]
+fn a_wait_is_described_from_the_scene_on_screen() {
+    let mut lens = play("behind", Target::Time(Time::from_secs(1)));
+    let end = lens.find(Target::Time(Time::from_secs(6))).unwrap();
+    lens.seek(end, true).unwrap();
+    let wait = |seconds| {
+        let time = Time::from_secs(seconds);
+        wait_caption(lens.motion.scenes_at(time), time, En)
+    };
+    assert!(
+        wait(2).ends_with("3 more Pod changes. The next watch event arrives in 3 s."),
+        "{}",
+        wait(2)
     );
+    assert!(wait(4).ends_with("arrives in 1 s."), "{}", wait(4));
 }
 
 #[test]
@@ -238,7 +252,7 @@ fn every_user_action_is_performed_and_exported() {
 
 #[test]
 fn actions_within_a_sync_survive_a_link_and_a_change_of_settings() {
-    let mut lens = play("behind", Target::Highlight);
+    let mut lens = play("behind", Target::Time(Time::from_secs(1)));
     act(&mut lens, UserAction::Scale("web".into(), 7));
     lens.seek(5, false).unwrap();
     act(&mut lens, UserAction::DeletePod(0));

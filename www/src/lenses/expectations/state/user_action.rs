@@ -75,16 +75,6 @@ impl UserAction {
         (!entries.is_empty()).then_some(Self::Requests(entries))
     }
 
-    /// Whether the controller reacts by itself. Other actions only prepare what happens later.
-    pub fn has_consequences(&self) -> bool {
-        let is_loss = matches!(self, Self::LoseAdd | Self::LoseDeletion | Self::LoseNext);
-        !is_loss
-            && !matches!(
-                self,
-                Self::Lag(..) | Self::Quota(_) | Self::Wait | Self::Cancel(_)
-            )
-    }
-
     /// The index of the Pod that the action changes.
     pub(super) fn pod(&self) -> Option<usize> {
         match *self {

@@ -1,7 +1,9 @@
 use super::super::StateProps;
 use super::super::caption::emphasized;
-use super::super::state::{Collision, HashAction, Search, version_ranges};
+use super::super::state::HashState;
+use super::super::state::{Collision, Search, version_ranges};
 use super::input_text;
+use crate::store::Store;
 use crate::ui::use_lang;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -10,9 +12,9 @@ use yew::prelude::*;
 
 /// Sets `collisionCount`, and searches for a template with the same hash.
 #[component]
-pub(super) fn CollisionTools(StateProps { state, send }: &StateProps) -> Html {
+pub(super) fn CollisionTools(StateProps { state }: &StateProps) -> Html {
     let (lang, invalid_count) = (use_lang(), use_state_eq(|| None::<String>));
-    let (send_count, set_invalid) = (send.clone(), invalid_count.setter());
+    let (store, set_invalid) = (state.clone(), invalid_count.setter());
     let on_count = move |event: InputEvent| {
         // A number field also reports an empty value for text that is not a number.
         let is_valid = event.target_unchecked_into::<HtmlInputElement>().check_validity();
@@ -21,7 +23,7 @@ pub(super) fn CollisionTools(StateProps { state, send }: &StateProps) -> Html {
         let is_valid = is_valid && (count.is_some() || text.is_empty());
         set_invalid.set((!is_valid).then_some(text));
         if is_valid {
-            send_count.emit(HashAction::SetCollisionCount(count));
+            store.update(|state| state.count_override = count);
         }
     };
     let status_count = state
@@ -35,10 +37,10 @@ pub(super) fn CollisionTools(StateProps { state, send }: &StateProps) -> Html {
         .clone()
         .or(state.count_override.map(|count| count.to_string()))
         .unwrap_or_default();
-    let on_image = send.reform(|event: InputEvent| HashAction::SetImage(input_text(&event).into()));
-    let onsubmit = send.reform(|event: SubmitEvent| {
+    let on_image = state.callback(|state, event: InputEvent| state.set_image(input_text(&event).into()));
+    let onsubmit = state.callback(|state, event: SubmitEvent| {
         event.prevent_default();
-        HashAction::SetSearch(Search::START)
+        state.search = Search::START
     });
     html! {
         <>
@@ -54,13 +56,13 @@ pub(super) fn CollisionTools(StateProps { state, send }: &StateProps) -> Html {
                 </label>
                 <button type="submit" class="primary">{tr!(lang, hash_find)}</button>
                 if let Search::Running { tried, expected } = state.search {
-                    <button type="button" class="ghost" onclick={send.reform(|_| HashAction::SetSearch(Search::Idle))}>{tr!(lang, app_cancel)}</button>
+                    <button type="button" class="ghost" onclick={state.callback(|state, _| state.search = Search::Idle)}>{tr!(lang, app_cancel)}</button>
                     <progress max={expected.max(1).to_string()} value={tried.to_string()} aria-label={tr!(lang, hash_searching)}></progress>
                     <p class="note">{tr!(lang, hash_tried, tried = tried, expected = expected)}</p>
                 }
             </form>
             if let Search::Found(collision) = &state.search {
-                {result(collision, send, lang)}
+                {result(collision, state, lang)}
             }
             <p class="note">{tr!(lang, hash_search_method)}</p>
         </>
@@ -68,7 +70,7 @@ pub(super) fn CollisionTools(StateProps { state, send }: &StateProps) -> Html {
 }
 
 /// What the controller does when a Deployment changes to the colliding template and back.
-fn result(collision: &Rc<Collision>, send: &Callback<HashAction>, lang: Lang) -> Html {
+fn result(collision: &Rc<Collision>, state: &Store<HashState>, lang: Lang) -> Html {
     let Collision {
         name,
         retry_name,
@@ -94,7 +96,7 @@ fn result(collision: &Rc<Collision>, send: &Callback<HashAction>, lang: Lang) ->
                 }
             </ol>
             <p class="note">{tr!(lang, hash_collides_in, versions = version_ranges(&collision.minors))}</p>
-            <button type="button" class="ghost" onclick={send.reform(move |_| HashAction::CompareCollision(found.clone()))}>{tr!(lang, hash_compare_both)}</button>
+            <button type="button" class="ghost" onclick={state.callback(move |state, _| state.compare_collision(&found.clone()))}>{tr!(lang, hash_compare_both)}</button>
         </>
     }
 }

@@ -1,9 +1,8 @@
 use super::super::results::Results;
-use super::super::state::{
-    CompareWith, Comparison, HashAction, HashState, HashedTemplate, Panel, field_path, version,
-};
+use super::super::state::{CompareWith, Comparison, HashState, HashedTemplate, Panel, field_path, version};
 use super::super::toolbar::WorkloadOptions;
 use super::{MAX_ROWS, more_rows, version_options};
+use crate::store::Store;
 use crate::ui::Select;
 use kubeloupe_core::hash::analyse::{Difference, DumpedTexts};
 use kubeloupe_formats::template::RevisionComparison;
@@ -11,8 +10,8 @@ use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 /// The fields that differ from the previous revision, from another template, or between two Kubernetes versions.
-pub fn compare(state: &HashState, results: &Results, send: &Callback<HashAction>, lang: Lang) -> Html {
-    let on_change = send.reform(|key: String| HashAction::CompareWith(CompareWith::from_key(&key)));
+pub fn compare(state: &Store<HashState>, results: &Results, lang: Lang) -> Html {
+    let on_change = state.callback(|state, key: String| state.compare_with = CompareWith::from_key(&key));
     html! {
         <>
             <label class="hash-field">
@@ -28,7 +27,7 @@ pub fn compare(state: &HashState, results: &Results, send: &Callback<HashAction>
             if let Some(revisions) = &results.revisions {
                 {revision_table(revisions, lang)}
             } else if let Some(comparison) = &results.comparison {
-                {text_table(comparison, state.second_side(), send, lang)}
+                {text_table(comparison, state.second_side(), state, lang)}
             }
         </>
     }
@@ -50,7 +49,7 @@ fn revision_table(revisions: &RevisionComparison, lang: Lang) -> Html {
 fn text_table(
     comparison: &Comparison,
     second_side: CompareWith,
-    send: &Callback<HashAction>,
+    state: &Store<HashState>,
     lang: Lang,
 ) -> Html {
     let Comparison {
@@ -74,12 +73,12 @@ fn text_table(
             .parts
             .iter()
             .position(|part| part.go == difference.go);
-        let send = send.clone();
+        let store = state.clone();
         let onclick = move |_| {
             // The hashed text marks differences only for a comparison that the user chose.
-            send.emit(HashAction::CompareWith(Some(second_side)));
-            send.emit(HashAction::SelectPart(part));
-            send.emit(HashAction::ShowPanel(Panel::Input));
+            store.update(|state| state.compare_with = Some(second_side));
+            store.update(|state| state.part = part);
+            store.update(|state| state.panel = Panel::Input);
         };
         let field = match part {
             Some(_) => {

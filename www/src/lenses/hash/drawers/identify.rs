@@ -1,5 +1,5 @@
 use super::super::StateProps;
-use super::super::state::{HashAction, LabelMatch, match_label, version_ranges};
+use super::super::state::{LabelMatch, match_label, version_ranges};
 use super::{MAX_ROWS, input_text, more_rows};
 use crate::ui::use_lang;
 use kubeloupe_formats::text::Lang;
@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// The versions and collision counts that produce each ReplicaSet's label, and a label that the user enters.
 #[component]
-pub(super) fn Identify(StateProps { state, send }: &StateProps) -> Html {
+pub(super) fn Identify(StateProps { state }: &StateProps) -> Html {
     let lang = use_lang();
     let entered = use_memo(
         (state.workload().cloned(), state.label.clone()),
@@ -18,13 +18,13 @@ pub(super) fn Identify(StateProps { state, send }: &StateProps) -> Html {
             ))
         },
     );
-    let oninput = send.reform(|event: InputEvent| HashAction::SetLabel(input_text(&event).into()));
+    let oninput = state.callback(|state, event: InputEvent| state.label = input_text(&event).into());
     let row = |found: &LabelMatch| {
         let index = state
             .workloads
             .iter()
             .position(|workload| *workload == found.workload);
-        let onclick = index.map(|index| send.reform(move |_| HashAction::Select(index)));
+        let onclick = index.map(|index| state.callback(move |state, _| state.select(index)));
         html! {
             <tr aria-current={(index == Some(state.selected)).then_some("true")}>
                 <th scope="row"><button type="button" class="link" {onclick}>{found.workload.title()}</button></th>

@@ -8,11 +8,11 @@ mod input;
 mod versions;
 
 use super::results::Results;
-use super::state::{CompareWith, HashAction, HashState, Panel, version};
+use super::state::{CompareWith, HashState, Panel, version};
+use crate::store::Store;
 use crate::ui::Drawer;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_formats::text::Lang;
-use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -20,26 +20,23 @@ use yew::prelude::*;
 const MAX_ROWS: usize = 200;
 
 /// The open drawer, if any.
-pub fn drawer(state: &Rc<HashState>, results: &Results, send: &Callback<HashAction>, lang: Lang) -> Html {
+pub fn drawer(state: &Store<HashState>, results: &Results, lang: Lang) -> Html {
     let (width, content) = match state.panel {
         Panel::Overview => return Html::default(),
         Panel::Input => (
             "wide",
-            html! { <input::HashInput state={state} results={results.clone()} send={send} /> },
+            html! { <input::HashInput state={state.clone()} results={results.clone()} /> },
         ),
-        Panel::Compare => ("wide", compare::compare(state, results, send, lang)),
-        Panel::Identify => ("wide", html! { <identify::Identify state={state} send={send} /> }),
-        Panel::Collision => (
-            "",
-            html! { <collision::CollisionTools state={state} send={send} /> },
-        ),
+        Panel::Compare => ("wide", compare::compare(state, results, lang)),
+        Panel::Identify => ("wide", html! { <identify::Identify state={state.clone()} /> }),
+        Panel::Collision => ("", html! { <collision::CollisionTools state={state.clone()} /> }),
         Panel::Encoding => (
             "",
             html! { <encoding::Encoding sum={results.hashed.result.sum} /> },
         ),
-        Panel::Versions => ("", versions::versions(state, send, lang)),
+        Panel::Versions => ("", versions::versions(state, lang)),
     };
-    let on_close = send.reform(|()| HashAction::ShowPanel(Panel::Overview));
+    let on_close = state.callback(|state, ()| state.panel = Panel::Overview);
     html! { <Drawer key={state.panel.id()} title={title(state.panel, lang)} class={classes!("right", width)} {on_close}>{content}</Drawer> }
 }
 

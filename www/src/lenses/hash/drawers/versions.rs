@@ -1,5 +1,6 @@
-use super::super::state::{CompareWith, HashAction, HashState, VersionRange, field_path, version_ranges};
+use super::super::state::{CompareWith, HashState, VersionRange, field_path, version_ranges};
 use super::{more_rows, version_options};
+use crate::store::Store;
 use crate::ui::Select;
 use kubeloupe_core::hash::analyse::{Difference, DumpedTexts};
 use kubeloupe_formats::text::Lang;
@@ -9,11 +10,11 @@ use yew::prelude::*;
 const MAX_CHANGES: usize = 12;
 
 /// The hash in every Kubernetes version, and the fields that change between the versions.
-pub fn versions(state: &HashState, send: &Callback<HashAction>, lang: Lang) -> Html {
-    let send_minor = send.clone();
+pub fn versions(state: &Store<HashState>, lang: Lang) -> Html {
+    let store = state.clone();
     let on_change = move |key: String| {
         if let Some(CompareWith::Version(minor)) = CompareWith::from_key(&key) {
-            send_minor.emit(HashAction::SetMinor(minor));
+            store.update(|state| state.set_minor(minor));
         }
     };
     html! {
@@ -25,14 +26,14 @@ pub fn versions(state: &HashState, send: &Callback<HashAction>, lang: Lang) -> H
             <p class="note">{tr!(lang, hash_versions_lead)}</p>
             <ol class="hash-versions" aria-busy={state.current_versions().is_none().to_string()}>
                 for range in state.versions.iter().flat_map(|table| &table.ranges) {
-                    {row(range, state.minor, send, lang)}
+                    {row(range, state.minor, state, lang)}
                 }
             </ol>
         </>
     }
 }
 
-fn row(range: &VersionRange, current_minor: u32, send: &Callback<HashAction>, lang: Lang) -> Html {
+fn row(range: &VersionRange, current_minor: u32, state: &Store<HashState>, lang: Lang) -> Html {
     let (newest, minor) = (range.newest(), range.newest().minor);
     let minors: Vec<_> = (range.oldest_minor()..=minor).collect();
     let unverified = version_ranges(&range.unverified_minors().collect::<Vec<_>>());
@@ -45,7 +46,7 @@ fn row(range: &VersionRange, current_minor: u32, send: &Callback<HashAction>, la
     ];
     html! {
         <li>
-            <button type="button" aria-current={range.contains(current_minor).then_some("true")} onclick={send.reform(move |_| HashAction::SetMinor(minor))}>
+            <button type="button" aria-current={range.contains(current_minor).then_some("true")} onclick={state.callback(move |state, _| state.set_minor(minor))}>
                 <span>{version_ranges(&minors)}</span>
                 <b>{&newest.hash}</b>
                 for note in notes.into_iter().flatten() {

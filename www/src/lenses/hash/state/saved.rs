@@ -192,7 +192,7 @@ fn object(workload: &Workload) -> Value {
 #[cfg(test)]
 mod tests {
     use super::super::reader::sample_workloads;
-    use super::super::{HashAction, HashedTemplate, LoadRequest};
+    use super::super::{HashedTemplate, LoadRequest};
     use super::*;
     use kubeloupe_formats::scenario::{RunOptions, run_scenario};
     use kubeloupe_formats::template::RevisionComparison;
@@ -203,8 +203,8 @@ mod tests {
         load.options = Some(options);
         let read = load.start(En).0.read_all().unwrap();
         HashState::default()
-            .after(HashAction::Load(Some(load.into())))
-            .after(HashAction::Open(read.workloads, read.notes))
+            .after(|state| state.set_load(Some(load.into())))
+            .after(|state| state.open(read.workloads, read.notes))
     }
 
     fn hashes(state: &HashState) -> Vec<String> {
@@ -217,16 +217,14 @@ mod tests {
 
     #[test]
     fn edited_templates_are_private_and_keep_their_hashes_and_revisions() {
-        let state = HashState::default().after(HashAction::Open(sample_workloads(), Vec::new()));
+        let state = HashState::default().after(|state| state.open(sample_workloads(), Vec::new()));
         assert!(!state.saved(37).source.is_private());
         let text = state.workloads[0]
             .text
             .as_ref()
             .unwrap()
             .replace("image: nginx", "image: nginx:2");
-        let state = state.after(HashAction::Edit(
-            state.workloads[0].with_text(&text, En).unwrap().into(),
-        ));
+        let state = state.after(|state| state.edit(state.workloads[0].with_text(&text, En).unwrap().into()));
         let saved = state.saved(37);
         assert!(saved.source.is_private());
         let restored = reopened(saved.source, saved.options);

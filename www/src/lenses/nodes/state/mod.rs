@@ -1,5 +1,6 @@
 //! The state of the lens and the jobs that compute it.
 
+mod changes;
 mod export;
 mod fault;
 mod load;
@@ -23,4 +24,4 @@ pub use preset::Preset;
 pub use scripted::ScriptedAction;
 pub use settings::{Flag, Settings};
 pub use simulate::{Checkpoint, Report, RunRequest, simulate};
-pub use store::{Msg, NodesState, SIDES};
+pub use store::{NodesState, SIDES};

@@ -1,7 +1,7 @@
 //! Plays the runs on an engine session, in slices.
 
 use super::loaded::BATCH;
-use super::{FaultPlan, LoadedScenario, Msg, Settings, TimedRequest};
+use super::{FaultPlan, LoadedScenario, NodesState, Settings, TimedRequest};
 use crate::ui::{Job, TimeSlicer};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Schedule, World};
@@ -113,19 +113,19 @@ impl RunRequest {
     }
 }
 
-/// Simulates each pair of side and request, and sends partial and final reports.
+/// Simulates each pair of side and request, and passes partial and final reports to the state.
 pub async fn simulate(
     requests: &[(usize, RunRequest)],
     lang: Lang,
     job: &mut impl Checkpoint,
-    mut send: impl FnMut(Msg),
+    mut update: impl FnMut(&dyn Fn(&mut NodesState)),
 ) -> Option<()> {
     let runs = requests
         .iter()
         .map(|(_, request)| request.start(request.until, lang));
     let runs = runs
         .collect::<Result<Vec<_>, _>>()
-        .map_err(|error| send(Msg::Failed(error)));
+        .map_err(|error| update(&|state| state.fail(error.clone())));
     let mut runs = runs.ok()?.into_iter();
     let first = Session::new(runs.next()?);
     let mut session = runs.fold(first, Session::with);
@@ -149,7 +149,8 @@ pub async fn simulate(
                         NodeReport::in_progress(run)
                     };
                     if let Some(report) = report {
-                        send(Msg::Reported(*side, request.clone(), Report(report.into())));
+                        let report = Report(report.into());
+                        update(&|state| state.accept_report(*side, request.clone(), report.clone()));
                     }
                     job.checkpoint().await?;
                 }

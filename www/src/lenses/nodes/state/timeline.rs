@@ -1,7 +1,7 @@
-//! The shown time, and the commands that move it.
+//! The shown time, and the moves that change it.
 
 use super::NodesState;
-use crate::ui::StepCommand;
+use crate::ui::Move;
 use kubeloupe_core::object::{Duration, Time};
 
 /// The virtual time between two positions. The element's `step` event and `seek` method use this unit.
@@ -33,28 +33,24 @@ impl NodesState {
         (self.cursor, self.stepped_from, self.awaits_step) = (time, None, false);
     }
 
-    pub(super) fn step(&mut self, command: StepCommand) {
-        let (cursor, until) = (self.cursor(), self.until());
-        self.playing = match command {
-            StepCommand::Play(playing) => playing,
-            StepCommand::Tick(_) | StepCommand::Seek(_) => self.playing,
-            _ => false,
-        };
-        match command {
-            StepCommand::Start => self.seek(Time::START),
-            StepCommand::End => self.seek(until),
-            StepCommand::Back => {
+    pub fn jump_to(&mut self, time: Time) {
+        self.seek(time.min(self.until()));
+        self.jumps += 1;
+    }
+
+    pub fn go(&mut self, to: Move) {
+        match to {
+            Move::Back => {
                 let times = self
                     .report(self.options.side)
                     .into_iter()
                     .flat_map(|report| report.key_times());
-                let previous = times.take_while(|time| *time < cursor).last();
+                let previous = times.take_while(|time| *time < self.cursor()).last();
                 self.seek(previous.unwrap_or_default());
             }
-            StepCommand::Next | StepCommand::Tick(_) => self.step_forward(),
-            StepCommand::Seek(position) => self.seek(Time(TICK.0.saturating_mul(position as i64))),
-            StepCommand::Play(true) if cursor >= until => self.seek(Time::START),
-            StepCommand::Play(_) => {}
+            Move::Next => self.step_forward(),
+            Move::End => self.seek(self.until()),
+            Move::To(position) => self.seek(Time(TICK.0.saturating_mul(position as i64))),
         }
     }
 

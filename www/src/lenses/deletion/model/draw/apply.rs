@@ -25,6 +25,7 @@ pub fn apply(document: &Document, edit: &Edit) -> Result<Applied, Rejection> {
     let mut document = document.clone();
     match edit {
         Edit::Add(draft) => add(document, draft),
+        Edit::Keep(objects) => keep(document, objects),
         Edit::Duplicate(key) => duplicate(document, key),
         Edit::Remove(key) => {
             let index = document.position(key).ok_or(RejectionReason::Gone)?;
@@ -74,6 +75,50 @@ fn create(document: &mut Document, sent: Object) -> Result<usize, Rejection> {
     document.identify(&mut stored);
     document.objects.push(Arc::new(stored));
     Ok(document.objects.len() - 1)
+}
+
+/// The objects get new UIDs, because the next run would assign theirs again.
+fn keep(mut document: Document, objects: &[Arc<Object>]) -> Result<Applied, Rejection> {
+    let first = document.objects.len();
+    for kept in objects {
+        let meta = ObjectMeta {
+            name: kept.meta.name,
+            namespace: kept.meta.namespace,
+            finalizers: kept.meta.finalizers.clone(),
+            labels: kept.meta.labels.clone(),
+            ..ObjectMeta::default()
+        };
+        create(&mut document, object(kept.kind, meta))?;
+    }
+    let new_uids: Vec<Name> = document.objects[first..]
+        .iter()
+        .map(|object| object.meta.uid)
+        .collect();
+    for (stored, kept) in document.objects[first..].iter_mut().zip(objects) {
+        let stored = Arc::make_mut(stored);
+        let references = kept.meta.owner_references.iter().map(|&reference| {
+            let owner = objects.iter().position(|owner| owner.meta.uid == reference.uid);
+            OwnerReference {
+                uid: owner.map_or(reference.uid, |index| new_uids[index]),
+                ..reference
+            }
+        });
+        stored.meta.owner_references = references.collect();
+        if let (Facts::Pod(pod), Facts::Pod(old)) = (&mut stored.facts, &kept.facts)
+            && old.node != Name::EMPTY
+        {
+            (pod.node, pod.phase) = (old.node, PodPhase::Running);
+        }
+    }
+    let names: Vec<_> = objects
+        .iter()
+        .map(|object| display_name(&document, &object.key()))
+        .collect();
+    Ok(Applied {
+        name: EditName::Add(names.join(", ")),
+        focus: None,
+        document,
+    })
 }
 
 fn add(mut document: Document, draft: &Draft) -> Result<Applied, Rejection> {

@@ -3,7 +3,8 @@
 use super::{Rejection, RejectionReason};
 use crate::cluster::{ObjectId, Source};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{KindId, Name, Names, ObjectKey, ObjectMeta, OwnerReference};
+use kubeloupe_core::object::{KindId, Name, Names, Object, ObjectKey, ObjectMeta, OwnerReference};
+use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Edit {
@@ -13,6 +14,8 @@ pub enum Edit {
     /// Takes the object out of the document. Unlike a deletion, this has no effect on other objects.
     Remove(ObjectKey),
     Change(ObjectKey, Change),
+    /// Adds objects that were created during a run.
+    Keep(Vec<Arc<Object>>),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

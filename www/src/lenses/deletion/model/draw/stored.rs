@@ -48,6 +48,16 @@ impl StoredDrawing {
         })
     }
 
+    /// A stored text with another title.
+    pub fn with_title(text: &str, title: &str) -> Option<String> {
+        let mut stored: Value = serde_json::from_str(text).ok()?;
+        stored
+            .get_mut("scenario")?
+            .as_object_mut()?
+            .insert("title".into(), title.into());
+        Some(stored.to_string())
+    }
+
     pub fn title(&self) -> &str {
         self.cluster.scenario["title"].as_str().unwrap_or_default()
     }

@@ -8,6 +8,7 @@ mod playback;
 mod requests;
 mod revision;
 
+pub use playback::RunCopy;
 pub use revision::RevisedForecast;
 
 use super::draw::Document;

@@ -1,16 +1,26 @@
 //! Starts and ends the run of a workspace, and reads its shown step.
 
 use super::Workspace;
-use crate::cluster::{Catalog, ObjectId, ObjectStatus, status, status_in_run};
+use crate::cluster::{Catalog, ObjectId, ObjectStatus, Source, status, status_in_run};
 use crate::lenses::deletion::model::{DeletionSession, Frame};
 use crate::state::OpenScenario;
 use crate::state::deletion;
 use kubeloupe_core::analyse::{Cascade, delete_request};
-use kubeloupe_core::object::Duration;
+use kubeloupe_core::object::{Duration, Object};
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use serde_json::json;
 use std::rc::Rc;
+use std::sync::Arc;
+
+/// A run, with the source that names the objects that it created.
+pub struct RunCopy(DeletionSession, Rc<Source>);
+
+impl RunCopy {
+    pub fn length(&self) -> usize {
+        self.0.length()
+    }
+}
 
 impl Workspace {
     /// Starts a run whose first steps delete `targets`.
@@ -69,6 +79,44 @@ impl Workspace {
         if let Some(original) = self.original_source.take() {
             self.source = original;
         }
+    }
+
+    pub fn copy_run(&self) -> Option<RunCopy> {
+        Some(RunCopy(self.run.clone()?, self.source.clone()))
+    }
+
+    /// Replaces the run with an earlier copy from this workspace.
+    pub fn restore_run(&mut self, RunCopy(run, source): RunCopy) {
+        self.end_run();
+        self.original_source = Some(std::mem::replace(&mut self.source, source));
+        self.run = Some(run);
+    }
+
+    /// The objects that the user added in the run and that the initial state lacks. One that is alive at the shown step
+    /// is returned as it is now, and any other as it was created.
+    pub fn added_objects(&self) -> Vec<Arc<Object>> {
+        let (catalog, world) = (&self.source.catalog, self.world());
+        let requests = self.run.iter().flat_map(|run| &run.performed);
+        let mut objects: Vec<Arc<Object>> = Vec::new();
+        for object in requests.filter_map(|(_, action)| action.get("create")) {
+            let (kind, metadata) = (object["kind"].as_str(), &object["metadata"]);
+            let [namespace, name] =
+                ["namespace", "name"].map(|field| metadata[field].as_str().unwrap_or_default());
+            let created = catalog
+                .find(kind.unwrap_or_default(), namespace, name)
+                .filter(|&id| catalog.is_created(id));
+            if let Some(created) = created.and_then(|id| catalog.get(id).object.as_ref())
+                && self.initial_world().api().get(&created.key()).is_none()
+                && objects.iter().all(|other| other.key() != created.key())
+            {
+                let current = world
+                    .api()
+                    .get(&created.key())
+                    .filter(|object| !object.meta.is_deleting());
+                objects.push(current.unwrap_or(created).clone());
+            }
+        }
+        objects
     }
 
     /// The scenario and its outcome, if the run plays one.

@@ -20,7 +20,11 @@ impl DrawingStore {
             focus,
         } = apply(&before, edit)?;
         if self.current.get().is_none() {
-            let drawing = Drawing::new(self.new_id(), !self.loader.workspace.is_built_in());
+            let drawing = Drawing::new(
+                self.new_id(),
+                self.unused_title(&document.title),
+                !self.loader.workspace.is_built_in(),
+            );
             self.current.set(Some(drawing.id));
             self.drawings.borrow_mut().push(drawing);
         }
@@ -77,7 +81,8 @@ impl DrawingStore {
     }
 
     /// DeletionStores an edited document, loads it and selects `focus`.
-    fn show(self: &Rc<Self>, document: Document, focus: Option<ObjectKey>) {
+    fn show(self: &Rc<Self>, mut document: Document, focus: Option<ObjectKey>) {
+        self.with_current(|drawing| document.title.clone_from(&drawing.title));
         self.record(document.clone());
         self.loader.shell.clear_problem();
         let store = self.clone();
@@ -94,12 +99,15 @@ impl DrawingStore {
     }
 
     fn record(&self, document: Document) {
-        let now = self.new_id();
+        let edit_time = self.new_id();
+        let spare_title = self
+            .with_current(|drawing| self.unused_title(&drawing.title))
+            .unwrap_or_default();
         let id = self.with_current(|drawing| {
             drawing.set_document(document);
-            (drawing.updated, drawing.is_modified, drawing.is_downloaded) = (now, true, false);
+            (drawing.updated, drawing.is_modified, drawing.is_downloaded) = (edit_time, true, false);
             if self.is_page() {
-                drawing.save(now);
+                drawing.save(edit_time, spare_title);
             }
             drawing.id
         });

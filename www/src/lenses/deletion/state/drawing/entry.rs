@@ -26,10 +26,10 @@ pub(super) struct Drawing {
 }
 
 impl Drawing {
-    pub(super) fn new(id: u64, is_private: bool) -> Self {
+    pub(super) fn new(id: u64, title: String, is_private: bool) -> Self {
         Drawing {
             id,
-            title: String::new(),
+            title,
             objects: 0,
             updated: id,
             document: None,
@@ -46,28 +46,55 @@ impl Drawing {
         let text = storage.read(id)?;
         let stored = StoredDrawing::parse(&text)?;
         Some(Drawing {
-            title: stored.title().to_owned(),
             objects: stored.object_count(),
             updated: stored.updated,
             is_modified: true,
             storage,
             checksum: Some(checksum(&text)),
-            ..Drawing::new(id, storage != DrawingStorage::Browser)
+            ..Drawing::new(id, stored.title().to_owned(), storage != DrawingStorage::Browser)
         })
     }
 
     pub(super) fn set_document(&mut self, document: Document) {
-        (self.title, self.objects) = (document.title.clone(), document.objects.len());
-        self.document = Some(document);
+        self.objects = document.objects.len();
+        self.document = Some(Document {
+            title: self.title.clone(),
+            ..document
+        });
+    }
+
+    /// Changes only the title of the stored copy, which another tab may have edited. Returns whether that succeeded.
+    pub(super) fn rename(&mut self, title: String) -> bool {
+        if self.storage != DrawingStorage::Memory {
+            let old = self.storage.read(self.id);
+            let new = old
+                .as_deref()
+                .and_then(|text| StoredDrawing::with_title(text, &title));
+            let Some(new) = new.filter(|text| self.storage.write(self.id, text)) else {
+                return false;
+            };
+            if self.checksum == old.as_deref().map(checksum) {
+                self.checksum = Some(checksum(&new));
+            }
+        }
+        self.document
+            .iter_mut()
+            .for_each(|document| document.title.clone_from(&title));
+        self.title = title;
+        true
     }
 
     /// Writes the drawing to the most durable storage that is allowed and has room.
     ///
-    /// If another tab has changed the stored copy, both are kept: this one continues under `spare_id`.
-    pub(super) fn save(&mut self, spare_id: u64) {
+    /// If another tab has changed the stored copy, both are kept: this one continues with the spare id and title.
+    pub(super) fn save(&mut self, spare_id: u64, spare_title: String) {
         let stored = DrawingStorage::Browser.read(self.id);
         if stored.is_some_and(|text| Some(checksum(&text)) != self.checksum) {
-            self.id = spare_id;
+            (self.id, self.title) = (spare_id, spare_title);
+            self.document
+                .take()
+                .into_iter()
+                .for_each(|document| self.set_document(document));
         }
         let text = self
             .document

@@ -22,6 +22,7 @@ use storage::{OpenDrawing, migrate_legacy_drawing, set_open_drawing};
 
 /// The title of the first blank drawing. Later ones get a number.
 const BLANK_TITLE: &str = "drawn-cluster";
+pub const MAX_TITLE_CHARS: usize = 80;
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct DrawingState {
@@ -42,6 +43,8 @@ pub struct SavedDrawing {
     pub id: u64,
     pub title: String,
     pub objects: usize,
+    /// The time of the last edit, in milliseconds since 1970. 0 if it is unknown.
+    pub updated: u64,
 }
 
 pub struct DrawingStore {
@@ -83,15 +86,8 @@ impl DrawingStore {
 
     /// Opens a blank drawing. The previous one stays in the list.
     pub fn start_new(self: &Rc<Self>) {
-        let saved = &self.state.get().saved;
-        let numbered = (2..).map(|number| format!("{BLANK_TITLE}-{number}"));
-        let mut titles = [BLANK_TITLE.to_owned()].into_iter().chain(numbered);
-        let title = titles.find(|title| saved.iter().all(|other| other.title != *title));
-        let mut drawing = Drawing::new(self.new_id(), false);
-        drawing.set_document(Document::blank(
-            title.unwrap_or_default(),
-            self.loader.default_minor(),
-        ));
+        let mut drawing = Drawing::new(self.new_id(), self.unused_title(BLANK_TITLE), false);
+        drawing.set_document(Document::blank(String::new(), self.loader.default_minor()));
         let id = drawing.id;
         self.drawings.borrow_mut().push(drawing);
         self.open(id);
@@ -143,6 +139,16 @@ impl DrawingStore {
         true
     }
 
+    /// Changes a drawing's name. A blank name is ignored.
+    pub fn rename(&self, id: u64, title: &str) {
+        let title: String = title.trim().chars().take(MAX_TITLE_CHARS).collect();
+        if !title.is_empty() && self.with(id, |drawing| drawing.rename(title)) == Some(false) {
+            let shell = &self.loader.shell;
+            shell.report(tr!(shell.language(), drawings_rename_failed));
+        }
+        self.set_current(self.current.get());
+    }
+
     /// Removes a drawing from the list and from the browser's storage. If it is open, its objects stay on screen.
     pub fn delete(&self, id: u64) {
         self.drawings.borrow_mut().retain(|drawing| drawing.id != id);
@@ -186,7 +192,8 @@ impl DrawingStore {
     pub fn adopt(&self, OpenDrawing { id, checksum }: OpenDrawing) {
         if self.with(id, |drawing| drawing.checksum = checksum).is_none() {
             // It was blank, and so not stored.
-            self.drawings.borrow_mut().push(Drawing::new(id, false));
+            let drawing = Drawing::new(id, self.unused_title(BLANK_TITLE), false);
+            self.drawings.borrow_mut().push(drawing);
         }
         self.set_current(Some(id));
     }
@@ -254,6 +261,7 @@ impl DrawingStore {
                 id: drawing.id,
                 title: drawing.title.clone(),
                 objects: drawing.objects,
+                updated: drawing.updated,
             });
         self.state.set(DrawingState {
             undo: current.and_then(|drawing| drawing.history.next_undo()),
@@ -263,6 +271,16 @@ impl DrawingStore {
             storage: current.map(|drawing| drawing.storage).unwrap_or_default(),
             at_risk: drawings.iter().any(Drawing::is_at_risk),
         });
+    }
+
+    /// `title`, with a number if a drawing already has it.
+    fn unused_title(&self, title: &str) -> String {
+        let saved = &self.state.get().saved;
+        let numbered = (2..).map(|number| format!("{title}-{number}"));
+        let mut titles = [title.to_owned()].into_iter().chain(numbered);
+        titles
+            .find(|title| saved.iter().all(|other| other.title != *title))
+            .unwrap_or_default()
     }
 
     /// The current time in milliseconds, made later than every id and edit so far.

@@ -2,29 +2,34 @@
 
 mod interventions;
 mod simulation;
+mod undo;
+
+pub use undo::RunChange;
 
 use super::forecast::ForecastStore;
 use super::workspace::WorkspaceStore;
 use crate::lenses::deletion::model::{DeletionSession, Frame, Workspace};
-use crate::store::Observable;
-use crate::store::ShellStore;
+use crate::state::Lens;
+use crate::store::{Observable, ShellStore, Stores, TimelineController};
 use crate::text::history_error;
-use crate::ui::{JobSlot, StepCommand};
+use crate::ui::{JobSlot, Move, StepCommand};
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::Schedule;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+use undo::Checkpoint;
 
 #[derive(Clone, Debug)]
 pub struct PlaybackState {
     /// The shown step. `None` until the run has started.
     pub frame: Option<Rc<Frame>>,
-    pub playing: bool,
     /// Whether the user chose to stop at every step instead of only at key steps.
     pub all_steps: bool,
     pub schedule: Schedule,
     /// Whether the user has acted in this run.
-    pub can_undo_action: bool,
+    pub has_acted: bool,
+    /// The change of the run that Undo takes back.
+    pub undo: Option<RunChange>,
 }
 
 impl PlaybackState {
@@ -37,7 +42,7 @@ impl PlaybackState {
     pub fn is_editing(&self) -> bool {
         self.frame
             .as_ref()
-            .is_none_or(|frame| frame.position == 0 && !frame.scripted)
+            .is_none_or(|frame| frame.position == 0 && !frame.scripted && !self.has_acted)
     }
 }
 
@@ -48,33 +53,33 @@ pub struct PlaybackStore {
     forecast: Rc<ForecastStore>,
     /// Simulates the run to its end, so that the timeline has its length.
     simulation: JobSlot,
-    /// The commands that arrived during the simulation.
-    deferred: RefCell<Vec<StepCommand>>,
-    /// The positions at which the user acted, in ascending order.
-    action_positions: RefCell<Vec<usize>>,
+    timeline: Rc<TimelineController>,
+    /// The moves that arrived during the simulation.
+    deferred: RefCell<Vec<Move>>,
+    /// Whether playback starts when the simulation ends.
+    autoplays: Cell<bool>,
+    checkpoints: RefCell<Vec<Checkpoint>>,
     revision: Cell<u64>,
 }
 
 impl PlaybackStore {
-    pub(super) fn new(
-        shell: &Rc<ShellStore>,
-        workspace: &Rc<WorkspaceStore>,
-        forecast: &Rc<ForecastStore>,
-    ) -> Self {
+    pub(super) fn new(shared: &Stores, workspace: &Rc<WorkspaceStore>, forecast: &Rc<ForecastStore>) -> Self {
         PlaybackStore {
             state: Observable::new(PlaybackState {
                 frame: None,
-                playing: false,
                 all_steps: false,
                 schedule: Schedule::Fair,
-                can_undo_action: false,
+                has_acted: false,
+                undo: None,
             }),
-            shell: shell.clone(),
+            shell: shared.shell.clone(),
+            timeline: shared.lenses.timeline.clone(),
             workspace: workspace.clone(),
             forecast: forecast.clone(),
             simulation: JobSlot::default(),
             deferred: RefCell::default(),
-            action_positions: RefCell::default(),
+            autoplays: Cell::new(false),
+            checkpoints: RefCell::default(),
             revision: Cell::new(0),
         }
     }
@@ -83,43 +88,34 @@ impl PlaybackStore {
         self.state.get()
     }
 
-    /// Moves through the run. `Next`, `Play` and `End` start it if necessary.
-    pub fn command(self: &Rc<Self>, command: StepCommand) {
-        let state = self.state();
-        if matches!(command, StepCommand::Tick(_)) && !state.playing {
-            return;
-        }
+    pub fn command(&self, command: StepCommand) {
+        self.timeline.command(command);
+    }
+
+    /// Moves through the run. `Next` and `End` start it if necessary.
+    pub fn go(self: &Rc<Self>, to: Move) {
         if self.is_simulating() {
-            return self.deferred.borrow_mut().push(command);
-        }
-        let Some(position) = self.run(|run| run.position()) else {
-            match command {
-                StepCommand::Next => self.start(1, Some(0)),
-                StepCommand::End => self.start(usize::MAX, None),
-                StepCommand::Play(true) => self.start_and_play(),
-                _ => {}
+            // Playback asks again with its next tick.
+            if !self.timeline.is_playing(Lens::Deletion) {
+                self.deferred.borrow_mut().push(to);
             }
             return;
-        };
+        }
         let moved_by = |offset: isize| {
             let key_step = self.run(|run| run.key_position(offset));
             key_step
-                .filter(|_| !state.shows_all_steps())
-                .unwrap_or(position.saturating_add_signed(offset))
+                .filter(|_| !self.state().shows_all_steps())
+                .unwrap_or(self.position().saturating_add_signed(offset))
         };
-        let (target, stepped_from) = match command {
-            StepCommand::Play(playing) => return self.set_playing(playing),
-            StepCommand::Tick(steps) => {
-                return self.show(moved_by(steps.try_into().unwrap_or(isize::MAX)), Some(position));
-            }
-            StepCommand::Next => (moved_by(1), Some(position)),
-            StepCommand::Back => (moved_by(-1), None),
-            StepCommand::Start => (0, None),
-            StepCommand::End => (usize::MAX, None),
-            StepCommand::Seek(target) => (target, None),
-        };
-        self.set_playing(false);
-        self.show(target, stepped_from);
+        match (self.run(|run| run.position()), to) {
+            (None, Move::Next) => self.start(1, Some(0)),
+            (None, Move::End) => self.start(usize::MAX, None),
+            (None, Move::Back | Move::To(_)) => {}
+            (from, Move::Next) => self.show(moved_by(1), from),
+            (_, Move::Back) => self.show(moved_by(-1), None),
+            (_, Move::End) => self.show(usize::MAX, None),
+            (_, Move::To(position)) => self.show(position, None),
+        }
     }
 
     /// Gives access to the run at the shown step. `read` may seek; the position is restored afterwards.
@@ -141,7 +137,8 @@ impl PlaybackStore {
     }
 
     /// Returns to the initial state. A scenario returns to its step 0.
-    pub fn stop(self: &Rc<Self>) {
+    pub fn start_over(self: &Rc<Self>) {
+        self.add_checkpoint(RunChange::StartOver);
         if self.forecast.state().plays_scenario {
             self.play_scenario();
         } else {
@@ -149,12 +146,12 @@ impl PlaybackStore {
         }
     }
 
-    /// Starts the run again without the user's actions.
-    pub fn restart(self: &Rc<Self>) {
-        self.stop();
-        if !self.forecast.state().plays_scenario {
-            self.start(0, None);
+    /// Discards the run, in order to plan another. The user's actions in it can be restored.
+    pub fn abandon(&self) {
+        if self.state().has_acted {
+            self.add_checkpoint(RunChange::StartOver);
         }
+        self.reset();
     }
 
     /// Shows the start of the open scenario.
@@ -188,9 +185,10 @@ impl PlaybackStore {
         self.stop_simulating();
         self.deferred.take();
         self.forecast.clear_revision();
-        self.replace_actions(0, false);
+        self.autoplays.set(false);
+        self.set_playing(false);
         self.state
-            .update(|state| (state.frame, state.playing) = (None, false));
+            .update(|state| (state.frame, state.has_acted) = (None, false));
         self.workspace.write(Workspace::end_run);
     }
 
@@ -227,9 +225,7 @@ impl PlaybackStore {
     }
 
     fn set_playing(&self, playing: bool) {
-        if self.state().playing != playing {
-            self.state.update(|state| state.playing = playing);
-        }
+        self.timeline.set_playing(Lens::Deletion, playing);
     }
 
     fn run<T>(&self, change: impl FnOnce(&mut DeletionSession) -> T) -> Option<T> {

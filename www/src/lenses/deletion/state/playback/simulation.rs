@@ -1,12 +1,12 @@
 //! Starts a run and simulates it to its end in the background.
 
-use super::PlaybackStore;
+use super::{PlaybackStore, RunChange};
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::{DeletionSession, Workspace};
 use crate::lenses::deletion::state::BATCH_STEPS;
 use crate::state::{Busy, SavedStep, SharedPosition};
 use crate::store::Activity;
-use crate::ui::{Job, StepCommand};
+use crate::ui::{Job, Move};
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::Schedule;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ impl PlaybackStore {
     pub fn start(self: &Rc<Self>, position: usize, stepped_from: Option<usize>) {
         let forecast = self.forecast.state();
         if forecast.plays_scenario {
-            self.command(StepCommand::Seek(position));
+            self.go(Move::To(position));
         } else if !forecast.targets.is_empty() && self.begin_deletion(&forecast.targets) {
             self.simulate(Vec::new(), position, stepped_from);
         }
@@ -28,9 +28,8 @@ impl PlaybackStore {
     }
 
     pub(super) fn autoplay(&self) {
-        if self.is_simulating() && self.state().schedule != Schedule::Manual {
-            self.deferred.borrow_mut().push(StepCommand::Play(true));
-        }
+        self.autoplays
+            .set(self.is_simulating() && self.state().schedule != Schedule::Manual);
     }
 
     fn begin_deletion(&self, targets: &[ObjectId]) -> bool {
@@ -67,7 +66,7 @@ impl PlaybackStore {
         self.simulate(chosen, position.unwrap_or(0), None);
     }
 
-    fn publish_scenario(&self) {
+    pub(super) fn publish_scenario(&self) {
         let scenario = self.workspace.read(Workspace::open_scenario).flatten();
         self.forecast.set_scenario(scenario.map(Rc::new), true);
     }
@@ -84,6 +83,7 @@ impl PlaybackStore {
         change: impl FnOnce(&mut DeletionSession) -> Result<(), HistoryError>,
     ) {
         let before = self.position();
+        self.set_playing(false);
         match self.run(change) {
             None => {}
             Some(Err(error)) => self.report(error),
@@ -98,19 +98,20 @@ impl PlaybackStore {
         position: usize,
         stepped_from: Option<usize>,
     ) {
-        self.set_playing(false);
         self.deferred.take();
         let store = self.clone();
         self.simulation.start(async move |mut job| {
             let mut position = position;
             for (at, step) in &chosen {
                 store.advance_to(&mut job, *at).await?;
+                store.run(|run| run.seek(*at));
+                store.add_checkpoint(RunChange::Request);
                 if let Err(error) = store.workspace.write(|workspace| workspace.replay(*at, step))? {
                     store.report(error);
                     position = 0;
                     break;
                 }
-                store.replace_actions(*at, true);
+                store.state.update(|state| state.has_acted = true);
             }
             store.advance_to(&mut job, usize::MAX).await?;
             store.finish_simulation(position, stepped_from);
@@ -143,9 +144,11 @@ impl PlaybackStore {
                 .set_scenario(Some(Rc::new(scenario.with_action_positions(positions))), true);
         }
         self.forecast.revise();
-        for command in self.deferred.take() {
-            self.command(command);
+        let deferred = self.deferred.take();
+        if self.autoplays.take() && deferred.is_empty() {
+            self.set_playing(true);
         }
+        deferred.into_iter().for_each(|to| self.go(to));
     }
 
     pub(super) fn stop_simulating(&self) {

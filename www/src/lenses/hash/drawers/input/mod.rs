@@ -4,21 +4,20 @@ mod field_list;
 mod text;
 
 use super::super::results::Results;
-use super::super::state::{HashAction, HashState, changed_parts, field_path, field_rows};
+use super::super::state::{HashState, changed_parts, field_path, field_rows};
 use crate::components::CopyButton;
+use crate::store::Store;
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::Set;
 use kubeloupe_core::hash::analyse::{AnnotatedDump, Origin};
 use kubeloupe_formats::text::Lang;
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub state: Rc<HashState>,
+    pub state: Store<HashState>,
     pub results: Results,
-    pub send: Callback<HashAction>,
 }
 
 /// The hashed text, and the indexes of its marked parts.
@@ -40,7 +39,7 @@ impl MarkedText<'_> {
 }
 
 #[component]
-pub fn HashInput(Props { state, results, send }: &Props) -> Html {
+pub fn HashInput(Props { state, results }: &Props) -> Html {
     let (lang, list, text) = (use_lang(), use_node_ref(), use_node_ref());
     let listed = use_memo((results.clone(), state.all_fields), |(results, all_fields)| {
         let explained = &results.hashed.explained;
@@ -67,17 +66,17 @@ pub fn HashInput(Props { state, results, send }: &Props) -> Html {
         }
     };
     let clear_hover = hovered.setter();
-    let (key_rows, key_send) = (listed.clone(), send.clone());
+    let (key_rows, store) = (listed.clone(), state.clone());
     let onkeydown = move |event: KeyboardEvent| {
         let ((rows, _), _) = &*key_rows;
         if let Some(part) = field_list::part_after_key(rows, selected, &event.key()) {
             event.prevent_default();
             event.stop_propagation();
-            key_send.emit(HashAction::SelectPart(Some(part)));
+            store.update(|state| state.part = Some(part));
         }
     };
-    let onclick = send.reform(move |event: MouseEvent| {
-        HashAction::SelectPart(part_at(&event).filter(|&part| Some(part) != selected))
+    let onclick = state.callback(move |state, event: MouseEvent| {
+        state.part = part_at(&event).filter(|&part| Some(part) != selected)
     });
 
     let hashed = results.hashed.clone();
@@ -105,7 +104,7 @@ pub fn HashInput(Props { state, results, send }: &Props) -> Html {
             <div>
                 <header>
                     <h3 id="hash-fields-title">{tr!(lang, hash_fields_title)}</h3>
-                    <Segments label={tr!(lang, hash_which_fields)} choices={filters} chosen={usize::from(state.all_fields)} on_choose={send.reform(|index| HashAction::ShowAllFields(index == 1))} />
+                    <Segments label={tr!(lang, hash_which_fields)} choices={filters} chosen={usize::from(state.all_fields)} on_choose={state.callback(|state, index| state.all_fields = index == 1)} />
                 </header>
                 <ul
                     ref={&list} class="hash-fields" role="listbox" tabindex="0" aria-labelledby="hash-fields-title"
@@ -123,7 +122,7 @@ pub fn HashInput(Props { state, results, send }: &Props) -> Html {
             <div>
                 <header>
                     <h3 id="hash-dump-title">{title}</h3>
-                    <Segments label={tr!(lang, hash_layout)} choices={layouts} chosen={usize::from(state.raw)} on_choose={send.reform(|index| HashAction::ShowRaw(index == 1))} />
+                    <Segments label={tr!(lang, hash_layout)} choices={layouts} chosen={usize::from(state.raw)} on_choose={state.callback(|state, index| state.raw = index == 1)} />
                     <CopyButton label={tr!(lang, app_copy)} text={Callback::from(move |()| hashed.explained.text.clone())} />
                 </header>
                 <div

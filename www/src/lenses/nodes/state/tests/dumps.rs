@@ -62,13 +62,9 @@ fn opened(text: &str, replaces: bool) -> NodesState {
     while !reading.advance(1 << 20).unwrap().done {}
     let source = reading.finish().unwrap().into_workspace_now().source().clone();
     NodesState::new(MINOR)
-        .after(Msg::ClusterChanged {
-            minor: MINOR,
-            source: Some(source),
-            is_sample: false,
-        })
-        .after(Msg::UseCluster)
-        .then(Msg::Replaces(replaces))
+        .after(|state| state.follow(MINOR, Some(source), false))
+        .after(|state| state.use_cluster())
+        .then(|state| state.set_replaces(replaces))
 }
 
 #[test]
@@ -114,19 +110,13 @@ fn an_opened_dump_replaces_the_sample_unless_a_link_chose_it() {
     let source = opened(DUMP, false).cluster;
     let arrives = |state: NodesState, is_sample| {
         let source = source.clone();
-        state
-            .after(Msg::ClusterChanged {
-                minor: MINOR,
-                source,
-                is_sample,
-            })
-            .source
+        state.after(|state| state.follow(MINOR, source, is_sample)).source
     };
     let (fresh, sample) = (NodesState::new(MINOR), NodesState::new(MINOR).source);
     assert_eq!(arrives(fresh.clone(), false), LensSource::Cluster);
     assert_eq!(arrives(fresh.clone(), true), sample);
     assert_eq!(
-        arrives(fresh.after(Msg::Open(fresh.saved().into())), false),
+        arrives(fresh.after(|state| state.restore(fresh.saved())), false),
         sample
     );
 }
@@ -200,6 +190,6 @@ fn the_last_caption_says_why_the_pods_of_a_dump_are_not_replaced() {
     let caption = |state: &NodesState| crate::lenses::nodes::text::caption(Lang::En, state, state.shown());
     let state = opened(DUMP, false);
     assert!(!caption(&state).contains("workload controllers"));
-    let last = caption(&state.after(Msg::Seek(state.until())));
+    let last = caption(&state.after(|state| state.jump_to(state.until())));
     assert!(last.starts_with("2 Pods were evicted. This view does not run a dump's workload controllers"));
 }

@@ -1,7 +1,7 @@
 //! Faults, settings, links and the shown time.
 
 use super::*;
-use crate::ui::StepCommand;
+use crate::ui::Move;
 
 #[test]
 fn a_generated_cluster_has_the_requested_size_within_the_limits() {
@@ -56,9 +56,9 @@ fn invalid_options_of_a_link_are_rejected() {
     ] {
         assert!(from_value::<Options>(options).unwrap().check(Lang::En).is_err());
     }
-    let state = preset("three-zones").then(Msg::Request(vec![json!({ "explode": {} })]));
+    let state = preset("three-zones").then(|state| state.add_requests(vec![json!({ "explode": {} })]));
     assert!(state.error.as_ref().unwrap().contains("explode"));
-    assert_eq!(state.then(Msg::RemoveRequest(0)).error, None);
+    assert_eq!(state.then(|state| state.remove_request(0)).error, None);
 }
 
 #[test]
@@ -69,17 +69,17 @@ fn edits_keep_what_still_applies() {
         (more.is_complete(0), more.faults()[0].target),
         (false, FaultTarget::Zone(2))
     );
-    assert_eq!(more.after(Msg::RemoveFault(0)).faults(), state.faults());
-    assert_eq!(more.after(Msg::RemoveFault(99)).faults().len(), 3);
-    assert!(more.then(Msg::Generate(topology(1, 3, 0))).faults().is_empty());
-    let faster = state.after(Msg::Set(Flag::EvictionRate.set(state.settings(), 1.0)));
-    let older = faster.then(Msg::ClusterChanged {
-        minor: 31,
-        source: None,
-        is_sample: false,
-    });
+    assert_eq!(more.after(|state| state.remove_fault(0)).faults(), state.faults());
+    assert_eq!(more.after(|state| state.remove_fault(99)).faults().len(), 3);
+    assert!(
+        more.then(|state| state.generate(topology(1, 3, 0)))
+            .faults()
+            .is_empty()
+    );
+    let faster = state.after(|state| state.set_settings(Flag::EvictionRate.set(state.settings(), 1.0)));
+    let older = faster.then(|state| state.follow(31, None, false));
     assert_eq!(older.settings(), Flag::EvictionRate.set(Settings::of(31), 1.0));
-    let compared = faster.after(Msg::Compare(true));
+    let compared = faster.after(|state| state.compare(true));
     assert_eq!(
         (compared.options.side, compared.settings()),
         (1, faster.settings())
@@ -88,11 +88,11 @@ fn edits_keep_what_still_applies() {
 
 #[test]
 fn a_fault_at_the_end_extends_the_run_and_next_waits_for_it() {
-    let ended = preset("three-zones").after(Msg::Step(StepCommand::End));
-    let failed = ended.after(Msg::Inject(FaultKind::Down, FaultTarget::Node(0)));
+    let ended = preset("three-zones").after(|state| state.go(Move::End));
+    let failed = ended.after(|state| state.inject(FaultKind::Down, FaultTarget::Node(0)));
     assert_eq!((failed.cursor(), failed.until()), (at(480), at(960)));
-    assert_eq!(failed.after(Msg::Step(StepCommand::Next)).cursor(), at(480));
-    let stepped = failed.then(Msg::Step(StepCommand::Next));
+    assert_eq!(failed.after(|state| state.go(Move::Next)).cursor(), at(480));
+    let stepped = failed.then(|state| state.go(Move::Next));
     assert!(stepped.cursor() > at(480) && stepped.stepped_from == Some(at(480)));
     assert!(stepped.zone_at(0, 960).evicted_count > 0);
 }
@@ -100,20 +100,29 @@ fn a_fault_at_the_end_extends_the_run_and_next_waits_for_it() {
 #[test]
 fn an_early_fault_replaces_those_of_a_preset_until_the_user_starts_over() {
     let (state, fail) = (preset("three-zones"), |zone| {
-        Msg::Inject(FaultKind::Down, FaultTarget::Zone(zone))
+        move |state: &mut NodesState| state.inject(FaultKind::Down, FaultTarget::Zone(zone))
     });
     let early = state.then(fail(0));
     assert_eq!((early.faults().len(), early.totals()), (1, [6, 6, 18]));
     assert_eq!(early.after(fail(1)).faults().len(), 2);
-    assert_eq!(state.after(Msg::Seek(at(1))).after(fail(0)).faults().len(), 3);
+    assert_eq!(
+        state
+            .after(|state| state.jump_to(at(1)))
+            .after(fail(0))
+            .faults()
+            .len(),
+        3
+    );
     let restarted = early
-        .after(Msg::Seek(at(400)))
+        .after(|state| state.jump_to(at(400)))
         .after(fail(1))
-        .after(Msg::StartOver);
+        .after(|state| state.start_over());
     assert_eq!(
         (restarted.cursor(), &restarted.options),
         (Time::START, &state.options)
     );
+    let undone = restarted.after(NodesState::undo_start_over);
+    assert_eq!((undone.cursor(), undone.faults().len()), (at(400), 2));
 }
 
 #[test]
@@ -126,15 +135,17 @@ fn a_recovery_reports_only_what_it_changes() {
 }
 
 #[test]
-fn back_retraces_the_key_steps_and_play_restarts_at_the_end() {
-    let step = |state: &NodesState, command| state.after(Msg::Step(command));
+fn back_retraces_the_key_steps() {
+    let step = |state: &NodesState, command| state.after(|state| state.go(command));
     let (mut state, mut stops) = (preset("one-zone"), 0);
     while state.cursor() < state.until() {
-        let next = step(&state, StepCommand::Next);
-        assert_eq!(step(&next, StepCommand::Back).cursor(), state.cursor());
+        let next = step(&state, Move::Next);
+        assert_eq!(step(&next, Move::Back).cursor(), state.cursor());
         (state, stops) = (next, stops + 1);
     }
     assert!((8..=20).contains(&stops), "{stops}");
-    assert_eq!(state.after(Msg::Seek(at(1_000_000))).cursor(), at(900));
-    assert_eq!(step(&state, StepCommand::Play(true)).cursor(), Time::START);
+    assert_eq!(
+        state.after(|state| state.jump_to(at(1_000_000))).cursor(),
+        at(900)
+    );
 }

@@ -1,3 +1,4 @@
+mod captions;
 mod dumps;
 mod editing;
 mod runs;
@@ -21,18 +22,24 @@ impl Checkpoint for () {
 }
 
 impl NodesState {
-    /// Applies a message and runs the jobs that it starts.
-    fn then(&self, msg: Msg) -> Self {
-        let mut state = self.after(msg);
+    fn after(&self, change: impl FnOnce(&mut Self)) -> Self {
+        let mut state = self.clone();
+        change(&mut state);
+        state
+    }
+
+    /// Makes a change and runs the jobs that it starts.
+    fn then(&self, change: impl FnOnce(&mut Self)) -> Self {
+        let mut state = self.after(change);
         let jobs = async {
             if state.loaded.is_none() {
                 let loaded = load(&state, Lang::En, &mut ()).await;
-                state = state.after(Msg::Loaded(state.generation, loaded.map(Rc::new)));
+                state = state.after(|state| state.set_loaded(state.generation, loaded.map(Rc::new)));
             }
             let requests: Vec<_> = (0..2)
                 .filter_map(|side| Some((side, state.request(side)?)))
                 .collect();
-            simulate(&requests, Lang::En, &mut (), |msg| state = state.after(msg)).await;
+            simulate(&requests, Lang::En, &mut (), |change| change(&mut state)).await;
         };
         assert!(
             Box::pin(jobs)
@@ -81,25 +88,25 @@ impl NodesState {
 }
 
 fn preset(slug: &str) -> NodesState {
-    NodesState::new(MINOR).then(Msg::Preset(Preset::find(slug).unwrap()))
+    NodesState::new(MINOR).then(|state| state.open_preset(Preset::find(slug).unwrap()))
 }
 
 fn file(text: &str) -> NodesState {
-    let state = LensState {
+    let saved = LensState {
         source: LensSource::Scenario(script(text)),
         position: 0,
         options: Options::default(),
     };
-    NodesState::new(MINOR).then(Msg::Open(state.into()))
+    NodesState::new(MINOR).then(|state| state.restore(saved))
 }
 
 fn topology(zones: u32, nodes: u32, pods: u32) -> Topology {
     from_value(json!({ "zones": zones, "nodesPerZone": nodes, "podsPerNode": pods })).unwrap()
 }
 
-fn add(seconds: i64, kind: FaultKind, target: FaultTarget) -> Msg {
+fn add(seconds: i64, kind: FaultKind, target: FaultTarget) -> impl FnOnce(&mut NodesState) {
     let at = at(seconds);
-    Msg::AddFault(FaultPlan { at, kind, target })
+    move |state| state.add_fault(FaultPlan { at, kind, target })
 }
 
 fn at(seconds: i64) -> Time {

@@ -102,14 +102,15 @@ fn the_default_preset_stops_at_the_first_taints_one_by_one() {
     assert_eq!(seconds, [1, 50, 50, 60, 70, 100, 350, 400]);
     let next = "Each token taints one node: zone-b-04 is next, in 4 s.";
     assert_eq!(report.caption(at(76), Lang::En), next);
-    assert!(report.caption(at(200), Lang::En).starts_with("At 1 min 40.1 s: "));
+    let eviction = "Pods tolerate the taint for a limited time. The next eviction is in 2 min 30 s.";
+    assert_eq!(report.caption(at(200), Lang::En), eviction);
 }
 
 #[test]
 fn an_exported_file_reproduces_every_kind_of_change() {
     let mut state = preset("half-zone")
-        .after(Msg::Replaces(true))
-        .then(Msg::Generate(topology(3, 14, 1)));
+        .after(|state| state.set_replaces(true))
+        .then(|state| state.generate(topology(3, 14, 1)));
     let targets = [
         FaultTarget::Node(1),
         FaultTarget::Zone(2),
@@ -123,10 +124,10 @@ fn an_exported_file_reproduces_every_kind_of_change() {
     });
     let delete = json!({ "delete": { "kind": "Pod", "namespace": "default", "name": "zone-b-14-pod-1" } });
     let state = state
-        .after(Msg::Request(vec![delete]))
-        .after(Msg::Compare(true))
-        .after(Msg::Until(900))
-        .then(Msg::Set(settings));
+        .after(|state| state.add_requests(vec![delete]))
+        .after(|state| state.compare(true))
+        .after(|state| state.options.until = Some(900))
+        .then(|state| state.set_settings(settings));
     assert!(state.totals()[2] > 0);
     assert_matches_run(&state, &scenario_file(&state));
     let reopened = file(&scenario_file(&state));
@@ -162,7 +163,7 @@ actions:
 
 #[test]
 fn a_large_cluster_counts_pods_in_batches() {
-    let state = preset("one-zone").then(Msg::Generate(topology(3, 4, 200)));
+    let state = preset("one-zone").then(|state| state.generate(topology(3, 4, 200)));
     assert_eq!(state.totals(), [4, 4, 800]);
     let last = state
         .shown()
@@ -198,8 +199,8 @@ fn charts_plot_the_samples() {
 #[test]
 fn with_a_rate_of_one_a_stopped_zone_stays_stopped() {
     let state = preset("half-zone")
-        .after(Msg::Set(Flag::EvictionRate.set(Settings::of(MINOR), 1.0)))
-        .after(Msg::RemoveFault(1))
+        .after(|state| state.set_settings(Flag::EvictionRate.set(Settings::of(MINOR), 1.0)))
+        .after(|state| state.remove_fault(1))
         .then(add(
             200,
             FaultKind::Recovers,

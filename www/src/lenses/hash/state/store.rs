@@ -7,7 +7,7 @@ use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
-/// The state of the hash lens. Only [`HashState::after`] changes it. It is compared by address.
+/// The state of the hash lens.
 #[derive(Clone)]
 pub struct HashState {
     /// The files that are being read.
@@ -49,12 +49,6 @@ pub struct HashState {
     pub edit_error: Option<Rc<str>>,
 }
 
-impl PartialEq for HashState {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
-
 /// The progress of long work: the amount done, and the total.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Busy {
@@ -62,39 +56,6 @@ pub enum Busy {
     Reading(u64, u64),
     /// In ReplicaSets.
     Matching(u64, u64),
-}
-
-pub enum HashAction {
-    /// Starts or stops reading files.
-    Load(Option<Rc<LoadRequest>>),
-    /// Cancels reading and matching.
-    Cancel,
-    /// Replaces the workloads with those that were read.
-    Open(Vec<Rc<Workload>>, Vec<Note>),
-    /// The result of a request. It is ignored if a newer request has replaced that one.
-    FinishLoad(Rc<LoadRequest>, Box<HashAction>),
-    Select(usize),
-    /// Selects an edited copy of the selected workload, and compares it with the original.
-    Edit(Rc<Workload>),
-    RejectEdit(Rc<str>),
-    /// Removes the selected edited copy.
-    DiscardEdits,
-    /// Adds the colliding template to the workloads, and compares it with the original.
-    CompareCollision(Rc<Collision>),
-    SetForm(Form),
-    SetMinor(u32),
-    SetCollisionCount(Option<i32>),
-    ShowPanel(Panel),
-    CompareWith(Option<CompareWith>),
-    SelectPart(Option<usize>),
-    ShowAllFields(bool),
-    ShowRaw(bool),
-    SetVersions(Rc<VersionTable>),
-    SetLabelMatches(Rc<LabelMatches>),
-    SetLabel(Rc<str>),
-    SetImage(Rc<str>),
-    SetSearch(Search),
-    SetBusy(Busy),
 }
 
 impl Default for HashState {
@@ -184,54 +145,44 @@ impl HashState {
         format!("{}:next", &image[..tag.unwrap_or(image.len())])
     }
 
-    #[must_use]
-    pub fn after(&self, action: HashAction) -> Self {
-        let mut state = self.clone();
-        match action {
-            HashAction::Load(load) => (state.load, state.busy) = (load, None),
-            HashAction::Cancel => (state.load, state.matching, state.busy) = (None, None, None),
-            HashAction::Open(workloads, notes) => state = self.opened(workloads, notes),
-            HashAction::FinishLoad(load, action) => {
-                if self
-                    .load
-                    .as_ref()
-                    .is_some_and(|current| Rc::ptr_eq(current, &load))
-                {
-                    state = self.after(*action);
-                }
-            }
-            HashAction::Select(index) => state.select(index),
-            HashAction::Edit(workload) => state.edit(workload),
-            HashAction::RejectEdit(error) => state.edit_error = Some(error),
-            HashAction::DiscardEdits => state.discard_edits(),
-            HashAction::CompareCollision(collision) => state.compare_collision(&collision),
-            HashAction::SetForm(form) => {
-                if let Some(workload) = Rc::make_mut(&mut state.workloads).get_mut(self.selected) {
-                    *workload = Rc::new(workload.with_form(form));
-                    (state.forms_changed, state.part) = (true, None);
-                }
-            }
-            HashAction::SetMinor(minor) => (state.minor, state.part) = (minor, None),
-            HashAction::SetCollisionCount(count) => state.count_override = count,
-            HashAction::ShowPanel(panel) => state.panel = panel,
-            HashAction::CompareWith(side) => state.compare_with = side,
-            HashAction::SelectPart(part) => state.part = part,
-            HashAction::ShowAllFields(all) => state.all_fields = all,
-            HashAction::ShowRaw(raw) => state.raw = raw,
-            HashAction::SetVersions(table) => state.versions = Some(table),
-            HashAction::SetLabelMatches(matches) => {
-                (state.label_matches, state.matching, state.busy) = (Some(matches), None, None);
-            }
-            HashAction::SetLabel(label) => state.label = label,
-            HashAction::SetImage(image) => (state.image, state.search) = (Some(image), Search::Idle),
-            HashAction::SetSearch(search) => state.search = search,
-            HashAction::SetBusy(busy) => state.busy = Some(busy),
-        }
-        state
+    /// Starts or stops reading files.
+    pub fn set_load(&mut self, load: Option<Rc<LoadRequest>>) {
+        (self.load, self.busy) = (load, None);
     }
 
-    /// Keeps only the settings that do not refer to a workload.
-    fn opened(&self, workloads: Vec<Rc<Workload>>, notes: Vec<Note>) -> Self {
+    /// Whether no newer request has replaced this one.
+    pub fn is_loading(&self, load: &Rc<LoadRequest>) -> bool {
+        self.load
+            .as_ref()
+            .is_some_and(|current| Rc::ptr_eq(current, load))
+    }
+
+    /// Cancels reading and matching.
+    pub fn cancel(&mut self) {
+        (self.load, self.matching, self.busy) = (None, None, None);
+    }
+
+    pub fn set_form(&mut self, form: Form) {
+        if let Some(workload) = Rc::make_mut(&mut self.workloads).get_mut(self.selected) {
+            *workload = Rc::new(workload.with_form(form));
+            (self.forms_changed, self.part) = (true, None);
+        }
+    }
+
+    pub fn set_minor(&mut self, minor: u32) {
+        (self.minor, self.part) = (minor, None);
+    }
+
+    pub fn set_image(&mut self, image: Rc<str>) {
+        (self.image, self.search) = (Some(image), Search::Idle);
+    }
+
+    pub fn set_label_matches(&mut self, matches: Rc<LabelMatches>) {
+        (self.label_matches, self.matching, self.busy) = (Some(matches), None, None);
+    }
+
+    /// Replaces the workloads with those that were read. Keeps only the settings that do not refer to a workload.
+    pub fn open(&mut self, workloads: Vec<Rc<Workload>>, notes: Vec<Note>) {
         let mut state = HashState {
             load: None,
             source: self.load.as_ref().and_then(|load| load.source.clone()),
@@ -249,10 +200,10 @@ impl HashState {
             options.apply(&mut state);
         }
         state.matching = Some(state.workloads.clone());
-        state
+        *self = state;
     }
 
-    fn select(&mut self, index: usize) {
+    pub fn select(&mut self, index: usize) {
         if index >= self.workloads.len() {
             return;
         }
@@ -263,7 +214,7 @@ impl HashState {
     }
 
     /// The first edit inserts a copy after the original. Later edits replace the copy.
-    fn edit(&mut self, workload: Rc<Workload>) {
+    pub fn edit(&mut self, workload: Rc<Workload>) {
         let is_copy = self.workload().is_some_and(|workload| workload.is_edited);
         let workloads = Rc::make_mut(&mut self.workloads);
         if is_copy {
@@ -276,7 +227,7 @@ impl HashState {
         (self.part, self.search, self.edit_error) = (None, Search::Idle, None);
     }
 
-    fn discard_edits(&mut self) {
+    pub fn discard_edits(&mut self) {
         self.edit_error = None;
         if self.workload().is_some_and(|workload| workload.is_edited) {
             Rc::make_mut(&mut self.workloads).remove(self.selected);
@@ -285,7 +236,8 @@ impl HashState {
         }
     }
 
-    fn compare_collision(&mut self, collision: &Collision) {
+    /// Adds the colliding template to the workloads, and compares it with the original.
+    pub fn compare_collision(&mut self, collision: &Collision) {
         let Some(original) = self
             .workloads
             .iter()
@@ -306,20 +258,23 @@ mod tests {
     use super::super::reader::sample_workloads;
     use super::*;
 
+    impl HashState {
+        pub fn after(&self, change: impl FnOnce(&mut Self)) -> Self {
+            let mut state = self.clone();
+            change(&mut state);
+            state
+        }
+    }
+
     fn samples() -> HashState {
-        HashState::default().after(HashAction::Open(sample_workloads(), Vec::new()))
+        HashState::default().after(|state| state.open(sample_workloads(), Vec::new()))
     }
 
     #[test]
-    fn the_result_of_a_replaced_request_is_ignored() {
+    fn only_the_latest_request_is_loading() {
         let [old, new] = [(); 2].map(|()| Rc::new(LoadRequest::samples()));
-        let finish =
-            |load| HashAction::FinishLoad(load, HashAction::Open(sample_workloads(), Vec::new()).into());
-        let state = HashState::default()
-            .after(HashAction::Load(Some(new.clone())))
-            .after(finish(old));
-        assert!(state.workloads.is_empty() && state.load.is_some());
-        assert!(!state.after(finish(new)).workloads.is_empty());
+        let state = HashState::default().after(|state| state.set_load(Some(new.clone())));
+        assert!(state.is_loading(&new) && !state.is_loading(&old));
     }
 
     #[test]
@@ -328,17 +283,18 @@ mod tests {
         let (count, original) = (state.workloads.len(), state.workload().unwrap());
         let set_image = |image: &str| {
             let text = original.text.as_ref().unwrap().replace("image: nginx", image);
-            HashAction::Edit(original.with_text(&text, Lang::En).unwrap().into())
+            let edited = original.with_text(&text, Lang::En).unwrap();
+            |state: &mut HashState| state.edit(edited.into())
         };
         let summary = |state: &HashState| (state.selected, state.compare_with, state.workloads.len());
         let first = state.after(set_image("image: nginx:2"));
         assert_eq!(summary(&first), (1, Some(CompareWith::Workload(0)), count + 1));
         let second = first.after(set_image("image: nginx:3"));
         assert_eq!(summary(&second), summary(&first));
-        let discarded = second.after(HashAction::DiscardEdits);
+        let discarded = second.after(|state| state.discard_edits());
         assert_eq!(summary(&discarded), (0, None, count));
         assert_eq!(
-            summary(&discarded.after(HashAction::DiscardEdits)),
+            summary(&discarded.after(|state| state.discard_edits())),
             (0, None, count)
         );
     }
@@ -346,10 +302,10 @@ mod tests {
     #[test]
     fn selecting_resets_the_settings_of_the_previous_workload() {
         let state = samples()
-            .after(HashAction::CompareWith(Some(CompareWith::Workload(2))))
-            .after(HashAction::SetCollisionCount(Some(3)))
-            .after(HashAction::SelectPart(Some(7)))
-            .after(HashAction::Select(2));
+            .after(|state| state.compare_with = Some(CompareWith::Workload(2)))
+            .after(|state| state.count_override = Some(3))
+            .after(|state| state.part = Some(7))
+            .after(|state| state.select(2));
         assert_eq!(
             (
                 state.selected,
@@ -359,7 +315,7 @@ mod tests {
             ),
             (2, None, None, None)
         );
-        assert_eq!(state.after(HashAction::Select(1_000)).selected, 2);
+        assert_eq!(state.after(|state| state.select(1_000)).selected, 2);
     }
 
     #[test]
@@ -367,7 +323,7 @@ mod tests {
         let state = samples();
         assert_eq!(state.collision_image(), "nginx:next");
         assert_eq!(
-            state.after(HashAction::Select(1)).collision_image(),
+            state.after(|state| state.select(1)).collision_image(),
             "registry.example.com/shop/web:next"
         );
     }

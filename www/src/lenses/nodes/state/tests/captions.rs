@@ -1,0 +1,91 @@
+//! Every count in a caption agrees with the nodes at that time, whatever faults the user adds.
+
+use super::*;
+use crate::ui::Move;
+use kubeloupe_core::sim::Random;
+use kubeloupe_engine::nodes::{Mark, NodeStateFlags};
+
+/// The number that follows `prefix` in a caption, if `suffix` follows it.
+fn count_between(caption: &str, prefix: &str, suffix: &str) -> Option<usize> {
+    let before = caption
+        .split_once(suffix)?
+        .0
+        .strip_suffix(' ')
+        .unwrap_or_default();
+    let (rest, number) = before.rsplit_once(' ').unwrap_or(("", before));
+    rest.ends_with(prefix).then(|| number.parse().ok())?
+}
+
+/// Returns how many counts the caption has.
+fn check(state: &NodesState, time: Time) -> usize {
+    let report = state.shown();
+    let (history, caption) = (&report.history, report.caption(time, Lang::En));
+    let count = |applies: &dyn Fn(NodeStateFlags) -> bool| {
+        (0..history.roster.nodes.len())
+            .filter(|&node| applies(history.node_at(node, time)))
+            .count()
+    };
+    let evicted = (0..history.roster.zones.len()).map(|zone| {
+        let samples = history.zone_samples(zone).take_while(|sample| sample.0 <= time);
+        samples.last().map_or(0, |sample| sample.1.evicted_count)
+    });
+    // The two lowest bits are the Ready condition.
+    let status = |node: NodeStateFlags| NodeStateFlags(node.0 & 3).mark();
+    let claims = [
+        (
+            "which",
+            "nodes now have",
+            count(&|node| node.has(NodeStateFlags::TAINTED)),
+        ),
+        (
+            "marked",
+            "nodes Unknown",
+            count(&|node| status(node) == Mark::Unknown),
+        ),
+        (
+            "",
+            "nodes send no heartbeats",
+            count(&|node| node.has(NodeStateFlags::SILENT) && status(node) == Mark::Ready),
+        ),
+        ("", "Pods have now been evicted", evicted.sum()),
+    ];
+    let stated = claims
+        .iter()
+        .filter_map(|&(prefix, suffix, actual)| Some((count_between(&caption, prefix, suffix)?, actual)));
+    stated
+        .inspect(|(stated, actual)| assert_eq!(stated, actual, "{time}: {caption}"))
+        .count()
+}
+
+#[test]
+fn the_taint_count_continues_after_another_fault() {
+    let mut state = preset("three-zones");
+    (0..4).for_each(|_| state.go(Move::Next));
+    state = state.then(|state| state.inject(FaultKind::Down, FaultTarget::Node(0)));
+    (0..2).for_each(|_| state.go(Move::Next));
+    let caption = state.shown().caption(state.cursor(), Lang::En);
+    assert!(
+        caption.starts_with("zone-b-04 takes") && caption.contains("which 4 nodes now have"),
+        "{caption}"
+    );
+}
+
+#[test]
+fn counts_are_those_of_the_shown_time_after_random_faults() {
+    let mut checked = 0;
+    for seed in 0..6 {
+        let (mut random, mut state) = (Random::new(seed), preset("three-zones"));
+        for _ in 0..4 {
+            let kind = [FaultKind::Down, FaultKind::Down, FaultKind::Recovers][random.below(3)];
+            let target = [
+                FaultTarget::Zone(random.below(3)),
+                FaultTarget::Node(random.below(18)),
+            ][random.below(2)];
+            state = state.after(add(random.below(400) as i64, kind, target));
+        }
+        let state = state.then(|_| ());
+        let times = state.shown().key_times().chain((0..480).step_by(7).map(at));
+        checked += times.map(|time| check(&state, time)).sum::<usize>();
+    }
+    assert!(checked > 50, "{checked}");
+}
