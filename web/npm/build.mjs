@@ -136,6 +136,7 @@ function shipReachableTypes() {
   rmSync(join(out, "element"), { recursive: true });
   rmSync(join(out, "lesson"), { recursive: true });
   rmSync(join(out, "puzzle"), { recursive: true });
+  rmSync(join(out, "shell"), { recursive: true });
   rmSync(join(out, "site"), { recursive: true });
   rmSync(join(out, "stage"), { recursive: true });
 }

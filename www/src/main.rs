@@ -28,7 +28,7 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-/// Runs when the module loads. `www/boot.js` or the element then starts the app through `embed`.
+/// Runs when the module loads. The page's script or the element then starts the app through `embed`.
 fn main() {
     crash::install();
 }

@@ -3,7 +3,6 @@ crash_recovered = Your work was recovered. You can restore it, or save it as a s
 crash_not_recovered = Your work could not be recovered. Your files are unchanged.
 crash_restore = Restart and restore
 crash_restart = Restart
-crash_save_scenario = Save scenario
 crash_save_report = Save error report
 crash_report = Error report
 crash_privacy = The report describes the error and what was open. It is not sent anywhere.

@@ -1,5 +1,3 @@
-explain_upstream = Source in Kubernetes { $version }:
-explain_simulator = This rule is defined by the simulator, not by Kubernetes.
 run_passed = ok      { $title }
 run_failed = FAILED  { $title }
 run_quiescent = Steady state after { $time }, { $steps ->

@@ -1,9 +1,8 @@
+site_tagline = A simulator for Kubernetes controllers
 site_learn = Learn
 site_workbench = Workbench
 site_more_options = More options
-site_present = Present
 site_present_stop = Exit presentation
-site_help = Glossary and keyboard shortcuts
 site_other_language = 中文
 site_theme = Theme
 site_theme_system = System
@@ -36,21 +35,16 @@ site_course_about = The browser keeps your progress, but not the files. After a 
 
 site_all_lessons = All lessons
 site_all_puzzles = All puzzles
-site_copy_link = Copy link
 site_copied = Copied.
-site_copy_failed = The browser blocked access to the clipboard.
 site_link_about = The link contains the whole file, including its solutions and any Secret data.
 site_no_link = This file does not fit into a link. Send the file instead.
 
 site_drop_here = Drop files to open them
-site_pasted_name = pasted
-site_cancel = Cancel
 site_dismiss = Dismiss
 site_go_home = Go to the home page
 site_warnings = Warnings
 site_load_failed = The simulator could not be loaded.
 site_unknown_route = Page not found: { $route }
-site_link_broken = This link is incomplete or damaged. Ask the sender for the full link.
 site_state_broken = The program and moves in this link are damaged or do not fit this puzzle, so it starts from the beginning. Ask the sender for the full link.
 site_file_not_stored = Lesson and puzzle files are not stored in the browser. Open them again to continue, or use a link.
 site_file_missing = { $name } is not among the opened files. Open all the files together, or drop their folder.

@@ -10,7 +10,6 @@ open_nothing_pasted = Paste JSON or YAML into the field first.
 open_private = Nothing is uploaded. Secret data, environment variables and annotations that no controller reads are skipped on import.
 open_sample_shop = A cluster with some invalid owner references
 open_sample_stuck = The same, with objects stuck in Terminating
-open_drop_here = Drop files to open them
 open_failed = { $name } cannot be opened.
 open_read_failed = { $name } could not be read. If it was changed or moved, open it again.
 open_no_objects = No Kubernetes objects were found.

@@ -1,3 +1,2 @@
 present_start = Present
-present_stop = Exit presentation
 present_reveal = Reveal outcomes

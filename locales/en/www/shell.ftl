@@ -1,25 +1,15 @@
-app_tagline = A simulator for Kubernetes controllers
-app_learn = Learn
 app_views = Views
-app_more_options = More options
 app_objects = { $count ->
     [one] { $count } object
    *[other] { $count } objects
 }
-app_other_language = 中文
-app_theme = Theme
-app_theme_system = System
-app_theme_light = Light
-app_theme_dark = Dark
 app_close = Close
 app_cancel = Cancel
-app_dismiss = Dismiss
 app_copy = Copy
 app_copied = Copied
 app_copy_failed = The browser blocked access to the clipboard.
 app_save_failed = The browser blocked the download.
 app_more = { $count } more
-app_unknown_route = Page not found: { $route }
 app_sentence = { $text }.
 app_sentence_with_objects = { $text } ({ $objects }).
 

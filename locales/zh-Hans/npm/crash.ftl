@@ -3,7 +3,6 @@ crash_recovered = 你的工作内容已保留，可以恢复，也可以保存�
 crash_not_recovered = 无法恢复你的工作内容。你的文件没有被修改。
 crash_restore = 重启并恢复
 crash_restart = 重启
-crash_save_scenario = 保存场景
 crash_save_report = 保存错误报告
 crash_report = 错误报告
 crash_privacy = 报告记录了错误以及当时打开的内容，不会发送到任何地方。

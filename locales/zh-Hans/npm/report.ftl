@@ -1,5 +1,3 @@
-explain_upstream = Kubernetes { $version } 中的源码：
-explain_simulator = 此规则由模拟器定义，并非来自 Kubernetes。
 run_passed = 通过    { $title }
 run_failed = 失败    { $title }
 run_quiescent = { $time } 后达到稳定状态，共 { $steps } 步

@@ -1,9 +1,8 @@
+site_tagline = Kubernetes 控制器模拟器
 site_learn = 学习
 site_workbench = 工作台
 site_more_options = 更多选项
-site_present = 演示
 site_present_stop = 退出演示
-site_help = 术语表和键盘快捷键
 site_other_language = English
 site_theme = 主题
 site_theme_system = 跟随系统
@@ -36,21 +35,16 @@ site_course_about = 浏览器会保存进度，但不会保存文件。刷新页
 
 site_all_lessons = 全部课程
 site_all_puzzles = 全部谜题
-site_copy_link = 复制链接
 site_copied = 已复制。
-site_copy_failed = 浏览器阻止了对剪贴板的访问。
 site_link_about = 链接包含整个文件，其中包括答案和所有 Secret 数据。
 site_no_link = 链接容纳不下这个文件。请直接发送文件。
 
 site_drop_here = 松开以打开文件
-site_pasted_name = 粘贴的内容
-site_cancel = 取消
 site_dismiss = 关闭提示
 site_go_home = 前往首页
 site_warnings = 警告
 site_load_failed = 无法加载模拟器。
 site_unknown_route = 找不到页面：{ $route }
-site_link_broken = 此链接不完整或已损坏。请向发送者索取完整链接。
 site_state_broken = 此链接中的程序和操作已损坏或与本谜题不符，因此谜题从头开始。请向发送者索取完整链接。
 site_file_not_stored = 浏览器不会保存课程和谜题文件。请重新打开文件以继续，或使用链接。
 site_file_missing = 打开的文件中没有 { $name }。请同时打开所有文件，或拖放它们所在的文件夹。

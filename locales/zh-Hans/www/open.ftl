@@ -10,7 +10,6 @@ open_nothing_pasted = 请先将 JSON 或 YAML 粘贴到输入框中。
 open_private = 不会上传任何内容。导入时会跳过 Secret 数据、环境变量以及控制器不读取的注解。
 open_sample_shop = 含少量无效属主引用的集群
 open_sample_stuck = 同一集群，部分对象卡在 Terminating 状态
-open_drop_here = 松开以打开文件
 open_failed = 无法打开 { $name }。
 open_read_failed = 无法读取 { $name }。如果该文件已被修改或移动，请重新打开。
 open_no_objects = 未找到 Kubernetes 对象。

@@ -1,22 +1,12 @@
-app_tagline = Kubernetes 控制器模拟器
-app_learn = 学习
 app_views = 视图
-app_more_options = 更多选项
 app_objects = { $count } 个对象
-app_other_language = English
-app_theme = 主题
-app_theme_system = 跟随系统
-app_theme_light = 浅色
-app_theme_dark = 深色
 app_close = 关闭
 app_cancel = 取消
-app_dismiss = 关闭提示
 app_copy = 复制
 app_copied = 已复制
 app_copy_failed = 浏览器阻止了对剪贴板的访问。
 app_save_failed = 浏览器阻止了下载。
 app_more = 还有 { $count } 个
-app_unknown_route = 找不到页面：{ $route }
 app_sentence = { $text }。
 app_sentence_with_objects = { $text }（{ $objects }）。
 

@@ -26,7 +26,7 @@ export const version = (scope) => scope.locator(".top").getAttribute("data-kuber
 
 /** Waits until a cluster is open and no computation is running. */
 export async function idle(scope) {
-  await scope.locator('.app:has(.top[data-objects]) > .busy[data-busy="false"]').waitFor({ state: "attached" });
+  await scope.locator('.app:has(.top[data-objects]) .busy[data-busy="false"]').waitFor({ state: "attached" });
 }
 
 /** Takes the argument of Playwright's `setInputFiles`. */

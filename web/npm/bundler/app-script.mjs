@@ -7,6 +7,7 @@ writeMessages();
 await build({
   absWorkingDir: fileURLToPath(new URL("..", import.meta.url)),
   entryPoints: ["src/site/main.ts"],
+  alias: { "kubeloupe-tab-keys": "../../www/tab-keys.json" },
   bundle: true,
   charset: "utf8",
   format: "esm",

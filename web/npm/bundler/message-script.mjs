@@ -6,6 +6,11 @@ import { parse, Visitor } from "@fluent/syntax";
 
 const folder = fileURLToPath(new URL("..", import.meta.url));
 
+/** The messages that the workbench shows too. They exist once, in `locales/LOCALE/www`. */
+const SHARED = `app_cancel app_close app_copy_failed dock_back dock_next editor_undo help_title link_broken
+  open_pasted_name present_start rule_simulator rule_upstream share_copy_link share_save_scenario step_bar_pause
+  step_bar_play`.split(/\s+/);
+
 /** An esbuild plugin that keeps the Fluent runtime out of the bundles that use no message with a selector. */
 export const optionalFluent = {
   name: "optional-fluent",
@@ -38,14 +43,16 @@ export function writeMessages() {
 /** A locale's messages by id, each with its variables and a JavaScript expression that formats it. */
 function readMessages(locale) {
   const messages = new Map();
-  const directory = join(folder, "../../locales", locale, "npm");
-  for (const file of readdirSync(directory).filter((name) => name.endsWith(".ftl"))) {
+  const directory = join(folder, "../../locales", locale);
+  const files = ["npm", "www"].flatMap((part) => readdirSync(join(directory, part)).map((name) => `${part}/${name}`));
+  for (const file of files.filter((name) => name.endsWith(".ftl"))) {
     const text = readFileSync(join(directory, file), "utf8");
-    for (const entry of parse(text).body.filter(({ type }) => !type.endsWith("Comment"))) {
+    const isWanted = ({ type, id }) => (file.startsWith("www") ? SHARED.includes(id?.name) : !type.endsWith("Comment"));
+    for (const entry of parse(text).body.filter(isWanted)) {
       const source = text.slice(entry.span.start, entry.span.end);
       const reject = () => {
         throw new Error(
-          `${locale}/npm/${file}: expected a unique snake_case id, then text, variables and selectors:\n${source}`,
+          `${locale}/${file}: expected a unique snake_case id, then text, variables and selectors:\n${source}`,
         );
       };
       const id = entry.id?.name;

@@ -41,7 +41,7 @@ export function crashDetails(
   actions.append(start);
   if (content !== null) {
     actions.append(
-      button(messages.crash_save_scenario(lang), () =>
+      button(messages.share_save_scenario(lang), () =>
         save("kubeloupe-scenario.json", JSON.stringify(content.scenario, null, 2)),
       ),
     );

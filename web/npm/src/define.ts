@@ -12,6 +12,7 @@ import { INLINE_NAME, isLessonText, readSource, readStrings, type Source, textSo
 import type { KubeLoupeEventMap } from "./element-events.js";
 import { scenarioOf, type TryRequest } from "./lesson/engine.js";
 import type { FrameFile } from "./lesson/frame-file.js";
+import type { OpenedCourse, OpenedFile } from "./lesson/opened-files.js";
 import { LessonPlayer, type LessonPlayerOptions } from "./lesson/player.js";
 import { plain } from "./lesson/script.js";
 import { type Strings, Wording } from "./lesson/strings.js";
@@ -186,8 +187,8 @@ export class KubeLoupe extends Base {
     this.#applied = { lang, theme };
     this.#shell.setTheme(theme);
     if (view instanceof PlayerView) {
-      if (lang !== before.lang) view.call((player) => player.setLanguage(lang));
-      if (theme !== before.theme) view.call((player) => player.setTheme(theme));
+      if (lang !== before.lang) void view.shell?.setLanguage(lang);
+      if (theme !== before.theme) view.shell?.setTheme(theme);
     } else if (puzzle !== undefined && !this.hasAttribute("course") && lang !== before.lang) {
       const translate = () => puzzle === this.#puzzle && lang === this.#applied.lang && puzzle.setLanguage(lang);
       loadEngine("{}", lang, () => {}).then(translate, (error) => this.#emit("error", { message: messageOf(error) }));
@@ -239,8 +240,8 @@ export class KubeLoupe extends Base {
   }
 
   /** Shows a lesson or puzzle of a course, or one that the reader opened. */
-  async #showEntry(downloads: Downloads, name: string, text: string | undefined, course?: Course): Promise<void> {
-    const source = await downloads.lesson(name, text);
+  async #showEntry(downloads: Downloads, name: string, opened: OpenedFile | undefined, course?: Course): Promise<void> {
+    const source = await downloads.lesson(name, opened);
     const puzzle = await downloads.puzzle(source);
     if (puzzle) return this.#showPuzzle(puzzle, course);
     const file = await downloads.frames(source);
@@ -308,7 +309,7 @@ export class KubeLoupe extends Base {
         this.#shell.content.append(course.element);
         this.#shell.reveal();
         if (takesFocus) this.scrollIntoView({ block: "nearest" });
-        await this.#showEntry(downloads, course.lesson, source.texts?.[index], course);
+        await this.#showEntry(downloads, course.lesson, source.files?.[index], course);
         if (takesFocus) this.#shell.focus(".loupe-player");
       });
     const course = new Course(source, this.#attributes.lang, this.#strings, open);
@@ -348,7 +349,7 @@ export class KubeLoupe extends Base {
       controls: this.#attributes.controls,
       emit: (type, detail) => this.#emit(type, detail),
       onReady: () => this.#shell.reveal(),
-      onLessons: (files) => this.#showLessonFiles(files),
+      onLessons: (course) => this.#showLessonFiles(course),
       onError: (message) => this.#fail(message),
       onCrash: (error, rescued) => this.#showCrash(engine, error, rescued),
     });
@@ -359,18 +360,14 @@ export class KubeLoupe extends Base {
   }
 
   /** Plays the lesson and puzzle files that were opened in the player. */
-  #showLessonFiles([first, ...others]: { name: string; text: string }[]): void {
-    if (!first) return;
+  #showLessonFiles({ list, entries }: OpenedCourse): void {
+    const [lessons, files] = [entries.map(({ name }) => name), entries.map(({ file }) => file)];
+    const only = list === undefined && files.length === 1 ? files[0] : undefined;
     this.#markAsLesson();
-    if (others.length > 0) {
-      const files = [first, ...others];
-      void this.#showCourse({
-        type: "course",
-        lessons: files.map(({ name }) => name),
-        texts: files.map(({ text }) => text),
-      });
+    if (only) {
+      void this.#replace((downloads) => this.#showEntry(downloads, only.name, only));
     } else {
-      void this.#replace((downloads) => this.#showEntry(downloads, first.name, first.text));
+      void this.#showCourse({ ...list, type: "course", lessons, files });
     }
   }
 

@@ -1,13 +1,15 @@
 // What the element needs once it begins: the visualizer's module, its bindings and its style sheet. `define` loads this
 // when the first element comes into view, so a page whose reader never scrolls there loads nothing.
-import init, { __wbg_reset_state, FigureHandle, hasPanicked, loadMessages, Player, rescue, sampleNames, setYamlParser, setStageClass, setTextLoader, useYaml } from "../dist/wasm/player.js";
+import init, { __wbg_reset_state, FigureHandle, hasPanicked, loadMessages, Player, rescue, sampleNames, setYamlParser, setPromptClass, setStageClass, setTextLoader, useYaml } from "../dist/wasm/player.js";
 import text from "../dist/wasm/player.css";
 import { crashBox, type Rescued } from "./crash.js";
 import { PLAYER_BYTES, TEXTS } from "../dist/generated/element.js";
 import * as messages from "../dist/locales/messages.js";
+import { EmbeddedShell } from "./element/embedded-shell.js";
 import { shareGestures, withPassivePanels } from "./element/gestures.js";
 import { Once, type Parser } from "./host.js";
 import { type ModuleSource, readable } from "./loader.js";
+import { DockPrompt } from "./shell/dock-prompt.js";
 import { Stage } from "./stage/stage.js";
 
 export { findPuzzle } from "./element/puzzles.js";
@@ -57,6 +59,7 @@ async function restart(parser: Once<Parser>): Promise<void> {
   // build.mjs makes this function asynchronous.
   await __wbg_reset_state();
   setStageClass(Stage);
+  setPromptClass(DockPrompt);
   useYaml(() => parser.start());
   setTextLoader(loadText);
   failed = false;
@@ -65,6 +68,7 @@ async function restart(parser: Once<Parser>): Promise<void> {
 /** A place for a visualizer, with what it is drawn into. */
 export interface Place {
   frame: HTMLElement;
+  shell: EmbeddedShell;
   player: Player;
   /** What `rescue` calls it. */
   number: number;
@@ -91,9 +95,10 @@ function made(): Place {
   frame.className = "loupe-frame";
   frame.setAttribute("part", "frame");
   shareGestures(frame);
+  const shell = new EmbeddedShell(frame);
   // The place finds out that it is in a shadow root when something is put there, not before.
-  const player = new Player(frame);
-  return { frame, player, number: player.id };
+  const player = new Player(shell.content, shell.slots);
+  return { frame, shell, player, number: player.id };
 }
 
 /** Empties a place and keeps it for the next element. */
@@ -170,6 +175,7 @@ async function begin(source: ModuleSource, parser: Once<Parser>): Promise<void> 
   }
   ({ memory } = await init({ module_or_path: module }));
   setStageClass(Stage);
+  setPromptClass(DockPrompt);
   useYaml(() => parser.start());
   setTextLoader(loadText);
   addEventListener("error", (event) => watch(event, event.error));

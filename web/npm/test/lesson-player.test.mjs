@@ -99,7 +99,7 @@ test("a precomputed lesson is played by keyboard, and loads the simulator only f
   await input.fill("kubectl delete pod ord");
   await input.press("Tab");
   await input.press("Enter");
-  await player.locator(".log", { hasText: 'pod "orders-0" deleted' }).waitFor();
+  await player.locator(".prompt-log", { hasText: 'pod "orders-0" deleted' }).waitFor();
   assert.deepEqual([await goals(), await events("complete")()], [["false", "true"], []]);
   await press(player, "30 s warten");
   await eventuallyEqual(events("complete"), [{ lesson: "kurs/backup.json", title: "Eine Datenbank löschen" }]);

@@ -2,7 +2,7 @@
 
 use super::workbench::{Workbench, use_workbench};
 use crate::lenses::deletion::state::use_forecast;
-use crate::store::{use_busy, use_cluster, use_lens_requests, use_shell};
+use crate::store::{use_busy, use_cluster, use_lens_requests};
 use crate::ui::Timeline;
 use js_sys::{Function, JSON};
 use kubeloupe_formats::forecast::impact_json;
@@ -81,12 +81,12 @@ pub struct Props {
     pub bridge: Bridge,
 }
 
-/// Reports `step`, `verdict` and `error` to the element, and `opened` when there is something new to show.
+/// Reports `step` and `verdict` to the element, and `opened` when there is something new to show.
 #[component]
 pub fn ElementEvents(Props { bridge }: &Props) -> Html {
-    let (stores, shell, cluster, forecast) = (use_workbench(), use_shell(), use_cluster(), use_forecast());
+    let (stores, cluster, forecast) = (use_workbench(), use_cluster(), use_forecast());
     let (busy, requests) = (use_busy(), use_lens_requests());
-    let [observer, opened, computed, failed] = [(); 4].map(|()| bridge.clone());
+    let [observer, opened, computed] = [(); 3].map(|()| bridge.clone());
     stores
         .lenses
         .timeline
@@ -104,11 +104,6 @@ pub fn ElementEvents(Props { bridge }: &Props) -> Html {
             && (!forecast.targets.is_empty() || forecast.plays_scenario)
         {
             computed.emit("verdict", &impact_json(&outcomes.impact));
-        }
-    });
-    use_effect_with(shell.problem.clone(), move |problem| {
-        if let Some(problem) = problem {
-            failed.emit("error", &json!({ "message": &**problem }).to_string());
         }
     });
     Html::default()

@@ -1,5 +1,5 @@
 use super::workbench::use_workbench;
-use crate::browser::{behind_proxy, store_cluster_settings, stored_base, stored_namespace};
+use crate::browser::{store_cluster_settings, stored_base, stored_namespace};
 use crate::components::SheetFrame;
 use crate::ui::use_lang;
 use kubeloupe_formats::live::{Base, Namespace};
@@ -12,6 +12,7 @@ pub fn LiveClusterSheet() -> Html {
     let (lang, stores) = (use_lang(), use_workbench());
     let (base, namespace, metadata_only) = (use_node_ref(), use_node_ref(), use_node_ref());
     let inputs = [&base, &namespace, &metadata_only].map(NodeRef::clone);
+    let behind_proxy = stores.host().behind_proxy;
     let on_read = move |_| {
         let [Some(base), Some(namespace), Some(metadata_only)] =
             inputs.each_ref().map(NodeRef::cast::<HtmlInputElement>)
@@ -33,7 +34,7 @@ pub fn LiveClusterSheet() -> Html {
     html! {
         <SheetFrame title={tr!(lang, cluster_title)}>
             <p>{tr!(lang, cluster_lead)}</p>
-            if behind_proxy() {
+            if behind_proxy {
                 <p><b>{tr!(lang, cluster_here)}</b></p>
             } else {
                 <pre>{"kubectl proxy --www=dist/app --www-prefix=/loupe/"}</pre>

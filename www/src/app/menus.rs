@@ -3,8 +3,8 @@
 use super::workbench::Workbench;
 use crate::cluster::Sample;
 use crate::lenses::deletion::state::DrawingState;
-use crate::state::{Lens, Sheet, Theme};
-use crate::store::{ClusterState, ShellState};
+use crate::state::{Lens, Sheet};
+use crate::store::ClusterState;
 use crate::ui::MenuItem;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -71,34 +71,6 @@ pub(super) fn view_items(stores: &Workbench, current: Lens) -> Html {
         for lens in Lens::ALL {
             <MenuItem label={lens.label(lang)} checked={lens == current} on_select={on_select(stores, Rc::new(move |stores| stores.shell.show_lens(lens)))} />
         }
-    }
-}
-
-/// Presentation mode, help, the language and the theme.
-pub(super) fn preference_items(stores: &Workbench, shell: &ShellState) -> Html {
-    let (lang, is_page) = (shell.language, stores.host().is_page());
-    let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
-    let themes = [
-        (Theme::System, tr!(lang, app_theme_system)),
-        (Theme::Light, tr!(lang, app_theme_light)),
-        (Theme::Dark, tr!(lang, app_theme_dark)),
-    ];
-    html! {
-        <>
-            if is_page {
-                <MenuItem label={tr!(lang, present_start)} note={html! { <kbd aria-hidden="true">{"P"}</kbd> }} on_select={on_select(stores, Rc::new(|stores| stores.shell.set_presenting(true)))} />
-            }
-            {sheet_item(stores, tr!(lang, help_title), String::new(), Sheet::Help)}
-            <MenuItem label={tr!(lang, app_other_language)} on_select={on_select(stores, Rc::new(move |stores| stores.set_language(other)))} />
-            // An element's theme belongs to the page around it.
-            if is_page {
-                <hr />
-                <p class="menu-heading">{tr!(lang, app_theme)}</p>
-                for (theme, label) in themes {
-                    <MenuItem {label} checked={theme == shell.theme} on_select={on_select(stores, Rc::new(move |stores| stores.shell.set_theme(theme)))} />
-                }
-            }
-        </>
     }
 }
 

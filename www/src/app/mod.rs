@@ -1,4 +1,4 @@
-//! The shell around the lenses: the top bar, sheets and start-up.
+//! What surrounds the lenses: their part of the top bar, sheets and start-up.
 
 mod bridge;
 mod controller_picker;
@@ -8,7 +8,7 @@ mod help_sheet;
 mod live_cluster_sheet;
 mod menus;
 mod notes_sheet;
-mod notices;
+mod open_files;
 mod open_request;
 mod open_sheet;
 mod root;
@@ -17,13 +17,12 @@ mod screens;
 mod share_sheet;
 mod source_lists;
 mod top_bar;
-mod use_address;
-mod use_drop;
 mod version_sheet;
 mod workbench;
 
 pub use bridge::Bridge;
+pub use open_files::open_dropped;
 pub use open_request::OpenRequest;
 pub use root::{App, Props as AppProps};
-pub use use_drop::open_dropped;
+pub use top_bar::BarSlots;
 pub use workbench::Workbench;

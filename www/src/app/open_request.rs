@@ -26,8 +26,11 @@ impl OpenRequest {
     pub fn open(&self, stores: &Workbench) {
         match self {
             OpenRequest::Address => {
-                stores.open_page();
                 stores.shell.notify_host("ready", Value::Null);
+                if let Some(lens) = stores.host().lens {
+                    stores.shell.notify_host("lens", lens.slug().into());
+                }
+                stores.open_page();
             }
             OpenRequest::Nothing => {}
             OpenRequest::Sample(sample) => {

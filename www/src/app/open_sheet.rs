@@ -1,4 +1,4 @@
-use super::use_drop::{open_list, open_text};
+use super::open_files::{open_list, open_text};
 use super::workbench::use_workbench;
 use crate::components::SheetFrame;
 use crate::state::FILE_TYPES;

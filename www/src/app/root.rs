@@ -2,13 +2,10 @@ use super::bridge::{Bridge, ElementEvents};
 use super::open_request::OpenRequest;
 use super::screens::Screens;
 use super::workbench::{Workbench, use_new_workbench, use_workbench};
-use crate::browser::has_messages;
 use crate::crash::{self, Checkpoint};
-use crate::hooks::use_theme;
 use crate::host::Host;
 use crate::lenses::deletion::state::{DeletionStores, use_forecast, use_playback};
 use crate::store::{Stores, use_cluster, use_observed, use_shell};
-use crate::ui::use_job;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -31,17 +28,7 @@ pub fn App(
 ) -> Html {
     let stores = use_new_workbench(host);
     let shell = use_observed(&stores.shell.state);
-    use_theme(host, shell.theme, shell.language);
     use_memo((), |()| bridge.connect(&stores));
-    let (update, loading) = (use_force_update(), stores.clone());
-    use_job((), async move |(), job| {
-        if !has_messages(loading.shell.language()) {
-            loading.shell.load_first_language().await;
-            job.ensure_active()?;
-            update.force_update();
-        }
-        Some(())
-    });
     html! {
         <ContextProvider<Workbench> context={stores.clone()}>
         <ContextProvider<DeletionStores> context={DeletionStores::clone(&stores)}>
@@ -51,9 +38,7 @@ pub fn App(
                     <ElementEvents bridge={bridge.clone()} />
                 }
                 <CrashCheckpoints />
-                if has_messages(shell.language) {
-                    <Screens request={request.clone()} />
-                }
+                <Screens request={request.clone()} />
             </ContextProvider<Lang>>
         </ContextProvider<Stores>>
         </ContextProvider<DeletionStores>>
@@ -65,7 +50,7 @@ pub fn App(
 #[component]
 fn CrashCheckpoints() -> Html {
     let (shell, cluster, forecast, playback) = (use_shell(), use_cluster(), use_forecast(), use_playback());
-    let host = use_workbench().host().id();
+    let host = use_workbench().host().id;
     let checkpoint = cluster.source.clone().map(|source| Checkpoint {
         source,
         scenario: forecast.played().map(|played| played.scenario_file.clone()),

@@ -1,25 +1,21 @@
 use super::help_sheet::HelpSheet;
 use super::live_cluster_sheet::LiveClusterSheet;
 use super::notes_sheet::NotesSheet;
-use super::notices::{BusyNotice, ProblemNotice};
 use super::open_request::OpenRequest;
 use super::open_sheet::OpenSheet;
 use super::rule_sheet::RuleSheet;
 use super::share_sheet::ShareSheet;
 use super::source_lists::{DrawingsSheet, ScenariosSheet};
 use super::top_bar::TopBar;
-use super::use_address::use_address;
-use super::use_drop::use_drop;
 use super::version_sheet::VersionSheet;
 use super::workbench::use_workbench;
 use crate::components::SourceNameListener;
 use crate::hooks::use_keys;
-use crate::host::Controls;
 use crate::lenses::deletion::DeletionLens;
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
 use crate::state::{Lens, Sheet};
-use crate::store::use_shell;
-use crate::ui::use_lang;
+use crate::store::{use_busy, use_shell};
+use crate::ui::{Progress, use_lang};
 use yew::prelude::*;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -27,13 +23,11 @@ pub struct Props {
     pub request: OpenRequest,
 }
 
-/// The top bar, the current lens, and the sheet and notices over it. A visited lens stays mounted.
+/// The current lens, and the sheet and progress over it. A visited lens stays mounted.
 #[component]
 pub fn Screens(props: &Props) -> Html {
-    let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
+    let (stores, shell) = (use_workbench(), use_shell());
     use_keys();
-    use_address();
-    let is_dragging = use_drop(tr!(lang, open_pasted_name));
     use_effect_with((props.request.clone(), stores.clone()), |(request, stores)| {
         request.open(stores)
     });
@@ -47,10 +41,6 @@ pub fn Screens(props: &Props) -> Html {
         update.force_update();
     });
     let source_name = source_names.borrow()[shell.lens as usize].clone();
-    let controls = stores
-        .host()
-        .options()
-        .map_or(Controls::Full, |options| options.controls);
     // Deletion is mounted with the workbench, whichever lens is shown.
     let was_workbench = use_mut_ref(|| false);
     *was_workbench.borrow_mut() |= !shell.covered;
@@ -59,14 +49,7 @@ pub fn Screens(props: &Props) -> Html {
         |lens: Lens| !shell.shows(lens),
     );
     html! {
-        <div
-            class={if shell.covered { "overlays" } else { "app" }}
-            data-controls={controls.name()}
-            data-read-only={matches!(controls, Controls::Steps | Controls::None).then_some("")}
-            data-screen="workbench"
-            data-presenting={shell.presenting.then_some("")}
-            data-revealed={shell.revealed.then_some("")}
-        >
+        <div class="workbench" data-revealed={shell.revealed.then_some("")}>
             if !shell.covered {
                 <TopBar {source_name} />
             }
@@ -85,14 +68,19 @@ pub fn Screens(props: &Props) -> Html {
                 }
             </ContextProvider<SourceNameListener>>
             <BusyNotice />
-            <ProblemNotice />
             if let Some(open) = shell.sheet {
                 {sheet(open)}
             }
-            if is_dragging {
-                <div class="drop-hint">{tr!(lang, open_drop_here)}</div>
-            }
         </div>
+    }
+}
+
+#[component]
+fn BusyNotice() -> Html {
+    let (lang, stores, shell) = (use_lang(), use_workbench(), use_shell());
+    let busy = use_busy().filter(|_| !shell.covered);
+    html! {
+        <Progress label={busy.map(|busy| busy.label(lang))} fraction={busy.and_then(|busy| busy.share())} on_cancel={move |_| stores.cancel()} />
     }
 }
 

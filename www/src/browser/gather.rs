@@ -8,9 +8,7 @@ use kubeloupe_formats::input::is_dump_file;
 use kubeloupe_formats::limits::{Limit, Limits};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{
-    Blob, DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
-};
+use web_sys::{Blob, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 
 /// The maximum depth of folders.
 const MAX_FOLDER_DEPTH: usize = 32;
@@ -137,30 +135,13 @@ async fn may_be_scenario(blob: &Blob) -> bool {
         && (has_key(&head) || has_key(&text((blob.size() - PROBED_BYTES).max(0.0)).await))
 }
 
-/// The content of a drop. It must be taken during the event, after which the browser withdraws it.
+/// The content of a drop.
 pub struct Dropped {
     pub entries: Vec<FileSystemEntry>,
     pub files: Vec<File>,
 }
 
 impl Dropped {
-    pub fn of(transfer: &DataTransfer) -> Self {
-        let items = transfer.items();
-        let mut dropped = Dropped {
-            entries: Vec::new(),
-            files: Vec::new(),
-        };
-        for number in 0..items.length() {
-            let Some(item) = items.get(number) else { continue };
-            // Without an entry, the item is a plain file.
-            match item.webkit_get_as_entry() {
-                Ok(Some(entry)) => dropped.entries.push(entry),
-                _ => dropped.files.extend(item.get_as_file().ok().flatten()),
-            }
-        }
-        dropped
-    }
-
     /// Lists the files, including those in folders.
     pub async fn select(self) -> FileSelection {
         let mut selection = FileSelection::default();

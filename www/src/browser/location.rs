@@ -1,6 +1,5 @@
 //! Reads the page's URL.
 
-use crate::state::{Lens, SavedState};
 use web_sys::Location;
 
 fn location() -> Option<Location> {
@@ -21,19 +20,4 @@ pub fn page_url() -> String {
         .and_then(|location| location.href().ok())
         .unwrap_or_default();
     url.split('#').next().unwrap_or_default().to_owned()
-}
-
-/// The lens that the fragment names, as a route or as a link.
-pub fn addressed_lens() -> Option<Lens> {
-    let fragment = address();
-    Lens::from_fragment(&fragment).or_else(|| Some(SavedState::from_link(&fragment)?.ok()?.lens()))
-}
-
-/// Whether the URL is the default of `kubectl proxy --www`. A request could confirm it, but the app makes none unasked.
-pub fn behind_proxy() -> bool {
-    location().is_some_and(|location| {
-        let is_local = |name: String| name == "localhost" || name == "[::1]" || name.starts_with("127.");
-        location.hostname().is_ok_and(is_local)
-            && location.pathname().is_ok_and(|path| path.starts_with("/static/"))
-    })
 }

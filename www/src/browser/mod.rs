@@ -16,11 +16,11 @@ pub use clipboard::copy;
 pub use download::download;
 pub use files::read_text;
 pub use gather::{Dropped, FileSelection, Gathered, gather_list};
-pub use location::{address, addressed_lens, behind_proxy, page_url};
+pub use location::{address, page_url};
 pub use picture::SavedPicture;
 pub use storage::{
-    local_storage, session_storage, store_cluster_settings, store_setting, stored_base, stored_namespace,
-    stored_setting,
+    local_storage, session_storage, shared_key, store_cluster_settings, store_setting, stored_base,
+    stored_namespace, stored_setting,
 };
-pub use texts::{has_messages, load_messages, load_sample, load_text};
+pub use texts::{has_messages, load_sample, load_text};
 pub use yaml::{load_yaml, needs_yaml, wants_yaml};

@@ -1,9 +1,18 @@
 //! Access to the browser's storage, which can be unavailable or full.
 
+use serde_json::Value;
+use std::sync::LazyLock;
 use web_sys::Storage;
 
 const CLUSTER_BASE_KEY: &str = "kubeloupe.cluster-base";
 const CLUSTER_NAMESPACE_KEY: &str = "kubeloupe.cluster-namespace";
+
+/// A key of `sessionStorage` that the page's script uses too, by its name in `www/tab-keys.json`.
+pub fn shared_key(name: &str) -> &'static str {
+    static KEYS: LazyLock<Value> =
+        LazyLock::new(|| serde_json::from_str(include_str!("../../tab-keys.json")).unwrap_or_default());
+    KEYS[name].as_str().expect("tab-keys.json has the name")
+}
 
 pub fn local_storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?

@@ -30,9 +30,11 @@ pub fn set_chinese_messages(text: String) {
 /// Loads the messages for a language tag. Figures and lessons are in English until then.
 #[wasm_bindgen(js_name = loadMessages)]
 pub async fn load_messages_for_tag(tag: &str) -> Result<(), JsError> {
-    load_messages(Lang::of_tag(tag))
-        .await
-        .map_err(|problem| JsError::new(&problem))
+    if !has_messages(Lang::of_tag(tag)) {
+        let text = load_text(CHINESE_MESSAGES, Lang::En).await;
+        chinese::supply(text.map_err(|problem| JsError::new(&problem))?);
+    }
+    Ok(())
 }
 
 /// Returns the text of a file. The error is a message for the user.
@@ -58,12 +60,4 @@ pub async fn load_sample(mut inputs: Inputs, lang: Lang) -> Result<Inputs, Strin
 /// Whether messages can be formatted in `lang` without loading them.
 pub fn has_messages(lang: Lang) -> bool {
     lang == Lang::En || chinese::is_available()
-}
-
-/// Loads the messages of a language. The error is a message for the user.
-pub async fn load_messages(lang: Lang) -> Result<(), String> {
-    if !has_messages(lang) {
-        chinese::supply(load_text(CHINESE_MESSAGES, Lang::En).await?);
-    }
-    Ok(())
 }

@@ -1,17 +1,18 @@
 use super::requests;
 use super::slot::{Props as SlotProps, Slot};
 use crate::app::Workbench;
-use crate::app::{AppProps, Bridge, OpenRequest};
+use crate::app::{AppProps, Bridge, OpenRequest, open_dropped};
+use crate::browser::Dropped;
 use crate::cluster::Sample;
-use crate::host::{Controls, ElementOptions, Host};
-use crate::state::{ExampleScenario, Lens, LensSource, Theme};
+use crate::host::Host;
+use crate::state::{ExampleScenario, Lens, LensSource, Sheet};
 use crate::ui::StepCommand;
 use js_sys::Function;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_formats::text::Lang;
 use std::cell::Cell;
 use wasm_bindgen::prelude::wasm_bindgen;
-use web_sys::Element;
+use web_sys::{Element, File, FileSystemEntry};
 use yew::AppHandle;
 
 /// The names of the built-in clusters and scenarios.
@@ -22,11 +23,11 @@ pub fn sample_names() -> Vec<String> {
     clusters.chain(scenarios).map(str::to_owned).collect()
 }
 
-/// A container in a shadow tree, in which apps run one after another. It cannot be destroyed, so callers reuse it.
+/// A container in which apps run one after another. It cannot be destroyed, so callers reuse it.
 #[wasm_bindgen]
 pub struct Player {
     slot: AppHandle<Slot>,
-    root: Element,
+    bar: Vec<Element>,
     id: u32,
     /// The number of apps that have been started.
     generation: u32,
@@ -39,13 +40,18 @@ thread_local! {
 
 #[wasm_bindgen]
 impl Player {
+    /// `bar` has the slots of the top bar.
     #[wasm_bindgen(constructor)]
-    pub fn new(root: Element) -> Player {
-        let slot = yew::Renderer::<Slot>::with_root_and_props(root.clone(), SlotProps::default());
+    pub fn new(root: Element, bar: Vec<Element>) -> Player {
+        let props = SlotProps {
+            app: None,
+            generation: 0,
+            bar: bar.clone(),
+        };
         LAST_ID.set(LAST_ID.get() + 1);
         Player {
-            slot: slot.render(),
-            root,
+            slot: yew::Renderer::<Slot>::with_root_and_props(root, props).render(),
+            bar,
             id: LAST_ID.get(),
             generation: 0,
             app: None,
@@ -58,22 +64,24 @@ impl Player {
         self.id
     }
 
-    /// Starts an empty app with the element's attributes. Empty or unknown values select the defaults. `on_event` receives
-    /// the name and detail of each event.
-    pub fn begin(&mut self, lang: &str, theme: &str, lens: &str, controls: &str, on_event: Function) {
+    /// Starts an empty app in an element's frame. An unknown lens selects the default. `on_event` receives the name and
+    /// detail of each event.
+    pub fn begin(&mut self, frame: Element, lang: &str, lens: &str, on_event: Function) {
+        let host = Host {
+            frame: Some(frame),
+            id: self.id,
+            language: Lang::of_tag(lang),
+            lens: Some(Lens::from_slug(lens).unwrap_or_default()),
+            behind_proxy: false,
+        };
+        self.start(host, OpenRequest::Nothing, on_event);
+    }
+
+    pub(super) fn start(&mut self, host: Host, request: OpenRequest, on_event: Function) {
         self.end();
         self.generation = self.generation.wrapping_add(1);
-        let options = ElementOptions {
-            language: (!lang.is_empty()).then(|| Lang::of_tag(lang)),
-            theme: parse_theme(theme),
-            lens: Lens::from_slug(lens).unwrap_or_default(),
-            controls: Controls::from_name(controls).unwrap_or_default(),
-        };
-        self.app = Some((
-            Host::element(self.root.clone(), self.id, options),
-            Bridge::new(on_event),
-        ));
-        self.open(OpenRequest::Nothing);
+        self.app = Some((host, Bridge::new(on_event)));
+        self.open(request);
     }
 
     /// Removes the app and frees its state.
@@ -81,7 +89,7 @@ impl Player {
         if let Some((_, bridge)) = self.app.take() {
             bridge.close();
         }
-        self.slot.update(SlotProps::default());
+        self.open(OpenRequest::Nothing);
     }
 
     /// Opens one of `sampleNames`. Returns whether it exists.
@@ -136,43 +144,47 @@ impl Player {
     }
 
     fn open(&mut self, request: OpenRequest) {
-        if let Some((host, bridge)) = self.app.clone() {
-            let app = AppProps {
+        self.slot.update(SlotProps {
+            app: self.app.clone().map(|(host, bridge)| AppProps {
                 host,
                 request,
                 bridge,
-            };
-            self.slot.update(SlotProps {
-                app: Some(app),
-                generation: self.generation,
-            });
-        }
+            }),
+            generation: self.generation,
+            bar: self.bar.clone(),
+        });
     }
 
-    fn stores(&self) -> Option<Workbench> {
+    pub(super) fn stores(&self) -> Option<Workbench> {
         self.app.as_ref().and_then(|(_, bridge)| bridge.stores())
     }
 
     /// The lens that is shown, or will be once the app has rendered.
     fn lens(&self) -> Lens {
-        let initial = || Some(self.app.as_ref()?.0.options()?.lens);
+        let initial = || self.app.as_ref()?.0.lens;
         self.stores()
             .map(|stores| stores.shell.state().lens)
             .or_else(initial)
             .unwrap_or_default()
     }
 
+    /// Call `loadMessages` first.
     #[wasm_bindgen(js_name = setLanguage)]
     pub fn set_language(&self, tag: &str) {
         self.stores()
             .inspect(|stores| stores.set_language(Lang::of_tag(tag)));
     }
 
-    /// Any value other than `light` and `dark` selects the system's theme.
-    #[wasm_bindgen(js_name = setTheme)]
-    pub fn set_theme(&self, theme: &str) {
+    /// Opens what was dropped, pasted or chosen.
+    pub fn receive(&self, entries: Vec<FileSystemEntry>, files: Vec<File>) {
         self.stores()
-            .inspect(|stores| stores.shell.set_theme(parse_theme(theme)));
+            .inspect(|stores| open_dropped(stores, Dropped { entries, files }));
+    }
+
+    #[wasm_bindgen(js_name = showHelpSheet)]
+    pub fn show_help_sheet(&self) {
+        self.stores()
+            .inspect(|stores| stores.shell.set_sheet(Some(Sheet::Help)));
     }
 
     /// Shows a lens. Returns whether it exists.
@@ -222,13 +234,5 @@ impl Player {
         if let Some(stores) = self.stores() {
             stores.command(|at| StepCommand::Seek(at.position.saturating_add_signed(steps as isize)));
         }
-    }
-}
-
-pub(super) fn parse_theme(name: &str) -> Theme {
-    match name {
-        "light" => Theme::Light,
-        "dark" => Theme::Dark,
-        _ => Theme::System,
     }
 }

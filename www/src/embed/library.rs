@@ -1,7 +1,7 @@
 //! The built-in lessons and puzzles, and links to their files.
 
 use crate::lessons;
-use crate::state::{LEARN_ROUTE, pack_link, unpack_text};
+use crate::state::{Input, classify, pack_link, unpack_text};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The ids of the built-in lessons, without the puzzles.
@@ -24,10 +24,16 @@ pub fn lesson_source(id: &str) -> Option<String> {
     files.find(|file| file.0 == id).map(|file| file.1.to_owned())
 }
 
-/// The URL fragment that opens a lesson file, unless the file is too large for one.
+/// The URL fragment that opens a lesson file at `route`, unless the file is too large for one.
 #[wasm_bindgen(js_name = packLesson)]
-pub fn pack_lesson(text: &str) -> Option<String> {
-    pack_link(&format!("{LEARN_ROUTE}/file/"), text).ok()
+pub fn pack_lesson(route: &str, text: &str) -> Option<String> {
+    pack_link(&format!("{route}/"), text).ok()
+}
+
+/// Describes a file as the `lessons` event does, as JSON.
+#[wasm_bindgen(js_name = classifyFile)]
+pub fn classify_file(name: &str, text: String) -> String {
+    serde_json::to_string(&classify(&Input::new(name, text.into_bytes()))).unwrap_or_default()
 }
 
 /// The file in a link, given what follows `#/learn/file/`.

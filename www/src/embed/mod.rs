@@ -1,4 +1,4 @@
-//! The module's JavaScript interface, for `www/boot.js` and for the element and CLI in `web/npm/src`.
+//! The module's JavaScript interface, for the page, the element and the CLI in `web/npm/src`.
 
 mod exports;
 mod figure;

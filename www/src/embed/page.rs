@@ -1,39 +1,47 @@
 //! The workbench on the app's own page. `web/npm/src/site` shows the other screens.
 
-use super::exports::parse_theme;
-use crate::app::Workbench;
-use crate::app::open_dropped;
-use crate::app::{App, AppProps, Bridge, OpenRequest};
-use crate::browser::Dropped;
+use super::exports::Player;
+use crate::app::OpenRequest;
 use crate::host::Host;
-use crate::state::{Lens, ScenarioSource, Sheet};
+use crate::state::{Lens, SavedState, ScenarioSource, Sheet};
 use js_sys::Function;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
-use web_sys::{Element, File, FileSystemEntry};
 
-/// Its methods take effect once the `ready` event has arrived.
-#[wasm_bindgen]
-pub struct Page(Bridge);
+/// The lens that a URL fragment names, as a route or as a valid link.
+#[wasm_bindgen(js_name = lensOf)]
+pub fn lens_of(fragment: &str) -> Option<String> {
+    let lens = Lens::from_fragment(fragment).or_else(|| Some(SavedState::from_link(fragment)?.ok()?.lens()));
+    lens.map(|lens| lens.slug().to_owned())
+}
 
 #[wasm_bindgen]
-impl Page {
-    /// Starts the workbench in `root`. `on_event` receives the name and detail of `ready`, `shown` and `lessons`.
-    #[wasm_bindgen(constructor)]
-    pub fn new(root: Element, on_event: Function) -> Page {
-        let bridge = Bridge::new(on_event);
-        let props = AppProps {
-            host: Host::page(),
-            request: OpenRequest::Address,
-            bridge: bridge.clone(),
+impl Player {
+    /// Starts the page's app, which is covered if there is no `lens`. Methods take effect after the `ready` event.
+    #[wasm_bindgen(js_name = beginPage)]
+    pub fn begin_page(&mut self, lang: &str, lens: Option<String>, behind_proxy: bool, on_event: Function) {
+        let host = Host {
+            language: Lang::of_tag(lang),
+            lens: lens.and_then(|slug| Lens::from_slug(&slug)),
+            behind_proxy,
+            ..Host::default()
         };
-        yew::Renderer::<App>::with_root_and_props(root, props).render();
-        Page(bridge)
+        self.start(host, OpenRequest::Address, on_event);
     }
 
-    /// Opens what was dropped, pasted or chosen.
-    pub fn receive(&self, entries: Vec<FileSystemEntry>, files: Vec<File>) {
-        self.with(|stores| open_dropped(stores, Dropped { entries, files }));
+    /// Shows a lens, and opens the fragment if it is a link.
+    pub fn navigate(&self, lens: &str, fragment: &str) {
+        if let Some((lens, stores)) = Lens::from_slug(lens).zip(self.stores()) {
+            if !stores.shell.state().shows(lens) {
+                stores.shell.show_lens(lens);
+            }
+            stores.open_link(fragment);
+        }
+    }
+
+    /// Hides the workbench, which keeps its state and can still show sheets.
+    pub fn cover(&self) {
+        self.stores().inspect(|stores| stores.shell.cover());
     }
 
     /// Plays the `source` of a frame file, given as JSON.
@@ -44,43 +52,25 @@ impl Page {
                 reconcilers: true,
                 ..file
             };
-            self.with(|stores| stores.open_in_lens(Lens::from_slug(lens).unwrap_or_default(), file));
+            self.stores()
+                .inspect(|stores| stores.open_in_lens(Lens::from_slug(lens).unwrap_or_default(), file));
         }
     }
 
     #[wasm_bindgen(js_name = resumeDrawing)]
     pub fn resume_drawing(&self) {
-        self.with(|stores| stores.drawing.resume());
+        self.stores().inspect(|stores| stores.drawing.resume());
     }
 
     #[wasm_bindgen(js_name = showOpenSheet)]
     pub fn show_open_sheet(&self) {
-        self.with(|stores| stores.shell.set_sheet(Some(Sheet::Open)));
-    }
-
-    #[wasm_bindgen(js_name = showHelpSheet)]
-    pub fn show_help_sheet(&self) {
-        self.with(|stores| stores.shell.set_sheet(Some(Sheet::Help)));
-    }
-
-    #[wasm_bindgen(js_name = setLanguage)]
-    pub fn set_language(&self, tag: &str) {
-        self.with(|stores| stores.set_language(Lang::of_tag(tag)));
-    }
-
-    #[wasm_bindgen(js_name = setTheme)]
-    pub fn set_theme(&self, theme: &str) {
-        self.with(|stores| stores.shell.set_theme(parse_theme(theme)));
+        self.stores()
+            .inspect(|stores| stores.shell.set_sheet(Some(Sheet::Open)));
     }
 
     #[wasm_bindgen(js_name = setPresenting)]
     pub fn set_presenting(&self, presenting: bool) {
-        self.with(|stores| stores.shell.set_presenting(presenting));
-    }
-
-    fn with(&self, action: impl FnOnce(&Workbench)) {
-        if let Some(stores) = self.0.stores() {
-            action(&stores);
-        }
+        self.stores()
+            .inspect(|stores| stores.shell.set_presenting(presenting));
     }
 }

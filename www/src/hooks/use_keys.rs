@@ -3,8 +3,7 @@
 use crate::state::Sheet;
 use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};
-use js_sys::{Array, JSON, Reflect};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
@@ -41,12 +40,10 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
                     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
                         return;
                     }
-                    let arrow = page_key_as_arrow(event).filter(|_| stores.shell.state().presenting);
-                    if arrow.is_none() && event.key() != "Escape" && is_typing(event) {
+                    if event.key() != "Escape" && is_typing(event) {
                         return;
                     }
-                    let key = arrow.as_ref().unwrap_or(event);
-                    if latest.borrow().as_ref().is_some_and(|press| press(key)) {
+                    if latest.borrow().as_ref().is_some_and(|press| press(event)) {
                         event.prevent_default();
                     }
                 },
@@ -54,21 +51,6 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
         });
         move || drop(listener)
     });
-}
-
-/// Converts the page keys, which presentation remotes send, to the arrow keys that every view steps with.
-fn page_key_as_arrow(event: &KeyboardEvent) -> Option<KeyboardEvent> {
-    let key = match event.key().as_str() {
-        "PageDown" => "ArrowRight",
-        "PageUp" => "ArrowLeft",
-        _ => return None,
-    };
-    let options = JSON::parse(&format!(r#"{{"key":"{key}"}}"#)).ok()?;
-    let arguments: Array = [JsValue::from("keydown"), options].into_iter().collect();
-    Reflect::construct(&event.constructor(), &arguments)
-        .ok()?
-        .dyn_into()
-        .ok()
 }
 
 fn is_typing(event: &KeyboardEvent) -> bool {
@@ -95,10 +77,7 @@ fn press(stores: &Stores, event: &KeyboardEvent) -> bool {
     let (shell, state) = (&stores.shell, stores.shell.state());
     match event.key().as_str() {
         "Escape" if state.sheet.is_some() => shell.set_sheet(None),
-        "Escape" if state.problem.is_some() => shell.clear_problem(),
         _ if state.covered => return false,
-        "Escape" if state.presenting => shell.set_presenting(false),
-        "p" | "P" if stores.host().is_page() => shell.set_presenting(!state.presenting),
         "o" | "O" => shell.toggle_sheet(Sheet::Open),
         "s" | "S" => shell.toggle_sheet(Sheet::Share),
         "?" => shell.toggle_sheet(Sheet::Help),

@@ -6,7 +6,7 @@ mod scenario;
 mod share;
 mod shell;
 
-pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, is_course_list, is_scenario};
+pub use input::{DetectedScenario, FILE_TYPES, Input, Inputs, classify, is_course_list, is_scenario};
 pub use kubeloupe_engine::Lens;
 pub use progress::Busy;
 pub use scenario::{ExampleScenario, OpenScenario, PreviewedScenario, ScenarioPreview, ScenarioSource};
@@ -16,4 +16,4 @@ pub use share::{
 };
 #[cfg(test)]
 pub use share::{link, read_link};
-pub use shell::{LEARN_ROUTE, Sheet, Theme, is_site_route};
+pub use shell::Sheet;

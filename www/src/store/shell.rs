@@ -1,34 +1,23 @@
-//! What surrounds the lenses: language, theme, navigation, the open sheet, problems and progress.
+//! What surrounds the lenses: the shown lens, the open sheet and progress. The host's script, `web/npm/src/shell`, sets
+//! the language and presentation mode, and shows errors.
 
 use super::observable::Observable;
-use crate::browser::{
-    address, addressed_lens, behind_proxy, has_messages, load_messages, store_setting, stored_setting,
-};
+use crate::browser::{has_messages, store_setting, stored_setting};
 use crate::host::Host;
-use crate::state::{Busy, Lens, Sheet, Theme, is_site_route};
+use crate::state::{Busy, Lens, Sheet};
 use kubeloupe_core::versions::{COMPARED_MINORS, DEFAULT_MINOR};
 use kubeloupe_formats::text::Lang;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
 
-// Each setting has its own key and is written only when it changes, so that other tabs do not reset it.
-const THEME_KEY: &str = "kubeloupe.theme";
-const LANGUAGE_KEY: &str = "kubeloupe.language";
 const VERSION_KEY: &str = "kubeloupe.version";
-
-const THEME_NAMES: [(Theme, &str); 3] = [
-    (Theme::System, "system"),
-    (Theme::Light, "light"),
-    (Theme::Dark, "dark"),
-];
 
 #[derive(Clone, Debug)]
 pub struct ShellState {
     pub language: Lang,
-    pub theme: Theme,
-    /// Whether the home screen or a lesson hides the workbench, except for its sheets and errors.
+    /// Whether the home screen or a lesson hides the workbench, except for its sheets.
     pub covered: bool,
     pub lens: Lens,
     /// The lenses that are mounted. They keep their state while they are hidden.
@@ -36,8 +25,6 @@ pub struct ShellState {
     pub presenting: bool,
     /// Whether the presenter has revealed the outcomes.
     pub revealed: bool,
-    /// The latest error message, until it is dismissed.
-    pub problem: Option<Rc<str>>,
     pub sheet: Option<Sheet>,
 }
 
@@ -62,39 +49,30 @@ pub struct ShellStore {
     pub progress: Observable<[Option<Busy>; 3]>,
     /// Receives the name and detail of each event for the host.
     pub on_event: RefCell<Callback<(&'static str, Value)>>,
-    /// The language to switch to once its messages are loaded.
-    pub requested_language: Cell<Lang>,
     /// Whether captions and findings were computed with the Chinese messages.
     pub has_chinese_results: Cell<bool>,
 }
 
 impl ShellStore {
-    /// A page starts with the stored settings and its address. An element uses only its attributes.
     pub fn new(host: &Host) -> Self {
-        let (language, theme, lens) = match host.options() {
-            Some(options) => (options.language, options.theme, options.lens),
-            None => (
-                stored_setting(LANGUAGE_KEY).map(|tag| Lang::of_tag(&tag)),
-                stored_theme().unwrap_or_default(),
-                addressed_lens().unwrap_or_default(),
-            ),
-        };
+        let lens = host.lens.unwrap_or_default();
         let state = ShellState {
-            language: language.unwrap_or_else(browser_language),
-            theme,
-            covered: host.is_page() && is_site_route(&address()),
+            language: if has_messages(host.language) {
+                host.language
+            } else {
+                Lang::En
+            },
+            covered: host.lens.is_none(),
             lens,
             visited: Lens::ALL.map(|one| one == lens),
             presenting: false,
             revealed: false,
-            problem: None,
             // A user who serves the page with `kubectl proxy` wants to read that cluster.
-            sheet: (host.is_page() && behind_proxy()).then_some(Sheet::LiveCluster),
+            sheet: host.behind_proxy.then_some(Sheet::LiveCluster),
         };
         ShellStore {
             host: host.clone(),
-            requested_language: Cell::new(state.language),
-            has_chinese_results: Cell::new(state.language == Lang::Zh || has_messages(Lang::Zh)),
+            has_chinese_results: Cell::new(has_messages(Lang::Zh)),
             state: Observable::new(state),
             progress: Observable::default(),
             on_event: RefCell::default(),
@@ -109,47 +87,26 @@ impl ShellStore {
         self.state().language
     }
 
-    pub fn set_language(&self, language: Lang) {
-        self.state.update(|state| state.language = language);
-        self.remember(LANGUAGE_KEY, language.tag());
+    /// Hides the workbench behind another screen.
+    pub fn cover(&self) {
+        self.state
+            .update(|state| (state.covered, state.sheet) = (true, None));
     }
 
-    /// Loads the messages of the first language, or falls back to English.
-    pub async fn load_first_language(&self) {
-        if let Err(problem) = load_messages(self.language()).await {
-            self.has_chinese_results.set(false);
-            self.state.update(|state| state.language = Lang::En);
-            self.report(problem);
-        }
-    }
-
-    pub fn set_theme(&self, theme: Theme) {
-        self.state.update(|state| state.theme = theme);
-        self.remember(THEME_KEY, THEME_NAMES[theme as usize].1);
-    }
-
-    pub fn set_covered(&self, covered: bool) {
-        // Notify the host now. The URL changes later, and until then both screens would be in the page.
-        if self.state().covered && !covered {
-            self.notify_host("shown", Value::Null);
-        }
-        self.state.update(|state| {
-            state.problem.take_if(|_| covered != state.covered);
-            (state.covered, state.sheet) = (covered, None);
-        });
-    }
-
+    /// Shows a lens. A page's script then updates the address.
     pub fn show_lens(&self, lens: Lens) {
         self.mount_lens(lens);
-        self.state
-            .update(|state| (state.lens, state.revealed) = (lens, false));
-        self.set_covered(false);
+        self.state.update(|state| {
+            (state.lens, state.sheet) = (lens, None);
+            (state.covered, state.revealed) = (false, false);
+        });
+        self.notify_host("lens", lens.slug().into());
     }
 
     /// Shows the workbench if another screen covers it.
     pub fn enter_workbench(&self) {
         if self.state().covered {
-            self.show_lens(self.host.options().map_or(Lens::Deletion, |options| options.lens));
+            self.show_lens(Lens::Deletion);
         }
     }
 
@@ -180,17 +137,11 @@ impl ShellStore {
 
     /// Shows an error message.
     pub fn report(&self, problem: impl Into<Rc<str>>) {
-        self.set_problem(Some(problem.into()));
+        self.notify_host("error", json!({ "message": &*problem.into() }));
     }
 
     pub fn clear_problem(&self) {
-        self.set_problem(None);
-    }
-
-    fn set_problem(&self, problem: Option<Rc<str>>) {
-        if self.state().problem != problem {
-            self.state.update(|state| state.problem = problem);
-        }
+        self.notify_host("dismiss", Value::Null);
     }
 
     pub fn set_progress(&self, activity: Activity, busy: Option<Busy>) {
@@ -208,24 +159,8 @@ impl ShellStore {
     }
 
     pub fn set_preferred_minor(&self, minor: u32) {
-        self.remember(VERSION_KEY, &format!("1.{minor}"));
-    }
-
-    fn remember(&self, key: &str, value: &str) {
         if self.host.is_page() {
-            store_setting(key, value);
+            store_setting(VERSION_KEY, &format!("1.{minor}"));
         }
     }
-}
-
-fn stored_theme() -> Option<Theme> {
-    let stored = stored_setting(THEME_KEY)?;
-    THEME_NAMES
-        .into_iter()
-        .find_map(|(theme, name)| (name == stored).then_some(theme))
-}
-
-fn browser_language() -> Lang {
-    let tag = web_sys::window().and_then(|window| window.navigator().language());
-    Lang::of_tag(&tag.unwrap_or_default())
 }

@@ -3,7 +3,6 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Shape {
     Rewind,
-    More,
     Down,
     Cross,
     Plus,
@@ -25,9 +24,6 @@ pub struct Props {
 pub fn Icon(Props { shape }: &Props) -> Html {
     let path = match shape {
         Shape::Rewind => "M2 2h2v10H2zM12.5 2v10L5 7z",
-        Shape::More => {
-            "M2 5.7a1.3 1.3 0 1 0 0 2.6 1.3 1.3 0 0 0 0-2.6zm5 0a1.3 1.3 0 1 0 0 2.6 1.3 1.3 0 0 0 0-2.6zm5 0a1.3 1.3 0 1 0 0 2.6 1.3 1.3 0 0 0 0-2.6z"
-        }
         Shape::Down => "M2.5 4.5h9L7 10z",
         Shape::Cross => {
             "M3.3 2.2 7 5.9l3.7-3.7 1.1 1.1L8.1 7l3.7 3.7-1.1 1.1L7 8.1l-3.7 3.7-1.1-1.1L5.9 7 2.2 3.3z"

@@ -52,8 +52,8 @@ function toJson({ id, title, explanation, upstream }: Rule) {
 
 function describe({ id, title, explanation, upstream }: Rule): string[] {
   const source = upstream
-    ? [tr("explain_upstream", { version: kubernetes }), `  ${upstream.file}`, `  ${upstream.symbol}`]
-    : [tr("explain_simulator")];
+    ? [tr("rule_upstream", { version: kubernetes }), `  ${upstream.file}`, `  ${upstream.symbol}`]
+    : [tr("rule_simulator")];
   return [`${id}  ${title[lang]}`, "", explanation[lang], "", ...source];
 }
 

@@ -32,7 +32,7 @@ export class Course {
     this.#wording = new Wording(lang, strings);
     this.#open = open;
     this.#lessons = source.lessons.map((name, index) => {
-      const text = source.texts?.[index];
+      const text = source.files?.[index]?.text;
       // The path identifies a lesson across edits and hosts.
       const url = isUrl(name) ? new URL(name, document.baseURI) : undefined;
       const id = text === undefined ? (url ? url.pathname + url.search : name) : fileId(text);

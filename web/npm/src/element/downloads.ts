@@ -2,9 +2,10 @@
 import { FIGURES, LESSONS } from "../../dist/generated/element.js";
 import * as messages from "../../dist/locales/messages.js";
 import { type FrameFile, parseFrameFile } from "../lesson/frame-file.js";
+import type { OpenedFile } from "../lesson/opened-files.js";
 import type { Engine } from "./player-view.js";
 import type { Puzzle } from "./puzzles.js";
-import { readLesson, type Source, textSource } from "./source.js";
+import { readLesson, type Source } from "./source.js";
 
 export class Downloads {
   readonly lang: string;
@@ -53,10 +54,12 @@ export class Downloads {
     return engine.findPuzzle(source, this.lang);
   }
 
-  /** A built-in lesson or puzzle, the one at a URL, or the one in `text`. */
-  async lesson(name: string, text?: string): Promise<Source> {
+  /** A built-in lesson or puzzle, the one at a URL, or the one in a file that the reader opened. */
+  async lesson(name: string, file?: OpenedFile): Promise<Source> {
     const { lang, signal } = this;
-    const source = text === undefined ? await readLesson(name, lang, signal) : textSource(name, text, lang);
+    if (file?.format === "frames") return { type: "frames", file: parseFrameFile(name, file.text, lang) };
+    if (file) return { type: "text", name, text: file.text, isPuzzle: file.format === "puzzle" };
+    const source = await readLesson(name, lang, signal);
     if (source.type === "course") throw new Error(messages.element_not_a_lesson(lang, { name }));
     return source;
   }

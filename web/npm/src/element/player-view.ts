@@ -1,6 +1,7 @@
 import * as messages from "../../dist/locales/messages.js";
+import { arrangeFiles, type OpenedCourse, type OpenedFile } from "../lesson/opened-files.js";
 import type { OnFailure, Place, Player } from "../player.js";
-import type { Source } from "./source.js";
+import { isUrl, type Source } from "./source.js";
 
 export type Engine = typeof import("../player.js");
 
@@ -16,7 +17,7 @@ export interface PlayerOptions {
   /** The first source is visible. */
   onReady(): void;
   /** The files that were opened are lessons, which this view does not play. */
-  onLessons(files: { name: string; text: string }[]): void;
+  onLessons(course: OpenedCourse): void;
   /** The first source could not be opened. */
   onError(message: string): void;
   onCrash: OnFailure;
@@ -43,10 +44,19 @@ export class PlayerView {
       this.#place = undefined;
       options.onCrash(error, rescued);
     });
-    parent.append(this.#place.frame);
+    const { frame, shell } = this.#place;
+    parent.append(frame);
+    const onError = (message: string) =>
+      this.#isReady ? options.emit("error", { message }) : options.onError(message);
+    shell.attach({ call: (action) => this.call(action), onError }, options);
     // The player cannot be called while it renders.
     const onEvent = (type: string, detail: unknown) => queueMicrotask(() => this.#onEvent(type, detail));
-    this.call((player) => player.begin(options.lang, options.theme, options.lens, options.controls, onEvent));
+    this.call((player) => player.begin(frame, options.lang, options.lens, onEvent));
+  }
+
+  /** `undefined` once the view is closed or has crashed. */
+  get shell(): Place["shell"] | undefined {
+    return this.#place?.shell;
   }
 
   /** Opens a source, at a step if one is given. Throws if a built-in name is unknown. */
@@ -102,23 +112,35 @@ export class PlayerView {
   }
 
   close(): void {
+    this.shell?.detach();
     if (this.#place !== undefined) this.#engine.leave(this.#place);
     this.#place = undefined;
   }
 
   #onEvent(type: string, detail: unknown): void {
-    if (this.#place === undefined) return;
+    if (this.#place === undefined || this.#place.shell.handleEvent(type, detail) || type === "lens") return;
     if (type === "step") this.#lastStep = detail;
     if (this.#settling !== undefined && !this.#isPlaying) this.#revealWhenIdle();
     if (type === "opened") {
       this.#onOpened();
     } else if (type === "lessons") {
-      this.#options.onLessons(detail as { name: string; text: string }[]);
-    } else if (type === "error" && !this.#isReady) {
-      this.#options.onError((detail as { message: string }).message);
+      this.#onLessons(detail as OpenedFile[]);
     } else if (type !== "step" || this.#isReady) {
       if (type === "verdict") this.#showStep();
       this.#options.emit(type, detail);
+    }
+  }
+
+  #onLessons(files: OpenedFile[]): void {
+    const { lang, onLessons } = this.#options;
+    try {
+      const course = arrangeFiles(files, lang);
+      const missing = course.entries.find(({ name, file }) => file === undefined && isUrl(name));
+      if (missing) throw new Error(messages.site_file_missing(lang, { name: missing.name }));
+      for (const warning of course.warnings) console.warn(`kube-loupe: ${warning}`);
+      onLessons(course);
+    } catch (error) {
+      this.shell?.problem.show(error);
     }
   }
 

@@ -15,7 +15,7 @@ let sheet: CSSStyleSheet | undefined;
 /** The puzzle in a source, if it has one. Throws an error for people if it is unknown or invalid. */
 export function findPuzzle(found: Source, lang: string) {
   const source = found.type === "puzzle" ? builtIn(found.name, lang) : found;
-  if (source.type !== "text" || !isPuzzle(source.text)) return undefined;
+  if (source.type !== "text" || !(source.isPuzzle ?? isPuzzle(source.text))) return undefined;
   const base = { engine: { PuzzleHandle }, source, lang };
   if (sheet === undefined) {
     sheet = new CSSStyleSheet();

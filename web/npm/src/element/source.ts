@@ -3,6 +3,7 @@ import * as messages from "../../dist/locales/messages.js";
 import { stringMap } from "../lesson/check.js";
 import { type CourseFile, isCourseFile, isPuzzleName, parseCourseFile } from "../lesson/course-file.js";
 import { type FrameFile, isFrameFile, parseFrameFile } from "../lesson/frame-file.js";
+import type { OpenedFile } from "../lesson/opened-files.js";
 import type { Strings } from "../lesson/strings.js";
 
 export const INLINE_NAME = "kube-loupe.yaml";
@@ -10,10 +11,10 @@ export const INLINE_NAME = "kube-loupe.yaml";
 export type Source =
   | { type: "link" | "rescued"; text: string }
   | { type: "scenario" | "lesson" | "puzzle"; name: string }
-  | { type: "text"; name: string; text: string }
+  | { type: "text"; name: string; text: string; isPuzzle?: boolean }
   | { type: "frames"; file: FrameFile; moment?: { position: number; seconds: number } | undefined }
-  // `texts` has the content of lessons that the reader opened from files.
-  | ({ type: "course"; texts?: string[] } & CourseFile);
+  // `files` has the lessons that the reader opened.
+  | ({ type: "course"; files?: (OpenedFile | undefined)[] } & CourseFile);
 
 /** The name of a built-in lesson has neither a dot nor a slash. A course names a built-in puzzle `puzzles/ID`. */
 export const isUrl = (lesson: string): boolean => /[./]/.test(lesson) && !isPuzzleName(lesson);

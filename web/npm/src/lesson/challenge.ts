@@ -49,7 +49,9 @@ export class Challenge {
     this.#enable(false);
     this.element = create("div", { class: "challenge" }, this.#status, this.#help);
     const complete = (line: string) => JSON.parse(this.#handle?.complete(line) ?? "[]");
-    if (intro.kubectl) this.prompt = new Prompt(wording, intro.namespace, (play) => this.send({ play }), complete);
+    const run = (play: string) => this.send({ play });
+    if (intro.kubectl) this.prompt = new Prompt(create("div", { class: "prompt" }), run, complete);
+    this.prompt?.label(wording, intro.namespace);
   }
 
   get tools(): HTMLElement[] {

@@ -122,7 +122,7 @@ export class LessonPlayer {
       Home: () => this.seek(0),
       End: () => this.seek(Infinity),
     };
-    const isTyping = (event.composedPath()[0] as Element).matches?.("input, textarea, select, .log");
+    const isTyping = (event.composedPath()[0] as Element).matches?.("input, textarea, select, .prompt-log");
     const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
     if (!keys[event.key] || isTyping || isModified || event.defaultPrevented) return false;
     event.preventDefault();

@@ -1,83 +1,98 @@
-import { button, create } from "../dom.js";
+import { button, create, setAttributes } from "../dom.js";
 import type { Wording } from "./strings.js";
 import type { Turn } from "./types.js";
 
+const MAX_ENTRIES = 50;
 const MAX_COMPLETIONS = 8;
+const PLAIN_TEXT = { autocomplete: "off", autocapitalize: "off", autocorrect: "off", spellcheck: "false" };
 
 export interface Completion {
   word: string;
   line: string;
 }
 
-/** The simulated kubectl, with history and completion. Tab completes a started word, and otherwise moves the focus. */
+/**
+ * The simulated kubectl of lessons and the workbench, with history and completion. Tab completes a started word, and
+ * otherwise moves the focus. Using it sets `data-open`, and Escape removes that.
+ */
 export class Prompt {
   readonly element: HTMLElement;
-  readonly #log: HTMLElement;
-  readonly #input: HTMLInputElement;
-  readonly #completions: HTMLElement;
+  protected readonly log = create("div", { class: "prompt-log", role: "log", tabindex: "0" });
+  protected readonly input = create("input", { placeholder: "kubectl …", enterkeyhint: "go", ...PLAIN_TEXT });
+  /** Commands that follow the history. */
+  protected suggestions: string[] = [];
+  readonly #about = create("p", { class: "prompt-note" });
+  readonly #entries = create("div", {});
+  readonly #completions = create("div", { class: "prompt-completions", role: "group" });
+  readonly #submit = create("button", { type: "submit", class: "loupe-button" });
   readonly #complete: (line: string) => Completion[];
   readonly #history: string[] = [];
-  /** How many commands back the input is. 0 is the line that the reader typed. */
+  /** How many commands back the input is. 0 is the line that the user typed. */
   #recalled = 0;
   #typed = "";
 
-  constructor(
-    wording: Wording,
-    namespace: string,
-    run: (line: string) => void,
-    complete: (line: string) => Completion[],
-  ) {
-    const about = create("p", { class: "note" }, wording.span("promptAbout", { namespace }));
-    const plain = { autocomplete: "off", autocapitalize: "off", autocorrect: "off", spellcheck: "false" };
+  /** Fills `element`, which has the class `prompt`. */
+  constructor(element: HTMLElement, run: (line: string) => void, complete: (line: string) => Completion[]) {
+    const form = create("form", {}, create("span", { "aria-hidden": "true" }, "$"), this.input, this.#submit);
+    this.element = element;
     this.#complete = complete;
-    this.#log = create("div", { class: "log", role: "log", tabindex: "0", ...wording.label("output") }, about);
-    this.#input = create("input", {
-      placeholder: "kubectl …",
-      enterkeyhint: "go",
-      ...plain,
-      ...wording.label("prompt"),
-    });
-    this.#completions = create("div", { class: "completions", role: "group", ...wording.label("completions") });
-    const submit = create("button", { class: "loupe-button" }, wording.span("run"));
-    const form = create("form", {}, create("span", { "aria-hidden": "true" }, "$"), this.#input, submit);
-    this.element = create(
-      "div",
-      { class: "prompt" },
-      create("div", { class: "terminal" }, this.#log, this.#completions, form),
-    );
+    this.log.append(this.#about, this.#entries);
+    element.append(create("div", { class: "terminal" }, this.log, this.#completions, form));
     form.addEventListener("submit", (event) => {
       event.preventDefault();
-      const line = this.#input.value.trim();
+      const line = this.input.value.trim();
       this.#type("");
       if (line) run(line);
     });
     // Keeps the focus in the input, and a phone's keyboard open.
-    for (const element of [submit, this.#completions]) {
-      element.addEventListener("mousedown", (event) => event.preventDefault());
+    for (const control of [this.#submit, this.#completions]) {
+      control.addEventListener("mousedown", (event) => event.preventDefault());
     }
-    this.#input.addEventListener("input", () => this.#type(this.#input.value));
-    this.#input.addEventListener("keydown", (event) => this.#onKey(event));
-    for (const type of ["focusin", "focusout"]) this.element.addEventListener(type, () => this.#scroll());
+    for (const type of ["input", "click"]) this.input.addEventListener(type, () => this.#type(this.input.value));
+    this.input.addEventListener("keydown", (event) => this.#onKey(event));
+    element.addEventListener("keydown", (event) => {
+      if (event.key !== "Escape" || event.isComposing) return;
+      event.preventDefault();
+      this.close();
+    });
+    for (const type of ["focusin", "focusout"]) element.addEventListener(type, () => this.scroll());
   }
 
-  /** Adds a command to the log. If it left the picture unchanged, the log grows over the picture while it has the focus. */
+  /** `namespace` is that of commands without `-n`. */
+  label(wording: Wording, namespace: string): void {
+    this.#about.replaceChildren(wording.span("promptAbout", { namespace }));
+    this.#submit.replaceChildren(wording.span("run"));
+    setAttributes(this.log, wording.label("output"));
+    setAttributes(this.input, wording.label("prompt"));
+    setAttributes(this.#completions, wording.label("completions"));
+  }
+
+  /** Adds a command to the log. `data-changed` tells whether it changed the picture. */
   print({ command, text, notes, failed }: NonNullable<Turn["output"]>, hasChanged: boolean): void {
     const lines = command.split("\n");
     this.#history.push(...lines);
+    this.#history.splice(0, this.#history.length - MAX_ENTRIES);
+    const commands = lines.map((line) => create("code", {}, `$ ${line}`));
     const output = create("pre", { class: failed ? "failed wraps" : hasChanged ? "wraps" : "" }, text.trimEnd());
-    const remarks = notes.map((note) => create("p", { class: "note" }, note));
-    this.#log.append(create("div", {}, ...lines.map((line) => create("code", {}, `$ ${line}`)), output, ...remarks));
-    this.element.classList.toggle("open", !hasChanged);
-    this.#scroll();
+    const remarks = notes.map((note) => create("p", { class: "prompt-note" }, note));
+    this.#entries.append(create("div", { class: "prompt-entry" }, ...commands, output, ...remarks));
+    if (this.#entries.childElementCount > MAX_ENTRIES) this.#entries.firstChild?.remove();
+    this.element.toggleAttribute("data-changed", hasChanged);
+    this.scroll();
   }
 
   /** Removes the commands from the log, but not from the history. */
   clear(): void {
-    while (this.#log.children.length > 1) this.#log.lastChild?.remove();
+    this.#entries.replaceChildren();
   }
 
-  #scroll(): void {
-    this.#log.scrollTop = this.#log.scrollHeight;
+  protected close(): void {
+    this.element.removeAttribute("data-open");
+    this.scroll();
+  }
+
+  protected scroll(): void {
+    this.log.scrollTop = this.log.scrollHeight;
   }
 
   #type(line: string): void {
@@ -86,30 +101,32 @@ export class Prompt {
   }
 
   #recall(count: number): void {
-    this.#recalled = Math.max(0, Math.min(count, this.#history.length));
-    const line = this.#history[this.#history.length - this.#recalled] ?? this.#typed;
-    if (line !== this.#input.value) {
-      this.#input.value = line;
+    const history = [...this.#history, ...this.suggestions];
+    this.#recalled = Math.max(0, Math.min(count, history.length));
+    const line = history[history.length - this.#recalled] ?? this.#typed;
+    this.element.toggleAttribute("data-open", true);
+    if (line !== this.input.value) {
+      this.input.value = line;
       // Browsers do not scroll to the caret when a script sets the value.
-      this.#input.scrollLeft = this.#input.scrollWidth;
+      this.input.scrollLeft = this.input.scrollWidth;
     }
-    const completions = line ? this.#complete(line).slice(0, MAX_COMPLETIONS) : [];
+    const completions = this.#complete(line);
     const choose = (line: string) => () => {
-      this.#input.focus();
+      this.input.focus();
       this.#type(line);
     };
-    this.#completions.replaceChildren(...completions.map(({ word, line }) => button("", word, choose(line))));
-    this.#scroll();
+    this.#completions.replaceChildren(
+      ...completions.slice(0, MAX_COMPLETIONS).map(({ word, line }) => button("", word, choose(line))),
+      ...(completions.length > MAX_COMPLETIONS ? [`+${completions.length - MAX_COMPLETIONS}`] : []),
+    );
+    this.scroll();
   }
 
   #onKey(event: KeyboardEvent): void {
-    const { value, selectionStart } = this.#input;
+    const { value, selectionStart } = this.input;
     if (event.isComposing || event.shiftKey) return;
     if (event.key === "ArrowUp" || event.key === "ArrowDown") {
       this.#recall(this.#recalled + (event.key === "ArrowUp" ? 1 : -1));
-    } else if (event.key === "Escape") {
-      this.element.classList.remove("open");
-      this.#scroll();
     } else if (event.key === "Tab" && selectionStart === value.length && /\S$/.test(value)) {
       const lines = this.#complete(value).map(({ line }) => line);
       let common = lines[0] ?? "";

@@ -4,10 +4,10 @@ import { create } from "../dom.js";
 import type { RichText } from "./types.js";
 
 const DEFAULTS = {
-  back: messages.player_back,
-  next: messages.player_next,
-  play: messages.player_play,
-  pause: messages.player_pause,
+  back: messages.dock_back,
+  next: messages.dock_next,
+  play: messages.step_bar_play,
+  pause: messages.step_bar_pause,
   try: messages.player_try,
   return: messages.player_return,
   returnLesson: messages.player_return_lesson,
@@ -39,7 +39,7 @@ const DEFAULTS = {
   challenge: messages.player_challenge,
   selectObject: messages.player_select_object,
   wait: messages.player_wait,
-  undo: messages.player_undo,
+  undo: messages.editor_undo,
   reset: messages.player_reset,
   hint: messages.player_hint,
   solution: messages.player_solution,

@@ -121,7 +121,7 @@ export class BreakPhase implements Phase {
     const isMain = run && (hinted === "undo" || (offers.length === 0 && !isBroken));
     view.dock.offer([
       ...slots,
-      { label: messages.player_undo(lang), run, className: className("undo"), quiet: !isMain },
+      { label: messages.editor_undo(lang), run, className: className("undo"), quiet: !isMain },
     ]);
   }
 }

@@ -41,7 +41,7 @@ export function showPalette(
 }
 
 function showDialog(parent: HTMLElement, lang: string, title: string, ...content: Node[]): HTMLDialogElement {
-  const close = button("", messages.puzzle_close(lang), () => dialog.close());
+  const close = button("", messages.app_close(lang), () => dialog.close());
   const head = create("div", { class: "dialog-head" }, create("b", {}, title), close);
   const dialog = create("dialog", { "aria-label": title, closedby: "any" }, head, ...content);
   dialog.addEventListener("close", () => dialog.remove());

@@ -111,12 +111,12 @@ export class FixPhase implements Phase {
     };
     const slots: (MainAction | undefined)[] = [
       this.#checking
-        ? { label: messages.puzzle_cancel(lang), run: cancel, quiet: true }
+        ? { label: messages.app_cancel(lang), run: cancel, quiet: true }
         : { label: messages.player_check(lang), run: () => void this.#check(), quiet: holds },
       ...(this.#replay?.controls ?? []),
     ];
     if (holds) slots[LINK_SLOT] = onward;
-    slots[4] = { label: messages.player_undo(lang), run: attempt.canUndoEdit ? undo : undefined, quiet: true };
+    slots[4] = { label: messages.editor_undo(lang), run: attempt.canUndoEdit ? undo : undefined, quiet: true };
     view.dock.offer(slots);
   }
 }

@@ -30,12 +30,12 @@ export class Replay {
     const { lang } = this.#context;
     const stepper = (direction: -1 | 1) => (this.#canStep(direction) ? () => this.step(direction) : undefined);
     const toggle = this.#isPlaying
-      ? { label: messages.player_pause(lang), run: () => this.pause() }
-      : { label: messages.player_play(lang), run: () => this.#play() };
+      ? { label: messages.step_bar_pause(lang), run: () => this.pause() }
+      : { label: messages.step_bar_play(lang), run: () => this.#play() };
     const controls = [
-      { label: messages.player_back(lang), run: stepper(-1) },
+      { label: messages.dock_back(lang), run: stepper(-1) },
       toggle,
-      { label: messages.player_next(lang), run: stepper(1) },
+      { label: messages.dock_next(lang), run: stepper(1) },
     ];
     return this.#moves.length > 0 ? controls.map((control) => ({ ...control, quiet: true })) : [];
   }

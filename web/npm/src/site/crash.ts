@@ -1,10 +1,8 @@
 // The app's crash screen. It calls only `rescue`, because the module's state cannot be trusted after a trap.
+import tabKeys from "kubeloupe-tab-keys";
 import * as messages from "../../dist/locales/messages.js";
 import { crashDetails, type Rescued } from "../crash.js";
 import { create } from "../dom.js";
-
-/** Holds what was open until the next start. `www/src/store/reload.rs` reads it. */
-export const CARRIED_KEY = "kubeloupe.carried";
 
 type Rescue = (host: number) => string;
 
@@ -35,7 +33,7 @@ function show(error: unknown, rescued: Rescued): void {
   const { lang } = document.documentElement;
   const restart = () => {
     try {
-      if (rescued.content !== null) sessionStorage.setItem(CARRIED_KEY, JSON.stringify(rescued.content));
+      if (rescued.content !== null) sessionStorage.setItem(tabKeys.crashed, JSON.stringify(rescued.content));
     } catch {
       notice.append(create("p", {}, messages.crash_too_large(lang)));
       return;

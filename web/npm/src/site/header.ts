@@ -2,7 +2,7 @@
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
 import { Wording } from "../lesson/strings.js";
-import { button } from "./controls.js";
+import { button } from "../shell/controls.js";
 import { type Course, type Entry, isPuzzle, sectionOf } from "./library.js";
 import { report } from "./notices.js";
 import { language } from "./preferences.js";
@@ -36,8 +36,8 @@ export function shareControls(fragment: string | null, about: string, suffix = (
       await navigator.clipboard.writeText(location.href.replace(/#.*|$/, fragment + suffix()));
       note.textContent = `${messages.site_copied(lang)} ${about}`;
     } catch {
-      report(messages.site_copy_failed(lang));
+      report(messages.app_copy_failed(lang));
     }
   };
-  return [button({ class: "loupe-button" }, copy, messages.site_copy_link(lang)), note];
+  return [button({ class: "loupe-button" }, copy, messages.share_copy_link(lang)), note];
 }

@@ -1,8 +1,8 @@
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
 import { LessonPlayer } from "../lesson/player.js";
+import { button } from "../shell/controls.js";
 import { HOME_FIGURE } from "./compile.js";
-import { button } from "./controls.js";
 import { loadBuiltIn } from "./library.js";
 import { withProgress } from "./notices.js";
 import { playerHost } from "./player-host.js";
@@ -36,8 +36,8 @@ export class Home implements Screen {
     if (version === this.#version) return;
     this.#version = version;
     const entry = (title: string, about: string) => [create("b", {}, title), create("span", {}, about)];
-    const open = () => this.#workbench.request((page) => page.showOpenSheet());
-    const draw = () => this.#workbench.request((page) => page.resumeDrawing());
+    const open = () => this.#workbench.request((player) => player.showOpenSheet());
+    const draw = () => this.#workbench.request((player) => player.resumeDrawing());
     this.#title.textContent = messages.site_home_title(lang);
     this.#ways.ariaLabel = messages.site_home_ways(lang);
     this.#ways.replaceChildren(

@@ -84,11 +84,11 @@ export class LessonScreen implements Screen {
 
   #openInWorkbench(request: TryRequest): void {
     const { source, lens } = request.file;
-    this.#workbench.request((page) => {
+    this.#workbench.request((player) => {
       prepareFor([source.text], language())
         .then((module) => {
           const file = { ...source, name: this.#lesson.title(language()), text: scenarioOf(module, request) };
-          page.openScenario(JSON.stringify(file), lens);
+          player.openScenario(JSON.stringify(file), lens);
         })
         .catch(report);
     });

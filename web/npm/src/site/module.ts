@@ -1,4 +1,5 @@
 // Loads the app's WebAssembly module, which has the workbench and the engine.
+import { DockPrompt } from "../shell/dock-prompt.js";
 import { Stage } from "../stage/stage.js";
 import { assetBytes, fetchAsset, importAsset, worksOffline } from "./assets.js";
 import { watchForCrashes } from "./crash.js";
@@ -64,6 +65,7 @@ async function load(): Promise<Module> {
   reportProgress(response.clone()).catch(() => {});
   await module.default({ module_or_path: response });
   module.setStageClass(Stage);
+  module.setPromptClass(DockPrompt);
   // biome-ignore lint/correctness/useHookAtTopLevel: not a React hook
   module.useYaml(loadYaml);
   module.setTextLoader(async (name: string) => (await fetchAsset(name)).text());

@@ -1,34 +1,18 @@
 // Errors, and the progress of downloads.
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
-import { button, icon } from "./controls.js";
+import { button } from "../shell/controls.js";
+import { Problem } from "../shell/problem.js";
 import { isCrash } from "./crash.js";
 import type { OnProgress } from "./module.js";
 import { language } from "./preferences.js";
 
-let problem: HTMLElement | undefined;
+export const problem = new Problem(document.documentElement);
 
 /** Shows an error over any screen, in place of the previous one. A crash is thrown again, for the crash screen. */
 export function report(error: unknown): void {
   if (isCrash(error)) throw error;
-  dismissProblem();
-  const label = messages.site_dismiss(language());
-  const text = create("p", {}, error instanceof Error ? error.message : String(error));
-  const dismiss = button({ class: "square", "aria-label": label }, dismissProblem, icon("cross"));
-  problem = create(
-    "div",
-    { class: "problem-place", role: "alert" },
-    create("div", { class: "problem" }, text, dismiss),
-  );
-  document.body.append(problem);
-}
-
-/** Returns whether an error was shown. */
-export function dismissProblem(): boolean {
-  const wasShown = problem !== undefined;
-  problem?.remove();
-  problem = undefined;
-  return wasShown;
+  problem.show(error);
 }
 
 /**

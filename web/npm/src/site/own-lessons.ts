@@ -1,7 +1,7 @@
 // Lessons, puzzles and courses from the user's files and links. They are kept only in memory.
 import * as messages from "../../dist/locales/messages.js";
-import { isCourseFile, parseCourseFile } from "../lesson/course-file.js";
 import { parseFrameFile } from "../lesson/frame-file.js";
+import { arrangeFiles, type OpenedFile } from "../lesson/opened-files.js";
 import { fileId } from "../lesson/progress.js";
 import { plain } from "../lesson/script.js";
 import type { FrameFile } from "../lesson/types.js";
@@ -13,11 +13,7 @@ import { builtInCourse, type Course, type Entry, type Lesson, type Puzzle } from
 import { type Module, type OnProgress, prepare, prepareFor } from "./module.js";
 import { type Language, language } from "./preferences.js";
 import { COURSE, LESSON_FILE } from "./routes.js";
-import type { OpenedFile } from "./workbench.js";
 
-const MAX_LESSONS = 100;
-
-type TextFile = Pick<OpenedFile, "name" | "text">;
 type Problem = { message: string; line?: number };
 
 /** The text of the lesson in a link, and the module that can read it. The text is missing if the link is damaged. */
@@ -29,21 +25,11 @@ export async function unpackLink(route: string, onProgress: OnProgress): Promise
 /** One lesson or puzzle, or a course if there are several or a list. Throws an error for people if a file is invalid. */
 export async function readFiles(module: Module, files: OpenedFile[], layout: Layout): Promise<Entry | Course> {
   const lang = language();
-  const lists = files.filter(({ text }) => isCourseFile(text));
-  if (lists.length > 1) throw new Error(messages.site_several_lists(lang, { names: namesOf(lists) }));
-  const [listFile] = lists;
-  const list = listFile && parseCourseFile(listFile.name, listFile.text, lang);
-  const inOrder = files.filter(({ isLesson }) => isLesson).map(({ name }) => name);
-  const names = list?.lessons ?? inOrder.sort(new Intl.Collator("en", { numeric: true }).compare);
-  if (names.length > MAX_LESSONS) throw new Error(messages.site_too_many_lessons(lang, { limit: MAX_LESSONS }));
-
-  const unused = new Set(files.filter((file) => file !== listFile));
-  const isSingle = list === undefined && names.length === 1;
+  const { list, entries, warnings } = arrangeFiles(files, lang);
+  const isSingle = list === undefined && entries.length === 1;
   const lessons: Entry[] = [];
-  for (const [index, name] of names.entries()) {
+  for (const [index, { name, file }] of entries.entries()) {
     const route = isSingle ? LESSON_FILE : `${COURSE}/${index + 1}`;
-    const file = findFile(files, name);
-    if (file) unused.delete(file);
     const lesson = file
       ? readEntry(module, file, route, layout)
       : (await builtInCourse()).lessons.find(({ id }) => id === name);
@@ -52,7 +38,6 @@ export async function readFiles(module: Module, files: OpenedFile[], layout: Lay
     // Each lesson takes a simulation, so let the page respond in between.
     await new Promise((resume) => setTimeout(resume));
   }
-  const warnings = unused.size > 0 ? [messages.site_files_unused(lang, { names: namesOf([...unused]) })] : [];
   if (isSingle && lessons[0]) {
     lessons[0].own?.warnings.push(...warnings);
     return lessons[0];
@@ -62,11 +47,11 @@ export async function readFiles(module: Module, files: OpenedFile[], layout: Lay
 }
 
 /** Reads a puzzle, a lesson or a lesson's frame file. Throws an error for people if it is invalid. */
-export function readEntry(module: Module, file: TextFile, route: string, layout: Layout): Entry {
-  return module.isPuzzle(file.text) ? readPuzzle(module, file, route) : readLesson(module, file, route, layout);
+export function readEntry(module: Module, file: OpenedFile, route: string, layout: Layout): Entry {
+  return file.format === "puzzle" ? readPuzzle(module, file, route) : readLesson(module, file, route, layout);
 }
 
-function readPuzzle(module: Module, { name, text }: TextFile, route: string): Puzzle {
+function readPuzzle(module: Module, { name, text }: OpenedFile, route: string): Puzzle {
   const levels = new Map<Language, Level>();
   const level = (lang: Language): Level => {
     const level = levels.get(lang) ?? readLevel({ engine: module, source: { name, text }, lang });
@@ -83,12 +68,12 @@ function readPuzzle(module: Module, { name, text }: TextFile, route: string): Pu
     question: (lang) => plain(level(lang).question ?? undefined),
     textLanguage: (lang) => level(lang).title.lang,
     source: () => ({ name, text }),
-    own: { link: module.packLesson(text) ?? null, warnings: [] },
+    own: { link: module.packLesson(LESSON_FILE, text) ?? null, warnings: [] },
   };
 }
 
-function readLesson(module: Module, { name, text }: TextFile, route: string, layout: Layout): Lesson {
-  const precomputed = /^\s*\{/.test(text) && text.includes('"kubeloupeFigure"');
+function readLesson(module: Module, { name, text, format }: OpenedFile, route: string, layout: Layout): Lesson {
+  const precomputed = format === "frames";
   const files = new Map<string, FrameFile>();
   let warnings: string[] | undefined;
   const compile = (lang: Language, layout: Layout) => {
@@ -122,7 +107,7 @@ function readLesson(module: Module, { name, text }: TextFile, route: string, lay
       await prepare(lang, onProgress);
       return fileIn(lang, layout);
     },
-    own: { link: module.packLesson(source) ?? null, warnings: warnings ?? [] },
+    own: { link: module.packLesson(LESSON_FILE, source) ?? null, warnings: warnings ?? [] },
   };
 }
 
@@ -137,15 +122,3 @@ function warningsOf(figure: InstanceType<Module["FigureHandle"]>): string[] {
   }
   return problems.map(({ message, line }) => (line ? messages.site_at_line(language(), { line, message }) : message));
 }
-
-/** Chosen files have no folder in their names, and those of a dropped folder have more than a list gives. */
-function findFile(files: OpenedFile[], name: string): OpenedFile | undefined {
-  const path = name.replace(/^(\.\.?\/)+/, "");
-  return (
-    files.find((file) => file.name === name) ??
-    files.find((file) => `/${file.name}`.endsWith(`/${path}`)) ??
-    files.find((file) => path.endsWith(`/${file.name}`))
-  );
-}
-
-const namesOf = (files: OpenedFile[]) => files.map(({ name }) => name).join(", ");

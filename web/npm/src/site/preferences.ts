@@ -1,30 +1,26 @@
-// The language and the theme are attributes of the root element, which the workbench sets too.
+// The language and the theme that the user chose on the page.
+import { applyTheme, type Language, type Theme, toLanguage } from "../shell/appearance.js";
 
-export const THEMES = ["system", "light", "dark"] as const;
-export type Theme = (typeof THEMES)[number];
-export type Language = "en" | "zh-Hans";
+export type { Language };
 
-// `www/src/store/shell.rs` uses the same keys.
+// Each setting has its own key and is written only when it changes, so that other tabs do not reset it.
 const LANGUAGE_KEY = "kubeloupe.language";
 const THEME_KEY = "kubeloupe.theme";
 
 const root = document.documentElement;
 
 export const language = (): Language => toLanguage(root.lang);
-export const theme = (): Theme => toTheme(root.dataset.theme);
+export const theme = (): string => root.dataset.theme ?? "system";
 
 export function restorePreferences(): void {
   root.lang = toLanguage(stored(LANGUAGE_KEY) ?? navigator.language);
-  applyTheme(toTheme(stored(THEME_KEY)));
+  applyTheme(root, stored(THEME_KEY));
 }
 
-export function setLanguage(language: Language): void {
-  root.lang = language;
-  store(LANGUAGE_KEY, language);
-}
+export const storeLanguage = (): void => store(LANGUAGE_KEY, language());
 
 export function setTheme(theme: Theme): void {
-  applyTheme(theme);
+  applyTheme(root, theme);
   store(THEME_KEY, theme);
 }
 
@@ -44,14 +40,3 @@ function store(key: string, value: string): void {
     // The setting then applies only to this visit.
   }
 }
-
-function applyTheme(theme: Theme): void {
-  if (theme === "system") {
-    delete root.dataset.theme;
-  } else {
-    root.dataset.theme = theme;
-  }
-}
-
-const toLanguage = (tag: string): Language => (/^zh\b/i.test(tag) ? "zh-Hans" : "en");
-const toTheme = (name: string | null | undefined): Theme => THEMES.find((theme) => theme === name) ?? "system";

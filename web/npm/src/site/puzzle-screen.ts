@@ -11,7 +11,7 @@ import { type Module, prepare } from "./module.js";
 import { report, withProgress } from "./notices.js";
 import { playerHost } from "./player-host.js";
 import { language } from "./preferences.js";
-import { currentRoute, LEARN, LESSON_FILE, splitState } from "./routes.js";
+import { currentRoute, LEARN, splitState } from "./routes.js";
 import { type Screen, warningList } from "./screen.js";
 
 /** Plays one puzzle and stores the learner's work. The state in a link replaces that work only after a change. */
@@ -68,8 +68,7 @@ export class PuzzleScreen implements Screen {
 
   #offerLink(module: Module): void {
     const [{ id, own }, hadFocus] = [this.#puzzle, this.#share.matches(":focus-within")];
-    // `packLesson` starts its result with the route of a file.
-    const state = () => module.packLesson(JSON.stringify(this.#player?.state))?.slice(LESSON_FILE.length) ?? "";
+    const state = () => module.packLesson("", JSON.stringify(this.#player?.state)) ?? "";
     const about = own ? messages.site_link_about(language()) : "";
     this.#share.replaceChildren(...shareControls(own ? own.link : `${LEARN}/${id}`, about, state));
     if (hadFocus) this.#share.querySelector("button")?.focus();

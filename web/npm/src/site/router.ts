@@ -1,6 +1,7 @@
 // Finds the screen for a route, and holds the lessons that the user opened.
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
+import type { OpenedFile } from "../lesson/opened-files.js";
 import { Home } from "./home.js";
 import { LessonList } from "./lesson-list.js";
 import { LessonScreen } from "./lesson-screen.js";
@@ -12,7 +13,7 @@ import { language } from "./preferences.js";
 import { PuzzleScreen } from "./puzzle-screen.js";
 import { COURSE, currentRoute, isHome, LEARN, LESSON_FILE, PUZZLES, splitState } from "./routes.js";
 import { layout, type Screen } from "./screen.js";
-import type { OpenedFile, Workbench } from "./workbench.js";
+import type { Workbench } from "./workbench.js";
 
 export class Router {
   readonly #workbench: Workbench;
@@ -29,7 +30,7 @@ export class Router {
   /** The screen for a route, unless that takes a download. */
   screenAtHand(route: string): Screen | undefined {
     const course = this.#course;
-    const onFiles = (files: File[]) => this.#workbench.request((page) => page.receive([], files));
+    const onFiles = (files: File[]) => this.#workbench.request((player) => player.receive([], files));
     if (isHome(route)) {
       this.#home ??= new Home(this.#workbench);
       return this.#home;
@@ -72,8 +73,8 @@ export class Router {
     const lang = language();
     if (route.startsWith(`${LESSON_FILE}/`)) {
       const [module, text] = await withProgress(waitingRoom, (onProgress) => unpackLink(route, onProgress));
-      if (text === undefined) throw new Error(messages.site_link_broken(lang));
-      return [readEntry(module, { name: "lesson", text }, route, layout())];
+      if (text === undefined) throw new Error(messages.link_broken(lang));
+      return [readEntry(module, JSON.parse(module.classifyFile("lesson", text)), route, layout())];
     }
     if (route === LESSON_FILE && this.#file) return [this.#file];
     const isOwnCourse = `${route}/`.startsWith(`${COURSE}/`);
@@ -93,6 +94,6 @@ export class Router {
 }
 
 /** Takes the place of a screen that is not known yet. */
-export function placeholder(): Screen {
-  return { name: "lesson", element: create("main", { class: "waiting-room" }), update: async () => {} };
+export function placeholder(name: Screen["name"]): Screen {
+  return { name, element: create("main", { class: "waiting-room" }), update: async () => {} };
 }

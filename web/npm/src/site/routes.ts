@@ -20,5 +20,11 @@ export function splitState(link: string): [route: string, state?: string] {
 
 export const isHome = (route: string): boolean => route === "" || route === "#";
 
-/** `is_site_route` in `www/src/state/screen.rs` must agree. */
 export const isSiteRoute = (route: string): boolean => isHome(route) || `${route}/`.startsWith(`${LEARN}/`);
+
+/** Whether a route is meant to be a link to the workbench's state, even a damaged or newer one. */
+export const isLink = (route: string): boolean => /^#v\d+(\/|$)/.test(route);
+
+/** Whether the URL is the default of `kubectl proxy --www`. A request could confirm it, but the app makes none unasked. */
+export const isBehindProxy = (): boolean =>
+  /^(localhost$|\[::1\]$|127\.)/.test(location.hostname) && location.pathname.startsWith("/static/");

@@ -1,46 +1,65 @@
-// Shows either the workbench, or the home page, the lesson list or a lesson, as the address says.
+// Shows the screen that the address names: the home page, the lesson list, a lesson or the workbench.
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../dom.js";
-import { logo } from "./controls.js";
-import { isInTextField } from "./drops.js";
+import type { OpenedFile } from "../lesson/opened-files.js";
+import { AppShell } from "../shell/app-shell.js";
+import { menuItem } from "../shell/controls.js";
+import { isInTextField } from "../shell/drops.js";
 import { prepare } from "./module.js";
-import { dismissProblem, report, withProgress } from "./notices.js";
-import { language, setLanguage, setTheme } from "./preferences.js";
+import { Navigation, themeItems } from "./navigation.js";
+import { problem, report, withProgress } from "./notices.js";
+import { language, storeLanguage } from "./preferences.js";
 import { placeholder, Router } from "./router.js";
-import { currentRoute, HOME, isSiteRoute, LEARN } from "./routes.js";
+import { currentRoute, isLink, isSiteRoute, LEARN } from "./routes.js";
 import type { Screen } from "./screen.js";
-import { topBar } from "./top-bar.js";
-import { type OpenedFile, Workbench } from "./workbench.js";
+import { DEFAULT_LENS, Workbench } from "./workbench.js";
 
 /** Presentation remotes send the page keys. */
 const REMOTE_KEYS: Record<string, string> = { PageDown: "ArrowRight", PageUp: "ArrowLeft" };
 
 export class Site {
-  readonly workbench = new Workbench({
-    onLessons: (files) => this.#openLessons(files).catch(report),
-    onShown: () => this.#showWorkbench(),
+  readonly #shell: AppShell = new AppShell({
+    root: document.documentElement,
+    target: window,
+    problem,
+    request: (action) => this.#workbench.request(action),
+    loadMessages: async (lang) => this.#workbench.player && prepare(lang),
+    onLanguage: (lang) => {
+      storeLanguage();
+      this.#workbench.player?.setLanguage(lang);
+      this.update();
+    },
+    menuItems: (common) => {
+      const present = menuItem(messages.present_start(language()), () => this.#present(true), { key: "P" });
+      return [...(this.#canPresent ? [present] : []), ...common, ...themeItems()];
+    },
   });
-  readonly #router = new Router(this.workbench);
-  readonly #frame = create("div", { class: "app" });
-  /** Covers the page while the workbench loads. */
-  #splash: HTMLElement | undefined;
-  /** `undefined` while the address belongs to the workbench. */
+  readonly #workbench = new Workbench(this.#shell, (type, detail) => {
+    if (type === "lens") this.#onLens(detail as string);
+    if (type === "lessons") this.#openLessons(detail as OpenedFile[]).catch(report);
+  });
+  readonly #navigation = new Navigation(this.#shell, () => this.#present(false));
+  readonly #router = new Router(this.#workbench);
+  /** `undefined` while the workbench is shown. */
   #screen: Screen | undefined;
-  #lens = "#/deletion";
+  /** The route that is shown. The address is ahead of it until its `hashchange` event arrives. */
+  #route = "";
+  #lens = DEFAULT_LENS;
   #isPresenting = false;
 
   constructor() {
-    document.body.append(this.workbench.element);
+    document.body.append(this.#shell.element);
   }
 
   /** Shows the screen of the current address. */
   async navigate(): Promise<void> {
-    dismissProblem();
+    problem.dismiss();
     const route = currentRoute();
-    if (!isSiteRoute(route)) return this.#showWorkbench();
+    this.#route = route;
+    if (!isSiteRoute(route)) return this.#showWorkbench(route);
+    this.#workbench.player?.cover();
     let screen = this.#router.screenAtHand(route);
     if (screen === undefined) {
-      const waiting = placeholder();
+      const waiting = placeholder("lesson");
       this.#show(waiting);
       try {
         screen = await this.#router.findLesson(route, waiting.element);
@@ -53,67 +72,74 @@ export class Site {
     }
     this.#show(screen);
     await screen.update();
-    if (document.activeElement === document.body) screen.focus?.();
+    if (document.activeElement?.matches("body, .top a")) screen.focus?.();
     // The download starts once the screen is painted. A failure is shown only where the user waits for the module.
     requestAnimationFrame(() => setTimeout(() => prepare(language()).catch(() => {})));
   }
 
   /** Shows the screen again, after the language or the window's width has changed. */
   update(): void {
+    this.#updateBar();
     void this.#screen?.update();
   }
 
+  /** Handles the keys that the workbench and the shell have not used. */
   handleKey(event: KeyboardEvent): void {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key === "Escape" && dismissProblem()) {
-      event.preventDefault();
-      return;
-    }
-    const [screen, arrow] = [this.#screen, this.#isPresenting ? REMOTE_KEYS[event.key] : undefined];
-    if (screen === undefined || (arrow === undefined && event.key !== "Escape" && isInTextField(event))) return;
+    const arrow = this.#isPresenting ? REMOTE_KEYS[event.key] : undefined;
+    if (arrow === undefined && event.key !== "Escape" && isInTextField(event)) return;
     const key = event.key.toLowerCase();
     if (arrow !== undefined) {
-      dispatchEvent(new KeyboardEvent("keydown", { key: arrow }));
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: arrow, bubbles: true, cancelable: true }));
     } else if (key === "o") {
-      this.workbench.request((page) => page.showOpenSheet());
-    } else if (this.#isPresenting ? key === "p" || key === "escape" : key === "p" && screen.name === "lesson") {
+      this.#workbench.request((player) => player.showOpenSheet());
+    } else if (this.#isPresenting ? key === "p" || key === "escape" : key === "p" && this.#canPresent) {
       this.#present(!this.#isPresenting);
-    } else if (!screen.handleKey?.(event)) {
+    } else if (!this.#screen?.handleKey?.(event)) {
       return;
     }
     event.preventDefault();
   }
 
-  #show(screen: Screen): void {
-    if (this.#screen === undefined && this.workbench.handle) {
-      this.#lens = this.workbench.shownLens ?? this.#lens;
-      this.#isPresenting = this.workbench.isPresenting;
-    }
-    this.#splash?.remove();
-    this.#splash = undefined;
-    this.#screen = screen;
-    this.#frame.dataset.screen = screen.name;
-    this.#frame.replaceChildren(this.#topBar(screen), screen.element);
-    if (!this.#frame.isConnected) this.workbench.element.before(this.#frame);
+  get #canPresent(): boolean {
+    return this.#screen === undefined || this.#screen.name === "lesson";
   }
 
-  async #showWorkbench(): Promise<void> {
-    const wasCovered = this.#screen !== undefined;
-    this.#screen = undefined;
-    this.#frame.remove();
-    if (this.#splash !== undefined) return;
-    let page = this.workbench.handle;
-    if (page === undefined) {
-      const splash = create("main", { class: "waiting-room" }, create("h1", {}, logo(), "kubeloupe"));
-      this.#splash = splash;
-      this.workbench.element.before(splash);
-      const home = create("a", { href: HOME }, messages.site_go_home(language()));
-      page = await withProgress(splash, (onProgress) => this.workbench.start(onProgress), home);
-      splash.remove();
-      if (this.#splash !== splash) return;
-      this.#splash = undefined;
+  #show(screen: Screen | undefined): void {
+    if (screen !== this.#screen) {
+      this.#screen?.element.remove();
+      if (screen) this.#shell.bar.after(screen.element);
     }
-    if (wasCovered) page.setPresenting(this.#isPresenting);
+    this.#screen = screen;
+    this.#updateBar();
+  }
+
+  async #showWorkbench(route: string): Promise<void> {
+    const workbench = this.#workbench;
+    if (workbench.player) {
+      workbench.player.navigate(workbench.addressedLens ?? this.#lens, location.hash);
+    } else {
+      const waiting = placeholder("loading");
+      this.#show(waiting);
+      await withProgress(waiting.element, (onProgress) => workbench.start(onProgress));
+    }
+    const isKnown = isLink(route) || workbench.addressedLens !== undefined || document.getElementById(route.slice(1));
+    if (route === currentRoute() && !isKnown) report(messages.site_unknown_route(language(), { route }));
+  }
+
+  /** Follows the workbench, which also changes the lens by itself, for example to show a dropped file. */
+  #onLens(lens: string): void {
+    if (currentRoute() !== this.#route) return;
+    const wasCovered = isSiteRoute(this.#route);
+    if (wasCovered) problem.dismiss();
+    // An address that already selects the lens, such as a link, is kept.
+    if (wasCovered || lens !== (this.#workbench.addressedLens ?? this.#lens)) {
+      this.#route = `#/${lens}`;
+      history.pushState(null, "", this.#route);
+    }
+    if (this.#screen) this.#workbench.player?.setPresenting(this.#isPresenting);
+    this.#lens = lens;
+    this.#show(undefined);
   }
 
   async #openLessons(files: OpenedFile[]): Promise<void> {
@@ -124,37 +150,16 @@ export class Site {
 
   #present(isPresenting: boolean): void {
     this.#isPresenting = isPresenting;
-    this.#replaceTopBar();
+    this.#workbench.player?.setPresenting(isPresenting);
+    this.#updateBar();
+    if (isPresenting) this.#screen?.focus?.();
   }
 
-  /** Keeps the focus in the bar, whose last button is the one that was used. */
-  #replaceTopBar(): void {
-    const old = this.#frame.firstElementChild;
-    if (old === null || this.#screen === undefined) return;
-    const [bar, hadFocus] = [this.#topBar(this.#screen), old.contains(document.activeElement)];
-    old.replaceWith(bar);
-    if (hadFocus) bar.querySelector("button")?.focus();
-  }
-
-  #topBar(screen: Screen): HTMLElement {
-    this.#frame.toggleAttribute("data-presenting", this.#isPresenting);
-    screen.present?.(this.#isPresenting);
-    return topBar({
-      screen: screen.name,
-      workbench: this.#lens,
-      presenting: this.#isPresenting,
-      onPresent: (isPresenting) => this.#present(isPresenting),
-      onHelp: () => this.workbench.request((page) => page.showHelpSheet()),
-      onLanguage: (lang) => {
-        setLanguage(lang);
-        this.workbench.whenRunning((page) => prepare(lang).then(() => page.setLanguage(lang), report));
-        this.#replaceTopBar();
-        this.update();
-      },
-      onTheme: (chosen) => {
-        setTheme(chosen);
-        this.workbench.whenRunning((page) => page.setTheme(chosen));
-      },
-    });
+  #updateBar(): void {
+    const [{ element }, name] = [this.#shell, this.#screen?.name ?? "workbench"];
+    element.dataset.screen = name;
+    element.toggleAttribute("data-presenting", this.#isPresenting);
+    this.#screen?.present?.(this.#isPresenting);
+    this.#navigation.update(name, this.#lens, this.#isPresenting);
   }
 }

@@ -1,70 +1,57 @@
 // Starts the workbench when it is first needed, and keeps what the user asks of it until then.
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
-import { button } from "./controls.js";
+import type { AppShell } from "../shell/app-shell.js";
+import { button } from "../shell/controls.js";
 import { type Module, type OnProgress, prepare } from "./module.js";
 import { withProgress } from "./notices.js";
 import { language } from "./preferences.js";
+import { currentRoute, isBehindProxy, isSiteRoute } from "./routes.js";
 
-type Handle = InstanceType<Module["Page"]>;
-type Request = (page: Handle) => void;
+export const DEFAULT_LENS = "deletion";
 
-/** One of the files that the user opened together with a lesson or a course list. */
-export interface OpenedFile {
-  name: string;
-  text: string;
-  isLesson: boolean;
-}
-
-export interface WorkbenchListener {
-  onLessons(files: OpenedFile[]): void;
-  /** The workbench takes over the page, for example to show a dropped file. */
-  onShown(): void;
-}
+type Player = InstanceType<Module["Player"]>;
+type Request = (player: Player) => void;
 
 export class Workbench {
-  /** While another screen is shown, it has only the workbench's sheets and errors. */
-  readonly element = create("div", { class: "workbench" });
-  readonly #listener: WorkbenchListener;
-  #starting: Promise<Handle> | undefined;
-  #handle: Handle | undefined;
+  /** `undefined` until the workbench runs. */
+  player: Player | undefined;
+  readonly #shell: AppShell;
+  readonly #onEvent: (type: string, detail: unknown) => void;
+  #module: Module | undefined;
+  #starting: Promise<void> | undefined;
   readonly #requests: Request[] = [];
-  /** Requests that neither start the workbench nor can be cancelled. */
-  readonly #deferred: Request[] = [];
   #notice: HTMLElement | undefined;
 
-  constructor(listener: WorkbenchListener) {
-    this.#listener = listener;
+  /** `onEvent` receives the events that are not for the shell. */
+  constructor(shell: AppShell, onEvent: (type: string, detail: unknown) => void) {
+    this.#shell = shell;
+    this.#onEvent = onEvent;
   }
 
-  /** `undefined` until the workbench runs. */
-  get handle(): Handle | undefined {
-    return this.#handle;
+  /** The lens that the address names, as a route or a link. The workbench must have started. */
+  get addressedLens(): string | undefined {
+    return this.#module?.lensOf(location.hash);
   }
 
-  /** The route of the lens that is shown. */
-  get shownLens(): string | undefined {
-    return this.element.querySelector<HTMLAnchorElement>(".lenses [aria-current]")?.hash;
-  }
-
-  get isPresenting(): boolean {
-    return this.element.querySelector("[data-presenting]") !== null;
-  }
-
-  async start(onProgress?: OnProgress): Promise<Handle> {
-    const module = await prepare(language(), onProgress);
+  /** Starts the workbench at the current address, unless it has started. */
+  async start(onProgress?: OnProgress): Promise<void> {
+    const lang = language();
+    const module = await prepare(lang, onProgress);
+    if (lang !== language()) return this.start(onProgress);
+    this.#module = module;
     this.#starting ??= new Promise((resolve) => {
+      const player = new module.Player(this.#shell.content, this.#shell.slots);
       // The module cannot be called while it renders.
       const onEvent = (type: string, detail: unknown) =>
         queueMicrotask(() => {
-          if (type === "lessons") return this.#listener.onLessons(detail as OpenedFile[]);
-          if (type === "shown") return this.#listener.onShown();
-          this.#handle = page;
-          resolve(page);
-          for (const request of this.#deferred.splice(0)) request(page);
-          this.#runRequests();
+          if (type !== "ready") return this.#shell.handleEvent(type, detail) || this.#onEvent(type, detail);
+          this.player = player;
+          resolve();
+          this.#runRequests(player);
         });
-      const page = new module.Page(this.element, onEvent);
+      const lens = isSiteRoute(currentRoute()) ? undefined : (this.addressedLens ?? DEFAULT_LENS);
+      player.beginPage(lang, lens, isBehindProxy(), onEvent);
     });
     return this.#starting;
   }
@@ -72,24 +59,18 @@ export class Workbench {
   /** Runs a request, after the earlier ones. Until the workbench runs, a notice shows progress and offers Cancel. */
   request(request: Request): void {
     this.#requests.push(request);
-    if (this.#handle !== undefined) {
-      this.#runRequests();
+    if (this.player !== undefined) {
+      this.#runRequests(this.player);
     } else if (this.#notice === undefined) {
-      const cancel = button({ class: "ghost" }, () => this.#takeRequests(), messages.site_cancel(language()));
+      const cancel = button({ class: "ghost" }, () => this.#takeRequests(), messages.app_cancel(language()));
       this.#notice = create("div", { class: "waiting-place" });
       document.body.append(this.#notice);
       void withProgress(this.#notice, (onProgress) => this.start(onProgress), cancel);
     }
   }
 
-  /** Runs a request now, or whenever the workbench starts. */
-  whenRunning(request: Request): void {
-    if (this.#handle === undefined) this.#deferred.push(request);
-    else request(this.#handle);
-  }
-
-  #runRequests(): void {
-    for (const request of this.#takeRequests()) request(this.#handle as Handle);
+  #runRequests(player: Player): void {
+    for (const request of this.#takeRequests()) request(player);
   }
 
   #takeRequests(): Request[] {

@@ -1,28 +1,13 @@
-//! Changes the language, whose messages may have to be loaded first.
+//! Changes the language.
 
 use super::Workbench;
-use crate::browser::{has_messages, load_messages};
 use crate::state::Lens;
 use kubeloupe_formats::text::Lang;
-use wasm_bindgen_futures::spawn_local;
 
 impl Workbench {
+    /// The host has loaded the language's messages.
     pub fn set_language(&self, lang: Lang) {
-        self.shell.requested_language.set(lang);
-        if has_messages(lang) {
-            return self.show_language(lang);
-        }
-        let stores = self.clone();
-        spawn_local(async move {
-            match load_messages(lang).await {
-                Ok(()) => stores.show_language(stores.shell.requested_language.get()),
-                Err(problem) => stores.shell.report(problem),
-            }
-        });
-    }
-
-    fn show_language(&self, lang: Lang) {
-        self.shell.set_language(lang);
+        self.shell.state.update(|state| state.language = lang);
         if lang == Lang::Zh && !self.shell.has_chinese_results.replace(true) {
             self.translate_results();
         }

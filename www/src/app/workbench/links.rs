@@ -5,7 +5,7 @@ use super::open::ScenarioStart;
 use crate::browser::{load_yaml, needs_yaml, page_url};
 use crate::cluster::Sample;
 use crate::lenses::deletion::state::open_drawing;
-use crate::state::{Lens, LensSource, LensState, LinkError, SavedState, ScenarioSource, is_site_route};
+use crate::state::{Lens, LensSource, LensState, LinkError, SavedState, ScenarioSource};
 use kubeloupe_formats::scenario::Scenario;
 use std::sync::Arc;
 use wasm_bindgen_futures::spawn_local;
@@ -48,7 +48,7 @@ impl Workbench {
         Ok(saved)
     }
 
-    /// Opens a URL fragment if it is a valid link, and returns whether it is. Broken links and unknown routes are reported.
+    /// Opens a URL fragment if it is a valid link, and returns whether it is. A broken link is reported.
     pub fn open_link(&self, fragment: &str) -> bool {
         let lang = self.shell.language();
         match SavedState::from_link(fragment) {
@@ -62,9 +62,6 @@ impl Workbench {
                 self.shell.report(tr!(lang, link_newer, version = version))
             }
             Some(Err(_)) => self.shell.report(tr!(lang, link_broken)),
-            None if self.host().is_page() && is_unknown_route(fragment) => {
-                self.shell.report(tr!(lang, app_unknown_route, route = fragment));
-            }
             None => {}
         }
         false
@@ -149,11 +146,4 @@ pub(super) fn can_play(lens: Lens, file: &ScenarioSource, scenario: &Scenario) -
     // A parsed scenario has no templates, and deletion scenarios often omit them.
     let lacks_templates = lens == Lens::Hash && file.files.is_empty() && !file.text.contains("containers");
     lens.applies_to(scenario) && !lacks_templates
-}
-
-/// Whether a fragment names neither a screen, a lens nor an element of the page.
-fn is_unknown_route(fragment: &str) -> bool {
-    let id = fragment.strip_prefix('#').unwrap_or_default();
-    let element = || web_sys::window()?.document()?.get_element_by_id(id);
-    !is_site_route(fragment) && Lens::from_fragment(fragment).is_none() && element().is_none()
 }

@@ -65,25 +65,13 @@ impl Workbench {
 
     /// Opens inputs that cannot be read again.
     pub fn open_files(&self, inputs: Inputs) {
-        self.open_inputs(inputs, Origin::Unavailable);
+        self.open_inputs(inputs, Origin::Unavailable, false);
     }
 
-    /// Opens the files that the user chose.
-    pub fn open_gathered(&self, Gathered { inputs, selection }: Gathered) {
+    /// Opens the files that the user chose. A dump that `is_dropped` or pasted goes to the lens that wants it, if any.
+    pub fn open_gathered(&self, Gathered { inputs, selection }: Gathered, is_dropped: bool) {
         if !inputs.files.is_empty() || !inputs.skipped.is_empty() {
-            self.open_inputs(inputs, Origin::Files(selection));
-        }
-    }
-
-    /// Passes dropped or pasted files to the lens that wants them, or opens them.
-    pub fn receive(&self, gathered: Gathered) {
-        match self.lenses.drop_receiver() {
-            Some(receiver)
-                if !gathered.inputs.files.iter().any(is_scenario) && gathered.inputs.lessons().is_none() =>
-            {
-                receiver(gathered.inputs)
-            }
-            _ => self.open_gathered(gathered),
+            self.open_inputs(inputs, Origin::Files(selection), is_dropped);
         }
     }
 
@@ -102,14 +90,22 @@ impl Workbench {
         self.loader.set_controllers(controllers);
     }
 
-    fn open_inputs(&self, inputs: Inputs, origin: Origin) {
+    fn open_inputs(&self, inputs: Inputs, origin: Origin, is_dropped: bool) {
         // A scenario in YAML is only recognised once the parser is loaded.
         if wants_yaml(inputs.files.iter().map(|file| &*file.bytes)) {
-            return self.after_yaml(Box::new(|stores| stores.open_inputs(inputs, origin)));
+            return self.after_yaml(Box::new(move |stores| {
+                stores.open_inputs(inputs, origin, is_dropped)
+            }));
         }
         if let Some(files) = inputs.lessons() {
             self.dismiss_overlays();
-            return self.shell.notify_host("lessons", files);
+            return self.shell.notify_host("lessons", serde_json::json!(files));
+        }
+        if let Some(receiver) = self.lenses.drop_receiver()
+            && is_dropped
+            && !inputs.files.iter().any(is_scenario)
+        {
+            return receiver(inputs);
         }
         match inputs.scenario() {
             Some(DetectedScenario::Deletion(shared)) => self.open_shared(*shared),

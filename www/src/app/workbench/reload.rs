@@ -1,7 +1,7 @@
 //! Restores every lens after a reload, through the tab's `sessionStorage`.
 
 use super::Workbench;
-use crate::browser::{address, session_storage};
+use crate::browser::{address, session_storage, shared_key};
 use crate::cluster::Sample;
 use crate::lenses::deletion::state::open_drawing;
 use crate::state::{Lens, LensSource, LinkError, SavedState, SharedCluster, checksum};
@@ -13,8 +13,6 @@ use std::cell::{Cell, RefCell};
 use yew::prelude::*;
 
 const STATE_KEY: &str = "kubeloupe.state";
-/// Where `www/boot.js` puts what was open when the program crashed.
-const CRASH_KEY: &str = "kubeloupe.carried";
 
 #[derive(Default)]
 pub(super) struct ReloadState {
@@ -51,7 +49,7 @@ enum Omission {
     Unsupported,
 }
 
-/// Workbench the state when the page is unloaded or hidden: browsers discard hidden tabs without notice. Asks before
+/// Stores the state when the page is unloaded or hidden: browsers discard hidden tabs without notice. Asks before
 /// unloading if a drawing would be lost.
 #[hook]
 pub(super) fn use_reload(stores: &Workbench) {
@@ -182,7 +180,7 @@ impl Workbench {
             .unwrap_or_default();
         self.set_stores_private(record.stores_private);
         let is_reload = text.is_some() && record.address == checksum(&address);
-        if let Some(crashed) = take(CRASH_KEY).and_then(|text| SharedCluster::of_content(&text)) {
+        if let Some(crashed) = take(shared_key("crashed")).and_then(|text| SharedCluster::of_content(&text)) {
             return self.open_shared(crashed);
         }
         if !is_reload && self.open_link(&address) {

@@ -4,23 +4,69 @@ use super::{Input, Inputs, is_scenario};
 use kubeloupe_engine::lesson;
 use kubeloupe_formats::input::Source;
 use kubeloupe_puzzle::is_puzzle;
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::Value;
+
+/// A file with its classification. The host relies on it, and does not examine the text again.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct OpenedFile<'a> {
+    name: &'a str,
+    text: &'a str,
+    format: Format,
+    /// Whether it is a puzzle, a scenario with a `lesson` section, or the frame file of one.
+    is_lesson: bool,
+}
+
+#[derive(Serialize, Clone, Copy, PartialEq, Debug)]
+#[serde(rename_all = "lowercase")]
+enum Format {
+    Course,
+    Frames,
+    Puzzle,
+    Other,
+}
 
 impl Inputs {
-    /// Each file as `{ name, text, isLesson }`, or `None` if the files are a cluster or a plain scenario.
-    /// A puzzle counts as a lesson.
-    pub fn lessons(&self) -> Option<Value> {
-        let is_played = |file| is_lesson(file) || is_puzzle(text(file)) && is_scenario(file);
-        let lessons: Vec<bool> = self.files.iter().map(is_played).collect();
-        let files = || self.files.iter().zip(&lessons);
+    /// The classified files, or `None` if they are a cluster or a plain scenario.
+    pub fn lessons(&self) -> Option<Vec<OpenedFile<'_>>> {
+        let files = Vec::from_iter(self.files.iter().map(classify));
         // A folder of dumps stays a cluster even if it has a lesson, unless the lesson references them all.
-        let has_objects = files().any(|(file, &is_lesson)| {
-            !is_lesson && (file.blob.is_some() || text(file).contains("apiVersion"))
+        let has_objects = self.files.iter().zip(&files).any(|(input, file)| {
+            !file.is_lesson && (input.blob.is_some() || file.text.contains("apiVersion"))
         });
-        let is_playable = self.files.iter().any(is_course_list)
-            || lessons.contains(&true) && (!has_objects || self.scenario().is_some());
-        let entry = |(file, is_lesson): (&Input, &bool)| json!({ "name": file.name, "text": text(file), "isLesson": is_lesson });
-        is_playable.then(|| files().map(entry).collect())
+        let is_playable = files.iter().any(|file| file.format == Format::Course)
+            || files.iter().any(|file| file.is_lesson) && (!has_objects || self.scenario().is_some());
+        is_playable.then_some(files)
+    }
+}
+
+pub fn classify(file: &Input) -> OpenedFile<'_> {
+    let (name, text) = (file.name.as_str(), text(file));
+    // Searching first avoids parsing large scenarios twice, and also finds lessons with syntax errors.
+    let mentions_lesson = text.contains("lesson");
+    let (format, is_lesson) = if is_course_list(file) {
+        (Format::Course, false)
+    } else if has_json_key(file, "kubeloupeFigure") {
+        (Format::Frames, mentions_lesson)
+    } else if is_puzzle(text) {
+        (Format::Puzzle, is_scenario(file))
+    } else {
+        let source = Source {
+            name,
+            bytes: &file.bytes,
+        };
+        let has_section = || text.contains("\nlesson:") || lesson::is_lesson(source);
+        (
+            Format::Other,
+            mentions_lesson && is_scenario(file) && has_section(),
+        )
+    };
+    OpenedFile {
+        name,
+        text,
+        format,
+        is_lesson,
     }
 }
 
@@ -29,22 +75,17 @@ pub fn is_course_list(file: &Input) -> bool {
     has_json_key(file, "kubeloupeCourse")
 }
 
-/// A scenario with a `lesson` section, or its frame file.
-fn is_lesson(file: &Input) -> bool {
-    let source = Source {
-        name: &file.name,
-        bytes: &file.bytes,
-    };
-    // Searching first avoids parsing large scenarios twice, and also finds lessons with syntax errors.
-    let text = text(file);
-    text.contains("lesson")
-        && (has_json_key(file, "kubeloupeFigure")
-            || is_scenario(file) && (text.contains("\nlesson:") || lesson::is_lesson(source)))
-}
-
+/// Whether a JSON object has a top-level key. A damaged one may have it anywhere, so that its reader reports the error.
 fn has_json_key(file: &Input, key: &str) -> bool {
-    let text = text(file).trim_start_matches('\u{feff}');
-    text.contains(key) && serde_json::from_str::<Value>(text).is_ok_and(|json| json.get(key).is_some())
+    let text = text(file).trim_start_matches('\u{feff}').trim_start();
+    let first_value = || {
+        serde_json::Deserializer::from_str(text)
+            .into_iter::<Value>()
+            .next()
+    };
+    text.starts_with('{')
+        && text.contains(&format!("\"{key}\""))
+        && first_value().is_some_and(|json| json.map_or(true, |json| json.get(key).is_some()))
 }
 
 fn text(file: &Input) -> &str {
@@ -66,14 +107,7 @@ mod tests {
             files: texts.iter().enumerate().map(file).collect(),
             ..Inputs::default()
         };
-        let files = inputs.lessons()?;
-        Some(
-            files
-                .as_array()?
-                .iter()
-                .map(|file| file["isLesson"] == true)
-                .collect(),
-        )
+        Some(inputs.lessons()?.iter().map(|file| file.is_lesson).collect())
     }
 
     #[test]
@@ -90,6 +124,24 @@ mod tests {
         assert_eq!(classify(&[list]), Some(vec![false]));
         let with_file = format!("{LESSON}files: [1.yaml]\n");
         assert_eq!(classify(&[&with_file, POD]), Some(vec![true, false]));
+    }
+
+    #[test]
+    fn format_depends_on_top_level_keys_even_in_a_damaged_file() {
+        for (text, format) in [
+            (r#"{ "kubeloupeCourse": 1, "lessons": [] }"#, Format::Course),
+            (r#"{ "kubeloupeCourse": 1, "lessons": ["#, Format::Course),
+            (r#"{ "kubeloupeFigure": 1 }"#, Format::Frames),
+            ("kubeloupe: v1\npuzzle: [\n", Format::Puzzle),
+            (
+                r#"{ "kind": "ConfigMap", "data": { "kubeloupeCourse": "1" } } {}"#,
+                Format::Other,
+            ),
+            (LESSON, Format::Other),
+        ] {
+            let file = Input::new("file", text.as_bytes());
+            assert_eq!(super::classify(&file).format, format, "{text}");
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@ mod detect;
 mod lessons;
 
 pub use detect::{DetectedScenario, is_scenario};
-pub use lessons::is_course_list;
+pub use lessons::{classify, is_course_list};
 
 use super::SharedCluster;
 use super::share::snapshot_controllers;

@@ -3,16 +3,12 @@
 //! `localStorage` holds only drawings that started empty or from built-in data. An edited upload or link can contain a
 //! real cluster, so it goes to `sessionStorage` and disappears with the tab.
 
-use crate::browser::{local_storage, session_storage};
+use crate::browser::{local_storage, session_storage, shared_key};
 use web_sys::Storage;
 
 /// The id of the drawing follows.
 const KEY_PREFIX: &str = "kubeloupe.drawing.";
-/// Holds the tab's [`OpenDrawing`].
-const OPEN_KEY: &str = "kubeloupe.open-drawing";
-/// Earlier releases kept one drawing in `sessionStorage` under this key.
-const LEGACY_KEY: &str = "kubeloupe.drawing";
-/// The id that such a drawing gets. All other ids are timestamps.
+/// The id for the one drawing that earlier releases kept in `sessionStorage`. All other ids are timestamps.
 const LEGACY_ID: u64 = 1;
 
 /// Where a drawing is kept.
@@ -76,7 +72,8 @@ fn key(id: u64) -> String {
 
 pub fn open_drawing() -> Option<OpenDrawing> {
     migrate_legacy_drawing();
-    let (id, checksum) = serde_json::from_str(&session_storage()?.get_item(OPEN_KEY).ok()??).ok()?;
+    let (id, checksum) =
+        serde_json::from_str(&session_storage()?.get_item(shared_key("openDrawing")).ok()??).ok()?;
     Some(OpenDrawing { id, checksum })
 }
 
@@ -84,18 +81,19 @@ pub(super) fn set_open_drawing(drawing: Option<OpenDrawing>) {
     let Some(storage) = session_storage() else { return };
     // Without this key, a reload opens the default sample and the drawing stays in the list.
     let _ = match drawing {
-        Some(OpenDrawing { id, checksum }) => {
-            storage.set_item(OPEN_KEY, &serde_json::json!([id, checksum]).to_string())
-        }
-        None => storage.remove_item(OPEN_KEY),
+        Some(OpenDrawing { id, checksum }) => storage.set_item(
+            shared_key("openDrawing"),
+            &serde_json::json!([id, checksum]).to_string(),
+        ),
+        None => storage.remove_item(shared_key("openDrawing")),
     };
 }
 
 pub(super) fn migrate_legacy_drawing() -> Option<()> {
     let storage = session_storage()?;
-    let text = storage.get_item(LEGACY_KEY).ok()??;
+    let text = storage.get_item(shared_key("legacyDrawing")).ok()??;
     // Removing it first frees the space for the copy.
-    storage.remove_item(LEGACY_KEY).ok()?;
+    storage.remove_item(shared_key("legacyDrawing")).ok()?;
     DrawingStorage::Tab.write(LEGACY_ID, &text).then_some(())?;
     set_open_drawing(Some(OpenDrawing {
         id: LEGACY_ID,

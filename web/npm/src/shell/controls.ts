@@ -41,27 +41,32 @@ interface MenuItemOptions {
   key?: string;
 }
 
-/** The "⋯" button. It calls `items` each time its menu opens. */
-export function moreMenu(label: string, items: () => HTMLElement[]): HTMLElement {
-  const menu = create("div", { class: "menu", role: "menu", "aria-label": label, tabindex: "-1" });
+/**
+ * The "⋯" button. Each time its menu opens, `items` are added after those that the workbench has put into `menu`.
+ */
+export function moreMenu(items: () => HTMLElement[]): Record<"area" | "toggle" | "menu", HTMLElement> {
+  const menu = create("div", { class: "menu", role: "menu", tabindex: "-1" });
+  let added: HTMLElement[] = [];
   let isOpen = false;
   const setOpen = (open: boolean) => {
     if (open === isOpen) return;
     isOpen = open;
     toggle.ariaExpanded = String(open);
     if (open) {
-      menu.replaceChildren(...items());
+      added = items();
+      menu.append(...added);
+      menu.ariaLabel = toggle.ariaLabel;
       area.append(menu);
       menu.querySelector("button")?.focus();
     } else {
-      menu.remove();
+      for (const element of [menu, ...added]) element.remove();
     }
   };
   const close = () => {
     toggle.focus();
     setOpen(false);
   };
-  const attributes = { class: "ghost", "aria-haspopup": "menu", "aria-expanded": "false", "aria-label": label };
+  const attributes = { class: "ghost", "aria-haspopup": "menu", "aria-expanded": "false" };
   const toggle = button(attributes, () => setOpen(!isOpen), icon("more"));
   const area = create("div", { class: "menu-button more-menu right" }, toggle);
   // Closing first lets the item's action move the focus.
@@ -80,7 +85,7 @@ export function moreMenu(label: string, items: () => HTMLElement[]): HTMLElement
       close();
     }
   });
-  return area;
+  return { area, toggle, menu };
 }
 
 function drawing(size: number, d: string, attributes: Record<string, string>): SVGElement {

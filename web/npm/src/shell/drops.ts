@@ -1,21 +1,26 @@
-// Receives what is dropped anywhere on the page, or pasted outside a text field.
+// Receives what is dropped on the app, or pasted outside a text field.
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
-import { language } from "./preferences.js";
 
 /** Entries can be folders. A file without an entry is among `files`. */
 export type OnFiles = (entries: FileSystemEntry[], files: File[]) => void;
 
-export function listenForFiles(onFiles: OnFiles): void {
+/** `root` has the language, and `parent` shows the hint. */
+export function listenForFiles(
+  target: GlobalEventHandlers,
+  root: HTMLElement,
+  parent: Element,
+  onFiles: OnFiles,
+): void {
   const hint = create("div", { class: "drop-hint" });
-  addEventListener("dragover", (event) => {
+  target.addEventListener("dragover", (event) => {
     event.preventDefault();
     if (hint.isConnected) return;
-    hint.textContent = messages.site_drop_here(language());
-    document.body.append(hint);
+    hint.textContent = messages.site_drop_here(root.lang);
+    parent.append(hint);
   });
-  addEventListener("dragleave", ({ relatedTarget }) => relatedTarget === null && hint.remove());
-  addEventListener("drop", (event) => {
+  target.addEventListener("dragleave", ({ relatedTarget }) => root.contains(relatedTarget as Node) || hint.remove());
+  target.addEventListener("drop", (event) => {
     event.preventDefault();
     hint.remove();
     // The browser withdraws the items after the event, but entries and files stay readable.
@@ -28,15 +33,15 @@ export function listenForFiles(onFiles: OnFiles): void {
     }
     if (entries.length + files.length > 0) onFiles(entries, files);
   });
-  addEventListener("paste", (event) => {
+  target.addEventListener("paste", (event) => {
     const text = event.clipboardData?.getData("text") ?? "";
     if (text.trim() !== "" && !isInTextField(event)) {
-      onFiles([], [new File([text], messages.site_pasted_name(language()))]);
+      onFiles([], [new File([text], messages.open_pasted_name(root.lang))]);
     }
   });
 }
 
 export function isInTextField(event: Event): boolean {
   const [target] = event.composedPath();
-  return target instanceof Element && target.matches("input, textarea, select");
+  return target instanceof Element && target.matches("input:not([type=range]), textarea, select");
 }

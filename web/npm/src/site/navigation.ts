@@ -1,0 +1,59 @@
+// What the page adds to the top bar: its links, the theme, and presentation mode.
+import * as messages from "../../dist/locales/messages.js";
+import { create } from "../dom.js";
+import type { AppShell } from "../shell/app-shell.js";
+import { THEMES } from "../shell/appearance.js";
+import { button, logo, menuItem } from "../shell/controls.js";
+import { language, setTheme, theme } from "./preferences.js";
+import { HOME, LEARN } from "./routes.js";
+import type { Screen } from "./screen.js";
+
+const THEME_LABELS = {
+  system: messages.site_theme_system,
+  light: messages.site_theme_light,
+  dark: messages.site_theme_dark,
+};
+
+export class Navigation {
+  readonly #shell: AppShell;
+  readonly #brand = create("p", { class: "brand" }, create("a", { href: HOME }, logo(), "kubeloupe"));
+  readonly #learn = create("a", { href: LEARN });
+  readonly #workbench = create("a", {});
+  readonly #stop: HTMLElement;
+
+  constructor(shell: AppShell, stopPresenting: () => void) {
+    const [source, lenses] = shell.slots;
+    this.#shell = shell;
+    this.#stop = button({ class: "ghost" }, stopPresenting);
+    shell.bar.prepend(create("div", { class: "top-start" }, this.#brand, this.#learn, this.#workbench, source), lenses);
+    shell.more.area.before(this.#stop);
+  }
+
+  /** `lens` is the one that the workbench last showed. */
+  update(screen: Screen["name"], lens: string, isPresenting: boolean): void {
+    const [lang, { more }] = [language(), this.#shell];
+    const isWorkbench = screen === "workbench" || screen === "loading";
+    const hadFocus = this.#stop.matches(":focus");
+    // The other screens have their own heading.
+    Object.assign(this.#brand, isWorkbench ? { role: "heading", ariaLevel: "1" } : { role: null, ariaLevel: null });
+    this.#brand.title = messages.site_tagline(lang);
+    Object.assign(this.#learn, { textContent: messages.site_learn(lang), hidden: screen === "home" });
+    Object.assign(this.#workbench, {
+      textContent: messages.site_workbench(lang),
+      href: `#/${lens}`,
+      hidden: isWorkbench,
+    });
+    Object.assign(this.#stop, { textContent: messages.site_present_stop(lang), hidden: !isPresenting });
+    more.area.hidden = isPresenting;
+    if (hadFocus && !isPresenting) more.toggle.focus();
+  }
+}
+
+export function themeItems(): HTMLElement[] {
+  const lang = language();
+  return [
+    create("hr", {}),
+    create("p", { class: "menu-heading" }, messages.site_theme(lang)),
+    ...THEMES.map((one) => menuItem(THEME_LABELS[one](lang), () => setTheme(one), { checked: one === theme() })),
+  ];
+}
