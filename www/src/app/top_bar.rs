@@ -26,7 +26,15 @@ pub fn TopBar(props: &Props) -> Html {
     let setter = use_context::<UseStateSetter<BarSlots>>().expect("the slot provides its portals");
     let source_name = match (&props.source_name, &cluster.source) {
         (Some(name), _) => name.clone(),
-        (None, _) if drawing.current.is_some() => tr!(lang, source_drawing).to_owned(),
+        (None, _) if drawing.current.is_some() => {
+            let saved = drawing
+                .saved
+                .iter()
+                .find(|saved| Some(saved.id) == drawing.current);
+            saved
+                .map_or(tr!(lang, source_drawing), |saved| &saved.title)
+                .to_owned()
+        }
         (None, Some(source)) => source.name.clone(),
         (None, None) => tr!(lang, open_title).to_owned(),
     };

@@ -41,8 +41,8 @@ export class Prompt {
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       const line = this.input.value.trim();
-      this.#type("");
       if (line) run(line);
+      this.#type("");
     });
     // Keeps the focus in the input, and a phone's keyboard open.
     for (const control of [this.#submit, this.#completions]) {
@@ -110,7 +110,8 @@ export class Prompt {
       // Browsers do not scroll to the caret when a script sets the value.
       this.input.scrollLeft = this.input.scrollWidth;
     }
-    const completions = this.#complete(line);
+    // After a command, its output needs the room more than the list of verbs does.
+    const completions = line || this.#history.length === 0 ? this.#complete(line) : [];
     const choose = (line: string) => () => {
       this.input.focus();
       this.#type(line);
