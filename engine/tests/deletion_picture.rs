@@ -1,12 +1,15 @@
 //! The deletion view's picture, which draws the ownership graph beside the garbage collector's queues: its choice of
 //! objects, its layout and its animations. A `Clip` is one animation.
 
+mod random;
+mod sizes;
+
 use crate::common::{example_story, run_to_end};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::figure::{
-    DeletionPicture, Drawing, Forecast, Overlays, Playback, Step, TooManyObjects, Viewport, Width,
+    DeletionPicture, Drawing, Forecast, Overlays, Playback, Scope, Step, TooManyObjects, Viewport, Width,
 };
 use kubeloupe_engine::lesson::Lesson;
 use kubeloupe_engine::picture::{Clip, Rect, Shape};
@@ -75,7 +78,13 @@ impl TestRun {
             DeletionPicture::default(),
             Vec::from_iter(roots.iter().map(|root| self.uid(root))),
         );
-        picture.select(self.0.world(), &roots)?;
+        picture.select(
+            self.0.world(),
+            Scope {
+                roots: &roots,
+                ..Scope::default()
+            },
+        )?;
         picture.include_run(self.0.world(), &self.0.recorder)?;
         Ok(picture)
     }
@@ -214,7 +223,10 @@ fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
         let mut run = TestRun::deleting_web(&owner_with_pods(count), "Foreground");
         let picture = run.picture(&[]).unwrap();
         let corners = |drawing: &Drawing| {
-            let objects = drawing.groups.iter().filter(|group| group.control_id().is_some());
+            let objects = drawing
+                .groups
+                .iter()
+                .filter(|group| group.key.starts_with("object:"));
             Vec::from_iter(objects.map(|group| (group.x, group.y)))
         };
         let initial_corners = corners(&run.draw(&picture, viewport));
@@ -237,39 +249,6 @@ fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
 }
 
 #[test]
-fn boxes_stay_in_place_while_objects_are_added_and_edited() {
-    let mut renamed = config_map("b", &["a"]);
-    renamed["metadata"]["name"] = "renamed".into();
-    let (a, c, d) = (
-        config_map("a", &[]),
-        config_map("c", &["a"]),
-        config_map("d", &["c"]),
-    );
-    let object_lists = [
-        vec![a.clone()],
-        vec![a.clone(), config_map("b", &[])],
-        vec![a.clone(), config_map("b", &["a"])],
-        vec![a.clone(), renamed.clone(), c.clone()],
-        vec![a.clone(), renamed, c.clone(), d.clone()],
-        vec![a, c, d],
-    ];
-    let (mut picture, mut first_positions) = (DeletionPicture::default(), BTreeMap::new());
-    for objects in object_lists {
-        let run = TestRun::new(&objects, json!([]));
-        picture.select(run.0.world(), &[]).unwrap();
-        let drawing = run.draw(&picture, DESKTOP);
-        assert_legible(&drawing, 13.0);
-        for (uid, rect) in boxes(&drawing) {
-            let position = (rect.x + rect.width / 2.0, rect.y);
-            assert_eq!(*first_positions.entry(uid).or_insert(position), position);
-        }
-    }
-    assert!(
-        first_positions["a"].1 < first_positions["c"].1 && first_positions["c"].1 < first_positions["d"].1
-    );
-}
-
-#[test]
 fn selected_objects_are_drawn_with_related_objects_up_to_a_limit() {
     let mut objects = owner_with_pods(DeletionPicture::MAX_OBJECTS);
     objects.extend([
@@ -281,7 +260,13 @@ fn selected_objects_are_drawn_with_related_objects_up_to_a_limit() {
     let drawn_uids = |roots: &[&str]| {
         let mut picture = DeletionPicture::default();
         let roots = Vec::from_iter(roots.iter().map(|root| run.uid(root)));
-        picture.select(run.0.world(), &roots)?;
+        picture.select(
+            run.0.world(),
+            Scope {
+                roots: &roots,
+                ..Scope::default()
+            },
+        )?;
         Ok(Vec::from_iter(boxes(&run.draw(&picture, DESKTOP)).into_keys()).join(" "))
     };
     assert_eq!(drawn_uids(&["b"]), Ok("a absent b c".into()));

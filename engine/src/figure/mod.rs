@@ -17,7 +17,9 @@ mod workloads;
 
 pub use crate::picture::Drawing;
 pub(crate) use deletion::Detail;
-pub use deletion::{DeletionPicture, Forecast, Overlays, Playback, Step, TooManyObjects};
+pub use deletion::{
+    Arrangement, DeletionPicture, Forecast, Overlays, Playback, Positions, Scope, Step, TooManyObjects,
+};
 pub use error::FigureError;
 pub(crate) use frame_file::to_json;
 pub use frame_file::{Frame, FrameFile, Sheet};

@@ -50,6 +50,12 @@ pub struct Group {
     /// Whether the group has a drag handle, from which the user can drag a line to another group that has one.
     #[serde(default, skip_serializing_if = "is_default")]
     handle: bool,
+    /// Whether the user can drag the group to another place.
+    #[serde(default, skip_serializing_if = "is_default")]
+    movable: bool,
+    /// For a line or its label, the keys of the groups at the start and at the end of the line.
+    #[serde(default, skip_serializing_if = "is_default")]
+    ends: Option<[String; 2]>,
     /// The opacity of the shapes that are added next. `None` is opaque.
     #[serde(skip)]
     opacity: Option<f64>,
@@ -206,6 +212,16 @@ impl Group {
     pub fn add_drag_handle(&mut self) -> &mut Self {
         self.handle = true;
         self
+    }
+
+    /// Lets the user drag this button to another place.
+    pub(crate) fn make_movable(&mut self) {
+        self.movable = true;
+    }
+
+    /// Makes a line or its label follow the groups with these keys, which are at the line's start and end.
+    pub(crate) fn attach_to(&mut self, ends: [String; 2]) {
+        self.ends = Some(ends);
     }
 
     /// The bounding box of the group's rectangles, without its offset.

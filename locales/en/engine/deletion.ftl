@@ -3,6 +3,11 @@
 deletion_will_be_deleted = will be deleted
 deletion_deleted_regardless = deleted anyway
 deletion_will_be_stuck = will be stuck
+deletion_stuck = stuck
+deletion_never_collected = never collected
+deletion_will_terminate = will terminate
+deletion_root_blocker = { $state }: root blocker
+deletion_blocker = { $state }: blocker
 deletion_will_be_orphaned = will be orphaned
 deletion_loses_owner = loses an owner
 deletion_will_be_replaced = will be replaced

@@ -12,6 +12,8 @@ figure_contains = contains
 figure_runs = runs
 figure_uses = uses
 figure_bound_to = bound to
+figure_defines = defines
+figure_affects = affects
 figure_time = Time: { $time }
 figure_queue = { $count ->
     [0] { $queue } is empty

@@ -3,6 +3,11 @@
 deletion_will_be_deleted = 将被删除
 deletion_deleted_regardless = 本就会被删除
 deletion_will_be_stuck = 将会卡住
+deletion_stuck = 卡住
+deletion_never_collected = 永不回收
+deletion_will_terminate = 将开始终止
+deletion_root_blocker = { $state }：根本阻塞点
+deletion_blocker = { $state }：阻塞点
 deletion_will_be_orphaned = 将被孤立
 deletion_loses_owner = 失去一个属主
 deletion_will_be_replaced = 将被替换

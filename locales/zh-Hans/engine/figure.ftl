@@ -12,6 +12,8 @@ figure_contains = 包含
 figure_runs = 运行
 figure_uses = 使用
 figure_bound_to = 绑定到
+figure_defines = 定义
+figure_affects = 影响
 figure_time = 时间：{ $time }
 figure_queue = { $count ->
     [0] { $queue } 为空

@@ -92,6 +92,10 @@ export interface Group {
   readonly control?: string,
   /** Whether the group has a drag handle, from which the user can drag a line to another group that has one. */
   readonly handle?: boolean,
+  /** Whether the user can drag the group to another place. */
+  readonly movable?: boolean,
+  /** For a line or its label, the keys of the groups at the start and at the end of the line. */
+  readonly ends?: [string, string],
 }
 
 /** A colour, named after its CSS custom property. */

@@ -3,7 +3,7 @@
 use js_sys::{Array, Function, Reflect};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::Viewport;
-use kubeloupe_engine::picture::{Clip, Rect};
+use kubeloupe_engine::picture::{Clip, Point, Rect};
 use serde::Deserialize;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -58,6 +58,11 @@ enum StageEvent {
     Connect {
         from: String,
         to: String,
+    },
+    Move {
+        control: String,
+        x: f64,
+        y: f64,
     },
     Progress {
         progress: Option<Progress>,
@@ -120,6 +125,9 @@ pub struct Props {
     /// Reports a drag from one control to another.
     #[prop_or_default]
     pub on_connect: Callback<(String, String)>,
+    /// Reports how far a control was moved, in the drawing's coordinates. It stays there until the next clip.
+    #[prop_or_default]
+    pub on_move: Callback<(String, Point)>,
     /// Reports a click beside all controls.
     #[prop_or_default]
     pub on_dismiss: Callback<()>,
@@ -202,6 +210,7 @@ fn dispatch(props: &Props, event: StageEvent, interactive: bool) {
             anchor: Rect { x, y, width, height },
         }),
         StageEvent::Connect { from, to } => props.on_connect.emit((from, to)),
+        StageEvent::Move { control, x, y } => props.on_move.emit((control, Point::new(x, y))),
         StageEvent::Progress { progress } => {
             let listener = props.playhead.0.borrow().clone();
             listener.emit(progress);

@@ -11,16 +11,18 @@ mod draw;
 mod layout;
 mod model;
 mod motion;
+mod positions;
 mod select;
 mod state;
 mod story;
 
 pub(crate) use details::Detail;
+pub use positions::Positions;
 pub(super) use story::{MAX_BOXES, new_painter};
 
 use super::Viewport;
 use crate::events::KeySteps;
-use crate::picture::{Clip, Drawing};
+use crate::picture::{Clip, Drawing, Point};
 use crate::recorder::Recorder;
 use crate::run::Run;
 use draw::Scene;
@@ -88,7 +90,15 @@ pub enum Forecast {
     Deleted,
     /// The object is removed even without this deletion.
     DeletedRegardless,
-    Stuck,
+    /// The object is or will be terminating, and nothing removes it.
+    Stuck {
+        /// Whether it waits for something other than the deletion of other objects.
+        is_root_blocker: bool,
+    },
+    /// Nobody deletes the object, although only a cycle or an invalid reference keeps it.
+    NeverCollected,
+    /// The object is still terminating when the forecast ends.
+    Terminating,
     Orphaned,
     /// The object loses an owner, but keeps another.
     LosesOwner,
@@ -102,10 +112,32 @@ pub struct Overlays<'a> {
     pub forecast: Option<&'a dyn Fn(Name) -> Option<Forecast>>,
     /// Whether the deletion destroys the data of a volume.
     pub destroys_data: Option<&'a dyn Fn(Name) -> bool>,
-    /// The selected object. The list layout for large graphs omits most edges, but shows this object's edges.
+    /// The selected object. The list layout omits most edges, but shows this object's edges.
     pub selected: Option<Name>,
     /// Whether to draw only the garbage collector. Its queues then show the items of the whole cluster.
     pub collector_only: bool,
+}
+
+/// What a picture is about. Objects are identified by UID.
+#[derive(Clone, Copy, Default)]
+pub struct Scope<'a> {
+    /// The objects that are drawn with their relatives. Without any, the whole cluster is drawn.
+    pub roots: &'a [Name],
+    /// The root whose deletion is previewed. It comes first.
+    pub target: Option<Name>,
+    /// The objects that its deletion affects, each with the object that causes this, if that is known.
+    pub effects: &'a [(Name, Option<Name>)],
+    /// Orders the objects. The order of the API server's storage can change when a cluster is loaded again.
+    pub rank: Option<&'a dyn Fn(Name) -> usize>,
+}
+
+/// The user's influence on the layout.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Arrangement {
+    /// Where the user put the boxes, or `None` if they cannot be moved.
+    pub positions: Option<Positions>,
+    /// Whether the user draws the objects. They then stay boxes, even if the picture scrolls.
+    pub is_drawing: bool,
 }
 
 /// There are more than [`DeletionPicture::MAX_OBJECTS`] objects to draw.
@@ -119,16 +151,16 @@ pub struct DeletionPicture {
     selection: Option<Model>,
     /// The objects in `selection`, and the ones that the run affects.
     model: Model,
+    arrangement: Arrangement,
     layout: LayoutCache,
 }
 
 impl DeletionPicture {
     pub const MAX_OBJECTS: usize = 200;
 
-    /// Chooses the objects with the UIDs `roots` and those related to them, or the whole cluster if there are no roots.
-    /// This scans the cluster. Boxes that were drawn before keep their places. After an error, the picture is empty.
-    pub fn select(&mut self, world: &World, roots: &[Name]) -> Result<(), TooManyObjects> {
-        self.selection = select::select(world, roots, Self::MAX_OBJECTS);
+    /// Chooses the objects to draw. This scans the cluster. After an error, the picture is empty.
+    pub fn select(&mut self, world: &World, scope: Scope<'_>) -> Result<(), TooManyObjects> {
+        self.selection = select::select(world, scope, Self::MAX_OBJECTS);
         self.set_model(self.selection.clone())
     }
 
@@ -151,9 +183,32 @@ impl DeletionPicture {
         result
     }
 
-    /// Gives the next drawing a new layout if a dependent is not below its owner.
-    pub fn reset_misplaced_layout(&mut self) {
-        self.layout.discard_if_misplaced();
+    /// Returns whether the arrangement has changed.
+    pub fn arrange(&mut self, arrangement: Arrangement) -> bool {
+        std::mem::replace(&mut self.arrangement, arrangement) != self.arrangement
+    }
+
+    /// Whether the boxes of the latest drawing can be moved.
+    pub fn is_movable(&self) -> bool {
+        self.layout.latest().is_some_and(|layout| layout.is_movable)
+    }
+
+    /// Whether the latest drawing would be different without the user's positions.
+    pub fn is_arranged(&self) -> bool {
+        self.layout
+            .latest()
+            .is_some_and(|layout| layout.graph.is_arranged)
+    }
+
+    /// The positions after one box of the latest drawing has moved by `offset`. They include all other boxes, which
+    /// then no longer move by themselves. `None` if the box cannot be moved.
+    pub fn positions_after_move(&self, uid: Name, offset: Point) -> Option<Positions> {
+        self.layout.latest()?.positions_after_move(uid, offset)
+    }
+
+    /// The UIDs of the objects and owners that have a box.
+    pub fn uids(&self) -> impl Iterator<Item = Name> {
+        self.model.entities.iter().map(|entity| entity.uid)
     }
 
     /// Whether the object or owner with this UID has a box.
@@ -161,6 +216,7 @@ impl DeletionPicture {
         self.model.entity_index(uid).is_some()
     }
 
+    /// In a large viewport, the drawing is smaller, has the same proportions, and must be scaled up.
     pub fn draw(&self, step: Step<'_>, overlays: &Overlays<'_>, viewport: Viewport, lang: Lang) -> Drawing {
         let state = State::read(&self.model, step, overlays.collector_only);
         self.scene(overlays, viewport, lang).draw(&state)
@@ -203,9 +259,10 @@ impl DeletionPicture {
             collector_only: overlays.collector_only,
             ..CollectorParts::ALL
         };
+        let viewport = layout::reduce_viewport(viewport, &self.model, parts);
         Scene {
             model: &self.model,
-            layout: self.layout.get(&self.model, parts, viewport),
+            layout: self.layout.get(&self.model, parts, viewport, &self.arrangement),
             overlays: *overlays,
             lang,
         }

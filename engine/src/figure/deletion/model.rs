@@ -6,12 +6,14 @@ use crate::picture::text_width;
 use crate::text::short_uid;
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, NODE, POD, VOLUME};
-use kubeloupe_core::object::{Name, ObjectKey};
+use kubeloupe_core::object::{Facts, Name, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::reference::ObjectRef;
 
 /// The width of a countdown or a status at a font size of 1.
 const STATUS_WIDTH_EM: f64 = 8.6;
+
+const OBJECT_PREFIX: &str = "object:";
 
 /// An object that exists at some step of the run, or an owner that appears only in references.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -26,12 +28,28 @@ pub(super) struct Entity {
     pub first_position: usize,
     pub is_namespace: bool,
     pub is_volume: bool,
+    /// Whether the picture needs to show its namespace.
+    pub shows_namespace: bool,
     /// The text rows with its namespace and UID, where the name alone is ambiguous.
     pub notes: Vec<String>,
     /// The number of rows below the name for which the layout reserves space.
     pub text_row_count: usize,
     /// The width of the longest row at a font size of 1.
     pub text_row_width_em: f64,
+}
+
+impl Entity {
+    pub(super) fn uid_text(&self) -> &str {
+        &self.id[OBJECT_PREFIX.len()..]
+    }
+
+    /// The name, with the namespace if that is shown.
+    pub(super) fn qualified_name(&self) -> String {
+        match self.shows_namespace {
+            true => format!("{}/{}", self.object_ref.namespace, self.object_ref.name),
+            false => self.object_ref.name.clone(),
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -41,6 +59,10 @@ pub(super) enum Relation {
     Runs,
     Uses,
     BoundTo,
+    /// From a CustomResourceDefinition to a custom resource.
+    Defines,
+    /// To an object that a deletion affects although no field relates them, such as a Service's Endpoints.
+    Affects,
 }
 
 /// A relation between two entities, by index. The layout puts `from` above `to`.
@@ -53,20 +75,36 @@ pub(super) struct Edge {
     pub first_position: usize,
 }
 
+/// The deletion that a picture previews. See [`Scope`](super::Scope).
+#[derive(Clone, Debug, Default)]
+pub(super) struct Preview {
+    pub target: Option<Name>,
+    pub effects: Vec<(Name, Option<Name>)>,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Model {
     pub entities: Vec<Entity>,
     pub edges: Vec<Edge>,
     /// Whether there is a reference without `blockOwnerDeletion` (index 0), and one with it (index 1).
     pub reference_types_present: [bool; 2],
+    preview: Preview,
     records: Vec<ObjectRecord>,
     by_uid: Map<Name, usize>,
 }
 
 impl Model {
     /// `None` if there are more than `limit` entities.
-    pub(super) fn new(world: &World, records: Vec<ObjectRecord>, limit: usize) -> Option<Self> {
-        let mut model = Model::default();
+    pub(super) fn new(
+        world: &World,
+        records: Vec<ObjectRecord>,
+        preview: Preview,
+        limit: usize,
+    ) -> Option<Self> {
+        let mut model = Model {
+            preview,
+            ..Model::default()
+        };
         let cluster = world.cluster();
         for ObjectRecord { object, position, .. } in &records {
             let is_kind = |kind| cluster.is_kind(object.kind, kind);
@@ -96,6 +134,8 @@ impl Model {
         for record in &records {
             model.add_non_owner_edges(world, record);
         }
+        model.add_definition_edges(&records);
+        model.add_effect_edges();
         model.add_notes(world);
         Some(Model { records, ..model })
     }
@@ -117,6 +157,7 @@ impl Model {
         Model::new(
             world,
             self.records.iter().chain(affected).cloned().collect(),
+            self.preview.clone(),
             limit,
         )
     }
@@ -142,7 +183,10 @@ impl Model {
                 .filter(|owner| is_shown(owner.uid))
                 .collect();
         }
-        Model::new(world, records, limit)
+        let mut model = Model::new(world, records, Preview::default(), limit)?;
+        // A figure includes a CustomResourceDefinition mostly to declare a kind.
+        model.edges.retain(|edge| edge.relation != Relation::Defines);
+        Some(model)
     }
 
     /// Orders the objects like `uids`. Others come last.
@@ -153,6 +197,11 @@ impl Model {
 
     pub(super) fn entity_index(&self, uid: Name) -> Option<usize> {
         self.by_uid.get(&uid).copied()
+    }
+
+    /// The entity whose deletion is previewed.
+    pub(super) fn target(&self) -> Option<usize> {
+        self.entity_index(self.preview.target?)
     }
 
     /// The first owner of an entity.
@@ -173,7 +222,7 @@ impl Model {
 
     fn add_entity(&mut self, world: &World, uid: Name, entity: impl FnOnce() -> Entity) -> usize {
         *self.by_uid.entry(uid).or_insert_with(|| {
-            let id = format!("object:{}", world.cluster().names.text(uid));
+            let id = format!("{OBJECT_PREFIX}{}", world.cluster().names.text(uid));
             self.entities.push(Entity { uid, id, ..entity() });
             self.entities.len() - 1
         })
@@ -201,6 +250,10 @@ impl Model {
         };
         let text = |name| world.cluster().names.text(name).to_owned();
         for reference in &meta.owner_references {
+            // Such an owner is outside the picture, and must not look absent.
+            if self.entity_index(reference.uid).is_none() && owner_exists(world, reference, meta.namespace) {
+                continue;
+            }
             let owner = self.add_entity(world, reference.uid, || Entity {
                 object_ref: ObjectRef {
                     kind: text(reference.kind),
@@ -260,8 +313,58 @@ impl Model {
         }
     }
 
+    fn add_definition_edges(&mut self, records: &[ObjectRecord]) {
+        for definition in records {
+            let Facts::Crd(facts) = definition.object.facts else {
+                continue;
+            };
+            for record in records
+                .iter()
+                .filter(|record| Some(record.object.kind) == facts.defines)
+            {
+                let [from, to] = [definition, record].map(|record| self.by_uid[&record.object.meta.uid]);
+                self.add_edge(from, Relation::Defines, to, record.position);
+            }
+        }
+    }
+
+    /// Connects each affected object that no edge leads to with its cause, or else with the target.
+    fn add_effect_edges(&mut self) {
+        let Some(target) = self.target() else { return };
+        for (uid, cause) in self.preview.effects.clone() {
+            let cause = cause.and_then(|cause| self.entity_index(cause)).unwrap_or(target);
+            if let Some(entity) = self.entity_index(uid)
+                && self.edges.iter().all(|edge| edge.to != entity)
+                && !self.leads_to(entity, target)
+            {
+                let cause = if self.leads_to(entity, cause) {
+                    target
+                } else {
+                    cause
+                };
+                self.add_edge(cause, Relation::Affects, entity, 0);
+            }
+        }
+    }
+
+    /// Whether `from` is `to`, or a path of edges leads there.
+    fn leads_to(&self, from: usize, to: usize) -> bool {
+        let (mut reached, mut next) = (vec![from], 0);
+        while let Some(&entity) = reached.get(next) {
+            for edge in self.edges.iter().filter(|edge| edge.from == entity) {
+                if !reached.contains(&edge.to) {
+                    reached.push(edge.to);
+                }
+            }
+            next += 1;
+        }
+        reached.contains(&to)
+    }
+
     /// Fills in [`Entity::notes`].
     fn add_notes(&mut self, world: &World) {
+        let target = self.target().map(|target| &self.entities[target]);
+        let has_cluster_scoped_target = target.is_some_and(|target| target.object_ref.namespace.is_empty());
         for index in 0..self.entities.len() {
             let Entity { uid, object_ref, .. } = &self.entities[index];
             let others = || self.entities.iter().map(|other| &other.object_ref);
@@ -270,7 +373,10 @@ impl Model {
                 |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != object_ref.namespace;
             let has_namespace_box = (0..self.entities.len())
                 .any(|other| self.entities[other].is_namespace && self.is_in_namespace(index, other));
-            if !object_ref.namespace.is_empty() && !has_namespace_box && others().any(is_in_other_namespace) {
+            let shows_namespace = !object_ref.namespace.is_empty()
+                && !has_namespace_box
+                && (has_cluster_scoped_target || others().any(is_in_other_namespace));
+            if shows_namespace {
                 notes.push(format!("ns: {}", object_ref.namespace));
             }
             if others().filter(|&other| other == object_ref).count() > 1 {
@@ -282,7 +388,26 @@ impl Model {
                 .iter()
                 .map(|note| text_width(note, 1.0))
                 .fold(entity.text_row_width_em, f64::max);
-            entity.notes = notes;
+            (entity.notes, entity.shows_namespace) = (notes, shows_namespace);
         }
     }
+}
+
+/// Whether the API server stores the owner that a reference from this namespace names.
+fn owner_exists(world: &World, reference: &OwnerReference, namespace: Name) -> bool {
+    let kinds = &world.cluster().kinds;
+    let owner = kinds
+        .find_served(reference.api_version, reference.kind)
+        .and_then(|kind| {
+            world.api().get(&ObjectKey {
+                kind,
+                namespace: if kinds.get(kind).is_namespaced() {
+                    namespace
+                } else {
+                    Name::EMPTY
+                },
+                name: reference.name,
+            })
+        });
+    owner.is_some_and(|owner| owner.meta.uid == reference.uid)
 }

@@ -1,16 +1,18 @@
 //! Chooses the objects to draw.
 
-use super::model::Model;
+use super::Scope;
+use super::model::{Model, Preview};
 use crate::events::ObjectRecord;
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, NODE, POD, VOLUME};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
-/// The objects with the UIDs `roots` and those related to them, or all objects if `roots` is empty. `None` if they
-/// exceed `limit`.
-pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Model> {
+/// The objects of a scope, or `None` if they exceed `limit`.
+pub(super) fn select(world: &World, scope: Scope<'_>, limit: usize) -> Option<Model> {
+    let roots = scope.roots;
     let mut objects: Vec<&Arc<Object>> = if roots.is_empty() {
         let objects = world
             .api()
@@ -20,8 +22,8 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
     } else {
         let index = ObjectIndex::new(world);
         index
-            .related_objects(roots, true, limit)
-            .or_else(|| index.related_objects(roots, false, limit))?
+            .related_objects(scope, true, limit)
+            .or_else(|| index.related_objects(scope, false, limit))?
     };
     // Add the omitted Namespaces and Leases that own a selected object.
     if roots.is_empty() && objects.len() <= limit {
@@ -33,11 +35,24 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
             .filter(|object| is_omitted_by_default(world, object));
         objects.extend(omitted_objects.filter(|object| owners.contains(&object.meta.uid)));
     }
+    if let Some(rank) = scope.rank {
+        sort_by_key(&mut objects, |object| rank(object.meta.uid));
+    }
+    if let Some(index) = objects
+        .iter()
+        .position(|object| Some(object.meta.uid) == scope.target)
+    {
+        objects[..=index].rotate_right(1);
+    }
     let records: Vec<_> = objects
         .iter()
         .map(|object| ObjectRecord::new(world, object, 0))
         .collect();
-    Model::new(world, records, limit)
+    let preview = Preview {
+        target: scope.target,
+        effects: scope.effects.to_vec(),
+    };
+    Model::new(world, records, preview, limit)
 }
 
 /// Whether an object is omitted by default: it is a Node's Lease, or a Namespace that is not being deleted.
@@ -63,11 +78,11 @@ impl<'a> ObjectIndex<'a> {
         ObjectIndex { world, by_uid }
     }
 
-    /// The roots, the objects that they contain, own or use, and the owners of all of these. `with_siblings` adds the
-    /// other dependents of the roots' owners.
+    /// The roots, the objects that they contain, own or use, the owners of all of these, and what the deletion affects.
+    /// `with_siblings` adds the other dependents of the roots' owners.
     fn related_objects(
         &self,
-        roots: &[Name],
+        Scope { roots, effects, .. }: Scope<'_>,
         with_siblings: bool,
         limit: usize,
     ) -> Option<Vec<&'a Arc<Object>>> {
@@ -75,32 +90,21 @@ impl<'a> ObjectIndex<'a> {
         if with_siblings {
             self.add_owners(&mut selected_uids);
         }
+        // The owners and claims of a Node's Pods outlast the Node, and would hide what happens to it.
+        let mut without_relatives: Set<Name> =
+            effects.iter().take(limit + 1).map(|effect| effect.0).collect();
         for root in roots
             .iter()
             .take(limit + 1)
             .filter_map(|uid| self.by_uid.get(uid))
         {
-            selected_uids.extend(self.contents(root).into_iter().take(limit + 1));
+            let uids = match root.facts {
+                Facts::Node(_) => &mut without_relatives,
+                _ => &mut selected_uids,
+            };
+            uids.extend(self.contents(root).into_iter().take(limit + 1));
         }
-
-        // Each pass adds at least one level of dependents.
-        let mut previous_count = 0;
-        while previous_count < selected_uids.len() {
-            previous_count = selected_uids.len();
-            for (&uid, object) in self.by_uid.iter() {
-                if object
-                    .meta
-                    .owner_references
-                    .iter()
-                    .any(|owner| selected_uids.contains(&owner.uid))
-                {
-                    selected_uids.insert(uid);
-                }
-                if selected_uids.len() > limit {
-                    return None;
-                }
-            }
-        }
+        self.add_dependents(&mut selected_uids, limit)?;
         for kind in [CLAIM, VOLUME] {
             let selected_objects: Vec<_> = selected_uids
                 .iter()
@@ -124,11 +128,31 @@ impl<'a> ObjectIndex<'a> {
             }
         }
         self.add_owners(&mut selected_uids);
+        selected_uids.extend(without_relatives.iter().copied());
         let objects = self
             .by_uid
             .values()
             .filter(|object| selected_uids.contains(&object.meta.uid));
         (selected_uids.len() <= limit).then(|| objects.copied().collect())
+    }
+
+    /// Returns `None` if the selection then exceeds `limit`.
+    fn add_dependents(&self, selected_uids: &mut Set<Name>, limit: usize) -> Option<()> {
+        // Each pass adds at least one level of dependents.
+        let mut previous_count = 0;
+        while previous_count < selected_uids.len() {
+            previous_count = selected_uids.len();
+            for (&uid, object) in self.by_uid.iter() {
+                let mut owners = object.meta.owner_references.iter();
+                if owners.any(|owner| selected_uids.contains(&owner.uid)) {
+                    selected_uids.insert(uid);
+                }
+                if selected_uids.len() > limit {
+                    return None;
+                }
+            }
+        }
+        Some(())
     }
 
     fn add_owners(&self, selected_uids: &mut Set<Name>) {
@@ -157,8 +181,16 @@ impl<'a> ObjectIndex<'a> {
         Some(self.world.api().get(&key)?.meta.uid)
     }
 
-    /// The objects in a Namespace, the Pods on a Node, the Pods that use a claim, or the claims that name a volume.
+    /// The objects in a Namespace, the custom resources of a CRD, the Pods on a Node, the Pods that use a claim, or the
+    /// claims that name a volume.
     fn contents(&self, root: &Object) -> Vec<Name> {
+        if let Facts::Crd(facts) = root.facts {
+            let instances = self
+                .by_uid
+                .values()
+                .filter(|object| Some(object.kind) == facts.defines);
+            return instances.map(|object| object.meta.uid).collect();
+        }
         let cluster = self.world.cluster();
         let [is_namespace, is_node, is_claim, is_volume] =
             [NAMESPACE, NODE, CLAIM, VOLUME].map(|kind| cluster.is_kind(root.kind, kind));

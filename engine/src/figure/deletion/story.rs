@@ -7,7 +7,7 @@ use super::draw::Scene;
 use super::layout::{CollectorParts, LayoutCache};
 use super::model::Model;
 use super::state::{Row, State};
-use super::{Overlays, Step, motion, select};
+use super::{Arrangement, Overlays, Scope, Step, motion, select};
 use crate::events::KeyEvent;
 use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{FigureError, StoryOptions, Viewport};
@@ -66,7 +66,8 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     let (run, scenario_objects) = (&mut *finished_run.run, &finished_run.scenario.objects);
     run.seek(0)?;
     let too_many_objects_error = || FigureError::TooManyObjects(MAX_BOXES);
-    let mut model = select::select(run.world(), &[], 4 * MAX_BOXES).ok_or_else(too_many_objects_error)?;
+    let mut model =
+        select::select(run.world(), Scope::default(), 4 * MAX_BOXES).ok_or_else(too_many_objects_error)?;
     let uids: Vec<_> = scenario_objects.iter().map(|object| object.meta.uid).collect();
     for (index, object) in scenario_objects.iter().enumerate() {
         if let Some(first_index) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
@@ -173,7 +174,9 @@ impl StoryPainter {
     fn scene(&self, viewport: Viewport, lang: Lang) -> Scene<'_> {
         Scene {
             model: &self.model,
-            layout: self.layout.get(&self.model, self.parts, viewport),
+            layout: self
+                .layout
+                .get(&self.model, self.parts, viewport, &Arrangement::default()),
             overlays: Overlays::default(),
             lang,
         }

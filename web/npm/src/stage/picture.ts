@@ -88,6 +88,17 @@ export class Picture {
     tick();
   }
 
+  /** The drawing at which the picture rests. `undefined` while it moves. */
+  protected get resting(): Drawing | undefined {
+    return this.element.hasAttribute("data-moving") ? undefined : this.#drawing;
+  }
+
+  /** Shows a drawing at once. The next clip starts from it. */
+  protected show(drawing: Drawing): void {
+    this.#drawing = drawing;
+    this.stop();
+  }
+
   /** Sets the role and the accessible name of a group's element. */
   protected describe(element: SVGElement, { label, subject }: Group): void {
     update(element, { role: label && "img", "aria-label": label, "data-subject": subject });

@@ -22,20 +22,30 @@ impl Focus {
         catalog.entry_count() <= MAX_SMALL_CLUSTER
     }
 
-    /// With `narrow`, a new deletion replaces everything else in the picture.
-    pub fn set_targets(&mut self, targets: Vec<Name>, narrow: bool) {
-        if narrow && !targets.is_empty() && targets != self.targets {
+    /// A new deletion replaces everything else in the picture, unless the picture `stays_whole`. Returns whether the
+    /// targets have changed.
+    pub fn set_targets(&mut self, targets: Vec<Name>, stays_whole: bool) -> bool {
+        let is_new = targets != self.targets;
+        if is_new && !targets.is_empty() && !(stays_whole && self.whole_cluster) {
             self.whole_cluster = false;
             self.pinned.clear();
         }
         self.targets = targets;
+        is_new
+    }
+
+    /// The object whose deletion the picture is about.
+    pub fn target(&self) -> Option<Name> {
+        self.targets.first().copied().filter(|_| !self.whole_cluster)
     }
 
     /// Adds a newly selected object unless it `is_shown`. It replaces the one that was added before, unless it
     /// `is_new`: a new object joins the others, so that it can be connected to them.
     pub fn select(&mut self, selected: Option<Name>, is_shown: bool, is_new: bool) {
         let changed = std::mem::replace(&mut self.selected, selected) != selected;
-        if let Some(uid) = selected.filter(|_| changed && !is_shown) {
+        if let Some(uid) =
+            selected.filter(|uid| changed && !is_shown && (self.whole_cluster || !self.targets.contains(uid)))
+        {
             self.pinned.retain(|_| is_new || self.whole_cluster);
             self.pinned.push(uid);
         }

@@ -1,11 +1,32 @@
 //! Translates a forecast into the painter's marks.
 
 use crate::cluster::{Catalog, Mark, Outcomes};
-use kubeloupe_core::analyse::{ObjectOutcome, Verdict};
+use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::Name;
-use kubeloupe_engine::figure::Forecast;
+use kubeloupe_engine::figure::{DeletionPicture, Forecast};
 
-pub fn forecast_of(catalog: &Catalog, outcomes: &Outcomes, uid: Name) -> Option<Forecast> {
+/// The part of a run that the picture shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Phase {
+    Start,
+    Middle,
+    End,
+}
+
+/// The mark of an object. At the start, that is its forecast. Later, it is only marked if it is stuck or never
+/// collected by then.
+pub fn mark_of(catalog: &Catalog, outcomes: &Outcomes, phase: Phase, uid: Name) -> Option<Forecast> {
+    let verdict = outcomes.verdict(catalog.by_uid(uid)?)?;
+    let is_shown = match (phase, verdict.fate) {
+        (Phase::Start, _) | (Phase::End, ObjectOutcome::Stuck | ObjectOutcome::Uncollectable) => true,
+        (Phase::Middle, ObjectOutcome::Stuck) => verdict.anyway && verdict.object.meta.is_deleting(),
+        (Phase::Middle, ObjectOutcome::Uncollectable) => verdict.anyway,
+        _ => false,
+    };
+    is_shown.then(|| forecast_of(catalog, outcomes, uid))?
+}
+
+fn forecast_of(catalog: &Catalog, outcomes: &Outcomes, uid: Name) -> Option<Forecast> {
     let id = catalog.by_uid(uid)?;
     let verdict = outcomes.verdict(id)?;
     let keeps_an_owner = catalog.get(id).owners.iter().any(|link| {
@@ -18,13 +39,58 @@ pub fn forecast_of(catalog: &Catalog, outcomes: &Outcomes, uid: Name) -> Option<
     Some(match verdict.fate {
         ObjectOutcome::Deleted if verdict.anyway => Forecast::DeletedRegardless,
         ObjectOutcome::Deleted => Forecast::Deleted,
-        ObjectOutcome::Stuck | ObjectOutcome::Uncollectable | ObjectOutcome::Deleting => Forecast::Stuck,
+        ObjectOutcome::Stuck => Forecast::Stuck {
+            is_root_blocker: is_root_blocker(outcomes, verdict),
+        },
+        ObjectOutcome::Uncollectable => Forecast::NeverCollected,
+        ObjectOutcome::Deleting => Forecast::Terminating,
         ObjectOutcome::Orphaned if keeps_an_owner => Forecast::LosesOwner,
         ObjectOutcome::Orphaned => Forecast::Orphaned,
         ObjectOutcome::Kept | ObjectOutcome::Created | ObjectOutcome::Changed | ObjectOutcome::Untouched => {
             return None;
         }
     })
+}
+
+/// Whether a stuck object waits for anything but the deletion of other objects.
+fn is_root_blocker(outcomes: &Outcomes, verdict: &Verdict) -> bool {
+    let is_object = |wait: &WaitsFor| matches!(wait, WaitsFor::Dependent(_) | WaitsFor::Instance(_));
+    verdict.waits_for.iter().any(|wait| match wait {
+        WaitsFor::Dependent(_) | WaitsFor::Instance(_) => false,
+        // Built-in controllers remove these once the objects are gone.
+        &WaitsFor::Finalizer(name) => {
+            let waits_for_objects = name == Name::CUSTOM_RESOURCE_CLEANUP
+                || outcomes.impact.cluster.names.text(name) == "kubernetes.io/pvc-protection";
+            !(waits_for_objects && verdict.waits_for.iter().any(is_object))
+        }
+        WaitsFor::NamespaceContent => !outcomes.impact.forecast.verdicts.iter().any(|other| {
+            other.fate == ObjectOutcome::Stuck && other.object.meta.namespace == verdict.object.meta.name
+        }),
+        WaitsFor::Kubelet
+        | WaitsFor::NoNode
+        | WaitsFor::SilentNode(_)
+        | WaitsFor::Refusal(_)
+        | WaitsFor::UnmappedKind { .. } => true,
+    })
+}
+
+/// The objects that the planned deletion removes, blocks or orphans, each with the object that causes this, if that is
+/// known. `None` if the outcomes include the user's later actions.
+pub fn effects(catalog: &Catalog, outcomes: &Outcomes) -> Option<Vec<(Name, Option<Name>)>> {
+    let verdicts = outcomes.impact.relevant_verdicts().filter(|verdict| {
+        matches!(
+            Mark::of(verdict.fate),
+            Mark::Deleted | Mark::Stuck | Mark::Waiting | Mark::Orphaned
+        ) && catalog.of_object(&verdict.object).is_some()
+    });
+    let effects = verdicts
+        .take(2 * DeletionPicture::MAX_OBJECTS + 1)
+        .map(|verdict| {
+            let mut own_steps = verdict.why.iter().filter(|step| step.of.is_none());
+            let cause = own_steps.find_map(|step| step.refs.last());
+            (verdict.object.meta.uid, cause.map(|cause| cause.uid))
+        });
+    (!outcomes.impact.forecast.question.delete.is_empty()).then(|| effects.collect())
 }
 
 /// Whether a volume's data is destroyed, at once or after operators remove their finalizers.

@@ -2,14 +2,14 @@
 
 use super::canvas::Surface;
 use super::focus::Focus;
-use super::marks::{destroyed_volumes, destroys_data, forecast_of};
+use super::marks::{Phase, destroyed_volumes, destroys_data, effects, mark_of};
 use super::palette::Palette;
 use crate::browser::SavedPicture;
 use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
 use crate::lenses::deletion::model::{DeletionSession, Frame};
 use crate::lenses::deletion::state::DeletionStores;
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_engine::figure::{DeletionPicture, Overlays, Playback, Step, Viewport};
+use kubeloupe_engine::figure::{DeletionPicture, Forecast, Overlays, Playback, Scope, Step, Viewport};
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -71,6 +71,12 @@ pub struct Presenter {
     generation: Option<u64>,
     source: Option<Rc<Source>>,
     root_uids: Vec<Name>,
+    /// Whether the cluster is small or authored, and so stays whole when a deletion is planned.
+    stays_whole: bool,
+    /// What the planned deletion affects, unless the whole cluster is shown.
+    effects: Vec<(Name, Option<Name>)>,
+    /// The marks of the drawn objects, and the number of destroyed volumes.
+    marks: (Vec<(Name, Forecast)>, usize),
     outcomes: Option<Rc<Outcomes>>,
     /// What the clip was drawn for.
     layout: Option<(Viewport, Lang, Content)>,
@@ -101,19 +107,24 @@ impl Presenter {
         if self.generation != Some(inputs.generation) {
             *self = Presenter::default();
             self.generation = Some(inputs.generation);
-            self.focus.whole_cluster = inputs.is_authored || Focus::is_small(&inputs.source.catalog);
+            self.stays_whole = inputs.is_authored || Focus::is_small(&inputs.source.catalog);
+            self.focus.whole_cluster = self.stays_whole;
         }
         let new_source = self.source.replace(inputs.source.clone()).as_ref() != Some(&inputs.source);
         let before = (self.picture.scope, self.focus.selected);
-        self.update_focus(inputs, new_source);
+        let new_outcomes = std::mem::replace(&mut self.outcomes, inputs.outcomes.clone()) != self.outcomes;
+        let new_targets = self.update_focus(inputs, new_source);
+        let new_effects = self.update_effects(
+            inputs,
+            new_targets,
+            new_outcomes || before.0 != self.picture.scope,
+        );
         let run_ended = inputs.frame.is_none() && self.revision != 0;
-        let new_objects = new_source || run_ended || before.0 != self.picture.scope;
+        let new_objects = new_source || run_ended || new_effects || before.0 != self.picture.scope;
         self.update_content(stores, inputs, new_objects);
         // Among many objects, the painter draws only the edges of the selected one.
         let new_scope =
             before.0 != self.picture.scope || (before.1 != self.focus.selected && !inputs.is_playing);
-        let old_outcomes = std::mem::replace(&mut self.outcomes, inputs.outcomes.clone());
-        let new_outcomes = old_outcomes != self.outcomes;
         let frame = inputs.frame.as_deref();
         let (position, revision) = frame.map_or((0, 0), |frame| (frame.position, frame.revision));
         let stepped_from = frame
@@ -122,11 +133,10 @@ impl Presenter {
         let layout = inputs
             .viewport
             .map(|viewport| (viewport, inputs.lang, self.picture.content));
-        // During playback, only the loss of data is drawn from the forecast, and new objects appear at their step.
-        let destroyed = |outcomes: &Option<Rc<Outcomes>>| outcomes.as_deref().map_or(0, destroyed_volumes);
+        // During playback, new objects appear at their step, and a new drawing would cut the motion short.
         let new_marks = match position {
             0 => new_objects || new_outcomes,
-            _ => new_outcomes && destroyed(&old_outcomes) != destroyed(&self.outcomes),
+            _ => new_outcomes && self.marks != self.read_marks(inputs),
         };
         let motion = match stepped_from {
             _ if layout != self.layout => Some(Motion::Jump(Transition::Change(0))),
@@ -136,10 +146,6 @@ impl Presenter {
                 .pending
                 .or((new_scope || new_marks).then_some(Motion::Jump(Transition::CHANGE))),
         };
-        // Boxes stay in place while the user draws, so a new dependent can be beside its owner.
-        if self.position == 0 && position > 0 {
-            self.painter.reset_misplaced_layout();
-        }
         (self.layout, self.position, self.revision, self.pending) = (layout, position, revision, motion);
         if !matches!(self.picture.content, Content::Objects | Content::Canvas) {
             self.picture.clip = None;
@@ -159,13 +165,14 @@ impl Presenter {
         Some(palette.export(drawing.groups, Rect::new(0.0, 0.0, drawing.width, drawing.height)))
     }
 
-    fn update_focus(&mut self, inputs: &Inputs, new_source: bool) {
+    /// Returns whether the targets have changed.
+    fn update_focus(&mut self, inputs: &Inputs, new_source: bool) -> bool {
         let (catalog, content) = (&inputs.source.catalog, self.picture.content);
         let uid = |id: &ObjectId| catalog.get(*id).identity.uid;
         // The canvas has no motion, so a deletion is better seen alone.
-        self.focus.set_targets(
+        let new_targets = self.focus.set_targets(
             inputs.targets.iter().map(uid).collect(),
-            content == Content::Canvas,
+            self.stays_whole && content != Content::Canvas,
         );
         let is_shown = inputs.selected.is_some_and(|id| match content {
             Content::Objects => self.painter.contains(uid(&id)),
@@ -177,18 +184,58 @@ impl Presenter {
         self.picture.roots = self.focus.roots(catalog);
         let root_uids = self.picture.roots.iter().map(uid).collect();
         self.picture.scope += u64::from(std::mem::replace(&mut self.root_uids, root_uids) != self.root_uids);
+        new_targets
+    }
+
+    /// Returns whether the picture must be selected again. The effects stay while another forecast is computed.
+    fn update_effects(&mut self, inputs: &Inputs, new_targets: bool, may_differ: bool) -> bool {
+        if !new_targets && !may_differ {
+            return false;
+        }
+        let outcomes = inputs.outcomes.as_deref();
+        let effects = match outcomes.and_then(|outcomes| effects(&inputs.source.catalog, outcomes)) {
+            _ if self.focus.target().is_none() => Vec::new(),
+            Some(effects) => effects,
+            None if new_targets => Vec::new(),
+            None => return false,
+        };
+        let is_changed = std::mem::replace(&mut self.effects, effects) != self.effects;
+        is_changed || new_targets && self.focus.target().is_some()
+    }
+
+    fn read_marks(&self, inputs: &Inputs) -> (Vec<(Name, Forecast)>, usize) {
+        let Some(outcomes) = &inputs.outcomes else {
+            return Default::default();
+        };
+        let phase = match inputs.frame.as_deref().filter(|frame| frame.position > 0) {
+            None => Phase::Start,
+            Some(frame) if frame.is_end() => Phase::End,
+            Some(_) => Phase::Middle,
+        };
+        let mark = |uid| Some((uid, mark_of(&inputs.source.catalog, outcomes, phase, uid)?));
+        (
+            self.painter.uids().filter_map(mark).collect(),
+            destroyed_volumes(outcomes),
+        )
     }
 
     fn update_content(&mut self, stores: &DeletionStores, inputs: &Inputs, new_objects: bool) {
         let (catalog, whole_cluster) = (&inputs.source.catalog, self.focus.whole_cluster);
         let has_subject = inputs.frame.is_some() || !self.root_uids.is_empty();
+        let rank = |uid| catalog.by_uid(uid).map_or(usize::MAX, |id| id.0 as usize);
+        let scope = Scope {
+            roots: &self.root_uids,
+            target: self.focus.target(),
+            effects: &self.effects,
+            rank: Some(&rank),
+        };
         self.picture.content = match self.picture.content {
             _ if !has_subject && is_blank(catalog) => Content::Empty,
             _ if !has_subject && !whole_cluster => Content::Summary,
             content @ (Content::Objects | Content::Canvas) if !new_objects => content,
             _ => match stores
                 .workspace
-                .with_initial_world(|world| self.painter.select(world, &self.root_uids))
+                .with_initial_world(|world| self.painter.select(world, scope))
             {
                 Some(Ok(())) => Content::Objects,
                 Some(Err(_)) => Content::Canvas,
@@ -204,7 +251,6 @@ impl Presenter {
     fn draw(&mut self, stores: &DeletionStores, inputs: &Inputs, motion: Motion) -> Option<Clip> {
         let (viewport, lang, position) = (inputs.viewport?, inputs.lang, self.position);
         let (catalog, outcomes) = (&inputs.source.catalog, inputs.outcomes.as_deref());
-        let forecast = |uid| forecast_of(catalog, outcomes?, uid);
         let destroys_data = |uid| outcomes.is_some_and(|outcomes| destroys_data(catalog, outcomes, uid));
         if inputs.frame.is_some() && self.picture.content == Content::Objects {
             let included = stores
@@ -215,8 +261,10 @@ impl Presenter {
                 self.picture.content = Content::Canvas;
             }
         }
+        self.marks = self.read_marks(inputs);
+        let forecast = |uid| Some(self.marks.0.iter().find(|mark| mark.0 == uid)?.1);
         let marks = Overlays {
-            forecast: (position == 0).then_some(&forecast as &dyn Fn(Name) -> _),
+            forecast: Some(&forecast),
             destroys_data: Some(&destroys_data),
             selected: self.focus.selected,
             collector_only: self.picture.content == Content::Canvas,

@@ -5,12 +5,16 @@ use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
 use crate::events::{EdgeState, Operation};
+use crate::figure::deletion::layout::{Form, LABELLED_INDENT};
 use crate::figure::deletion::model::{Edge, Relation};
 use crate::figure::deletion::state::{Presence, State};
-use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, text_width};
+use crate::picture::{Drawing, Group, Ink, Line, Pen, Rect, Stroke, text_width};
 
 /// The maximum number of edges in the list layout, which draws the objects as small tiles, sorted by kind.
 const MAX_LIST_EDGES: usize = 8;
+
+/// The width of the area along an owner reference in which a click selects it.
+const CLICK_WIDTH: f64 = 18.0;
 
 #[derive(Clone, Copy)]
 struct Style {
@@ -46,7 +50,7 @@ impl Scene<'_> {
         // which the other edges meet their boxes stay the same.
         let (mut links, mut styles): (Vec<Link>, Vec<Option<Style>>) = Default::default();
         for (index, &edge) in self.model.edges.iter().enumerate() {
-            if !self.shows_edge(edge, state) || graph.is_list_layout && links.len() == MAX_LIST_EDGES {
+            if !self.shows_edge(edge, state) || graph.form == Form::List && links.len() == MAX_LIST_EDGES {
                 continue;
             }
             let (ends, style) = (
@@ -80,9 +84,17 @@ impl Scene<'_> {
             let badge_overhang = boxes[target]
                 .as_ref()
                 .map_or(0.0, |object| object.rect.y - object.outline().y);
-            let route = match graph.is_list_layout {
-                true => link.route_between_tiles(),
-                false => route_link(&links, index, badge_overhang, &obstacles, self.layout.graph_area),
+            let route = match graph.form {
+                Form::List => link.route_in_list(graph),
+                Form::Outline if self.is_tree_edge(edge) => link.route_to_child(),
+                Form::Outline => link.route_beside_lines(edge.from),
+                Form::Boxes => {
+                    // Boxes that the user moved form no rows, so only those between the ends matter.
+                    let span = link.ends[0].union(&link.ends[1]);
+                    let mut obstacles = obstacles.clone();
+                    obstacles.retain(|rect| !graph.is_arranged || rect.intersects(&span));
+                    route_link(&links, index, badge_overhang, &obstacles, self.layout.graph_area)
+                }
             };
             // An owner reference points from the dependent to its owner.
             let route = if edge.relation == Relation::Owns {
@@ -95,17 +107,26 @@ impl Scene<'_> {
         routed_edges.collect()
     }
 
+    fn is_tree_edge(&self, edge: Edge) -> bool {
+        self.layout.graph.tree_parents.get(edge.to) == Some(&Some(edge.from))
+    }
+
     /// Whether the layout shows an edge. A border around a Namespace's contents replaces the edges to them. The list
     /// layout shows only the edges of the selected object and of the item that the garbage collector's worker is
     /// processing.
     fn shows_edge(&self, edge: Edge, state: &State) -> bool {
         let graph = &self.layout.graph;
-        if edge.relation == Relation::Contains && (graph.is_list_layout || graph.namespace_border.is_some()) {
+        if edge.relation == Relation::Contains
+            && (graph.form == Form::List || graph.namespace_border.is_some())
+        {
+            return false;
+        }
+        if edge.relation == Relation::Affects && graph.form == Form::List {
             return false;
         }
         let [from, to] = [edge.from, edge.to].map(|entity| Some(self.model.entities[entity].uid));
         let worker_item_uid = state.activity.attempt.as_ref().map(|attempt| attempt.item.uid);
-        !graph.is_list_layout
+        graph.form != Form::List
             || [from, to].contains(&self.overlays.selected)
             || edge.relation == Relation::Owns && to == worker_item_uid
     }
@@ -120,14 +141,14 @@ impl Scene<'_> {
             return None;
         }
         if edge.relation != Relation::Owns {
-            return (owner.presence == Presence::Stored && dependent.presence == Presence::Stored).then(
-                || Style {
-                    stroke: Stroke::new(Ink::Kind, 1.3).dashed(2.0),
-                    label: Some(self.relation_label(edge.relation)),
-                    blocks_owner_deletion: false,
-                    is_removed: false,
-                },
-            );
+            let exists = owner.presence == Presence::Stored && dependent.presence == Presence::Stored;
+            // An outline keeps the line that explains an indent.
+            return (exists || self.is_tree_edge(edge)).then(|| Style {
+                stroke: Stroke::new(if exists { Ink::Kind } else { Ink::Border }, 1.3).dashed(2.0),
+                label: exists.then(|| self.relation_label(edge.relation)),
+                blocks_owner_deletion: false,
+                is_removed: !exists,
+            });
         }
         let [owner_uid, dependent_uid] = [edge.from, edge.to].map(|entity| self.model.entities[entity].uid);
         let reference = dependent.owners.iter().find(|reference| reference.0 == owner_uid);
@@ -191,13 +212,14 @@ impl Scene<'_> {
             Relation::Runs => tr!(self.lang, figure_runs),
             Relation::Uses => tr!(self.lang, figure_uses),
             Relation::BoundTo => tr!(self.lang, figure_bound_to),
+            Relation::Defines => tr!(self.lang, figure_defines),
+            Relation::Affects => tr!(self.lang, figure_affects),
         }
     }
 
     /// The key of the drawing group for an edge or its label, such as `edge:<owner's UID>:<dependent's UID>`.
     fn edge_key(&self, prefix: &str, edge: Edge) -> String {
-        let [from, to] =
-            [edge.from, edge.to].map(|entity| &self.model.entities[entity].id["object:".len()..]);
+        let [from, to] = [edge.from, edge.to].map(|entity| self.model.entities[entity].uid_text());
         let suffix = if edge.relation == Relation::Owns {
             ""
         } else {
@@ -221,11 +243,34 @@ impl Scene<'_> {
                 .collect::<Vec<_>>()
                 .join(self.lang.comma());
             let group = drawing.group(self.edge_key("edge", *edge), 0.0, 0.0);
+            self.attach(*edge, group);
+            // An arrow to a frame stands for several references.
+            let is_single_reference =
+                edge.relation == Relation::Owns && self.layout.graph.placements[edge.to].frame.is_none();
+            if self.layout.viewport.interactive && is_single_reference && !style.is_removed {
+                group.make_button(self.edge_key("edge", *edge));
+                group.opacity(0.0);
+                route.draw(Stroke::new(Ink::Accent, CLICK_WIDTH), false, group);
+                group.opacity(1.0);
+            }
             route.draw(style.stroke, !style.is_removed, group.describe("", description));
         }
     }
 
-    /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges.
+    /// Makes the group of an edge or its label follow a box that the user drags.
+    fn attach(&self, edge: Edge, group: &mut Group) {
+        let [from, to] = [edge.from, edge.to].map(|entity| self.model.entities[entity].id.clone());
+        if self.layout.viewport.interactive {
+            group.attach_to(if edge.relation == Relation::Owns {
+                [to, from]
+            } else {
+                [from, to]
+            });
+        }
+    }
+
+    /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges. Between
+    /// tiles, and in the app, a label without a free place is omitted.
     pub(super) fn draw_labels(
         &self,
         edges: &[RoutedEdge],
@@ -236,10 +281,14 @@ impl Scene<'_> {
         let bounds = self.layout.graph_area.expanded(3.0);
         for (index, RoutedEdge { edge, style, route }) in edges.iter().enumerate() {
             let is_reference = edge.relation == Relation::Owns;
-            let Some(text) = style
-                .label
-                .filter(|_| is_reference || !self.layout.graph.is_list_layout)
-            else {
+            let graph = &self.layout.graph;
+            let [from, to] = [edge.from, edge.to].map(|entity| graph.placements[entity].rect);
+            let has_room = match graph.form {
+                Form::Boxes => true,
+                Form::Outline => self.is_tree_edge(*edge) && to.x - from.x >= LABELLED_INDENT,
+                Form::List => is_reference,
+            };
+            let Some(text) = style.label.filter(|_| has_room) else {
                 continue;
             };
             let (width, height) = ((text_width(text, font_size * 1.05) + 4.0).ceil(), font_size + 2.0);
@@ -281,9 +330,21 @@ impl Scene<'_> {
                     .count()
                     + crossings.sum::<usize>()
             };
-            let rect = candidates.min_by_key(cost).unwrap_or_default();
+            let rect = match graph.form {
+                Form::Outline => Rect::new(to.x - width - 9.0, to.centre().y - height / 2.0, width, height),
+                Form::Boxes | Form::List => candidates.min_by_key(cost).unwrap_or_default(),
+            };
+            let is_optional = self.layout.viewport.interactive || graph.form != Form::Boxes;
+            if is_optional
+                && occupied_rects
+                    .iter()
+                    .any(|other| other.intersects(&rect.expanded(-1.0)))
+            {
+                continue;
+            }
             occupied_rects.push(rect);
             let group = drawing.group(self.edge_key("label", *edge), rect.x, rect.y);
+            self.attach(*edge, group);
             group.rect(Rect::new(0.0, 0.0, width, height), 4.0, Some(Ink::Panel), None);
             let line = Line::new(
                 text,

@@ -1,11 +1,14 @@
 //! Chooses where an edge meets its boxes, and its route between them.
 
 use super::routes::Route;
+use crate::figure::deletion::layout::GraphLayout;
 use crate::figure::deletion::model::{Edge, Relation};
 use crate::picture::{Point, Rect};
 
-/// How far an edge between two tiles (the small cells of the list layout) bends away from them.
-const SIDE_BEND: f64 = 26.0;
+/// The distance between a column of tiles and an edge that runs beside it.
+const GUTTER_OFFSET: f64 = 9.0;
+/// A box is above another if at least this much space lies between them.
+const MIN_VERTICAL_GAP: f64 = 12.0;
 
 /// An edge with the rectangles at its ends: an object's box, or the frame around grouped siblings.
 pub(super) struct Link {
@@ -14,20 +17,62 @@ pub(super) struct Link {
 }
 
 impl Link {
-    /// The route in the list layout: from the side of one object's tile to the facing side of the other.
-    pub(super) fn route_between_tiles(&self) -> Route {
-        let [from, to] = self.ends;
-        let attachment = |rect: Rect, other: Rect| match other.right() <= rect.x
-            || rect.x == other.x && rect.x > 2.0 * SIDE_BEND
-        {
-            true => (Point::new(rect.x, rect.centre().y), Point::new(-SIDE_BEND, 0.0)),
-            false => (
-                Point::new(rect.right(), rect.centre().y),
-                Point::new(SIDE_BEND, 0.0),
-            ),
+    /// The route in the list layout. It keeps to the gaps between the columns, and crosses columns above them.
+    pub(super) fn route_in_list(&self, graph: &GraphLayout) -> Route {
+        let [from, to] = self.ends.map(|rect| {
+            let mut headings = graph.frames.iter().map(|frame| frame.rect);
+            let column = headings.find(|heading| heading.x <= rect.x && rect.x < heading.right());
+            (rect, column.unwrap_or(rect))
+        });
+        // The points from an end to the gap beside its column. A square leaves through the gap below it.
+        let exit = |(rect, column): (Rect, Rect), goes_left: bool| {
+            let (side, x) = match goes_left {
+                true => (rect.x, column.x - GUTTER_OFFSET + 2.0),
+                false => (rect.right(), column.right() + GUTTER_OFFSET),
+            };
+            let (middle, below) = (rect.centre(), rect.bottom() + 1.5);
+            match (x - side).abs() <= GUTTER_OFFSET {
+                true => vec![Point::new(side, middle.y), Point::new(x, middle.y)],
+                false => vec![Point::new(middle.x, below), Point::new(x, below)],
+            }
         };
-        let ((start, start_offset), (end, end_offset)) = (attachment(from, to), attachment(to, from));
-        Route::bent(start, start_offset, end, end_offset)
+        let (mut points, mut rest) = (exit(from, to.1.x < from.1.x), exit(to, from.1.x < to.1.x));
+        if (points[1].x - rest[1].x).abs() > GUTTER_OFFSET {
+            let tops = graph.frames.iter().map(|frame| frame.rect.y + 2.0);
+            let border_top = graph.namespace_border.map(|(_, border)| border.y + 3.0);
+            let y = tops.chain(border_top).fold(f64::MAX, f64::min);
+            points.extend([Point::new(points[1].x, y), Point::new(rest[1].x, y)]);
+        } else {
+            rest[1].x = points[1].x;
+        }
+        points.extend(rest.into_iter().rev());
+        Route::polyline(&points)
+    }
+
+    /// The route in an outline, from below a line to the start of a line that is indented under it.
+    pub(super) fn route_to_child(&self) -> Route {
+        let [from, to] = self.ends;
+        let (x, y) = ((from.x + 9.0).min(to.x - 6.0), to.centre().y);
+        let start = Point::new(x.max(from.x), from.bottom());
+        Route::polyline(&[
+            start,
+            Point::new(x, start.y),
+            Point::new(x, y),
+            Point::new(to.x, y),
+        ])
+    }
+
+    /// The route of any other edge in an outline: a bracket to the right of the lines. `lane` separates brackets.
+    pub(super) fn route_beside_lines(&self, lane: usize) -> Route {
+        let [from, to] = self.ends;
+        let x = from.right() + 13.0 + 4.0 * (lane % 3) as f64;
+        let (start_y, end_y) = (from.centre().y + 4.0, to.centre().y - 4.0);
+        Route::polyline(&[
+            Point::new(from.right(), start_y),
+            Point::new(x, start_y),
+            Point::new(x, end_y),
+            Point::new(to.right(), end_y),
+        ])
     }
 }
 
@@ -35,7 +80,7 @@ impl Link {
 /// x coordinate of their other ends.
 fn attachment_x(links: &[Link], index: usize, end_index: usize) -> f64 {
     let rect = links[index].ends[end_index];
-    let is_above = |other: Rect| other.y < rect.y;
+    let is_above = |other: Rect| other.bottom() + MIN_VERTICAL_GAP <= rect.y;
     let sort_key = |index: usize, end_index: usize| {
         (
             links[index].ends[1 - end_index].centre().x as i64,
@@ -76,7 +121,7 @@ pub(super) fn route_link(
         end_x
     };
     let is_reference = edge.relation == Relation::Owns;
-    if from.y < to.y {
+    if from.bottom() + MIN_VERTICAL_GAP <= to.y {
         let top = to.y - if is_reference { 0.0 } else { badge_overhang };
         return Route::downwards(
             Point::new(start_x, from.bottom()),
@@ -85,7 +130,7 @@ pub(super) fn route_link(
             area,
         );
     }
-    if to.y < from.y {
+    if to.bottom() + MIN_VERTICAL_GAP <= from.y {
         let top = from.y - if is_reference { badge_overhang } else { 0.0 };
         return Route::downwards(
             Point::new(end_x, to.bottom()),
@@ -96,14 +141,16 @@ pub(super) fn route_link(
         .reversed();
     }
     let (left, right) = (from.right().min(to.right()), from.x.max(to.x));
-    let is_between = |rect: &Rect| rect.y == from.y && left < rect.right() && rect.x < right;
+    let is_between = |rect: &Rect| {
+        rect.y < from.bottom() && from.y < rect.bottom() && left < rect.right() && rect.x < right
+    };
     if right - left >= 36.0 && !obstacles.iter().any(is_between) {
         let (start, end, y) = if from.x < to.x {
-            (left, right, from.y + 22.0)
+            (left, right, 22.0)
         } else {
-            (right, left, from.y + 36.0)
+            (right, left, 36.0)
         };
-        return Route::straight(Point::new(start, y), Point::new(end, y));
+        return Route::straight(Point::new(start, from.y + y), Point::new(end, to.y + y));
     }
     let obstacle_bottoms = obstacles.iter().filter(|rect| is_between(rect)).map(Rect::bottom);
     let detour_y = obstacle_bottoms.fold(from.bottom().max(to.bottom()), f64::max)

@@ -1,5 +1,6 @@
 //! Turns a [`State`], which describes one simulation step, into a drawing.
 
+mod badges;
 mod collector;
 mod edges;
 mod links;
@@ -10,7 +11,7 @@ mod tiles;
 mod worker;
 
 use super::Overlays;
-use super::layout::Layout;
+use super::layout::{Form, Layout};
 use super::model::Model;
 use super::state::State;
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit, text_width};
@@ -49,14 +50,8 @@ impl Scene<'_> {
         let boxes = self.object_boxes(state);
         let edges = self.route_edges(state, &boxes);
         let mut occupied_rects = self.draw_requests(state, &boxes, drawing, foreground);
-        // The list layout, which is used for large graphs, has no gaps for edges, so draw them in front of the objects.
-        if self.layout.graph.is_list_layout {
-            self.draw_objects(state, &boxes, drawing);
-            self.draw_edges(&edges, drawing);
-        } else {
-            self.draw_edges(&edges, drawing);
-            self.draw_objects(state, &boxes, drawing);
-        }
+        self.draw_edges(&edges, drawing);
+        self.draw_objects(state, &boxes, drawing);
         occupied_rects.extend(boxes.iter().flatten().map(objects::ObjectBox::outline));
         occupied_rects.extend(self.layout.graph.frames.iter().map(|frame| frame.rect));
         self.draw_labels(&edges, occupied_rects, drawing);
@@ -113,8 +108,8 @@ impl Scene<'_> {
         }
         for (index, frame) in graph.frames.iter().enumerate() {
             let group = drawing.group(format!("frame:{index}"), frame.rect.x, frame.rect.y);
-            let inset = if graph.is_list_layout { 1.0 } else { 8.0 };
-            if !graph.is_list_layout {
+            let inset = if graph.form == Form::List { 1.0 } else { 8.0 };
+            if graph.form != Form::List {
                 group.rect(
                     at_origin(frame.rect),
                     10.0,
@@ -126,12 +121,21 @@ impl Scene<'_> {
                 .count
                 .filter(|&count| count > 1)
                 .map_or_else(String::new, |count| format!(" ×{count}"));
-            let kind = fit_kind(
-                &frame.kind,
-                font_size,
-                frame.rect.width - 2.0 * inset - text_width(&count_suffix, font_size),
-            );
-            group.text(Line::new(&(kind + &count_suffix), inset, 18.0, Ink::Kind).size(font_size));
+            let width = frame.rect.width - 2.0 * inset - text_width(&count_suffix, font_size);
+            let heading = match &frame.namespace {
+                None => fit_kind(&frame.kind, font_size, width) + &count_suffix,
+                Some(namespace) => {
+                    let kind_width = (width - text_width(namespace, font_size) - font_size).max(0.45 * width);
+                    let kind = fit_kind(&frame.kind, font_size, kind_width);
+                    let namespace = fit(
+                        namespace,
+                        font_size,
+                        width - text_width(&kind, font_size) - font_size,
+                    );
+                    format!("{kind}{count_suffix} · {namespace}")
+                }
+            };
+            group.text(Line::new(&heading, inset, 18.0, Ink::Kind).size(font_size));
         }
     }
 }

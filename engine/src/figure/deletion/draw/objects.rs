@@ -1,8 +1,8 @@
 //! Draws the objects.
 
+use super::badges::Badge;
 use super::{Scene, at_origin, baseline, draw_badge, fit_kind};
-use crate::figure::deletion::Forecast;
-use crate::figure::deletion::layout::BADGE_OVERHANG;
+use crate::figure::deletion::layout::{BADGE_OVERHANG, Form};
 use crate::figure::deletion::state::{Countdown, Presence, Row, State};
 use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Rect, Stroke, Tone, fit, text_width};
 use kubeloupe_core::object::Time;
@@ -12,12 +12,10 @@ pub(super) struct ObjectBox {
     pub rect: Rect,
     /// Whether it is drawn as a small cell with only its name.
     pub is_tile: bool,
-    /// The badge on the top border, with the colours of its text and background.
-    pub badge: Option<(&'static str, Ink, Ink)>,
+    /// The badge on the top border.
+    pub badge: Option<Badge>,
     /// The object's state, which selects the colours of its box.
     pub tone: Tone,
-    /// What a deletion will do to the object.
-    pub forecast: Option<Forecast>,
     /// The text rows below the object's name.
     pub rows: Vec<Row>,
     /// The rows that fit in the box.
@@ -42,7 +40,7 @@ impl ObjectBox {
 
 /// Keeps the most important rows, in their order. If finalizers are dropped, the last remaining one gets a suffix such
 /// as `+2`.
-fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
+pub(super) fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
     let is_finalizer = |row: &Row| matches!(row, Row::Finalizer(_));
     let (mut retained_rows, mut dropped_finalizers) = (rows.to_vec(), 0);
     while retained_rows.len() > limit {
@@ -79,31 +77,11 @@ impl Scene<'_> {
     }
 
     fn object_box(&self, state: &State, index: usize) -> Option<ObjectBox> {
-        let (object, uid, lang) = (&state.objects[index], self.model.entities[index].uid, self.lang);
-        let forecast = self.overlays.forecast.and_then(|forecast| forecast(uid));
-        let forecast = forecast.filter(|_| object.presence == Presence::Stored);
-        let badge = match (object.presence, forecast) {
-            (Presence::Future, _) => return None,
-            (_, Some(forecast)) => Some(match forecast {
-                Forecast::Deleted => (tr!(lang, deletion_will_be_deleted), Ink::Deleted, Ink::DeletedBg),
-                Forecast::DeletedRegardless => {
-                    (tr!(lang, deletion_deleted_regardless), Ink::Heading, Ink::Sunk)
-                }
-                Forecast::Stuck => (tr!(lang, deletion_will_be_stuck), Ink::Stuck, Ink::StuckBg),
-                Forecast::Orphaned => (
-                    tr!(lang, deletion_will_be_orphaned),
-                    Ink::Orphaned,
-                    Ink::OrphanedBg,
-                ),
-                Forecast::LosesOwner => (tr!(lang, deletion_loses_owner), Ink::Orphaned, Ink::OrphanedBg),
-                Forecast::Replaced => (tr!(lang, deletion_will_be_replaced), Ink::Waiting, Ink::WaitingBg),
-            }),
-            _ if object.is_virtual => Some((tr!(lang, figure_virtual), Ink::OnAccent, Ink::Virtual)),
-            (Presence::Absent, _) => Some((tr!(lang, figure_absent), Ink::OnAccent, Ink::Virtual)),
-            _ => object
-                .status
-                .map(|status| (status, Ink::OnAccent, object.tone.colours().1)),
-        };
+        let (object, uid) = (&state.objects[index], self.model.entities[index].uid);
+        if object.presence == Presence::Future {
+            return None;
+        }
+        let badge = self.badge(object, self.overlays.forecast.and_then(|forecast| forecast(uid)));
         let mut rows = object.rows.clone();
         if !rows.contains(&Row::DataLoss) && self.overlays.destroys_data.is_some_and(|destroys| destroys(uid))
         {
@@ -120,7 +98,6 @@ impl Scene<'_> {
             is_tile: placement.max_text_rows.is_none(),
             badge,
             tone: object.tone,
-            forecast,
             rows,
             visible_rows,
         })
@@ -140,11 +117,12 @@ impl Scene<'_> {
                 if state.objects[index].presence == Presence::Stored && !object.is_tile {
                     group.add_drag_handle();
                 }
+                if self.layout.is_movable {
+                    group.make_movable();
+                }
             }
-            let (fill, mut ink) = object.tone.colours();
-            if let Some((_, forecast_ink, _)) = object.badge.filter(|_| object.forecast.is_some()) {
-                ink = forecast_ink;
-            }
+            let (fill, ink) = object.tone.colours();
+            let ink = object.badge.and_then(|badge| badge.border).unwrap_or(ink);
             let stroke = match object.tone {
                 Tone::Gone | Tone::Virtual => Stroke::new(ink, 1.2).dashed(4.0),
                 _ => Stroke::new(ink, 1.2),
@@ -166,7 +144,9 @@ impl Scene<'_> {
                 fill.or(Some(Ink::Panel)),
                 Some(stroke),
             );
-            if object.is_tile {
+            if self.layout.graph.form == Form::Outline {
+                self.draw_outline_line(index, object, state.time, group);
+            } else if object.is_tile {
                 self.draw_tile(index, object, state.time, group);
             } else {
                 self.draw_box(index, object, state.time, group);
@@ -178,9 +158,9 @@ impl Scene<'_> {
         let deleted_label = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
         let badge = object
             .badge
-            .map(|badge| badge.0)
-            .filter(|&badge| Some(badge) != status);
-        let labels = [Some(subject), deleted_label, status, badge]
+            .filter(|badge| Some(badge.text) != status)
+            .map(|badge| self.badge_text(badge));
+        let labels = [Some(subject), deleted_label, status, badge.as_deref()]
             .into_iter()
             .flatten()
             .map(str::to_owned);
@@ -212,7 +192,7 @@ impl Scene<'_> {
         let owner = self
             .model
             .first_owner(index)
-            .filter(|_| !self.layout.graph.is_list_layout);
+            .filter(|_| self.layout.graph.form != Form::List);
         let owner = owner.map(|owner| self.model.entities[owner].object_ref.name.as_str());
         fit(&Label::relative_name(name, owner), font_size, width)
     }
@@ -238,64 +218,10 @@ impl Scene<'_> {
         for (row_index, row) in object.visible_rows.iter().enumerate() {
             let y = metrics.box_height(row_index) - 4.0;
             let rect = Rect::new(padding - 4.0, y, width + 8.0, metrics.row_height() - 3.0);
-            match row {
-                Row::Note(text) | Row::Condition(text) => {
-                    let text = match text.split_once(": ") {
-                        Some((_, value)) if text_width(text, font_size) > width + 0.01 => value,
-                        _ => text,
-                    };
-                    let y = baseline(rect.centre().y, font_size);
-                    group.text(
-                        Line::new(&fit(text, font_size, width), padding, y, Ink::Heading).size(font_size),
-                    );
-                }
-                Row::Finalizer(name) => {
-                    let text = match name.split_once('/') {
-                        Some((_, rest)) if text_width(name, font_size) > width + 0.01 => format!("…/{rest}"),
-                        _ => name.clone(),
-                    };
-                    draw_badge(
-                        group,
-                        rect,
-                        &fit(&text, font_size, width),
-                        font_size,
-                        Ink::OnAccent,
-                        Ink::Heading,
-                    );
-                }
-                Row::DataLoss => {
-                    let text = fit(self.data_loss_label(object), font_size, rect.width);
-                    draw_badge(group, rect, &text, font_size, Ink::OnAccent, Ink::Deleted);
-                }
-                Row::DataKept => {
-                    draw_badge(
-                        group,
-                        rect,
-                        tr!(self.lang, deletion_data_kept),
-                        font_size,
-                        Ink::Kept,
-                        Ink::KeptBg,
-                    );
-                }
-                Row::Warning(warning) => {
-                    let mut text = tr!(self.lang, deletion_warning, warning = *warning);
-                    if *warning == "reference" && text_width(&text, font_size) > rect.width {
-                        text = tr!(self.lang, deletion_warning, warning = "event");
-                    }
-                    draw_badge(
-                        group,
-                        rect,
-                        &fit(&text, font_size, rect.width),
-                        font_size,
-                        Ink::OnAccent,
-                        Ink::Stuck,
-                    );
-                }
-                Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, group),
-            }
+            self.draw_row(row, object, now, rect, group);
         }
-        if let Some((text, ink, fill)) = object.badge {
-            let text = fit(text, font_size, object.rect.width);
+        if let Some(badge) = object.badge {
+            let text = self.fit_badge_text(badge, object.rect.width);
             let width = (text_width(&text, font_size) + 8.0).ceil();
             let x = (object.rect.width - width - 6.0).max((object.rect.width - width) / 2.0);
             draw_badge(
@@ -303,9 +229,68 @@ impl Scene<'_> {
                 Rect::new(x, -BADGE_OVERHANG, width, font_size + 5.0),
                 &text,
                 font_size,
-                ink,
-                fill,
+                badge.ink,
+                badge.fill,
             );
+        }
+    }
+
+    pub(super) fn draw_row(&self, row: &Row, object: &ObjectBox, now: Time, rect: Rect, group: &mut Group) {
+        let (font_size, width) = (self.font_size(), rect.width - 8.0);
+        match row {
+            Row::Note(text) | Row::Condition(text) => {
+                let text = match text.split_once(": ") {
+                    Some((_, value)) if text_width(text, font_size) > width + 0.01 => value,
+                    _ => text,
+                };
+                let y = baseline(rect.centre().y, font_size);
+                group.text(
+                    Line::new(&fit(text, font_size, width), rect.x + 4.0, y, Ink::Heading).size(font_size),
+                );
+            }
+            Row::Finalizer(name) => {
+                let text = match name.split_once('/') {
+                    Some((_, rest)) if text_width(name, font_size) > width + 0.01 => format!("…/{rest}"),
+                    _ => name.clone(),
+                };
+                draw_badge(
+                    group,
+                    rect,
+                    &fit(&text, font_size, width),
+                    font_size,
+                    Ink::OnAccent,
+                    Ink::Heading,
+                );
+            }
+            Row::DataLoss => {
+                let text = fit(self.data_loss_label(object), font_size, rect.width);
+                draw_badge(group, rect, &text, font_size, Ink::OnAccent, Ink::Deleted);
+            }
+            Row::DataKept => {
+                draw_badge(
+                    group,
+                    rect,
+                    tr!(self.lang, deletion_data_kept),
+                    font_size,
+                    Ink::Kept,
+                    Ink::KeptBg,
+                );
+            }
+            Row::Warning(warning) => {
+                let mut text = tr!(self.lang, deletion_warning, warning = *warning);
+                if *warning == "reference" && text_width(&text, font_size) > rect.width {
+                    text = tr!(self.lang, deletion_warning, warning = "event");
+                }
+                draw_badge(
+                    group,
+                    rect,
+                    &fit(&text, font_size, rect.width),
+                    font_size,
+                    Ink::OnAccent,
+                    Ink::Stuck,
+                );
+            }
+            Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, group),
         }
     }
 

@@ -4,7 +4,7 @@ use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
 use crate::figure::deletion::activity::Request;
-use crate::figure::deletion::layout::BADGE_OVERHANG;
+use crate::figure::deletion::layout::{BADGE_OVERHANG, Form};
 use crate::figure::deletion::model::Relation;
 use crate::figure::deletion::state::State;
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
@@ -149,7 +149,12 @@ impl Scene<'_> {
         let outline = |index: usize| {
             let reserved_rect = graph.placements[index].rect;
             let rect_with_badge = reserved_rect.union(&Rect {
-                y: reserved_rect.y - BADGE_OVERHANG,
+                y: reserved_rect.y
+                    - if graph.form == Form::Outline {
+                        0.0
+                    } else {
+                        BADGE_OVERHANG
+                    },
                 ..reserved_rect
             });
             boxes[index]
@@ -164,7 +169,8 @@ impl Scene<'_> {
             .chain(pills.iter().copied())
             .collect();
         let reserved_rect = outline(entity);
-        let beside_y = graph.placements[entity].rect.y + (graph.metrics.box_height(0) - height) / 2.0;
+        let own_rect = graph.placements[entity].rect;
+        let beside_y = own_rect.y + (own_rect.height.min(graph.metrics.box_height(0)) - height) / 2.0;
         let bottom = boxes[entity]
             .as_ref()
             .map_or(reserved_rect.bottom(), |object| object.rect.bottom());

@@ -20,6 +20,16 @@ impl Route {
         Route(vec![[from, lerp(from, to, 0.3), lerp(from, to, 0.7), to]])
     }
 
+    /// Straight lines through the points.
+    pub(super) fn polyline(points: &[Point]) -> Self {
+        let lines = points.windows(2).filter(|ends| ends[0] != ends[1]);
+        Route(
+            lines
+                .flat_map(|ends| Route::straight(ends[0], ends[1]).0)
+                .collect(),
+        )
+    }
+
     pub(super) fn quadratic(from: Point, control: Point, to: Point) -> Self {
         Route(vec![[
             from,
@@ -56,14 +66,20 @@ impl Route {
             .filter(|&y| y > row_top)
             .reduce(f64::min)
         {
-            let row: Vec<&Rect> = obstacles.iter().filter(|rect| rect.y == top).collect();
+            // Boxes that the user moved form a row if they overlap vertically.
+            let first_boxes = obstacles.iter().filter(|rect| rect.y == top);
+            let first_bottom = first_boxes.map(Rect::bottom).fold(top, f64::max);
+            let row: Vec<&Rect> = obstacles
+                .iter()
+                .filter(|rect| (top..first_bottom).contains(&rect.y))
+                .collect();
             let bottom = row.iter().map(|rect| rect.bottom()).fold(top, f64::max);
             if bottom >= to.y {
                 break;
             }
             let x = nearest_gap(&row, to.x, area);
             points.extend([Point::new(x, top - STEM_LENGTH), Point::new(x, bottom)]);
-            row_top = top;
+            row_top = bottom;
         }
         points.push(to);
         let curves = points.windows(2).map(|ends| {

@@ -4,7 +4,7 @@
 use super::layers::{GAP, Graph};
 use super::spacing::{max_growth, spread_columns, spread_rows};
 use super::tiles::{Grid, TILE_HEIGHT};
-use super::{BoxMetrics, Frame, GraphLayout, ObjectPlacement};
+use super::{BoxMetrics, Form, Frame, GraphLayout, ObjectPlacement};
 use crate::figure::Viewport;
 use crate::figure::deletion::model::{Entity, Model, Relation};
 use crate::picture::{Rect, text_width};
@@ -12,7 +12,7 @@ use crate::picture::{Rect, text_width};
 /// The minimum number of siblings that are drawn as a grid of small cells (tiles) under one heading (a frame).
 const MIN_GROUP_SIZE: usize = 5;
 /// With more boxes and frames than this, the layered layout is not tried.
-const MAX_BLOCKS: usize = 40;
+pub(super) const MAX_BLOCKS: usize = 40;
 /// The distance between a Namespace's border and its contents.
 pub(super) const BORDER_PADDING: f64 = 9.0;
 /// The width of a box that is wide enough for a badge such as "will be deleted".
@@ -31,7 +31,7 @@ struct Sizing {
 }
 
 /// The width of a box that shows all its text.
-pub(super) fn natural_width(entity: &Entity, metrics: BoxMetrics) -> f64 {
+fn natural_width(entity: &Entity, metrics: BoxMetrics) -> f64 {
     let name_width = text_width(&entity.object_ref.name, metrics.name_font_size * 1.1);
     let kind_width = text_width(&entity.object_ref.kind, metrics.font_size);
     let content_width = name_width
@@ -42,8 +42,14 @@ pub(super) fn natural_width(entity: &Entity, metrics: BoxMetrics) -> f64 {
         .max(metrics.min_width)
 }
 
-/// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height.
-pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
+/// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height. Also returns whether a
+/// level of the graph wraps onto further rows.
+pub(super) fn place(
+    model: &Model,
+    area: Rect,
+    viewport: Viewport,
+    groups_siblings: bool,
+) -> (GraphLayout, bool) {
     let metrics_candidates = match viewport.height {
         None => &[BoxMetrics::FIGURE][..],
         Some(_) => &BoxMetrics::FIXED_HEIGHT_SIZES[usize::from(viewport.interactive)..],
@@ -86,13 +92,14 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
     for &(max_text_rows, tile_width) in reductions {
         candidates.extend(widths.map(|width| new_sizing(smallest_metrics, width, max_text_rows, tile_width)));
     }
+    candidates.retain(|sizing| groups_siblings || sizing.tile_width.is_none());
     let mut shortest: Option<GraphLayout> = None;
     for (index, sizing) in candidates.into_iter().enumerate() {
         let Some((layout, wraps)) = sizing.place(model, area, viewport) else {
             continue;
         };
-        if layout.bottom <= area.bottom() + 0.5 && (!wraps || index + 1 >= metrics_candidates.len()) {
-            return layout;
+        if layout.fits(area) && (!wraps || index + 1 >= metrics_candidates.len()) {
+            return (layout, wraps);
         }
         if shortest
             .as_ref()
@@ -101,7 +108,10 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
             shortest = Some(layout);
         }
     }
-    shortest.unwrap_or_else(|| super::tiles::list_layout(model, area))
+    (
+        shortest.unwrap_or_else(|| super::tiles::list_layout(model, area)),
+        true,
+    )
 }
 
 /// Divides the objects into blocks, the units that the layout places. Each object is its own block, except that
@@ -239,16 +249,12 @@ impl Sizing {
         }
 
         let mut layout = GraphLayout {
-            metrics,
-            placements: vec![ObjectPlacement::default(); model.entities.len()],
-            frames: Vec::new(),
-            namespace_border: None,
-            is_list_layout: false,
-            rows,
             bottom,
+            bottom_padding,
+            ..GraphLayout::new(model, metrics, Form::Boxes)
         };
         for (block, block_entities) in blocks.iter().enumerate() {
-            let (y, max_text_rows) = layout.rows[arrangement.rows[block]];
+            let (y, max_text_rows) = rows[arrangement.rows[block]];
             let rect = Rect::new(
                 (area.x + inset + left_edges[block]).round(),
                 y,
@@ -273,6 +279,7 @@ impl Sizing {
             layout.frames.push(Frame {
                 rect,
                 kind: first_entity(block).object_ref.kind.clone(),
+                namespace: None,
                 count: Some(block_entities.len()),
             });
         }

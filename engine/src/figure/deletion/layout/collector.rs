@@ -1,5 +1,6 @@
-//! The layout of the garbage collector: a column beside the graph, or compact rows below it.
+//! The layout of the garbage collector: a column beside the graph, or compact rows below or beside it.
 
+use super::SHORT_STAGE_HEIGHT;
 use crate::figure::Viewport;
 use crate::figure::deletion::activity::Lane;
 use crate::figure::deletion::state::State;
@@ -7,6 +8,8 @@ use crate::picture::{Point, Rect};
 
 /// The minimum width at which a viewport with a fixed height shows the collector beside the graph.
 const MIN_WIDTH_FOR_COLUMN: f64 = 700.0;
+/// The width of the collector's rows beside the graph, in a stage that is too short for the column.
+const SHORT_PANEL_WIDTH: f64 = 290.0;
 /// Monospaced characters are this wide, relative to the font size.
 const MONO_WIDTH: f64 = 0.61;
 
@@ -68,6 +71,7 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     pub parts: CollectorParts,
     pub panel: Rect,
     pub is_column: bool,
+    is_below_graph: bool,
     pub font_size: f64,
     pub item_height: f64,
     /// The height of a line of text in the worker's box.
@@ -97,8 +101,16 @@ impl CollectorLayout {
         } else {
             !viewport.is_narrow()
         };
+        let is_short =
+            viewport.interactive && viewport.height.is_some_and(|height| height < SHORT_STAGE_HEIGHT);
         if parts.collector_only && content.height >= 330.0 {
             layout.place_column(content);
+        } else if is_short && viewport.width >= 2.0 * SHORT_PANEL_WIDTH && !parts.collector_only {
+            let width = (0.35 * viewport.width).clamp(SHORT_PANEL_WIDTH, 400.0).floor();
+            area.width -= width + 6.0;
+            let x = content.right() - width;
+            layout.place_rows(Rect { x, width, ..content }, 3.0);
+            layout.panel.y += ((content.height - layout.panel.height) / 2.0).max(0.0).floor();
         } else if is_wide && parts.shows_queues() && !parts.collector_only {
             let width = (0.3 * viewport.width)
                 .clamp(if has_height { 310.0 } else { 262.0 }, 400.0)
@@ -110,22 +122,22 @@ impl CollectorLayout {
                 ..content
             });
         } else {
-            layout.place_rows(content);
+            layout.place_rows(content, if content.height > 0.0 { 7.0 } else { 4.0 });
+            layout.is_below_graph = true;
             area.height = (area.height - layout.panel.height - 6.0).max(0.0);
         }
         (area, layout)
     }
 
-    /// Moves the panel below the graph, unless the panel is a column. Call this once the graph's height is known.
+    /// Moves the panel below the graph, unless it is beside it. Call this once the graph's height is known.
     pub(super) fn move_below(&mut self, graph: Rect) {
-        if !self.is_column && !self.lane_layouts.is_empty() {
+        if self.is_below_graph {
             self.panel.y = graph.bottom() + 6.0;
         }
     }
 
-    fn place_rows(&mut self, content: Rect) {
+    fn place_rows(&mut self, content: Rect, padding: f64) {
         let is_spacious = content.height >= 560.0 || self.parts.collector_only;
-        let padding = if content.height > 0.0 { 7.0 } else { 4.0 };
         (self.item_height, self.line_height) = (self.font_size + 6.0, self.font_size + 5.0);
         let (width, indent) = (
             content.width - 2.0 * padding,

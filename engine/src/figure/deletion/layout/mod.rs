@@ -1,17 +1,21 @@
 //! Divides the viewport between the ownership graph and the garbage collector's panel, and places the objects' boxes.
 
+mod arranged;
 mod boxes;
 mod collector;
-mod incremental;
 mod layers;
+mod outline;
 mod spacing;
 mod tiles;
 
 pub(super) use collector::{CollectorLayout, CollectorParts};
+pub(super) use outline::{LABELLED_INDENT, OUTLINE_NAME_WIDTH};
 
-use super::model::{Edge, Entity, Model, Relation};
+use super::model::{Edge, Entity, Model};
+use super::{Arrangement, Positions};
 use crate::figure::Viewport;
-use crate::picture::Rect;
+use crate::picture::{Point, Rect};
+use kubeloupe_core::object::Name;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -19,6 +23,9 @@ use std::rc::Rc;
 const HEADER_HEIGHT: f64 = 20.0;
 /// How far a badge extends above its box.
 pub(super) const BADGE_OVERHANG: f64 = 11.0;
+
+/// A stage below this height shows at most two rows of boxes.
+const SHORT_STAGE_HEIGHT: f64 = 320.0;
 
 /// The sizes of a box's parts.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -78,26 +85,62 @@ pub(super) struct ObjectPlacement {
 pub(super) struct Frame {
     pub rect: Rect,
     pub kind: String,
+    /// The namespace of the objects, if the heading shows it.
+    pub namespace: Option<String>,
     /// The number of tiles of this kind, or `None` if the frame continues one from the previous column.
     pub count: Option<usize>,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Form {
+    /// Rows of boxes, and frames of siblings.
+    Boxes,
+    /// An indented tree of tiles.
+    Outline,
+    /// Tiles, sorted by kind. It shows only the edges of a few objects.
+    List,
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct GraphLayout {
+    pub form: Form,
     pub metrics: BoxMetrics,
     /// Indexed like [`Model::entities`].
     pub placements: Vec<ObjectPlacement>,
     pub frames: Vec<Frame>,
     /// The border around a Namespace's contents, with the Namespace's index in `placements`.
     pub namespace_border: Option<(usize, Rect)>,
-    /// Whether the objects are drawn as a list of tiles, sorted by kind. That layout shows only the edges of a few objects.
-    pub is_list_layout: bool,
-    /// The top of each row of boxes, and the most text rows that each of its boxes shows.
-    rows: Vec<(f64, usize)>,
+    /// In an outline, the entity below which each one is indented.
+    pub tree_parents: Vec<Option<usize>>,
+    /// Whether the user's positions have moved a box.
+    pub is_arranged: bool,
     /// The bottom of the content.
     bottom: f64,
+    /// The space that `bottom` leaves below the lowest box.
+    bottom_padding: f64,
 }
 
+impl GraphLayout {
+    fn new(model: &Model, metrics: BoxMetrics, form: Form) -> Self {
+        GraphLayout {
+            form,
+            metrics,
+            placements: vec![ObjectPlacement::default(); model.entities.len()],
+            frames: Vec::new(),
+            namespace_border: None,
+            tree_parents: Vec::new(),
+            is_arranged: false,
+            bottom: 0.0,
+            bottom_padding: 0.0,
+        }
+    }
+
+    fn fits(&self, area: Rect) -> bool {
+        self.bottom <= area.bottom() + 0.5
+    }
+}
+
+/// A function of the model, the viewport and the arrangement alone, so that a reload or a link shows the same picture.
 #[derive(Clone, Debug)]
 pub(super) struct Layout {
     pub viewport: Viewport,
@@ -106,14 +149,19 @@ pub(super) struct Layout {
     pub graph_area: Rect,
     pub graph: GraphLayout,
     pub collector: CollectorLayout,
-    /// The entities and edges that were laid out, to detect changes to the model.
+    /// Whether the user can move the boxes.
+    pub is_movable: bool,
+    /// The part of `graph_area` that is visible without scrolling.
+    visible_area: Rect,
+    /// What was laid out, to detect changes.
     entities: Vec<Entity>,
     edges: Vec<Edge>,
+    target: Option<usize>,
+    arrangement: Arrangement,
 }
 
 impl Layout {
-    /// Boxes that are in the `previous` layout keep their places if possible.
-    fn new(model: &Model, parts: CollectorParts, viewport: Viewport, previous: Option<&Layout>) -> Self {
+    fn new(model: &Model, parts: CollectorParts, viewport: Viewport, arrangement: &Arrangement) -> Self {
         let margin = match viewport.height {
             None => 4.0,
             Some(_) if viewport.interactive && !viewport.is_narrow() => 20.0,
@@ -128,10 +176,11 @@ impl Layout {
             .height
             .map_or(0.0, |height| (height - top - bottom).max(0.0));
         let content = Rect::new(margin, top, viewport.width - 2.0 * margin, height);
-        let (mut area, mut collector) = CollectorLayout::split_area(content, parts, viewport);
-        let graph = previous
-            .and_then(|previous| incremental::update_layout(previous, model, area))
-            .unwrap_or_else(|| place_graph(model, area, viewport));
+        let (visible_area, mut collector) = CollectorLayout::split_area(content, parts, viewport);
+        let (graph, mut area) = (
+            place_graph(model, visible_area, viewport, arrangement),
+            visible_area,
+        );
         if !parts.collector_only {
             area.height = area.height.max(graph.bottom - area.y);
             collector.move_below(area);
@@ -140,55 +189,113 @@ impl Layout {
             viewport,
             height: area.bottom().max(collector.panel.bottom()) + bottom,
             graph_area: area,
+            is_movable: viewport.interactive
+                && arrangement.positions.is_some()
+                && graph.form == Form::Boxes
+                && graph.frames.is_empty(),
             graph,
             collector,
+            visible_area,
             entities: model.entities.clone(),
             edges: model.edges.clone(),
+            target: model.target(),
+            arrangement: arrangement.clone(),
         }
+    }
+
+    pub(super) fn positions_after_move(&self, uid: Name, offset: Point) -> Option<Positions> {
+        let mut boxes = self.entities.iter().zip(&self.graph.placements);
+        let (mut positions, area) = (Positions::default(), self.visible_area);
+        for (entity, placement) in boxes.clone().filter(|(entity, _)| entity.uid != uid) {
+            positions.push(entity.uid_text(), placement.rect, area);
+        }
+        let (entity, &ObjectPlacement { rect, .. }) = boxes.find(|(entity, _)| entity.uid == uid)?;
+        let moved = Rect::new(rect.x + offset.x, rect.y + offset.y, rect.width, rect.height);
+        positions.push(entity.uid_text(), moved, area);
+        self.is_movable.then_some(positions)
     }
 }
 
-/// Uses the most detailed layout that fits: boxes, boxes with grouped siblings, or a list of tiles.
-fn place_graph(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
-    /// A graph with at most this many objects is always drawn with boxes and edges, even if the picture then scrolls.
-    const MAX_OBJECTS_ALWAYS_IN_BOXES: usize = 12;
-    let graph = boxes::place(model, area, viewport);
-    if viewport.height.is_none()
-        || graph.bottom <= area.bottom() + 0.5
-        || model.entities.len() <= MAX_OBJECTS_ALWAYS_IN_BOXES
-    {
+/// The viewport for which to draw, so that boxes, text and the collector grow with a large window when the drawing is
+/// scaled up to it. A large graph uses the space for more names instead.
+pub(super) fn reduce_viewport(viewport: Viewport, model: &Model, parts: CollectorParts) -> Viewport {
+    const MAX_SCALED_OBJECTS: usize = 60;
+    let is_scaled = viewport.interactive && model.entities.len() <= MAX_SCALED_OBJECTS;
+    let Some(height) = viewport.height.filter(|_| is_scaled) else {
+        return viewport;
+    };
+    let natural_width = if parts.collector_only { 380.0 } else { 1280.0 };
+    let width = (viewport.width / (height / 490.0).min(viewport.width / natural_width).max(1.0)).ceil();
+    Viewport {
+        width: width.min(viewport.width),
+        height: Some((height * (width / viewport.width).min(1.0)).floor()),
+        ..viewport
+    }
+}
+
+/// Uses the most detailed layout that fits: boxes, an outline, boxes that wrap or are grouped, or a list of tiles.
+fn place_graph(model: &Model, area: Rect, viewport: Viewport, arrangement: &Arrangement) -> GraphLayout {
+    /// A graph with at most this many objects is never drawn as a list, even if the picture then scrolls.
+    const MAX_SMALL_GRAPH: usize = 12;
+    /// The same for an outline of a deletion.
+    const MAX_OUTLINE: usize = 40;
+    /// A drawing with at most this many objects always has a box for each.
+    const MAX_SMALL_DRAWING: usize = 24;
+    let count = model.entities.len();
+    let positions = (arrangement.positions.as_ref())
+        .filter(|positions| count <= boxes::MAX_BLOCKS && positions.anchors(model, area).next().is_some());
+    let keeps_boxes = positions.is_some() || arrangement.is_drawing && count <= MAX_SMALL_DRAWING;
+    let (graph, wraps) = boxes::place(model, area, viewport, !keeps_boxes);
+    if let Some(positions) = positions {
+        return arranged::arrange(&graph, model, positions, area);
+    }
+    let (is_small, fits) = (count <= MAX_SMALL_GRAPH, graph.fits(area));
+    if keeps_boxes || viewport.height.is_none() || fits && (is_small || !wraps) {
+        return graph;
+    }
+    let is_short = viewport.height.is_some_and(|height| height < SHORT_STAGE_HEIGHT);
+    // A list shows a Namespace's contents better.
+    let has_namespace = model.entities.iter().any(|entity| entity.is_namespace);
+    let is_preview = model.target().is_some() && !has_namespace;
+    let suits_outline = if is_small {
+        is_short || is_preview
+    } else {
+        !has_namespace
+    };
+    if viewport.interactive && suits_outline && count <= MAX_OUTLINE {
+        let outline = outline::place(model, area);
+        if outline.fits(area) || !fits && (is_small || is_preview) {
+            return outline;
+        }
+    }
+    if fits || is_small {
         return graph;
     }
     tiles::list_layout(model, area)
 }
 
-/// Keeps the latest layout until the model or the viewport changes.
+/// Keeps the latest layout until one of its inputs changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LayoutCache(RefCell<Option<Rc<Layout>>>);
 
 impl LayoutCache {
-    /// Discards the layout if a dependent is not below its owner.
-    pub(super) fn discard_if_misplaced(&mut self) {
-        self.0.get_mut().take_if(|layout| {
-            let top = |entity: usize| {
-                layout
-                    .graph
-                    .placements
-                    .get(entity)
-                    .map(|placement| placement.rect.y)
-            };
-            let mut references = layout.edges.iter().filter(|edge| edge.relation == Relation::Owns);
-            references.any(|edge| top(edge.to) <= top(edge.from))
-        });
+    pub(super) fn latest(&self) -> Option<Rc<Layout>> {
+        self.0.borrow().clone()
     }
 
-    pub(super) fn get(&self, model: &Model, parts: CollectorParts, viewport: Viewport) -> Rc<Layout> {
-        let cached = self.0.take();
-        let layout =
-            match cached.filter(|layout| layout.viewport == viewport && layout.collector.parts == parts) {
-                Some(layout) if layout.entities == model.entities && layout.edges == model.edges => layout,
-                previous => Rc::new(Layout::new(model, parts, viewport, previous.as_deref())),
-            };
+    pub(super) fn get(
+        &self,
+        model: &Model,
+        parts: CollectorParts,
+        viewport: Viewport,
+        arrangement: &Arrangement,
+    ) -> Rc<Layout> {
+        let cached = self.latest().filter(|layout| {
+            (layout.viewport, layout.collector.parts, layout.target) == (viewport, parts, model.target())
+                && (&layout.entities, &layout.edges) == (&model.entities, &model.edges)
+                && layout.arrangement == *arrangement
+        });
+        let layout = cached.unwrap_or_else(|| Rc::new(Layout::new(model, parts, viewport, arrangement)));
         self.0.replace(Some(layout.clone()));
         layout
     }

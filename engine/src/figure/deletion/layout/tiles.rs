@@ -2,16 +2,20 @@
 //! which are small cells with only a name.
 
 use super::boxes::BORDER_PADDING;
-use super::{BADGE_OVERHANG, BoxMetrics, Frame, GraphLayout, ObjectPlacement};
+use super::{BADGE_OVERHANG, BoxMetrics, Form, Frame, GraphLayout, ObjectPlacement};
 use crate::figure::deletion::model::Model;
 use crate::picture::{Rect, text_width};
+use kubeloupe_core::sorted::sort_by_key;
 
 pub(super) const TILE_HEIGHT: f64 = 22.0;
 const GAP: f64 = 3.0;
 const HEADING_HEIGHT: f64 = 24.0;
 const GRID_PADDING: f64 = 7.0;
-const COLUMN_GAP: f64 = 10.0;
+/// Edges run in this gap.
+const COLUMN_GAP: f64 = 16.0;
 const MIN_COLUMN_WIDTH: f64 = 104.0;
+/// The width of a column whose headings include a namespace.
+const MIN_NAMESPACED_COLUMN_WIDTH: f64 = 160.0;
 /// Tiles can shrink to squares without names only in a group of at least this many siblings.
 const MIN_SIBLINGS_FOR_SQUARES: usize = 20;
 const METRICS: BoxMetrics = BoxMetrics::FIXED_HEIGHT_SIZES[3];
@@ -34,7 +38,7 @@ impl Grid {
     ) -> Self {
         let name_widths = entities
             .iter()
-            .map(|&entity| text_width(&model.entities[entity].object_ref.name, metrics.font_size));
+            .map(|&entity| text_width(&model.entities[entity].qualified_name(), metrics.font_size));
         let max_tile_width = if entities.len() < MIN_SIBLINGS_FOR_SQUARES {
             max_tile_width.max(MIN_COLUMN_WIDTH)
         } else {
@@ -69,9 +73,12 @@ impl Grid {
 /// Lists the objects in columns, as few as possible. If they do not fit, the kinds with the most objects are drawn as
 /// squares without names.
 pub(super) fn list_layout(model: &Model, area: Rect) -> GraphLayout {
-    let max_columns = (((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / (MIN_COLUMN_WIDTH + COLUMN_GAP))
-        as usize)
-        .max(1);
+    let min_width = match model.entities.iter().any(|entity| entity.shows_namespace) {
+        true => MIN_NAMESPACED_COLUMN_WIDTH,
+        false => MIN_COLUMN_WIDTH,
+    };
+    let max_columns =
+        (((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / (min_width + COLUMN_GAP)) as usize).max(1);
     let min_columns = ((area.width / 230.0) as usize).clamp(1, max_columns);
     let mut candidates = [usize::MAX, 40, 16, 8].into_iter().flat_map(|max_named_tiles| {
         (min_columns..=max_columns).map(move |columns| (columns, max_named_tiles))
@@ -102,15 +109,7 @@ impl ListBuilder<'_> {
         let count = model.entities.len();
         let mut list = ListBuilder {
             model,
-            layout: GraphLayout {
-                metrics: METRICS,
-                placements: vec![ObjectPlacement::default(); count],
-                frames: Vec::new(),
-                namespace_border: None,
-                is_list_layout: true,
-                rows: Vec::new(),
-                bottom: area.y,
-            },
+            layout: GraphLayout::new(model, METRICS, Form::List),
             left: area.x + BORDER_PADDING,
             columns,
             column_width: ((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / columns as f64 - COLUMN_GAP)
@@ -211,9 +210,13 @@ impl ListBuilder<'_> {
                 }
                 let x = self.column_left(column);
                 if index == 0 || starts_column {
+                    let entity = &self.model.entities[entities[0]];
                     self.layout.frames.push(Frame {
                         rect: Rect::new(x, top + y, self.column_width, HEADING_HEIGHT),
-                        kind: self.model.entities[entities[0]].object_ref.kind.clone(),
+                        kind: entity.object_ref.kind.clone(),
+                        namespace: entity
+                            .shows_namespace
+                            .then(|| entity.object_ref.namespace.clone()),
                         count: (index == 0).then_some(entities.len()),
                     });
                     y += HEADING_HEIGHT;
@@ -229,7 +232,8 @@ impl ListBuilder<'_> {
     }
 }
 
-/// Groups objects by kind. Workloads come first, from owners to Pods and their storage.
+/// Groups objects by namespace and kind. The target of a deletion comes first. Within a namespace, workloads come first,
+/// from owners to Pods and their storage.
 fn group_by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
     const LEADING_KINDS: [&str; 9] = [
         "Deployment",
@@ -249,12 +253,18 @@ fn group_by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
             kinds.push(kind_of(entity));
         }
     }
-    let entities_of_kind = |kind_name: &&str| {
-        entities
-            .iter()
-            .copied()
-            .filter(|&entity| kind_of(entity) == *kind_name)
-            .collect()
+    let group_key = |entity: usize| {
+        let namespace = &model.entities[entity].object_ref.namespace;
+        let kind_rank = kinds.iter().position(|&kind| kind == kind_of(entity));
+        (
+            Some(entity) != model.target(),
+            namespace.is_empty(),
+            namespace,
+            kind_rank,
+        )
     };
-    kinds.iter().map(entities_of_kind).collect()
+    let mut sorted = entities.to_vec();
+    sort_by_key(&mut sorted, |&entity| group_key(entity));
+    let groups = sorted.chunk_by(|&one, &other| group_key(one) == group_key(other));
+    groups.map(<[usize]>::to_vec).collect()
 }

@@ -1,0 +1,141 @@
+//! Moves boxes from their automatic places to the positions that the user chose.
+
+use super::boxes::namespace_border;
+use super::{BADGE_OVERHANG, GraphLayout};
+use crate::figure::deletion::model::Model;
+use crate::figure::deletion::positions::Positions;
+use crate::picture::{Point, Rect};
+use kubeloupe_core::sorted::sort_by_key;
+
+/// The smallest distance between boxes that the user placed. Vertically, it has room for a badge.
+const CLEARANCE: Point = Point::new(6.0, BADGE_OVERHANG + 4.0);
+/// The distance between a new box and the others. It has room for an edge with a label.
+const NEW_BOX_CLEARANCE: Point = Point::new(24.0, 40.0);
+
+/// Places the boxes that have a position, in the order of `positions`, and then the others below their owners. A box
+/// whose place is taken gets the nearest free one.
+pub(super) fn arrange(
+    automatic: &GraphLayout,
+    model: &Model,
+    positions: &Positions,
+    area: Rect,
+) -> GraphLayout {
+    let mut rects: Vec<Option<Rect>> = vec![None; model.entities.len()];
+    for (entity, anchor) in positions.anchors(model, area) {
+        let rect = automatic.placements[entity].rect;
+        let wanted = Rect::new(
+            (anchor.x - rect.width / 2.0).round(),
+            anchor.y.round(),
+            rect.width,
+            rect.height,
+        );
+        rects[entity] = None;
+        rects[entity] = Some(nearest_free(wanted, CLEARANCE, 0.0, &rects, area));
+    }
+    let mut new_entities: Vec<usize> = (0..rects.len())
+        .filter(|&entity| rects[entity].is_none())
+        .collect();
+    sort_by_key(&mut new_entities, |&entity| {
+        automatic.placements[entity].rect.y as i64
+    });
+    for entity in new_entities {
+        let Rect { width, height, .. } = automatic.placements[entity].rect;
+        let (mut x, mut y, mut min_y) = (area.centre().x, area.y, 0.0);
+        for edge in &model.edges {
+            match (rects[edge.from], rects[edge.to]) {
+                (Some(owner), _) if edge.to == entity && owner.bottom() + NEW_BOX_CLEARANCE.y > min_y => {
+                    min_y = owner.bottom() + NEW_BOX_CLEARANCE.y;
+                    (x, y) = (owner.centre().x, min_y);
+                }
+                (_, Some(dependent)) if edge.from == entity && min_y == 0.0 => {
+                    (x, y) = (dependent.centre().x, dependent.y - NEW_BOX_CLEARANCE.y - height);
+                }
+                _ => {}
+            }
+        }
+        let wanted = Rect::new((x - width / 2.0).round(), y, width, height);
+        rects[entity] = Some(nearest_free(wanted, NEW_BOX_CLEARANCE, min_y, &rects, area));
+    }
+
+    let rects: Vec<Rect> = rects.into_iter().flatten().collect();
+    let mut layout = GraphLayout {
+        bottom: area.y,
+        ..automatic.clone()
+    };
+    for (placement, &rect) in layout.placements.iter_mut().zip(&rects) {
+        layout.is_arranged |=
+            (rect.x - placement.rect.x).abs() > 1.0 || (rect.y - placement.rect.y).abs() > 1.0;
+        placement.rect = rect;
+        layout.bottom = layout.bottom.max(rect.bottom() + automatic.bottom_padding);
+    }
+    if !layout.is_arranged {
+        return automatic.clone();
+    }
+    // A box can gain text rows during a run, as far as the space below it is free.
+    let (metrics, bottom) = (layout.metrics, layout.bottom.max(area.bottom()));
+    for placement in &mut layout.placements {
+        let rect = placement.rect;
+        let below = rects
+            .iter()
+            .filter(|other| other.y > rect.y && other.x <= rect.right() && rect.x <= other.right());
+        let limit = below.fold(bottom, |limit, other| limit.min(other.y - 2.0 * CLEARANCE.y));
+        let height = rect.height.max(limit - rect.y);
+        placement.max_text_rows =
+            Some((((height - metrics.box_height(0)) / metrics.row_height()) as usize).min(4));
+    }
+    layout.namespace_border = namespace_border(model, &layout).filter(|(_, border)| {
+        border.x >= 0.0 && border.right() <= area.right() + area.x && border.bottom() <= bottom
+    });
+    layout
+}
+
+/// The place nearest to `wanted` that is not above `min_y`, within the width of `area`, and clear of `others`.
+fn nearest_free(wanted: Rect, clearance: Point, min_y: f64, others: &[Option<Rect>], area: Rect) -> Rect {
+    let others = || others.iter().flatten();
+    let place_at = |x: f64, y: f64| Rect {
+        x: x.min((area.right() - wanted.width).floor()).max(area.x),
+        y: y.max(min_y).max(area.y + BADGE_OVERHANG + 2.0),
+        ..wanted
+    };
+    let is_free = |rect: Rect| {
+        others().all(|other| {
+            other.right() + clearance.x <= rect.x
+                || rect.right() + clearance.x <= other.x
+                || other.bottom() + clearance.y <= rect.y
+                || rect.bottom() + clearance.y <= other.y
+        })
+    };
+    let wanted = place_at(wanted.x, wanted.y);
+    if is_free(wanted) {
+        return wanted;
+    }
+    // A place that makes the picture scroll is the last choice.
+    let cost = |rect: Rect| {
+        let overflow = (rect.bottom() - area.bottom().max(wanted.bottom())).max(0.0);
+        (rect.x - wanted.x).abs() + 2.0 * (rect.y - wanted.y).abs() + 10.0 * overflow
+    };
+    let mut best = place_at(
+        wanted.x,
+        others().map(Rect::bottom).fold(0.0, f64::max) + clearance.y,
+    );
+    let tops = others().flat_map(|other| {
+        [
+            other.bottom() + clearance.y,
+            other.y - clearance.y - wanted.height,
+        ]
+    });
+    for y in tops.chain([wanted.y]) {
+        let lefts = others().flat_map(|other| {
+            [
+                (other.right() + clearance.x).ceil(),
+                (other.x - clearance.x - wanted.width).floor(),
+            ]
+        });
+        for rect in lefts.chain([wanted.x]).map(|x| place_at(x, y)) {
+            if cost(rect) < cost(best) && is_free(rect) {
+                best = rect;
+            }
+        }
+    }
+    best
+}

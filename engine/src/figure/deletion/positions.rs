@@ -1,0 +1,58 @@
+//! The places to which the user moved the boxes.
+
+use super::model::Model;
+use crate::picture::{Point, Rect};
+use serde::{Deserialize, Serialize};
+
+/// The number of units across the graph's area, and down it.
+const UNITS: f64 = 10_000.0;
+/// A shorter area counts as this high, so that boxes keep their distance and the picture scrolls.
+const MIN_HEIGHT: f64 = 360.0;
+
+/// The UID of each placed object, with the x and y of the middle of its box's top edge. These are ten-thousandths of
+/// the graph's width and height, and so do not depend on the window. Where boxes would overlap, the later one yields.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Positions(Vec<(String, u16, u16)>);
+
+impl Positions {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Leaves the place of the object with this UID to the layout.
+    pub fn remove(&mut self, uid: &str) {
+        self.0.retain(|(other, ..)| other != uid);
+    }
+
+    /// Keeps an object in place when its UID changes.
+    pub fn change_uid(&mut self, old: &str, new: &str) {
+        self.remove(new);
+        for (uid, ..) in self.0.iter_mut().filter(|(uid, ..)| uid == old) {
+            new.clone_into(uid);
+        }
+    }
+
+    pub(super) fn push(&mut self, uid: &str, rect: Rect, area: Rect) {
+        let units = |length: f64, whole: f64| (length / whole * UNITS).round() as u16;
+        self.0.push((
+            uid.to_owned(),
+            units(rect.centre().x - area.x, area.width),
+            units(rect.y - area.y, area.height.max(MIN_HEIGHT)),
+        ));
+    }
+
+    /// The placed entities of `model`, each with the middle of its top edge in `area`.
+    pub(super) fn anchors(&self, model: &Model, area: Rect) -> impl Iterator<Item = (usize, Point)> {
+        self.0.iter().filter_map(move |(uid, x, y)| {
+            let entity = model
+                .entities
+                .iter()
+                .position(|entity| entity.uid_text() == uid)?;
+            let anchor = Point::new(
+                area.x + f64::from(*x) / UNITS * area.width,
+                area.y + f64::from(*y) / UNITS * area.height.max(MIN_HEIGHT),
+            );
+            Some((entity, anchor))
+        })
+    }
+}
