@@ -84,6 +84,32 @@ test("the workbench's prompt and glossary", async (t) => {
     await assertAccessible(page);
   });
 
+  await t.test("the log takes its own space, and stays open until it is closed", async () => {
+    const box = (selector) => page.locator(selector).boundingBox();
+    for (const [width, height] of [
+      [390, 700],
+      [640, 360],
+      [800, 600],
+      [1280, 720],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await run("kubectl get pods");
+      const log = await box(".terminal");
+      assert.ok(log.x + log.width <= width && log.y + log.height <= height, `${width}: the log is in the window`);
+      for (const selector of [".stage-area", ".dock-caption", ".dock-buttons", ".dock-timeline", ".dock-clock"]) {
+        const other = await box(selector);
+        const overlaps = (start, size) =>
+          log[start] < other[start] + other[size] && other[start] < log[start] + log[size];
+        assert.ok(!(overlaps("x", "width") && overlaps("y", "height")), `${width}: the log covers ${selector}`);
+      }
+    }
+    await button("Back").click();
+    assert.ok(await page.getByRole("log").isVisible());
+    await button("Close the output").click();
+    await page.getByRole("log").waitFor({ state: "hidden" });
+    await page.setViewportSize(viewport);
+  });
+
   await t.test("a term in a caption opens its definition", async () => {
     await input.press("Escape");
     const term = page.locator("button.term").first();

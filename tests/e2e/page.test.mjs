@@ -79,6 +79,23 @@ test("the top bar, its menus and its sheets", async (t) => {
     await eventuallyEqual(fontSize, normal);
   });
 
+  await t.test("in a short window, the bar has one row", async () => {
+    for (const [width, height] of [
+      [640, 360],
+      [667, 375],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await eventuallyEqual(async () => (await page.locator(".top").boundingBox()).height <= 44, true);
+      let end = 0;
+      for (const control of await page.locator(TOP_CONTROLS).all()) {
+        const box = await control.boundingBox();
+        assert.ok(box.x >= end - 0.5 && box.x + box.width <= width, await control.innerText());
+        end = box.x + box.width;
+      }
+    }
+    await assertAccessible(page);
+  });
+
   await t.test("on a phone, the bar has two rows and an error does not cover the dock", async () => {
     await page.setViewportSize({ width: 390, height: 700 });
     await eventuallyEqual(async () => (await page.locator(".top").boundingBox()).height, 78);
@@ -91,6 +108,44 @@ test("the top bar, its menus and its sheets", async (t) => {
     assert.ok(problem.y + problem.height < below.y);
     await assertAccessible(page);
   });
+});
+
+test("the top bar works while the simulator is loading, and the workbench follows its settings", async (t) => {
+  let release;
+  const released = new Promise((resolve) => {
+    release = resolve;
+  });
+  const before = (page) => page.route(/kubeloupe-www.*\.wasm$/, (route) => released.then(() => route.continue()));
+  const page = await openApp(browser, t, { hash: "#/nodes", locale: "en-US", before });
+  await page.locator(".waiting-room progress").waitFor();
+  await chooseMore(page, "Dark");
+  await chooseMore(page, "中文");
+  await page.locator('html[data-theme="dark"] .top', { hasText: "学习" }).waitFor();
+  await assertAccessible(page);
+  release();
+  await page.locator('.lenses [aria-current][href="#/nodes"]', { hasText: "节点" }).waitFor();
+  await page.locator(".waiting-room").waitFor({ state: "detached" });
+  await page.locator(".more-menu > button:focus").waitFor();
+});
+
+test("each change of lens is one entry of the history", async (t) => {
+  const page = await openApp(browser, t);
+  const shows = async (lens) => {
+    await page.locator(`.lenses [aria-current][href="#/${lens}"]`).waitFor();
+    await eventuallyEqual(() => new URL(page.url()).hash, `#/${lens}`);
+  };
+  await idle(page);
+  await page.keyboard.press("]");
+  await shows("nodes");
+  await page.getByRole("link", { name: "Expectations" }).click();
+  await shows("expectations");
+  await page.getByRole("link", { name: "Learn" }).click();
+  assert.equal(await page.getByRole("link", { name: "Workbench" }).getAttribute("href"), "#/expectations");
+  await page.locator(".lenses").waitFor({ state: "detached" });
+  for (const lens of ["expectations", "nodes", "deletion"]) {
+    await page.goBack();
+    await shows(lens);
+  }
 });
 
 test("the content security policy refuses inline scripts and eval", async (t) => {

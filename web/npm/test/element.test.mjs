@@ -261,6 +261,39 @@ test("an element and its menu are accessible", async (t) => {
   await assertAccessible(page);
 });
 
+test("an element has the app's menu, drops and errors", async (t) => {
+  const { page } = await open(t, '<kube-loupe id="one" lang="en"></kube-loupe>');
+  const element = page.locator("#one");
+  const drop = (files) =>
+    element.locator(".loupe-frame").evaluate((frame, files) => {
+      const dataTransfer = new DataTransfer();
+      for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
+      frame.dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+    }, files);
+  const list = (...lessons) => JSON.stringify({ kubeloupeCourse: 1, lessons });
+  await eventDetail(page, "one", "verdict");
+
+  await drop({ "list.json": list("absent.yaml") });
+  assert.match((await eventDetail(page, "one", "error")).message, /^absent\.yaml is not among the opened files/);
+  await element.locator(".problem", { hasText: "absent.yaml" }).waitFor();
+  await element.locator(".loupe-frame").press("Escape");
+  await element.locator(".problem").waitFor({ state: "detached" });
+
+  await drop({ "pair.yaml": PAIR.replaceAll(/^ {4}/gm, "") });
+  await sourceShown(element, "pair.yaml");
+  await chooseMore(element, "中文");
+  await chooseMore(element, "节点");
+  await element.locator(".nodes-lens .dock", { hasText: "下一步" }).waitFor();
+  assert.equal(await page.locator("html").getAttribute("lang"), "en");
+
+  const lesson = `kubeloupe: v1
+objects: [{ apiVersion: v1, kind: ConfigMap, metadata: { name: a, namespace: a } }]
+lesson: { steps: [{ say: Dropped }, { say: Done }] }`;
+  await drop({ "list.json": list("mine.yaml", "owners"), "mine.yaml": lesson });
+  await element.locator(".caption", { hasText: "Dropped" }).waitFor();
+  assert.equal(await element.locator(".loupe-course").count(), 1);
+});
+
 /** Makes the WebAssembly module trap, by calling a method with an invalid pointer. */
 const trap = (page) =>
   page.evaluate(async () => {
