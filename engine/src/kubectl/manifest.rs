@@ -1,12 +1,7 @@
 //! The current state of an object as API JSON.
 
-use super::Context;
-use kubeloupe_core::controllers::kinds::REPLICA_SET;
-use kubeloupe_core::object::{
-    ConditionStatus, DeploymentFacts, Facts, Name, Names, Object, Taint, merge_fields,
-};
-use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::controller_of;
+use super::{Context, replicas};
+use kubeloupe_core::object::{ConditionStatus, Facts, Name, Names, Object, Taint, merge_fields};
 use kubeloupe_formats::wire::{object_json, selector};
 use serde_json::{Value, json};
 
@@ -52,63 +47,34 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
         Facts::Lease(lease) => {
             json!({ "spec": { "renewTime": lease.renew_time.map(|time| epoch.timestamp(time)) } })
         }
-        Facts::ReplicaSet(replica_set) => json!({
-            "spec": {
-                "replicas": replica_set.spec.replicas,
-                "selector": replica_set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
-            },
-            "status": {
-                "replicas": replica_set.status.replicas,
-                "readyReplicas": replica_set.status.ready_replicas,
-                "availableReplicas": replica_set.status.available_replicas,
-            },
-        }),
-        Facts::Deployment(deployment) => json!({
-            "spec": { "replicas": deployment.spec.replicas, "selector": selector(names, &deployment.spec.selector) },
-            "status": deployment_status(world, object, deployment),
-        }),
+        Facts::ReplicaSet(replica_set) => {
+            let counts = replicas::of_replica_set(world, object, replica_set);
+            json!({
+                "spec": {
+                    "replicas": replica_set.spec.replicas,
+                    "selector": replica_set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
+                },
+                "status": { "replicas": counts.current, "readyReplicas": counts.ready, "availableReplicas": counts.available },
+            })
+        }
+        Facts::Deployment(deployment) => {
+            let counts = replicas::of_deployment(world, object, deployment);
+            json!({
+                "spec": { "replicas": deployment.spec.replicas, "selector": selector(names, &deployment.spec.selector) },
+                "status": {
+                    "replicas": counts.current,
+                    "readyReplicas": counts.ready,
+                    "availableReplicas": counts.available,
+                    "updatedReplicas": counts.updated,
+                    "collisionCount": deployment.status.collision_count,
+                },
+            })
+        }
         _ => json!({}),
     };
     merge_fields(&mut manifest, &simulated_fields);
     omit_empty(&mut manifest);
     manifest
-}
-
-/// A Deployment that was read from a snapshot of a real cluster has no replica counts in its status. Until its first
-/// sync, the counts are summed from its ReplicaSets.
-fn deployment_status(
-    world: &World,
-    object: &Object,
-    DeploymentFacts { spec, status, .. }: &DeploymentFacts,
-) -> Value {
-    let mut counts = [
-        status.ready_replicas,
-        status.available_replicas,
-        status.updated_replicas,
-    ];
-    let needs_summing = world.config().is_snapshot() && counts == [0; 3];
-    let kind = world.cluster().kind_named(REPLICA_SET).filter(|_| needs_summing);
-    for replica_set in kind.into_iter().flat_map(|kind| world.api().of_kind(kind)) {
-        if controller_of(replica_set).is_some_and(|owner| owner.uid == object.meta.uid)
-            && let Facts::ReplicaSet(replica_set) = &replica_set.facts
-        {
-            let updated_count = replica_set.status.replicas
-                * i32::from(replica_set.spec.template.content == spec.template.content);
-            let replica_set_counts = [
-                replica_set.status.ready_replicas,
-                replica_set.status.available_replicas,
-                updated_count,
-            ];
-            counts = std::array::from_fn(|index| counts[index].saturating_add(replica_set_counts[index]));
-        }
-    }
-    json!({
-        "replicas": status.replicas,
-        "readyReplicas": counts[0],
-        "availableReplicas": counts[1],
-        "updatedReplicas": counts[2],
-        "collisionCount": status.collision_count,
-    })
 }
 
 pub(super) fn taints_json(names: &Names, taints: &[Taint]) -> Value {

@@ -15,6 +15,7 @@ mod get;
 mod label;
 mod manifest;
 mod patch;
+mod replicas;
 mod scale;
 mod select;
 mod strategic;
