@@ -27,13 +27,34 @@ event_created = The cluster now contains a new { $object }.
 event_removed_by_kubelet = The kubelet confirms that { $object } has stopped, and the API server removes it.
 event_removed = The API server removes { $object }.
 event_deleted_by =
-    { $actor ->
+    { $cause ->
         [user] You delete { $object }.
         [collector] The garbage collector deletes { $object }.
         [namespace] The namespace controller deletes { $object }.
-        [eviction] The taint eviction controller deletes { $object }.
-        [replicaSet] The ReplicaSet controller deletes { $object }.
+        [definition] The API server deletes { $object }, because the CRD is being deleted.
+        [eviction] The taint eviction controller deletes { $object }, because the node has a NoExecute taint.
+        [service] The API server deletes { $object } together with the Service.
+        [replicaSet] The ReplicaSet controller deletes { $object }, because there are more Pods than desired.
+        [history] A workload controller deletes { $object } to stay within revisionHistoryLimit.
+        [surplus] The controller of { $other } deletes { $object }, which it no longer needs.
+        [replaced] The controller of { $other } deletes { $object } to replace an outdated or terminated Pod.
+        [podGc] The Pod garbage collector deletes { $object }, because { $other } is gone or out of service.
+        [reclaimed] The volume controller deletes { $object }, because the reclaim policy is Delete.
+        [endpoints] The endpoints controller deletes { $object }, because the Service is gone.
+        [token] The token controller deletes { $object }, because the ServiceAccount is gone.
+        [apiService] The API server deletes { $object }, because no CRD serves that API version any more.
+        [inventory] The operator of { $other } deletes { $object } from its inventory.
+        [ttl] The TTL controller deletes { $object }, because ttlSecondsAfterFinished has passed.
+        [jobHistory] The CronJob controller deletes { $object } to stay within the history limit.
+        [detached] The attach/detach controller deletes { $object }, because no Pod on the node needs the volume.
        *[other] A controller deletes { $object }.
+    }
+event_restored =
+    { $work ->
+        [kubelet] The restored kubelet confirms that { $object } has stopped.
+        [finalizer] The restored controller finishes its cleanup, and removes the finalizer { $finalizer } from { $object }.
+        [delete] The restored controller deletes { $object } as part of its cleanup.
+       *[other] The restored controller updates { $object }.
     }
 event_finalizer_added = The finalizer { $finalizer } is added to { $object }.
 event_finalizer_removed =
@@ -138,6 +159,12 @@ event_then_collected =
         [yes] A worker deletes the { $kind } in the foreground.
        *[no] A worker deletes the { $kind }.
     }
+event_then_collection_pending = A worker decides to delete the { $kind }.
+event_then_earlier =
+    { $kind ->
+        [Pod] Earlier steps did the same for { $count } other Pods.
+       *[other] Earlier steps did the same for { $count } other { $kind } objects.
+    }
 event_then_kept = The { $kind } stays.
 event_then_references_removed = The { $kind } stays, and keeps only its solid references.
 
@@ -170,6 +197,11 @@ event_end_terminating =
        *[no] The run ends while { $object } is still Terminating.
     }
 event_end_controller_disabled = { $blocker } waits for the controller { $controller }, which is switched off. To run it, add it to the setting "controllers".
+event_end_unavailable_api =
+    { $count ->
+        [0] API discovery fails for { $api }, so the content of { $blocker } cannot be listed.
+       *[other] API discovery fails for { $api } and { $count } more, so the content of { $blocker } cannot be listed.
+    }
 event_end_blocker =
     { $reason ->
         [remains] Nothing has removed { $blocker }.

@@ -21,13 +21,34 @@ event_created = 集群中新建了 { $object }。
 event_removed_by_kubelet = kubelet 确认 { $object } 已停止，API 服务器随即将其移除。
 event_removed = API 服务器移除 { $object }。
 event_deleted_by =
-    { $actor ->
+    { $cause ->
         [user] 你删除 { $object }。
         [collector] 垃圾收集器删除 { $object }。
         [namespace] 命名空间控制器删除 { $object }。
-        [eviction] 污点驱逐控制器删除 { $object }。
-        [replicaSet] ReplicaSet 控制器删除 { $object }。
+        [definition] CRD 正在被删除，因此 API 服务器删除 { $object }。
+        [eviction] 节点带有 NoExecute 污点，因此污点驱逐控制器删除 { $object }。
+        [service] API 服务器随 Service 一起删除 { $object }。
+        [replicaSet] Pod 多于期望数量，因此 ReplicaSet 控制器删除 { $object }。
+        [history] 为了不超过 revisionHistoryLimit，工作负载控制器删除 { $object }。
+        [surplus] { $other } 的控制器删除不再需要的 { $object }。
+        [replaced] { $other } 的控制器删除 { $object }，以替换过时或已终止的 Pod。
+        [podGc] { $other } 已不存在或已停止服务，因此 Pod 垃圾收集器删除 { $object }。
+        [reclaimed] 回收策略是 Delete，因此卷控制器删除 { $object }。
+        [endpoints] Service 已不存在，因此端点控制器删除 { $object }。
+        [token] ServiceAccount 已不存在，因此令牌控制器删除 { $object }。
+        [apiService] 已没有 CRD 提供该 API 版本，因此 API 服务器删除 { $object }。
+        [inventory] { $other } 的 Operator 删除其资源清单中的 { $object }。
+        [ttl] ttlSecondsAfterFinished 已到期，因此 TTL 控制器删除 { $object }。
+        [jobHistory] 为了不超过历史限制，CronJob 控制器删除 { $object }。
+        [detached] 节点上已没有 Pod 需要该卷，因此挂接/解除挂接控制器删除 { $object }。
        *[other] 控制器删除 { $object }。
+    }
+event_restored =
+    { $work ->
+        [kubelet] 恢复后的 kubelet 确认 { $object } 已停止。
+        [finalizer] 恢复后的控制器完成清理，并从 { $object } 移除 finalizer { $finalizer }。
+        [delete] 恢复后的控制器在清理过程中删除 { $object }。
+       *[other] 恢复后的控制器更新 { $object }。
     }
 event_finalizer_added = { $object } 被加上 finalizer { $finalizer }。
 event_finalizer_removed =
@@ -122,6 +143,8 @@ event_then_collected =
         [yes] 工作线程对该 { $kind } 发起前台删除。
        *[no] 工作线程删除该 { $kind }。
     }
+event_then_collection_pending = 工作线程决定删除该 { $kind }。
+event_then_earlier = 之前的步骤已对另外 { $count } 个 { $kind } 做了同样的处理。
 event_then_kept = 该 { $kind } 得以保留。
 event_then_references_removed = 该 { $kind } 得以保留，且只留下有效的引用。
 
@@ -139,6 +162,11 @@ event_end_terminating =
        *[no] 运行结束时，{ $object } 仍处于 Terminating 状态。
     }
 event_end_controller_disabled = { $blocker } 在等待控制器 { $controller }，而它已被关闭。要运行它，请把它加入 "controllers" 设置。
+event_end_unavailable_api =
+    { $count ->
+        [0] { $api } 的 API 发现失败，因此无法列出 { $blocker } 的内容。
+       *[other] { $api } 和另外 { $count } 个 API 的发现失败，因此无法列出 { $blocker } 的内容。
+    }
 event_end_blocker =
     { $reason ->
         [remains] { $blocker } 尚未被移除。

@@ -10,7 +10,28 @@ pub(super) const PVC_PROTECTION_FINALIZER: &str = "kubernetes.io/pvc-protection"
 
 /// A sentence that describes an event, and a second one for its consequence if it has one.
 pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
-    let first = first_sentence(event, names, lang);
+    with_consequence(first_sentence(event, names, lang), event, names, lang)
+}
+
+/// The caption of a client's request that stands for the work of a restored kubelet or controller.
+pub(super) fn restored_actor_caption(event: &Event, actor: Actor, names: &Names, lang: Lang) -> String {
+    let (work, finalizer) = match event.kind {
+        _ if actor == Actor::Kubelet => ("kubelet", Name::EMPTY),
+        EventKind::FinalizerRemoved(finalizer, _) => ("finalizer", finalizer),
+        EventKind::Delete(_) => ("delete", Name::EMPTY),
+        _ => ("other", Name::EMPTY),
+    };
+    let first = tr!(
+        lang,
+        event_restored,
+        object = short_name(names, event.subject),
+        work = work,
+        finalizer = names.text(finalizer)
+    );
+    with_consequence(first, event, names, lang)
+}
+
+fn with_consequence(first: String, event: &Event, names: &Names, lang: Lang) -> String {
     let kind = match event.subject.kind {
         kind if kind == event.other.kind => tr!(lang, event_dependent),
         kind => names.text(kind),
@@ -35,6 +56,7 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
             kind = kind,
             foreground = (policy == Policy::Foreground)
         ),
+        Consequence::CollectionPending => tr!(lang, event_then_collection_pending, kind = kind),
         Consequence::Kept => tr!(lang, event_then_kept, kind = kind),
         Consequence::OwnerReferencesRemoved => tr!(lang, event_then_references_removed, kind = kind),
     };
@@ -72,21 +94,14 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
         EventKind::Rejected(_) => tr!(lang, event_rejected, object = object, code = detail),
         EventKind::Created => tr!(lang, event_created, object = object),
         EventKind::Removed(Actor::Kubelet) => tr!(lang, event_removed_by_kubelet, object = object),
-        EventKind::Removed(Actor::NamespaceController) if event.subject.namespace != Name::EMPTY => {
-            tr!(lang, event_deleted_by, object = object, actor = "namespace")
-        }
-        EventKind::Removed(_) => tr!(lang, event_removed, object = object),
-        EventKind::Terminating(actor) => {
-            let actor = match actor {
-                Actor::Client => "user",
-                Actor::GarbageCollector => "collector",
-                Actor::NamespaceController => "namespace",
-                Actor::TaintEviction => "eviction",
-                Actor::ReplicaSetController => "replicaSet",
-                _ => "other",
-            };
-            tr!(lang, event_deleted_by, object = object, actor = actor)
-        }
+        EventKind::Removed(_) if event.cause.is_empty() => tr!(lang, event_removed, object = object),
+        EventKind::Removed(_) | EventKind::Terminating(_) => tr!(
+            lang,
+            event_deleted_by,
+            object = object,
+            cause = event.cause,
+            other = other_object
+        ),
         EventKind::FinalizerAdded(_) => tr!(lang, event_finalizer_added, object = object, finalizer = detail),
         EventKind::FinalizerRemoved(finalizer, actor) => {
             let reason = match finalizer {

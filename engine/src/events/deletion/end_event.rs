@@ -6,7 +6,7 @@ use super::extract::finalizers;
 use super::{ObjectRecord, awaited_disabled_controller};
 use crate::events::KeyEvent;
 use kubeloupe_core::controllers::kinds::CLAIM;
-use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
@@ -56,9 +56,22 @@ pub(super) fn end_event(
             |lang| summary_caption(counts, lang),
         );
     };
-    let (blocker, reason, finalizer) = find_blocker(world, object);
+    let found @ (subject, reason, _) = find_blocker(world, object);
+    // The caption follows a claim to the stuck Pod that uses it. The subject remains the claim, as lessons name it.
+    let pod = (reason == "claim")
+        .then(|| terminating_user(world, subject))
+        .flatten();
+    let (blocker, reason, finalizer) = pod.map_or(found, |pod| find_blocker(world, pod));
     let disabled_controller = awaited_disabled_controller(world, blocker);
-    let [object, blocker] = [object, blocker].map(|object| identity_of(world.cluster(), object));
+    let [object, subject, blocker] =
+        [object, subject, blocker].map(|object| identity_of(world.cluster(), object));
+    let failing_apis: Vec<&str> = match &world.cluster().discovery_failure {
+        Some(DiscoveryFailure::Groups(groups)) => groups
+            .iter()
+            .map(|group| names.text(group.group_version))
+            .collect(),
+        _ => Vec::new(),
+    };
     let is_stuck = world.is_quiescent();
     let detail = if is_stuck { "stuck" } else { "running" };
     let caption = |lang| {
@@ -76,6 +89,13 @@ pub(super) fn end_event(
                 blocker = blocker,
                 controller = controller
             ),
+            None if reason == "discovery" && !failing_apis.is_empty() => tr!(
+                lang,
+                event_end_unavailable_api,
+                blocker = blocker,
+                api = failing_apis[0],
+                count = failing_apis.len() - 1
+            ),
             None => tr!(
                 lang,
                 event_end_blocker,
@@ -92,12 +112,12 @@ pub(super) fn end_event(
         )
     };
     KeyEvent {
-        uid: Some(blocker.uid),
+        uid: Some(subject.uid),
         ..KeyEvent::new(
             position,
             world.now(),
             "end",
-            full_name(names, blocker),
+            full_name(names, subject),
             detail.to_owned(),
             caption,
         )
@@ -200,16 +220,23 @@ fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object
             first.filter(|item| item.meta.is_deleting() || world.cluster().discovery_failure.is_none())
         }
         Facts::Crd(facts) => world.api().of_kind(facts.defines?).next(),
-        _ if world.cluster().is_kind(object.kind, CLAIM) => world.api().objects().find(|pod| {
-            let name = world.cluster().names.text(object.meta.name);
-            pod.meta.namespace == object.meta.namespace
-                && awaited_disabled_controller(world, pod) == Some("kubelet")
-                && ObjectRecord::new(world, pod, 0)
-                    .storage_names
-                    .iter()
-                    .any(|claim| claim == name)
-        }),
+        _ if world.cluster().is_kind(object.kind, CLAIM) && !world.config().kubelet => {
+            let pod = terminating_user(world, object);
+            return pod.filter(|pod| awaited_disabled_controller(world, pod) == Some("kubelet"));
+        }
         _ => None,
     };
     content.map(|object| &**object)
+}
+
+/// A terminating Pod that uses a claim.
+fn terminating_user<'a>(world: &'a World, claim: &Object) -> Option<&'a Object> {
+    let name = world.cluster().names.text(claim.meta.name);
+    let pod = world.api().objects().find(|pod| {
+        matches!(pod.facts, Facts::Pod(_))
+            && pod.meta.namespace == claim.meta.namespace
+            && pod.meta.is_deleting()
+            && (ObjectRecord::new(world, pod, 0).storage_names.iter()).any(|claim| claim == name)
+    });
+    pod.map(|pod| &**pod)
 }

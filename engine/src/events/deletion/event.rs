@@ -41,6 +41,8 @@ pub(super) struct Event {
     /// The other object in the caption, such as an owner.
     pub(super) other: Identity,
     pub(super) consequence: Consequence,
+    /// Who deleted the subject and why, as the `cause` argument of the message `event_deleted_by`. It can be empty.
+    pub(super) cause: &'static str,
     /// The number of other objects that the step affects in the same way as `subject`. It is set only on the event that
     /// represents the step in playback.
     pub(super) similar_count: usize,
@@ -88,7 +90,7 @@ pub(super) enum EventKind {
 }
 
 /// What happens to the subject after the event, within the same step. It becomes the caption's second sentence.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Consequence {
     None,
     /// The user's request did not change the object.
@@ -99,6 +101,8 @@ pub(super) enum Consequence {
     GracePeriod(i64),
     /// The garbage collector deletes the object with this policy.
     Collected(Policy),
+    /// The garbage collector decides to delete the object, but its request is delayed or fails.
+    CollectionPending,
     Kept,
     OwnerReferencesRemoved,
     /// The object was orphaned, and its former owner was removed in the same step.
@@ -112,6 +116,7 @@ impl Event {
             subject,
             other: Identity::default(),
             consequence: Consequence::None,
+            cause: "",
             similar_count: 0,
         }
     }

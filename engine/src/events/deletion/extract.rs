@@ -7,18 +7,20 @@ use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::{
-    Action, Actor, Decision, Effect, EventReason, Fault, Item, NamespaceDecision, QueueName, QueueReason,
-    Rule, Watcher, World,
+    Action, ActionKind, Actor, Decision, Effect, EventReason, Fault, Item, NamespaceDecision, QueueName,
+    QueueReason, Rule, Watcher, World,
 };
 
 /// The events of a step, in order.
 pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
     let mut events = Vec::from_iter(user_action_event(step));
+    let has_write = (step.effects.iter()).any(|effect| matches!(effect, Effect::Written { .. }));
     let decision_consequence = step.effects.iter().find_map(|effect| match effect {
         Effect::Decided { decision, .. } => match decision {
             Decision::Keep => Some(Consequence::Kept),
             Decision::StripReferences { .. } => Some(Consequence::OwnerReferencesRemoved),
-            Decision::Delete(policy) => Some(Consequence::Collected(*policy)),
+            Decision::Delete(policy) if has_write => Some(Consequence::Collected(*policy)),
+            Decision::Delete(_) => Some(Consequence::CollectionPending),
             _ => None,
         },
         _ => None,
@@ -39,7 +41,7 @@ pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
                     "CTL-15" => events.push(Event::new(EventKind::Volume("deleted"), subject)),
                     _ => {}
                 }
-                let before = before.as_deref().unwrap_or(after);
+                let (before, first_index) = (before.as_deref().unwrap_or(after), events.len());
                 match change {
                     Change::Added => events.push(Event::new(EventKind::Created, subject)),
                     Change::Modified => add_modification_events(subject, before, after, *actor, &mut events),
@@ -49,6 +51,17 @@ pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
                                 .with_consequence(Consequence::Removed)
                         }));
                         events.push(Event::new(EventKind::Removed(*actor), subject));
+                    }
+                }
+                // Removing the last finalizer, or an emptied Namespace, completes a deletion that someone else requested.
+                let is_finalized =
+                    finalizers(before).next().is_some() || matches!(before.facts, Facts::Namespace(_));
+                if !(before.meta.is_deleting() && is_finalized) {
+                    for event in &mut events[first_index..] {
+                        if matches!(event.kind, EventKind::Terminating(_) | EventKind::Removed(_)) {
+                            event.cause = deletion_cause(*actor, *rule);
+                            event.other = synced_object(step).unwrap_or_default();
+                        }
                     }
                 }
             }
@@ -90,6 +103,42 @@ pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
         }
     }
     events
+}
+
+/// See [`Event::cause`]. Reconcilers share their actors, and are told apart by the rule.
+fn deletion_cause(actor: Actor, rule: Rule) -> &'static str {
+    match (rule.0, actor) {
+        ("CTL-4", _) => "surplus",
+        ("CTL-5", _) => "replaced",
+        ("CTL-9", _) => "podGc",
+        ("CTL-15", _) => "reclaimed",
+        ("CTL-18", _) => "endpoints",
+        ("CTL-21", _) => "token",
+        ("CTL-22", _) => "apiService",
+        ("CTL-25", _) => "inventory",
+        ("CTL-29", _) => "ttl",
+        ("CTL-30", _) => "jobHistory",
+        ("CTL-32", _) => "detached",
+        (_, Actor::Client) => "user",
+        (_, Actor::GarbageCollector) => "collector",
+        (_, Actor::NamespaceController) => "namespace",
+        (_, Actor::CrdCleanup) => "definition",
+        (_, Actor::TaintEviction) => "eviction",
+        (_, Actor::ApiServer) => "service",
+        (_, Actor::ReplicaSetController) => "replicaSet",
+        (_, Actor::DeploymentController | Actor::StatefulSetController | Actor::DaemonSetController) => {
+            "history"
+        }
+        (_, Actor::Kubelet | Actor::FinalizerController | Actor::NodeLifecycle) => "other",
+    }
+}
+
+/// The object that a reconciler syncs in this step.
+fn synced_object(step: &RecordedStep<'_>) -> Option<Identity> {
+    match step.action.kind(&step.world.cluster().names) {
+        ActionKind::Sync { key, .. } => Some(identity_at(step.world, key)),
+        _ => None,
+    }
 }
 
 fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {

@@ -1,24 +1,27 @@
 use super::affected::AffectedObjects;
 use super::attempts::AttemptLog;
 use super::event::{Consequence, Event, EventKind, full_name};
+use super::series::{Stops, SubjectCounts};
 use super::{caption, end_event, extract};
 use crate::events::{EdgeState, EdgeStates, KeyEvent};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
 use kubeloupe_core::gc::Identity;
-use kubeloupe_core::object::{Name, Names, ObjectKey};
+use kubeloupe_core::object::{Name, Names, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, QueueReason, World};
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 
-/// Finds the key steps of a run: those with an important deletion event, at which playback stops. It follows one branch
-/// of the run's history, and formats captions only on request. A *position* is the number of steps taken.
+/// Finds the key steps of a run: those with an important deletion event. Playback stops at them, but only at the first
+/// and last of a series that repeats one change. It follows one branch of the run's history, and formats captions only
+/// on request. A *position* is the number of steps taken.
 #[derive(Clone, Debug, Default)]
 pub struct KeySteps {
     /// Whether to ignore the work that was in progress before the run. See [`Self::ignoring_earlier_work`].
     ignores_earlier_work: bool,
-    /// The position and the important event of each key step.
-    steps: Vec<(usize, Event)>,
+    steps: Vec<KeyStep>,
+    stops: Stops,
+    subject_counts: SubjectCounts,
     edge_states: Arc<EdgeStates>,
     /// The UIDs that the run has affected, each with the position at which it was first affected.
     first_affected_at: Map<Name, usize>,
@@ -28,6 +31,16 @@ pub struct KeySteps {
     changes: Vec<(usize, end_event::Change, Name)>,
     pub(crate) affected_objects: AffectedObjects,
     pub(crate) attempt_log: AttemptLog,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct KeyStep {
+    position: usize,
+    time: Time,
+    event: Event,
+    /// If playback skips part of the step's series, the number of other objects that earlier steps changed in the same
+    /// way.
+    earlier_count: usize,
 }
 
 impl KeySteps {
@@ -40,21 +53,37 @@ impl KeySteps {
         }
     }
 
-    /// The number of key steps up to and including `position`.
+    /// The number of stops up to and including `position`.
     pub fn count(&self, position: usize) -> usize {
-        self.steps.partition_point(|step| step.0 <= position)
+        self.stops.positions.partition_point(|&stop| stop <= position)
     }
 
-    /// The position of the key step with this index.
+    /// The position of the stop with this index.
     pub fn position(&self, index: usize) -> Option<usize> {
-        self.steps.get(index).map(|step| step.0)
+        self.stops.positions.get(index).copied()
     }
 
-    /// The caption of the key step at `position`. Node and workload faults have none.
+    /// The caption of the key step at `position`, whether or not playback stops there. Node and workload faults have
+    /// none.
     pub fn caption(&self, position: usize, names: &Names, lang: Lang) -> Option<String> {
-        let (step_position, event) = &self.steps[self.count(position).checked_sub(1)?];
-        (*step_position == position && event.kind != EventKind::Fault(""))
-            .then(|| caption::caption(event, names, lang))
+        self.caption_by(Actor::Client, position, names, lang)
+    }
+
+    /// Like [`Self::caption`], if the step is a client's request that simulates the work of a restored `actor`.
+    pub fn caption_by(&self, actor: Actor, position: usize, names: &Names, lang: Lang) -> Option<String> {
+        let index = self.steps.binary_search_by_key(&position, |step| step.position);
+        let step = &self.steps[index.ok()?];
+        let first = match actor {
+            _ if step.event.kind == EventKind::Fault("") => return None,
+            Actor::Client => caption::caption(&step.event, names, lang),
+            _ => caption::restored_actor_caption(&step.event, actor, names, lang),
+        };
+        if step.earlier_count < 2 {
+            return Some(first);
+        }
+        let kind = names.text(step.event.subject.kind);
+        let second = tr!(lang, event_then_earlier, count = step.earlier_count, kind = kind);
+        Some(tr!(lang, event_sentences, first = first, second = second))
     }
 
     /// The classifications of owner references.
@@ -78,11 +107,17 @@ impl KeySteps {
 
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
     pub fn end_event(&self, world: &World, position: usize) -> KeyEvent {
+        self.end_event_about(&[], world, position)
+    }
+
+    /// Like [`Self::end_event`], but explains the first of the objects with these UIDs that is still Terminating.
+    pub fn end_event_about(&self, uids: &[Name], world: &World, position: usize) -> KeyEvent {
         let changes = self.changes.iter().take_while(|change| change.0 <= position);
+        let ranks: Map<Name, usize> = uids.iter().copied().zip(0..).collect();
         let sort_key = |uid| {
-            self.first_affected_at
-                .get(&uid)
-                .copied()
+            let affected_at = self.first_affected_at.get(&uid);
+            (ranks.get(&uid).copied())
+                .or(affected_at.map(|position| uids.len() + position))
                 .or((!self.ignores_earlier_work).then_some(usize::MAX))
         };
         end_event::end_event(
@@ -120,7 +155,7 @@ impl KeySteps {
         events.retain(|event| !self.is_routine(event, step.world));
         let is_caused_by_user =
             !self.ignores_earlier_work || events.iter().any(|event| self.is_caused_by_user(event));
-        let mut best_rank_and_index: Option<(u8, usize)> = None;
+        let (mut best_rank_and_index, mut ranked_indexes) = (None::<(u8, usize)>, Vec::new());
         for (index, event) in events.iter().enumerate() {
             let uid = event.subject.uid;
             let is_new = match event.kind {
@@ -143,11 +178,11 @@ impl KeySteps {
             self.changes.extend(
                 end_event::Change::from_event_kind(event.kind).map(|change| (step.position, change, uid)),
             );
-            if is_new
-                && let Some(rank) = self.rank(event, step)
-                && best_rank_and_index.is_none_or(|best| rank < best.0)
-            {
-                best_rank_and_index = Some((rank, index));
+            if is_new && let Some(rank) = self.rank(event, step) {
+                ranked_indexes.push(index);
+                if best_rank_and_index.is_none_or(|best| rank < best.0) {
+                    best_rank_and_index = Some((rank, index));
+                }
             }
         }
         if let Some((_, index)) = best_rank_and_index {
@@ -158,7 +193,21 @@ impl KeySteps {
                 .count();
             self.reported_at
                 .extend(repeat_key(&important_event).map(|key| (key, step.position)));
-            self.steps.push((step.position, events[index]));
+            let (position, time, event) = (step.position, step.world.now(), events[index]);
+            let is_repeat = self.stops.add(position, time, &event);
+            self.steps.push(KeyStep {
+                position,
+                time,
+                event,
+                earlier_count: if is_repeat {
+                    self.subject_counts.others(&event)
+                } else {
+                    0
+                },
+            });
+        }
+        for index in ranked_indexes {
+            self.subject_counts.add(step.position, &events[index]);
         }
         self.affected_objects.record(step, &self.first_affected_at);
         self.attempt_log.record(step);
@@ -235,7 +284,7 @@ impl KeySteps {
             | EventKind::VirtualNode(_)
             | EventKind::Namespace(_) => Some(5),
             EventKind::Queued(QueueName::GraphChanges, QueueReason::Observed) => {
-                let (_, last_key_event) = self.steps.last()?;
+                let last_key_event = &self.steps.last()?.event;
                 let has_dependents = graph.dependents_len(graph.find(event.subject.uid)?) > 0;
                 (has_dependents
                     && matches!(last_key_event.kind, EventKind::Delete(_))
@@ -267,7 +316,12 @@ impl Recorder for KeySteps {
     }
 
     fn truncate(&mut self, _branch: BranchId, length: usize) {
-        self.steps.truncate(self.count(length));
+        self.steps.retain(|step| step.position <= length);
+        self.stops = Stops::default();
+        for step in &self.steps {
+            self.stops.add(step.position, step.time, &step.event);
+        }
+        self.subject_counts.truncate(length);
         Arc::make_mut(&mut self.edge_states).truncate(length);
         self.first_affected_at.retain(|_, position| *position <= length);
         self.reported_at.retain(|_, position| *position <= length);

@@ -1,6 +1,6 @@
-//! Deletion events. `extract` finds them in a step, `key_steps` picks the important ones, and `caption` and `end_event`
-//! describe them. `attempts` and `affected` store data from across the run, which the deletion view needs to draw a
-//! single step.
+//! Deletion events. `extract` finds them in a step, `key_steps` picks the important ones, `series` groups those that
+//! repeat, and `caption` and `end_event` describe them. `attempts` and `affected` store data from across the run, which
+//! the deletion view needs to draw a single step.
 
 mod affected;
 mod attempts;
@@ -10,6 +10,7 @@ mod end_event;
 mod event;
 mod extract;
 mod key_steps;
+mod series;
 
 pub(crate) use affected::{ObjectRecord, is_visible_write};
 pub(crate) use attempts::{Operation, http_method};
