@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { copied } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { isOpen, openDeletion, openDetails, openDrawer, seekEnd, shows } from "./helpers/drawers.mjs";
+import { hasOutcome, isOpen, openDeletion, openDetails, openDrawer, seekEnd, shows } from "./helpers/drawers.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { chooseSource } from "./helpers/shell.mjs";
 
@@ -63,6 +63,20 @@ test("a simulated fix updates the findings, and is part of the exports", async (
   const { actions } = JSON.parse(await saved("Save scenario"));
   assert.deepEqual([actions[0].patch.name, actions[1].fault], ["held", { discoveryRecovers: {} }]);
   assert.match(await saved("Markdown"), /Risk:.*3 resolved, 19 remain.*discoveryRecovers.*Findings: 19/s);
+});
+
+test("a fix shows its actor and the remaining blocker, also after a reload", async (t) => {
+  const page = await openStuckSample(t);
+  await (await openDetails(page, "kind:namespace team-x")).getByRole("button", { name: /related finding/ }).click();
+  await page.getByRole("button", { name: "Simulate this fix" }).first().click();
+  await hasOutcome(page, "1 deleted, 1 stuck");
+  await seekEnd(page);
+  await shows(page, ".dock", /team-x is stuck in Terminating\. API discovery fails for broken\.example\.com/);
+  await page.reload();
+  await hasOutcome(page, "1 deleted, 1 stuck");
+  await page.locator(".dock:visible").getByRole("slider").fill("1");
+  await shows(page, ".dock", "The restored controller finishes its cleanup");
+  assert.doesNotMatch(await page.locator(".dock:visible").innerHTML(), /kubectl patch/);
 });
 
 test("findings fit a phone, in Chinese and in the dark theme", async (t) => {

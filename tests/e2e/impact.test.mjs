@@ -44,12 +44,12 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
   await chooseSource(page, "Kubernetes version");
   await page.locator(".controller-picker summary").click();
   await page.getByRole("checkbox", { name: "pvc-protection" }).uncheck();
-  await shows(page, ".outcome-button", "2 stuck");
+  await shows(page, ".outcome-button", "2 will be stuck");
   await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: /Copy.*link/i }).click();
   const { hash } = new URL(await copied(page, /#v3\//));
-  await shows(await openDeletion(browser, t, { hash }), ".outcome-button", "2 stuck");
+  await shows(await openDeletion(browser, t, { hash }), ".outcome-button", "2 will be stuck");
 });
 
 test("objects that controllers create are counted, and are listed during the run", async (t) => {

@@ -32,12 +32,12 @@ outcome_deleted = deleted
 outcome_orphaned = loses an owner
 outcome_kept = kept
 outcome_stuck = stuck
+outcome_will_be_stuck = will be stuck
 outcome_uncollectable = never collected
 outcome_deleting = terminating
 outcome_created = created
 outcome_changed = changed
 outcome_untouched = unaffected
-outcome_stuck_or_uncollectable = stuck or never collected
 
 forecast_if_finalized = Once operators remove their finalizers
 

@@ -10,6 +10,9 @@ total_created = { $count } created
 total_changed = { $count } changed
 total_terminating = { $count } terminating
 total_stuck = { $count } stuck
+total_will_be_stuck = { $count } will be stuck
+total_never_collected = { $count } never collected
+total_stuck_elsewhere = { $count } stuck elsewhere
 
 forecast_title = Forecast
 forecast_targets = If you delete

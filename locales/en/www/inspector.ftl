@@ -1,12 +1,18 @@
 verdict_deleted = Will be deleted.
 verdict_orphaned = Will lose an owner and remain.
 verdict_kept = Will be kept.
-verdict_stuck = Stuck.
+verdict_stuck = Will be stuck.
 verdict_uncollectable = Will never be garbage collected.
 verdict_deleting = Still terminating when the simulation ends.
 verdict_created = Will be created.
 verdict_changed = Will be changed.
 verdict_untouched = Not affected.
+verdict_was_deleted = Was deleted.
+verdict_was_orphaned = Lost an owner and remains.
+verdict_was_kept = Was kept.
+verdict_is_stuck = Stuck.
+verdict_was_created = Was created.
+verdict_was_changed = Was changed.
 
 reason_requested = This object is the target of the delete request
 reason_owners_absent = None of the object's owners exist
@@ -31,9 +37,13 @@ reason_cycle_broken = The object is in an ownership cycle, so blockOwnerDeletion
 reason_deadlock = The deletion is deadlocked with other objects
 reason_refused = The API server rejected the request
 reason_cycle = This object and its owners form an ownership cycle. The garbage collector keeps them until one of them is deleted.
+reason_owned_by_cycle = Its chain of owners leads to an ownership cycle, which the garbage collector keeps until an object in that cycle is deleted.
 
 waits_title = Waiting for
-waits_sentence = Waiting for { $blocker }.
+waits_sentence = { $now ->
+    [yes] Waiting for { $blocker }.
+   *[no] It will wait for { $blocker }.
+}
 waits_finalizer = finalizer { $finalizer }
 waits_dependent = blocking dependent { $dependent }
 waits_dependents = { $count ->

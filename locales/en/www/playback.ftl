@@ -29,6 +29,12 @@ timer_discovery = the garbage collector refreshes API discovery
 timer_client = the client rate limiter allows the next API call
 timer_nodes = a Lease renewal, node health check or eviction is due
 
+caption_partial_repair = The repaired API works again, but discovery still fails for { $apis }.
+caption_still_terminating = { $count ->
+    [one] 1 other object is still Terminating.
+   *[other] { $count } other objects are still Terminating.
+}
+
 wait_grace_period = { $count ->
     [0] { $pod } is in its grace period, in which the kubelet stops its containers.
     [one] { $pod } and 1 other Pod are in their grace periods, in which the kubelet stops their containers.

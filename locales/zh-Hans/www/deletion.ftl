@@ -23,12 +23,12 @@ outcome_deleted = 被删除
 outcome_orphaned = 失去属主
 outcome_kept = 保留
 outcome_stuck = 卡住
+outcome_will_be_stuck = 将会卡住
 outcome_uncollectable = 永不回收
 outcome_deleting = 正在终止
 outcome_created = 新建
 outcome_changed = 有变更
 outcome_untouched = 不受影响
-outcome_stuck_or_uncollectable = 卡住或永不回收
 
 forecast_if_finalized = Operator 移除 finalizer 之后
 

@@ -7,6 +7,9 @@ total_created = { $count } 个新建
 total_changed = { $count } 个有变更
 total_terminating = { $count } 个正在终止
 total_stuck = { $count } 个卡住
+total_will_be_stuck = { $count } 个将会卡住
+total_never_collected = { $count } 个永不回收
+total_stuck_elsewhere = 别处有 { $count } 个卡住
 
 forecast_title = 预测
 forecast_targets = 如果删除

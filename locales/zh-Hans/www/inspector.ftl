@@ -1,12 +1,18 @@
 verdict_deleted = 将被删除。
 verdict_orphaned = 将失去一个属主并保留。
 verdict_kept = 将被保留。
-verdict_stuck = 删除卡住。
+verdict_stuck = 删除将会卡住。
 verdict_uncollectable = 永远不会被垃圾收集。
 verdict_deleting = 模拟结束时仍在终止。
 verdict_created = 将被创建。
 verdict_changed = 将被修改。
 verdict_untouched = 不受影响。
+verdict_was_deleted = 已被删除。
+verdict_was_orphaned = 已失去一个属主并保留。
+verdict_was_kept = 已被保留。
+verdict_is_stuck = 删除卡住。
+verdict_was_created = 已被创建。
+verdict_was_changed = 已被修改。
 
 reason_requested = 此对象是删除请求的目标
 reason_owners_absent = 此对象的属主均不存在
@@ -31,9 +37,13 @@ reason_cycle_broken = 此对象处于循环属主关系中，因此其属主引�
 reason_deadlock = 此对象的删除与其他对象形成死锁
 reason_refused = API 服务器拒绝了请求
 reason_cycle = 此对象与其属主形成循环属主关系。在其中某个对象被删除之前，垃圾收集器会一直保留它们。
+reason_owned_by_cycle = 它的属主链通向一个循环属主关系。在循环中的某个对象被删除之前，垃圾收集器会一直保留该循环。
 
 waits_title = 正在等待
-waits_sentence = 正在等待：{ $blocker }。
+waits_sentence = { $now ->
+    [yes] 正在等待：{ $blocker }。
+   *[no] 它将等待{ $blocker }。
+}
 waits_finalizer = finalizer { $finalizer }
 waits_dependent = 阻塞删除的依赖对象 { $dependent }
 waits_dependents = { $dependent } 及另外 { $count } 个阻塞删除的依赖对象

@@ -1,8 +1,8 @@
 //! A forecast, indexed by object.
 
 use super::catalog::{Catalog, ObjectId};
-use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{ExplanationStep, Impact, ObjectOutcome, Verdict};
+use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 
 /// The categories of outcomes that have their own symbol and colour.
@@ -10,7 +10,7 @@ use kubeloupe_formats::text::Lang;
 pub enum Mark {
     Deleted,
     Orphaned,
-    /// Its deletion is blocked, or it is never collected.
+    /// It remains for good; [`StuckState`] says in which way.
     Stuck,
     /// Its deletion is in progress.
     Waiting,
@@ -22,16 +22,6 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// The marks that summaries count, in display order.
-    pub const COUNTED: [Mark; 6] = [
-        Mark::Deleted,
-        Mark::Stuck,
-        Mark::Orphaned,
-        Mark::Waiting,
-        Mark::Created,
-        Mark::Changed,
-    ];
-
     pub fn of(fate: ObjectOutcome) -> Self {
         match fate {
             ObjectOutcome::Deleted => Mark::Deleted,
@@ -63,12 +53,57 @@ impl Mark {
         match self {
             Mark::Deleted => tr!(lang, outcome_deleted),
             Mark::Orphaned => tr!(lang, outcome_orphaned),
-            Mark::Stuck => tr!(lang, outcome_stuck_or_uncollectable),
+            Mark::Stuck => tr!(lang, outcome_stuck),
             Mark::Waiting => tr!(lang, outcome_deleting),
             Mark::Created => tr!(lang, outcome_created),
             Mark::Changed => tr!(lang, outcome_changed),
             Mark::Kept => tr!(lang, outcome_kept),
             Mark::Untouched => tr!(lang, outcome_untouched),
+        }
+    }
+}
+
+/// The ways in which an object is not removed, as of one step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StuckState {
+    /// It is Terminating, and nothing will remove it.
+    Stuck,
+    /// It is not Terminating yet.
+    WillBeStuck,
+    /// Nothing is deleting it, and the garbage collector never will.
+    NeverCollected,
+}
+
+impl StuckState {
+    pub const ALL: [StuckState; 3] = [
+        StuckState::Stuck,
+        StuckState::WillBeStuck,
+        StuckState::NeverCollected,
+    ];
+
+    pub fn of(fate: ObjectOutcome, is_terminating: bool) -> Option<Self> {
+        match fate {
+            ObjectOutcome::Stuck if is_terminating => Some(StuckState::Stuck),
+            ObjectOutcome::Stuck => Some(StuckState::WillBeStuck),
+            ObjectOutcome::Uncollectable => Some(StuckState::NeverCollected),
+            _ => None,
+        }
+    }
+
+    /// The name in style sheets and tests.
+    pub fn word(self) -> &'static str {
+        match self {
+            StuckState::Stuck => "stuck",
+            StuckState::WillBeStuck => "will-be-stuck",
+            StuckState::NeverCollected => "never-collected",
+        }
+    }
+
+    pub fn label(self, lang: Lang) -> &'static str {
+        match self {
+            StuckState::Stuck => tr!(lang, outcome_stuck),
+            StuckState::WillBeStuck => tr!(lang, outcome_will_be_stuck),
+            StuckState::NeverCollected => tr!(lang, outcome_uncollectable),
         }
     }
 }
@@ -145,6 +180,23 @@ impl Outcomes {
     pub fn mark(&self, id: ObjectId) -> Mark {
         self.verdict(id)
             .map_or(Mark::Untouched, |verdict| Mark::of(verdict.fate))
+    }
+
+    /// Whether an object that is never collected is one of its own owners, as opposed to a dependent of a cycle.
+    pub fn is_in_cycle(&self, catalog: &Catalog, id: ObjectId) -> bool {
+        let is_uncollectable = |id: &ObjectId| {
+            (self.verdict(*id)).is_some_and(|verdict| verdict.fate == ObjectOutcome::Uncollectable)
+        };
+        let (mut pending, mut seen) = (vec![id], Set::default());
+        while let Some(next) = pending.pop() {
+            let owners = catalog.get(next).owners.iter().map(|link| link.owner);
+            pending.extend(
+                owners
+                    .filter(is_uncollectable)
+                    .filter(|&owner| seen.insert(owner)),
+            );
+        }
+        seen.contains(&id)
     }
 
     /// Every object that has a verdict, with its mark.

@@ -59,6 +59,10 @@ impl ObjectStatus {
         }
     }
 
+    pub fn is_terminating(self) -> bool {
+        self.mark() == Mark::Waiting
+    }
+
     pub fn label(self, lang: Lang) -> &'static str {
         match self {
             ObjectStatus::Exists => tr!(lang, status_exists),

@@ -56,12 +56,13 @@ pub fn policy_description(lang: Lang, cascade: Cascade) -> &'static str {
 }
 
 /// The forecast outcome of an object, for lists.
-pub fn outcome_name(lang: Lang, fate: ObjectOutcome) -> &'static str {
+pub fn outcome_name(lang: Lang, fate: ObjectOutcome, is_terminating: bool) -> &'static str {
     match fate {
         ObjectOutcome::Deleted => tr!(lang, outcome_deleted),
         ObjectOutcome::Orphaned => tr!(lang, outcome_orphaned),
         ObjectOutcome::Kept => tr!(lang, outcome_kept),
-        ObjectOutcome::Stuck => tr!(lang, outcome_stuck),
+        ObjectOutcome::Stuck if is_terminating => tr!(lang, outcome_stuck),
+        ObjectOutcome::Stuck => tr!(lang, outcome_will_be_stuck),
         ObjectOutcome::Uncollectable => tr!(lang, outcome_uncollectable),
         ObjectOutcome::Deleting => tr!(lang, outcome_deleting),
         ObjectOutcome::Created => tr!(lang, outcome_created),
@@ -70,9 +71,15 @@ pub fn outcome_name(lang: Lang, fate: ObjectOutcome) -> &'static str {
     }
 }
 
-/// The forecast outcome of an object, as a sentence.
-pub fn outcome_sentence(lang: Lang, fate: ObjectOutcome) -> &'static str {
+/// The forecast outcome of an object as a sentence, in the future tense until it `has_happened`.
+pub fn outcome_sentence(lang: Lang, fate: ObjectOutcome, has_happened: bool) -> &'static str {
     match fate {
+        ObjectOutcome::Deleted if has_happened => tr!(lang, verdict_was_deleted),
+        ObjectOutcome::Orphaned if has_happened => tr!(lang, verdict_was_orphaned),
+        ObjectOutcome::Kept if has_happened => tr!(lang, verdict_was_kept),
+        ObjectOutcome::Stuck if has_happened => tr!(lang, verdict_is_stuck),
+        ObjectOutcome::Created if has_happened => tr!(lang, verdict_was_created),
+        ObjectOutcome::Changed if has_happened => tr!(lang, verdict_was_changed),
         ObjectOutcome::Deleted => tr!(lang, verdict_deleted),
         ObjectOutcome::Orphaned => tr!(lang, verdict_orphaned),
         ObjectOutcome::Kept => tr!(lang, verdict_kept),

@@ -2,7 +2,7 @@ use super::DrawerKind;
 use super::parts::{button, limited_list, object_link};
 use crate::cluster::{ObjectId, Source};
 use crate::components::{CopyButton, FateMark, RuleLink};
-use crate::lenses::deletion::model::{IndexedFindings, mark_of};
+use crate::lenses::deletion::model::{IndexedFindings, SimulatedFix, mark_of};
 use crate::lenses::deletion::state::{DeletionStores, use_deletion, use_forecast};
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_formats::diagnosis::CauseReport;
@@ -115,7 +115,7 @@ fn cause_details(
     let remedy = |index: usize| {
         let step = &cause.steps[index];
         let commands = step.commands.join("\n");
-        let simulate = findings.findings.fix(cause_index, index).map(|fix| {
+        let simulate = SimulatedFix::of(&findings.findings, cause_index, cause, index).map(|fix| {
             let (stores, focus, on_cause, on_open) = (
                 stores.clone(),
                 object(0),

@@ -1,7 +1,6 @@
-use super::outcome::requested_outcomes;
+use super::outcome::{requested_outcomes, use_totals};
 use super::parts::{button, full_name, limited_list, object_link, run, sentence_list, styled_name};
-use super::totals::Totals;
-use crate::cluster::{Mark, ObjectId, Outcomes, Source};
+use crate::cluster::{Mark, ObjectId, Outcomes, Source, Totals};
 use crate::components::FateMark;
 use crate::lenses::deletion::state::{use_deletion, use_forecast};
 use crate::text::{format_time, outcome_name, policy_description, policy_name};
@@ -29,7 +28,7 @@ pub struct Props {
 #[component]
 pub fn Forecast(props: &Props) -> Html {
     let (lang, stores, forecast) = (use_lang(), use_deletion(), use_forecast());
-    let catalog = &props.source.catalog;
+    let (catalog, totals) = (&props.source.catalog, use_totals().unwrap_or_default());
     let target = |id: ObjectId| {
         let (stores, targets) = (stores.clone(), forecast.targets.clone());
         let remove =
@@ -81,7 +80,7 @@ pub fn Forecast(props: &Props) -> Html {
             if let Some(outcomes) = requested_outcomes(&forecast) {
                 if forecast.targets.is_empty() || forecast.revised.is_some() {
                     <h3>{if forecast.revised.is_some() { tr!(lang, forecast_revised) } else { tr!(lang, forecast_of_scenario) }}</h3>
-                    <p class="totals">{counts(lang, &Totals::of(outcomes))}</p>
+                    <p class="totals">{counts(lang, &totals)}</p>
                 }
                 {report(lang, props, outcomes)}
             } else if forecast.targets.is_empty() {
@@ -116,7 +115,7 @@ fn policy_card(lang: Lang, cascade: Cascade, outcomes: Option<&Outcomes>, cancel
 
 fn counts(lang: Lang, totals: &Totals) -> Html {
     html! {
-        for (mark, phrase) in totals.phrases(lang, &[Mark::Deleted]) {
+        for (mark, phrase) in totals.phrases(lang) {
             <span><FateMark {mark} />{phrase}</span>
         }
     }
@@ -167,7 +166,7 @@ fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
                 text(object.meta.name),
             ),
         };
-        html! { <>{name}<span><FateMark mark={Mark::of(verdict.fate)} />{outcome_name(lang, verdict.fate)}</span></> }
+        html! { <>{name}<span><FateMark mark={Mark::of(verdict.fate)} />{outcome_name(lang, verdict.fate, object.meta.is_deleting())}</span></> }
     };
     html! {
         <>

@@ -16,14 +16,13 @@ mod scenario;
 mod search;
 mod suggestions;
 mod summary;
-mod totals;
 
+pub use crate::cluster::outcome_note;
 pub use buttons::DrawerButtons;
 pub use notices::Notices;
 pub use open_drawer::Drawers;
 pub use outcome::Outcome;
 pub use summary::ClusterSummary;
-pub use totals::outcome_note;
 
 use yew::prelude::*;
 

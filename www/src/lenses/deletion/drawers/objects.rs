@@ -1,7 +1,7 @@
 use super::details::short_reason;
 use super::parts::{run, use_spoiler};
 use super::search::{Row, search};
-use crate::cluster::{Mark, ObjectId, ObjectStatus, Source};
+use crate::cluster::{Mark, ObjectId, ObjectStatus, Source, StuckState};
 use crate::components::FateMark;
 use crate::lenses::deletion::state::{use_deletion, use_forecast, use_playback, use_selection};
 use crate::text::outcome_name;
@@ -99,31 +99,25 @@ pub fn Objects(props: &Props) -> Html {
         let later = outcomes
             .as_ref()
             .and_then(|outcomes| outcomes.finalized_verdict(id));
+        let status = stores.workspace.status(id);
+        let name = |fate| outcome_name(lang, fate, status.is_terminating());
         let outcome = match (later, verdict) {
             (Some(later), _) => Some((
                 later.fate,
-                tr!(
-                    lang,
-                    objects_outcome_later,
-                    outcome = outcome_name(lang, later.fate)
-                ),
+                tr!(lang, objects_outcome_later, outcome = name(later.fate)),
             )),
-            (None, Some((_, verdict))) => Some((verdict.fate, outcome_name(lang, verdict.fate).to_owned())),
+            (None, Some((_, verdict))) => Some((verdict.fate, name(verdict.fate).to_owned())),
             (None, None) => None,
         };
         let reason = verdict.map(|(outcomes, verdict)| {
-            let reason = short_reason(lang, &outcomes.impact.cluster, verdict);
+            let reason = short_reason(lang, catalog, outcomes, verdict, status);
             if outcomes.impact.is_relevant(verdict) {
                 reason
             } else {
                 tr!(lang, objects_reason_unrelated, reason = reason)
             }
         });
-        let live = if is_running {
-            stores.workspace.status(id)
-        } else {
-            ObjectStatus::Exists
-        };
+        let live = if is_running { status } else { ObjectStatus::Exists };
         let onclick = {
             let activate = activate.clone();
             props.on_select.reform(move |_| {
@@ -147,7 +141,7 @@ pub fn Objects(props: &Props) -> Html {
             >
                 <span class="object-name" title={catalog.name_of(id).to_owned()}>{catalog.kind_of(id)}{" "}<b>{catalog.name_of(id)}</b></span>
                 if let Some((fate, label)) = outcome {
-                    <span class={classes!("object-fate", Mark::of(fate).word(), spoiler)}><FateMark mark={Mark::of(fate)} />{label}</span>
+                    <span class={classes!("object-fate", StuckState::of(fate, status.is_terminating()).map_or(Mark::of(fate).word(), StuckState::word), spoiler)}><FateMark mark={Mark::of(fate)} />{label}</span>
                 }
                 <span class="object-note">
                     {match catalog.namespace_of(id) { "" => tr!(lang, objects_cluster_scoped), namespace => namespace }}

@@ -1,8 +1,7 @@
 use super::parts::{run, use_spoiler};
-use super::totals::Totals;
 use super::{DrawerKind, DrawerProps};
-use crate::cluster::{Mark, Outcomes};
-use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast};
+use crate::cluster::{Mark, Outcomes, Totals};
+use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_core::analyse::Cascade;
 use std::rc::Rc;
@@ -12,14 +11,12 @@ use yew::prelude::*;
 #[component]
 pub fn Outcome(DrawerProps { open, on_open }: &DrawerProps) -> Html {
     let (lang, stores, forecast, spoiler) = (use_lang(), use_deletion(), use_forecast(), use_spoiler());
-    let totals = use_memo(requested_outcomes(&forecast).cloned(), |outcomes| {
-        outcomes.as_deref().map(Totals::of)
-    });
+    let totals = use_totals();
     let is_open = *open == Some(DrawerKind::Forecast);
-    let content = match *totals {
+    let content = match totals {
         Some(totals) => html! {
             <button type="button" class={classes!("outcome-button", spoiler)} aria-haspopup="dialog" aria-expanded={is_open.to_string()} onclick={on_open.reform(move |_| (!is_open).then_some(DrawerKind::Forecast))}>
-                {tr!(lang, total_outcome, totals = totals.line(lang, &[Mark::Deleted, Mark::Stuck]))}
+                {tr!(lang, total_outcome, totals = totals.line(lang))}
                 <Icon shape={Shape::Down} />
             </button>
         },
@@ -31,6 +28,18 @@ pub fn Outcome(DrawerProps { open, on_open }: &DrawerProps) -> Html {
     };
     let policy = forecast.played().is_none().then(|| policy_id(forecast.cascade));
     html! { <p class="outcome" data-policy={policy} data-counts={counts(&forecast)}>{content}</p> }
+}
+
+/// The totals of [`requested_outcomes`] as of the shown step.
+#[hook]
+pub fn use_totals() -> Option<Totals> {
+    let (stores, forecast, _playback) = (use_deletion(), use_forecast(), use_playback());
+    let totals = use_memo(requested_outcomes(&forecast).cloned(), |outcomes| {
+        outcomes.as_deref().map(Totals::of)
+    });
+    let totals = (*totals).as_ref()?;
+    let current = stores.workspace.with_world(|world| totals.at(world));
+    current.or_else(|| Some(totals.clone()))
 }
 
 /// The outcomes of a deletion, a scenario or the user's actions. Without any of them, the store's forecast is what

@@ -1,8 +1,9 @@
 //! Finds and orders the rows of the object list.
 
-use crate::cluster::{Catalog, Mark, ObjectId, Outcomes, Source};
+use crate::cluster::{Catalog, Mark, ObjectId, Outcomes, Source, StuckState};
 use crate::text::short_kind;
 use kubeloupe_core::Map;
+use kubeloupe_core::analyse::ObjectOutcome;
 use kubeloupe_core::object::Name;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -98,8 +99,11 @@ impl Query {
                 namespace.starts_with(word) || (word == "-" && namespace.is_empty())
             })
             && any(&self.fates, &|word| {
-                let mark = outcomes.map_or(Mark::Untouched, |outcomes| outcomes.mark(id));
-                mark.word().starts_with(word)
+                let verdict = outcomes.and_then(|outcomes| outcomes.verdict(id));
+                let fate = verdict.map_or(ObjectOutcome::Untouched, |verdict| verdict.fate);
+                // `stuck` also finds the objects that will be stuck.
+                let name = StuckState::of(fate, true).map_or(Mark::of(fate).word(), StuckState::word);
+                name.starts_with(word)
             })
             && self.words.iter().map(String::as_str).all(|word| {
                 name.contains(word)

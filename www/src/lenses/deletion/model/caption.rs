@@ -1,8 +1,9 @@
 //! The caption of a step. The engine writes those of key steps.
 
-use super::{DeletionSession, Frame};
+use super::{DeletionSession, Frame, IndexedFindings};
 use crate::text::{Narration, describe_action, rule_of};
-use kubeloupe_core::sim::{Action, Effect};
+use kubeloupe_core::object::DiscoveryFailure;
+use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_formats::text::{Lang, sentence};
 
 const MAX_SENTENCES: usize = 3;
@@ -16,19 +17,25 @@ pub(super) struct Captions {
     closing: Option<[String; 2]>,
     /// The action, if the effects do not describe it.
     action: Option<[String; 2]>,
+    /// Whether the step stands for the work of a restored controller, which its effects ascribe to the user.
+    is_restored_actor: bool,
 }
 
 impl Captions {
-    pub(super) fn of(run: &DeletionSession) -> Self {
-        let (world, position, steps) = (run.world(), run.position(), run.key_steps());
-        let closing =
-            (run.is_complete() && position == run.length()).then(|| steps.end_event(world, position));
+    pub(super) fn of(run: &DeletionSession, findings: Option<&IndexedFindings>) -> Self {
+        let (world, position) = (run.world(), run.position());
+        let requester = run.requester(position);
         let action = run
             .last_action()
             .filter(|action| run.effects().is_empty() || matches!(action, Action::Fault(_)));
         Captions {
-            key: Lang::ALL.map(|lang| steps.caption(position, &world.cluster().names, lang)),
-            closing: closing.map(|event| Lang::ALL.map(|lang| event.caption(lang).to_owned())),
+            key: Lang::ALL.map(|lang| {
+                partial_repair(run, lang).or_else(|| {
+                    (run.key_steps()).caption_by(requester, position, &world.cluster().names, lang)
+                })
+            }),
+            closing: (run.is_complete() && position == run.length()).then(|| closing(run, findings)),
+            is_restored_actor: requester != Actor::Client,
             action: action.map(|action| {
                 Lang::ALL.map(|lang| describe_action(lang, world, &|time| run.since_start(time), action))
             }),
@@ -36,13 +43,49 @@ impl Captions {
     }
 }
 
+/// The caption of a fix that repairs one of several failing APIs. As a fault, it would read as the start of a failure.
+fn partial_repair(run: &DeletionSession, lang: Lang) -> Option<String> {
+    let Action::Fault(Fault::Discovery(Some(DiscoveryFailure::Groups(groups)))) = run.last_action()? else {
+        return None;
+    };
+    run.performed.iter().find(|(at, _)| at + 1 == run.position())?;
+    let names = &run.world().cluster().names;
+    let apis: Vec<&str> = groups
+        .iter()
+        .map(|group| names.text(group.group_version))
+        .collect();
+    Some(tr!(lang, caption_partial_repair, apis = apis.join(lang.comma())))
+}
+
+/// What blocks the deletion or the objects that a fix was meant to free. If nothing does, what was deleted, and how many
+/// unrelated objects remain Terminating.
+fn closing(run: &DeletionSession, findings: Option<&IndexedFindings>) -> [String; 2] {
+    let to_free = findings.map_or(Vec::new(), |findings| findings.objects_to_free(run));
+    let event = (run.key_steps()).end_event_about(&to_free, run.world(), run.position());
+    let objects = run.world().api().objects();
+    let count = objects.filter(|object| object.meta.is_deleting()).count();
+    Lang::ALL.map(|lang| {
+        let mut narration = Narration::default();
+        narration.add(event.caption(lang));
+        if event.detail == "done" && count > 0 {
+            narration.add(&tr!(lang, caption_still_terminating, count = count));
+        }
+        narration.text
+    })
+}
+
 /// The caption of the step that led to a frame. A key step has a short one, unless `detailed` is set. The last step
 /// states the outcome.
 pub fn narrate(frame: &Frame, lang: Lang, detailed: bool) -> Narration {
-    let Captions { key, closing, action } = &frame.captions;
+    let Captions {
+        key,
+        closing,
+        action,
+        is_restored_actor,
+    } = &frame.captions;
     let mut narration = describe_effects(frame, lang);
     match (&key[lang as usize], action) {
-        (Some(key), _) if !detailed => narration.text.clone_from(key),
+        (Some(key), _) if !detailed || *is_restored_actor => narration.text.clone_from(key),
         _ if closing.is_some() && !detailed => narration = Narration::default(),
         (_, Some(action)) => narration.text = tr!(lang, app_sentence, text = action[lang as usize]),
         _ => {}

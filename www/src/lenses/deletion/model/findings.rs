@@ -1,9 +1,12 @@
 //! The findings of a cluster, indexed by object.
 
+use super::DeletionSession;
 use crate::cluster::{Catalog, Mark, ObjectId};
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::diagnosis::{Finding, Outcome};
+use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Outcome};
 use kubeloupe_core::analyse::{Assumption, Impact, ObjectOutcome};
+use kubeloupe_core::object::Name;
+use kubeloupe_core::sim::{Action, Fault};
 use kubeloupe_formats::diagnosis::Findings;
 
 #[derive(Clone, Debug)]
@@ -31,6 +34,32 @@ impl IndexedFindings {
     /// The indexes of the findings about an object.
     pub fn of(&self, id: ObjectId) -> &[usize] {
         self.by_id.get(&id).map_or(&[], Vec::as_slice)
+    }
+
+    /// The UIDs of the stuck objects that the user's actions were meant to free: those that wait for something that the
+    /// run changes. The one with the most blockers comes first, because the others are usually among them.
+    pub(super) fn objects_to_free(&self, run: &DeletionSession) -> Vec<Name> {
+        if !run.has_user_actions() {
+            return Vec::new();
+        }
+        let is_affected = |uid| run.key_steps().has_affected(uid, run.length());
+        let changes_discovery = (run.interventions(false))
+            .any(|(_, action)| matches!(action, Action::Fault(Fault::Discovery(_))));
+        let is_changed = |link: &Link| match &link.blocker {
+            Blocker::Discovery(_) | Blocker::WholeDiscovery(_) => changes_discovery,
+            blocker => blocker.target().is_some_and(|target| is_affected(target.uid)),
+        };
+        let stuck = self
+            .list()
+            .iter()
+            .filter(|finding| finding.outcome == Outcome::Stuck);
+        let mut findings: Vec<&Finding> = stuck
+            .filter(|finding| is_affected(finding.object.meta.uid) || finding.chain.iter().any(is_changed))
+            .collect();
+        kubeloupe_core::sorted::sort_by_key(&mut findings, |finding| {
+            std::cmp::Reverse(finding.chain.len() + finding.more_links)
+        });
+        findings.iter().map(|finding| finding.object.meta.uid).collect()
     }
 
     /// A forecast calls every object stuck that waits for an operator. This marks those whose deletion is only recent.

@@ -1,5 +1,6 @@
 //! The data of the shown step.
 
+use super::IndexedFindings;
 use super::caption::Captions;
 use super::session::DeletionSession;
 use super::waits::Waits;
@@ -93,6 +94,7 @@ impl Frame {
     pub(super) fn new(
         run: &DeletionSession,
         catalog: &Catalog,
+        findings: Option<&IndexedFindings>,
         stepped_from: Option<usize>,
         revision: u64,
     ) -> Self {
@@ -100,6 +102,11 @@ impl Frame {
         let cluster = world.cluster().clone();
         let calls = effects.iter().filter_map(|effect| match effect {
             Effect::Call(call) => Some(CallRow {
+                by: if call.by == Actor::Client {
+                    run.requester(position)
+                } else {
+                    call.by
+                },
                 object: catalog.by_key(&call.request.target.key()),
                 ..row(&cluster, call)
             }),
@@ -113,7 +120,7 @@ impl Frame {
             stepped_from: stepped_from.filter(|&from| from < position),
             marks: marks.take(MAX_MARKS).collect(),
             scripted: run.is_scripted(),
-            captions: Captions::of(run),
+            captions: Captions::of(run, findings),
             waits: run.waits(),
             edges: run.key_steps().edges().clone(),
             complete: run.is_complete(),

@@ -4,6 +4,7 @@ mod caption;
 mod draw;
 mod dump;
 mod findings;
+mod fix;
 mod frame;
 mod recorder;
 mod scenario_action;
@@ -23,8 +24,8 @@ pub use draw::{
 };
 pub use dump::{DumpParser, ParsedDump};
 pub use findings::{IndexedFindings, mark_of};
+pub use fix::SimulatedFix;
 pub use frame::{Frame, call_detail};
-pub use kubeloupe_core::analyse::diagnosis::Fix as SimulatedFix;
 pub use session::DeletionSession;
 #[cfg(test)]
 pub use tests::opened_sample;

@@ -1,10 +1,11 @@
 //! The run of the Deletion lens.
 
+use super::fix::actor_of;
 use super::recorder::{DeletionRecorder, relative};
 use super::waits::Waits;
 use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{Action, Effect, HistoryError, Schedule, World};
+use kubeloupe_core::sim::{Action, Actor, Effect, Fault, HistoryError, Schedule, World};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::result::StepResult;
@@ -90,6 +91,20 @@ impl DeletionSession {
     /// Whether the user has made requests beyond those that started the run.
     pub fn has_user_actions(&self) -> bool {
         self.interventions(false).next().is_some()
+    }
+
+    /// Whether the user has injected a fault, after which the run can differ from its forecast.
+    pub(super) fn has_user_faults(&self) -> bool {
+        let chosen = (0..self.length()).filter(|&at| self.actions_done(at) == self.actions_done(at + 1));
+        chosen
+            .filter_map(|at| self.action(at))
+            .any(|action| matches!(action, Action::Drop(_) | Action::Fault(Fault::RestartControllers)))
+    }
+
+    /// Who sends the client's request in the step that leads to `position`: the user, or the actor that a fix restores.
+    pub fn requester(&self, position: usize) -> Actor {
+        let performed = self.performed.iter().find(|(at, _)| at + 1 == position);
+        performed.map_or(Actor::Client, |(_, action)| actor_of(action))
     }
 
     /// The time at the position.

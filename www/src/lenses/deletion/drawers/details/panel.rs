@@ -60,11 +60,12 @@ pub fn Details(props: &Props) -> Html {
         on_select: &props.on_select,
     };
     let position = playback.frame.as_ref().map(|frame| frame.position);
+    let is_end = playback.frame.as_ref().is_some_and(|frame| frame.is_end());
     let body = match *tab {
         0 => html! {
             <>
                 if !is_editing && !catalog.is_absent(id) { {verdict::status(lang, live)} }
-                <div class={classes!("object-forecast", spoiler)}>{verdict::section(&subject, forecast.outcomes().map(Rc::as_ref))}</div>
+                <div class={classes!("object-forecast", spoiler)}>{verdict::section(&subject, forecast.outcomes().map(Rc::as_ref), live, is_end)}</div>
                 {actions(&subject, props, &forecast, live)}
                 {owners::section(&subject, &props.source)}
                 {finalizers::section(&subject)}

@@ -1,6 +1,6 @@
 use super::super::parts::{limited_list, sentence_list};
 use super::subject::Subject;
-use crate::cluster::{Mark, ObjectStatus, Outcomes, main_reason};
+use crate::cluster::{Catalog, Mark, ObjectStatus, Outcomes, StuckState, main_reason};
 use crate::components::{FateMark, RuleLink};
 use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
 use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
@@ -12,14 +12,13 @@ const MAX_ROWS: usize = 24;
 
 /// The object's state at the shown step.
 pub fn status(lang: Lang, live: ObjectStatus) -> Html {
-    let is_terminating = live.mark() == Mark::Waiting;
     html! {
-        <p class="object-status"><FateMark mark={live.mark()} />{tr!(lang, details_now, state = live.label(lang), terminating = is_terminating)}</p>
+        <p class="object-status"><FateMark mark={live.mark()} />{tr!(lang, details_now, state = live.label(lang), terminating = live.is_terminating())}</p>
     }
 }
 
 /// The object's forecast with its reasons, and the forecast once operators remove their finalizers.
-pub fn section(subject: &Subject<'_>, outcomes: Option<&Outcomes>) -> Html {
+pub fn section(subject: &Subject<'_>, outcomes: Option<&Outcomes>, live: ObjectStatus, is_end: bool) -> Html {
     let (lang, id, catalog) = (subject.lang, subject.id, &subject.source.catalog);
     let now = outcomes.and_then(|outcomes| Some((outcomes, outcomes.verdict(id)?)));
     let later = outcomes.and_then(|outcomes| Some((outcomes, outcomes.finalized_verdict(id)?)));
@@ -35,17 +34,34 @@ pub fn section(subject: &Subject<'_>, outcomes: Option<&Outcomes>) -> Html {
     html! {
         <>
             if let Some(note) = note { <p class="callout">{note}</p> }
-            if let Some((outcomes, verdict)) = now { {explanation(lang, outcomes, verdict)} }
+            if let Some((outcomes, verdict)) = now { {explanation(subject, outcomes, verdict, live, has_happened(verdict.fate, live, is_end))} }
             if let Some((outcomes, verdict)) = later {
                 <h3>{tr!(lang, forecast_if_finalized)}</h3>
-                {explanation(lang, outcomes, verdict)}
+                {explanation(subject, outcomes, verdict, live, false)}
             }
         </>
     }
 }
 
-/// The reason for a verdict, in one sentence.
-pub fn short_reason(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> String {
+fn has_happened(fate: ObjectOutcome, live: ObjectStatus, is_end: bool) -> bool {
+    match fate {
+        ObjectOutcome::Deleted => live == ObjectStatus::Deleted,
+        ObjectOutcome::Orphaned => live == ObjectStatus::Orphaned || is_end,
+        ObjectOutcome::Stuck => live.is_terminating(),
+        ObjectOutcome::Created => live != ObjectStatus::NotCreated,
+        _ => is_end,
+    }
+}
+
+/// The reason for a verdict in one sentence, for an object whose state at the shown step is `live`.
+pub fn short_reason(
+    lang: Lang,
+    catalog: &Catalog,
+    outcomes: &Outcomes,
+    verdict: &Verdict,
+    live: ObjectStatus,
+) -> String {
+    let cluster = &outcomes.impact.cluster;
     if let Some(first) = verdict
         .waits_for
         .first()
@@ -66,10 +82,22 @@ pub fn short_reason(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> String 
             }
             _ => blocker(lang, cluster, first),
         };
-        return tr!(lang, waits_sentence, blocker = blocker);
+        return tr!(
+            lang,
+            waits_sentence,
+            blocker = blocker,
+            now = live.is_terminating()
+        );
     }
     let step = match verdict.fate {
-        ObjectOutcome::Uncollectable if verdict.why.is_empty() => return tr!(lang, reason_cycle).to_owned(),
+        ObjectOutcome::Uncollectable if verdict.why.is_empty() => {
+            let id = catalog.of_object(&verdict.object);
+            return if id.is_some_and(|id| outcomes.is_in_cycle(catalog, id)) {
+                tr!(lang, reason_cycle).to_owned()
+            } else {
+                tr!(lang, reason_owned_by_cycle).to_owned()
+            };
+        }
         // An object remains for the last of its reasons.
         ObjectOutcome::Stuck
         | ObjectOutcome::Uncollectable
@@ -81,8 +109,15 @@ pub fn short_reason(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> String 
         .unwrap_or_default()
 }
 
-fn explanation(lang: Lang, outcomes: &Outcomes, verdict: &Verdict) -> Html {
-    let cluster = &outcomes.impact.cluster;
+fn explanation(
+    subject: &Subject<'_>,
+    outcomes: &Outcomes,
+    verdict: &Verdict,
+    live: ObjectStatus,
+    has_happened: bool,
+) -> Html {
+    let (lang, catalog, cluster) = (subject.lang, &subject.source.catalog, &outcomes.impact.cluster);
+    let stuck_state = StuckState::of(verdict.fate, has_happened);
     // The steps lead from the object up to its owners. At equal times, the owner's step comes first.
     let chunks = verdict.why.chunk_by(|step, next| step.of == next.of);
     let mut steps: Vec<_> = chunks.rev().flatten().collect();
@@ -106,8 +141,8 @@ fn explanation(lang: Lang, outcomes: &Outcomes, verdict: &Verdict) -> Html {
         .collect();
     html! {
         <>
-            <p class={classes!("callout", Mark::of(verdict.fate).word())}>
-                <b>{outcome_sentence(lang, verdict.fate)}</b>{" "}{short_reason(lang, cluster, verdict)}
+            <p class={classes!("callout", stuck_state.map_or(Mark::of(verdict.fate).word(), StuckState::word))}>
+                <b>{outcome_sentence(lang, verdict.fate, has_happened)}</b>{" "}{short_reason(lang, catalog, outcomes, verdict, live)}
                 if verdict.anyway { {" "}{tr!(lang, details_unrelated)} }
             </p>
             if !(steps.is_empty() && blockers.is_empty() && assumptions.is_empty()) {

@@ -1,7 +1,7 @@
 use super::*;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::Source as File;
-use kubeloupe_formats::diagnosis::Findings;
+use kubeloupe_formats::diagnosis::{Findings, StepReport};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, with_actions};
 
 /// Plays the last step of the cause whose title contains `title`.
@@ -11,15 +11,27 @@ fn fix(workspace: &mut Workspace, findings: &Findings, title: &str) -> RevisedFo
         .enumerate()
         .find(|(_, cause)| cause.what.contains(title))
         .expect(title);
-    workspace
-        .apply(&findings.fix(number, cause.steps.len() - 1).unwrap())
-        .unwrap();
+    let last_step = SimulatedFix::of(findings, number, &cause, cause.steps.len() - 1);
+    workspace.apply(&last_step.unwrap()).unwrap();
     play_to_end(workspace);
-    let mut run = workspace.start_revision().unwrap();
-    std::iter::repeat_with(|| run.advance(workspace, 64))
-        .flatten()
-        .next()
-        .unwrap()
+    revise(workspace).unwrap()
+}
+
+/// Every step that can be simulated, with the title of its cause.
+fn all_fixes(findings: &Findings) -> Vec<(String, StepReport, SimulatedFix)> {
+    let mut fixes = Vec::new();
+    for (index, cause) in findings.causes(Lang::En).enumerate() {
+        for (step_index, step) in cause.steps.iter().enumerate() {
+            let fix = SimulatedFix::of(findings, index, &cause, step_index);
+            fixes.extend(fix.map(|fix| (cause.what.clone(), step.clone(), fix)));
+        }
+    }
+    fixes
+}
+
+fn open_stuck_dump() -> Workspace {
+    let dump = include_bytes!("../../../../../../tests/dumps/stuck-cluster/everything.json");
+    open(Inputs::one("everything.json", &dump[..]))
 }
 
 fn assert_exports_repeat(workspace: &Workspace) {
@@ -94,22 +106,89 @@ fn finalizing_a_namespace_is_exported() {
 }
 
 #[test]
-fn every_fix_of_the_stuck_sample_is_accepted_and_replayed_by_a_link() {
+fn every_fix_shows_its_actor_and_what_remains_stuck_also_from_a_link() {
     let mut workspace = open_sample(Sample::STUCK);
-    let indexed = workspace.findings().unwrap().clone();
-    let causes = indexed.findings.causes(Lang::En).enumerate();
-    let steps = causes.flat_map(|(index, cause)| (0..cause.steps.len()).map(move |step| (index, step)));
-    let fixes: Vec<_> = steps
-        .filter_map(|(cause, step)| indexed.findings.fix(cause, step))
-        .collect();
-    assert!(fixes.len() >= 5);
-    for fix in fixes {
+    let fixes = all_fixes(&workspace.findings().unwrap().findings);
+    let mut actors = std::collections::BTreeSet::new();
+    for (title, step, fix) in fixes {
         workspace.end_run();
         workspace.apply(&fix).unwrap();
+        let position = workspace.run().unwrap().position();
         play_to_end(&mut workspace);
+        let line = Totals::of(&revise(&workspace).unwrap().outcomes).line(Lang::En);
+        assert!(
+            line.contains("stuck") && !line.contains(" 0 stuck"),
+            "{title}: {line}"
+        );
         let shared = workspace
             .shared(&[], Cascade::Background, Schedule::Fair)
             .unwrap();
-        assert_eq!(digest(&open_link(&shared)), digest(&workspace), "{fix:?}");
+        let mut linked = open_link(&shared);
+        assert_eq!(digest(&linked), digest(&workspace), "{fix:?}");
+        for workspace in [&mut workspace, &mut linked] {
+            let caption = narrate(&seek(workspace, position), Lang::En, false).text;
+            let commands = workspace.equivalent_commands(&[], Cascade::Background);
+            assert_eq!(
+                commands.is_empty(),
+                step.commands.is_empty(),
+                "{title}: {commands:?}"
+            );
+            if step.commands.is_empty() {
+                assert!(!caption.contains("You "), "{title}: {caption}");
+            }
+            let restored = ["controller", "kubelet"]
+                .into_iter()
+                .find(|actor| step.what.starts_with("Restore") && step.what.contains(actor));
+            assert_eq!(
+                caption
+                    .strip_prefix("The restored ")
+                    .and_then(|rest| rest.split(' ').next()),
+                restored,
+                "{title}"
+            );
+            actors.insert(restored);
+            let closing = narrate(&seek(workspace, usize::MAX), Lang::En, false).text;
+            assert!(closing.contains("Terminating"), "{title}: {closing}");
+            assert_eq!(
+                closing.contains("Finished"),
+                line.contains("elsewhere"),
+                "{title}: {line} / {closing}"
+            );
+        }
+        assert!(
+            workspace
+                .user_actions()
+                .iter()
+                .all(|action| action.get("by").is_none())
+        );
     }
+    assert_eq!(actors.len(), 3);
+}
+
+#[test]
+fn a_fix_for_one_of_two_blockers_names_the_other() {
+    let mut workspace = open_stuck_dump();
+    let indexed = workspace.findings().unwrap().clone();
+    let namespace = workspace
+        .source()
+        .catalog
+        .find("Namespace", "", "team-x")
+        .unwrap();
+    let cause_index = indexed.findings.cause_of(indexed.of(namespace)[0]).unwrap();
+    let cause = indexed.findings.causes(Lang::En).nth(cause_index).unwrap();
+    workspace
+        .apply(&SimulatedFix::of(&indexed.findings, cause_index, &cause, 1).unwrap())
+        .unwrap();
+    let closing = narrate(
+        &simulate(&mut workspace, Schedule::Fair, usize::MAX),
+        Lang::En,
+        false,
+    )
+    .text;
+    assert!(
+        closing.contains("Namespace team-x is stuck in Terminating. API discovery fails for "),
+        "{closing}"
+    );
+    let totals = Totals::of(&revise(&workspace).unwrap().outcomes);
+    assert_eq!(totals.line(Lang::En), "1 deleted, 1 stuck");
 }

@@ -1,5 +1,6 @@
 //! Tests of the workspace, and their helpers.
 
+mod captions;
 mod fixes;
 mod forecasts;
 mod inputs;
@@ -7,6 +8,7 @@ mod links;
 mod playback;
 mod scenarios;
 mod snapshots;
+mod statements;
 mod user_actions;
 
 use super::*;
@@ -76,6 +78,14 @@ fn forecast(workspace: &Workspace, target: ObjectId, cascade: Cascade) -> Outcom
         .flatten()
         .next()
         .unwrap()
+}
+
+/// The outcomes and findings at the end of the run, if the user has acted in it.
+fn revise(workspace: &Workspace) -> Option<RevisedForecast> {
+    let mut run = workspace.start_revision()?;
+    std::iter::repeat_with(|| run.advance(workspace, 64))
+        .flatten()
+        .next()
 }
 
 /// Simulates the run to its end, and shows a position.

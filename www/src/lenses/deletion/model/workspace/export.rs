@@ -3,6 +3,7 @@
 use super::Workspace;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::DeletionSession;
+use crate::lenses::deletion::model::fix::without_actor;
 use crate::state::{LinkError, SharedCluster, SharedPosition, scenario};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
@@ -87,7 +88,7 @@ impl Workspace {
             return Vec::new();
         };
         let timed = run.performed.iter().map(|(position, action)| {
-            let mut action = action.clone();
+            let mut action = without_actor(action);
             action["at"] = run.since_start(run.times()[*position]).to_string().into();
             action
         });

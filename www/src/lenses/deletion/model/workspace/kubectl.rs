@@ -5,7 +5,7 @@ use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::UserAction;
 use crate::lenses::deletion::model::scenario_action::read_scenario_action;
 use kubeloupe_core::analyse::{Cascade, delete_request};
-use kubeloupe_core::sim::Action;
+use kubeloupe_core::sim::{Action, Actor, Fault};
 use kubeloupe_engine::kubectl::{Context, equivalent_command};
 use kubeloupe_formats::text::Lang;
 
@@ -33,15 +33,22 @@ impl Workspace {
         equivalent_command(&world, &request)
     }
 
-    /// The command for the last request up to the step that is shown; before that, those that delete `targets`.
+    /// The command for the last request up to the step that is shown; before that, those that delete `targets`. The
+    /// work of a restored controller has no command.
     pub fn equivalent_commands(&self, targets: &[ObjectId], cascade: Cascade) -> Vec<String> {
-        let world = self.world();
-        let played = self.run().and_then(|run| {
-            let mut actions = (0..run.position()).filter_map(|position| run.action(position));
-            actions.rfind(|action| matches!(action, Action::Client(_)))
-        });
-        if let Some(action) = played {
-            return Vec::from_iter(equivalent_command(world, action));
+        if let Some(run) = self.run() {
+            let is_request = |position| matches!(run.action(position), Some(Action::Client(_)));
+            let is_repair =
+                |position| matches!(run.action(position), Some(Action::Fault(Fault::Discovery(_))));
+            // A repair that directly follows a request is its effect, as when an APIService is deleted.
+            let last = (0..run.position())
+                .rfind(|&at| is_request(at) || is_repair(at) && !(at > 0 && is_request(at - 1)));
+            if let Some(position) = last {
+                let action = run
+                    .action(position)
+                    .filter(|_| run.requester(position + 1) == Actor::Client);
+                return Vec::from_iter(action.and_then(|action| equivalent_command(self.world(), action)));
+            }
         }
         self.delete_commands(targets, cascade)
     }

@@ -159,9 +159,15 @@ impl Workspace {
     ) -> Result<Option<Frame>, HistoryError> {
         self.play(|run| run.seek(position)).transpose()?;
         self.update_source();
-        Ok(self
-            .run()
-            .map(|run| Frame::new(run, &self.source.catalog, stepped_from, revision)))
+        Ok(self.run().map(|run| {
+            Frame::new(
+                run,
+                &self.source.catalog,
+                self.findings.as_deref(),
+                stepped_from,
+                revision,
+            )
+        }))
     }
 
     /// Moves the world back to the shown step. While a run is simulated, its world is ahead of the position.

@@ -3,6 +3,7 @@
 use super::Workspace;
 use crate::cluster::ObjectId;
 use crate::lenses::deletion::model::draw::{Rejection, RejectionReason, rejection_of};
+use crate::lenses::deletion::model::fix::{with_actor, without_actor};
 use crate::lenses::deletion::model::scenario_action::{fix_action, read_scenario_action};
 use crate::lenses::deletion::model::{DeletionSession, SimulatedFix, UserAction};
 use crate::state::SavedStep;
@@ -32,7 +33,7 @@ impl Workspace {
         self.update_source();
         let (had_run, epoch) = (self.run.is_some(), self.source().epoch);
         let world = self.ensure_run()?.world_mut()?;
-        let result = read_scenario_action(world, epoch, written)
+        let result = read_scenario_action(world, epoch, &without_actor(written))
             .and_then(|action| dry_run(world, &action).map(|created| (action, created)));
         let (action, (created, names)) = result.inspect_err(|_| {
             self.run.take_if(|_| !had_run);
@@ -46,13 +47,13 @@ impl Workspace {
     }
 
     /// Applies a fix at the shown step, as scenario actions.
-    pub fn apply(&mut self, fix: &SimulatedFix) -> Result<(), Rejection> {
+    pub fn apply(&mut self, SimulatedFix { fix, actor }: &SimulatedFix) -> Result<(), Rejection> {
         self.return_to_position();
         let (world, epoch) = (self.world(), self.source.epoch);
         let actions = fix.actions(world);
         let actions: Option<Vec<_>> = actions
             .iter()
-            .map(|action| fix_action(world, epoch, action))
+            .map(|action| Some(with_actor(fix_action(world, epoch, action)?, *actor)))
             .collect();
         self.perform_all(&actions.ok_or(RejectionReason::NotARequest)?)
     }

@@ -5,7 +5,8 @@ use crate::cluster::Outcomes;
 use crate::lenses::deletion::model::IndexedFindings;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Finding;
-use kubeloupe_core::analyse::{ForecastRun, Impact};
+use kubeloupe_core::analyse::{ForecastRun, Impact, ObjectOutcome};
+use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::Action;
 use kubeloupe_formats::diagnosis::DiagnosisRun;
 use kubeloupe_formats::text::Lang;
@@ -58,18 +59,23 @@ pub struct RevisionRun {
     replay: ForecastRun,
     actions: std::vec::IntoIter<Action>,
     original: Rc<IndexedFindings>,
+    /// See [`IndexedFindings::objects_to_free`].
+    to_free: Set<Name>,
     diagnosis: Option<DiagnosisRun>,
 }
 
 impl Workspace {
     /// Returns `None` if the user has not acted in the run.
     pub fn start_revision(&self) -> Option<RevisionRun> {
-        let run = self.run().filter(|run| run.has_user_actions())?;
+        let run = self
+            .run()
+            .filter(|run| run.has_user_actions() || run.has_user_faults())?;
         let (world, actions) = run.recording()?;
         Some(RevisionRun {
             replay: ForecastRun::from_now(world, self.assumed_owners.clone()),
             actions: actions.into_iter(),
             original: self.findings()?.clone(),
+            to_free: self.findings()?.objects_to_free(run).into_iter().collect(),
             diagnosis: None,
         })
     }
@@ -111,6 +117,11 @@ impl RevisionRun {
             self.replay.finish(workspace.baseline.as_ref()),
         );
         indexed.mark_progress(catalog, &mut impact);
+        // An object that the user tried to free is part of the outcome, even if it is stuck as before.
+        for verdict in &mut impact.forecast.verdicts {
+            verdict.anyway &=
+                !(verdict.fate == ObjectOutcome::Stuck && self.to_free.contains(&verdict.object.meta.uid));
+        }
         Some(RevisedForecast {
             resolved: self.original.list().iter().filter(is_resolved).count(),
             outcomes: Rc::new(Outcomes::new(catalog, impact)),
