@@ -24,7 +24,7 @@ impl Camera {
 
     /// How far the user can zoom out: a little beyond the whole scene.
     pub fn min_scale(bounds: Rect, screen: Size) -> f64 {
-        (Camera::fit(bounds, screen).scale * 0.6).clamp(MIN_SCALE, 0.15)
+        (Camera::fit(bounds, screen).scale * 0.6).clamp(MIN_SCALE, 0.6)
     }
 
     /// Centres `rect`, unless it is already visible and readable. Of a large one, the top left corner is shown.

@@ -1,6 +1,6 @@
 //! Places the boxes of a graph, from the innermost frames outwards.
 
-use super::{Graph, Group, GroupKey, Node};
+use super::Graph;
 use kubeloupe_core::job::WorkBudget;
 use kubeloupe_engine::picture::{
     Layered, Layout, Point, Rect, Size, Tidy, find_root, pack_grid, pack_rows, preferred_row_width, route,
@@ -13,6 +13,8 @@ const PADDING: f64 = 22.0;
 const GAP: f64 = 30.0;
 const COMPACT_GAP: f64 = 10.0;
 const MIN_FRAME_WIDTH: f64 = 250.0;
+/// About the largest area that a stage shows without zooming out.
+const READABLE_AREA: f64 = 500.0 * 400.0;
 /// Larger graphs are laid out as tidy trees. Layering takes more than linear time, and cannot pause in a component.
 const MAX_LAYERED: usize = 160;
 
@@ -38,6 +40,9 @@ pub(super) async fn layout(
     let mut contents = frame_contents(graph);
     let frames = (0..count).rev().filter(|&index| graph.boxes[index].expanded);
     for frame in frames.chain([count]) {
+        if frame == count {
+            enlarge_collapsed_namespaces(graph, &mut rects);
+        }
         let components = components(graph, std::mem::take(&mut contents[frame]));
         let mut sizes = Vec::new();
         for component in &components {
@@ -71,6 +76,26 @@ pub(super) async fn layout(
     (rects, lines)
 }
 
+/// Lets collapsed namespaces grow with the expanded ones, so that their names fit when everything is in view.
+fn enlarge_collapsed_namespaces(graph: &Graph, rects: &mut [Rect]) {
+    let namespaces = (0..graph.boxes.len()).filter(|&index| graph.boxes[index].node.is_namespace_group());
+    let (expanded, collapsed): (Vec<_>, Vec<_>) = namespaces.partition(|&index| graph.boxes[index].expanded);
+    let area = |indexes: &[usize]| {
+        indexes
+            .iter()
+            .map(|&index| rects[index].width * rects[index].height)
+            .sum::<f64>()
+    };
+    let (expanded_area, collapsed_area) = (area(&expanded), area(&collapsed));
+    let factor = (expanded_area / READABLE_AREA.max(3.0 * collapsed_area))
+        .sqrt()
+        .max(1.0);
+    for index in collapsed {
+        rects[index].width *= factor;
+        rects[index].height *= factor;
+    }
+}
+
 /// The content of each frame, and last that of no frame. An edge that leaves a frame counts as an edge of that frame.
 fn frame_contents(graph: &Graph) -> Vec<Subgraph> {
     let (boxes, count) = (&graph.boxes, graph.boxes.len());
@@ -92,14 +117,7 @@ fn frame_contents(graph: &Graph) -> Vec<Subgraph> {
             *deeper = boxes[*deeper].frame.unwrap_or(*deeper);
         }
         // A reference between two namespaces says nothing about their order.
-        let is_namespace = matches!(
-            boxes[owner].node,
-            Node::Group(Group {
-                key: GroupKey::Namespace(_),
-                ..
-            })
-        );
-        if owner != dependent && !is_namespace && seen.insert((owner, dependent)) {
+        if owner != dependent && !boxes[owner].node.is_namespace_group() && seen.insert((owner, dependent)) {
             contents[boxes[owner].frame.unwrap_or(count)]
                 .edges
                 .push((owner, dependent));

@@ -8,6 +8,18 @@ pub enum Node {
     Group(Group),
 }
 
+impl Node {
+    pub(super) fn is_namespace_group(self) -> bool {
+        matches!(
+            self,
+            Node::Group(Group {
+                key: GroupKey::Namespace(_),
+                ..
+            })
+        )
+    }
+}
+
 /// Identifies a group by names, which stay valid when the cluster is edited.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Group {

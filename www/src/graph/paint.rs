@@ -1,16 +1,15 @@
 //! Draws a scene on a [`Pen`], with less detail at small scales.
 
-use super::layout::{HEADING_HEIGHT, straight_line};
+use super::layout::straight_line;
+use super::names::{has_own_name, paint_names};
 use super::style::BoxStyle;
 use super::{Scene, Styles};
 use crate::cluster::Mark;
 use kubeloupe_engine::picture::{
     EdgeStyle, Ink, Label, Line, MIN_DETAIL_SCALE, MIN_TEXT_SCALE, PathSegment, Pen, Point, Rect, Stroke,
-    Tone, label_point, route, text_width,
+    Tone, label_point, route,
 };
 
-/// The size of a frame's heading on the screen, in pixels. Zooming out does not shrink it.
-const HEADING_SIZE: f64 = 13.0;
 /// Edges that are shorter on the screen are omitted.
 const MIN_EDGE_LENGTH: f64 = 4.0;
 
@@ -43,17 +42,17 @@ pub fn paint(scene: &Scene, styles: &Styles, selected: Option<usize>, region: Re
     for (style, line, is_loop) in edges.iter().filter(|_| scale >= MIN_TEXT_SCALE) {
         style.draw_label(label_point(line, *is_loop, 0.5), Ink::Panel, pen);
     }
-    for index in boxes {
+    for &index in &boxes {
         let (rect, style) = (scene.rects[index], &styles.boxes[index]);
-        if scale < MIN_DETAIL_SCALE {
+        if !has_own_name(scene, index, scale) && scene.graph.boxes[index].node.is_namespace_group() {
+            paint_namespace(rect, style, scale, pen);
+        } else if scale < MIN_DETAIL_SCALE {
             pen.rect(rect, 0.0, Some(style.node.tone.colours().1), None);
         } else {
             paint_box(&scene.labels[index], rect, style, scale, pen);
         }
     }
-    for index in frames {
-        paint_heading(scene, index, region, pen);
-    }
+    paint_names(scene, &frames, &boxes, region, pen);
     if let Some(index) = selected {
         let mut rect = scene.rects[index];
         rect.height += styles.boxes[index].node.extra_height();
@@ -102,41 +101,6 @@ fn visible_edges(scene: &Scene, styles: &Styles, region: Region) -> Vec<(EdgeSty
     laid_out.chain(added).filter_map(shorten).collect()
 }
 
-/// Draws a frame's name if there is room for it. It stays in view while the frame's left edge is off the screen.
-fn paint_heading(scene: &Scene, index: usize, region: Region, pen: &mut dyn Pen) {
-    let (label, rect) = (&scene.labels[index], scene.rects[index]);
-    let size = HEADING_SIZE.max(HEADING_SIZE / region.scale);
-    let enlarged = size > HEADING_SIZE;
-    let width_of = |text: &str| text_width(text, size) * 1.14;
-    let mut text = format!("− {}  {}", label.kind, label.name);
-    if width_of(&text) > rect.width - 16.0 {
-        text.clone_from(&label.kind);
-    }
-    let width = width_of(&text);
-    let outer = scene.graph.boxes[index].frame.map(|frame| scene.rects[frame]);
-    let overlaps = enlarged && outer.is_some_and(|outer| rect.y - outer.y < size * 1.7);
-    if overlaps || width > rect.width - 4.0 / region.scale || size > rect.height * 0.6 {
-        return;
-    }
-    let left = region.rect.x.min(rect.x + rect.width - width - 16.0).max(rect.x);
-    let middle = rect.y + (HEADING_HEIGHT / 2.0 - 3.0).max(size * 0.8);
-    if size > HEADING_HEIGHT * 0.7 {
-        let backdrop = Rect::new(
-            left + size * 0.3,
-            middle - size * 0.7,
-            width + size * 0.5,
-            size * 1.4,
-        );
-        pen.rect(backdrop, size * 0.3, Some(Ink::Panel), None);
-    }
-    let x = left + (size * 0.55).max(14.0);
-    pen.text(
-        Line::new(&text, x, middle + size * 0.35, Ink::Heading)
-            .size(size)
-            .bold(),
-    );
-}
-
 fn paint_box(label: &Label, rect: Rect, style: &BoxStyle, scale: f64, pen: &mut dyn Pen) {
     let readable = scale >= MIN_TEXT_SCALE;
     for offset in [6.0, 3.0].into_iter().filter(|_| style.node.tone == Tone::Group) {
@@ -149,31 +113,14 @@ fn paint_box(label: &Label, rect: Rect, style: &BoxStyle, scale: f64, pen: &mut 
         );
     }
     style.node.draw(label, rect, scale, pen);
-    // A group shows the share of each outcome along its lower edge, and the count of the most frequent one.
-    let mut x = rect.x + 10.0;
-    for (mark, count) in style.counts() {
-        let width = (rect.width - 20.0) * count as f64 / style.total.max(count) as f64;
-        pen.rect(
-            Rect::new(x, rect.y + rect.height - 5.5, width.max(2.0), 3.0),
-            0.0,
-            Some(ink(mark)),
-            None,
-        );
-        x += width;
-        if readable && mark == style.mark {
-            pen.text(
-                Line::new(
-                    &count.to_string(),
-                    rect.x + rect.width - 22.0,
-                    rect.y + 18.0,
-                    Ink::Kind,
-                )
-                .right(),
-            );
-        }
+    paint_shares(rect, style, 1.0, pen);
+    if let Some((_, count)) = style.counts().find(|&(mark, _)| readable && mark == style.mark) {
+        let (x, y) = (rect.x + rect.width - 22.0, rect.y + 18.0);
+        pen.text(Line::new(&count.to_string(), x, y, Ink::Kind).right());
     }
     if !readable {
-        let centre = Point::new(rect.x + rect.width / 2.0, rect.y + rect.height / 2.0);
+        // The corner leaves the box to its name.
+        let centre = Point::new(rect.x + rect.width - 2.0, rect.y + 2.0);
         paint_mark(
             style.mark,
             centre,
@@ -188,6 +135,36 @@ fn paint_box(label: &Label, rect: Rect, style: &BoxStyle, scale: f64, pen: &mut 
             1.0,
             pen,
         );
+    }
+}
+
+/// A collapsed namespace that is enlarged or far away. [`paint_names`] adds its name.
+fn paint_namespace(rect: Rect, style: &BoxStyle, scale: f64, pen: &mut dyn Pen) {
+    let unit = (1.0 / scale).min(rect.height / 24.0).max(1.0);
+    let border = Stroke::new(Ink::Border, 1.0 / scale);
+    pen.rect(rect, 6.0 * unit, Some(Ink::Sunk), Some(border));
+    paint_shares(rect, style, unit, pen);
+    paint_mark(
+        style.mark,
+        Point::new(rect.x + rect.width - 2.0 * unit, rect.y + 2.0 * unit),
+        unit,
+        pen,
+    );
+}
+
+/// The share of each outcome in a group, along its lower edge.
+fn paint_shares(rect: Rect, style: &BoxStyle, unit: f64, pen: &mut dyn Pen) {
+    let mut x = rect.x + 10.0 * unit;
+    for (mark, count) in style.counts() {
+        let width = (rect.width - 20.0 * unit) * count as f64 / style.total.max(count) as f64;
+        let bar = Rect::new(
+            x,
+            rect.y + rect.height - 5.5 * unit,
+            width.max(2.0 * unit),
+            3.0 * unit,
+        );
+        pen.rect(bar, 0.0, Some(ink(mark)), None);
+        x += width;
     }
 }
 

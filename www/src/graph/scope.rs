@@ -1,9 +1,43 @@
 //! Chooses the objects of a graph, and arranges them as trees.
 
-use crate::cluster::{ObjectId, Source};
+use super::{Group, GroupKey};
+use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
+
+/// With more namespaces expanded, no name in them could be read.
+const MAX_QUESTION_NAMESPACES: usize = 3;
+
+/// The namespaces to expand in the whole cluster: those that are or contain the `subjects`. For other cluster-scoped
+/// subjects, those in which the deletion has an effect, or none if there are too many. `None` if no namespace is involved.
+pub fn namespaces_of_question(
+    catalog: &Catalog,
+    subjects: &[ObjectId],
+    outcomes: Option<&Outcomes>,
+) -> Option<BTreeSet<Group>> {
+    let namespace_of = |&id: &ObjectId| match &catalog.get(id).identity {
+        identity if catalog.kind_of(id) == "Namespace" => identity.name,
+        identity => identity.namespace,
+    };
+    let mut names: BTreeSet<Name> = subjects.iter().map(namespace_of).collect();
+    if let Some(outcomes) = outcomes.filter(|_| names.contains(&Name::EMPTY)) {
+        let affected = outcomes
+            .impact
+            .forecast
+            .verdicts
+            .iter()
+            .filter(|verdict| !verdict.anyway);
+        names.extend(affected.map(|verdict| verdict.object.meta.namespace));
+    }
+    names.remove(&Name::EMPTY);
+    let groups = names.iter().filter(|_| names.len() <= MAX_QUESTION_NAMESPACES);
+    let groups = groups.map(|&name| Group {
+        key: GroupKey::Namespace(name),
+        page: 0,
+    });
+    (!names.is_empty()).then(|| groups.collect())
+}
 
 pub(super) struct Trees<'a> {
     pub source: &'a Source,

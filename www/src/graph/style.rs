@@ -1,7 +1,7 @@
 //! The appearance of a scene's boxes and edges at one step.
 
 use super::{Graph, Node, Scene};
-use crate::cluster::{Catalog, Mark, ObjectId, ObjectStatus, Outcomes};
+use crate::cluster::{Catalog, Mark, ObjectId, ObjectStatus, Outcomes, StuckState};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Effect, Item, World};
 use kubeloupe_engine::events::EdgeStates;
@@ -27,6 +27,8 @@ pub struct BoxStyle {
     pub mark: Mark,
     pub(super) total: usize,
     counts: [usize; COUNTED.len()],
+    /// The box's objects in each of [`StuckState::ALL`].
+    stuck_counts: [usize; 3],
 }
 
 impl BoxStyle {
@@ -37,6 +39,7 @@ impl BoxStyle {
             mark,
             total,
             counts,
+            stuck_counts: [0; 3],
         }
     }
 
@@ -46,6 +49,18 @@ impl BoxStyle {
             .into_iter()
             .zip(self.counts)
             .filter(|&(_, count)| count > 0)
+    }
+
+    /// The outcomes of the box's objects in words, each with its count.
+    pub fn outcome_labels(&self, lang: Lang) -> impl Iterator<Item = (&'static str, usize)> {
+        let others = self.counts().filter(|&(mark, _)| mark != Mark::Stuck);
+        let stuck = StuckState::ALL
+            .map(|state| state.label(lang))
+            .into_iter()
+            .zip(self.stuck_counts);
+        others
+            .map(move |(mark, count)| (mark.label(lang), count))
+            .chain(stuck.filter(|&(_, count)| count > 0))
     }
 }
 
@@ -130,22 +145,38 @@ impl Styling<'_> {
             .stored(id)
             .map(|object| NodeStyle::from_object(self.world, object))
             .unwrap_or_default();
-        node.tone = tone(state, mark);
+        let stuck_state = self.stuck_state(id);
+        node.tone = match stuck_state {
+            Some(StuckState::NeverCollected) => Tone::Plain,
+            _ => tone(state, mark),
+        };
         node.tag = match (state, mark) {
             _ if compact => None,
             (ObjectStatus::Exists, Mark::Deleted) => Some(tr!(self.lang, graph_will_be_deleted)),
             (ObjectStatus::NotCreated, _) => Some(tr!(self.lang, graph_not_created)),
-            _ => node.tag,
+            _ => stuck_state.map(|state| state.label(self.lang)).or(node.tag),
         };
         // The layout does not depend on the step, and leaves room for one row.
         node.limit_rows(usize::from(!compact));
         (node, mark)
     }
 
+    fn stuck_state(&self, id: ObjectId) -> Option<StuckState> {
+        StuckState::of(
+            self.forecast?.verdict(id)?.fate,
+            (self.state)(id).is_terminating(),
+        )
+    }
+
     fn count_outcomes(&self, graph: &Graph, boxes: &mut [BoxStyle]) {
         let changed = self.playback.iter().flat_map(|playback| &playback.changed);
         let current = changed.map(|&id| (id, (self.state)(id).mark()));
         for (id, mark) in self.forecast.into_iter().flat_map(Outcomes::marks).chain(current) {
+            if mark == Mark::Stuck
+                && let Some((index, state)) = graph.box_of(id).zip(self.stuck_state(id))
+            {
+                boxes[index].stuck_counts[state as usize] += 1;
+            }
             let group = graph
                 .box_of(id)
                 .filter(|&index| boxes[index].node.tone == Tone::Group);

@@ -65,6 +65,15 @@ fn scene(source: &Source, focus: &[ObjectId], expansion: &Expansion) -> Scene {
     ))
 }
 
+fn plain_styles(scene: &Scene) -> Styles {
+    let plain = |_| style::BoxStyle::new(picture::NodeStyle::default(), crate::cluster::Mark::Untouched, 1);
+    Styles {
+        boxes: scene.rects.iter().map(plain).collect(),
+        edges: vec![picture::EdgeStyle::default(); scene.lines.len()],
+        ..Styles::default()
+    }
+}
+
 fn object_count(graph: &Graph) -> usize {
     graph
         .boxes
@@ -205,18 +214,15 @@ fn clicks_and_arrow_keys_find_boxes() {
 fn only_visible_and_readable_names_are_painted() {
     let source = cluster(2, 20, 6);
     let scene = scene(&source, &[], &Expansion::All);
-    let styles = Styles {
-        boxes: scene
-            .rects
-            .iter()
-            .map(|_| style::BoxStyle::new(picture::NodeStyle::default(), crate::cluster::Mark::Untouched, 1))
-            .collect(),
-        edges: vec![picture::EdgeStyle::default(); scene.lines.len()],
-        ..Styles::default()
-    };
     let names = |rect, scale| {
         let mut pen = picture::Group::default();
-        paint(&scene, &styles, None, Region { rect, scale }, &mut pen);
+        paint(
+            &scene,
+            &plain_styles(&scene),
+            None,
+            Region { rect, scale },
+            &mut pen,
+        );
         let is_name = |shape: &&Shape| matches!(shape, Shape::Text { text, .. } if text == "app-7");
         pen.shapes.iter().filter(is_name).count()
     };
@@ -230,4 +236,59 @@ fn only_visible_and_readable_names_are_painted() {
         ],
         [2, 1, 0]
     );
+}
+
+#[test]
+fn every_namespace_is_named_at_every_zoom_level() {
+    let (source, screen) = (
+        cluster(9, 6, 4),
+        picture::Size {
+            width: 880.0,
+            height: 440.0,
+        },
+    );
+    let question = |name| {
+        let namespace = source.catalog.find("Namespace", "", name).unwrap();
+        Expansion::Only(namespaces_of_question(&source.catalog, &[namespace], None).unwrap())
+    };
+    for expansion in [Expansion::Only([].into()), question("team-4"), Expansion::All] {
+        let scene = scene(&source, &[], &expansion);
+        let scales = std::iter::successors(Some(Camera::min_scale(scene.bounds, screen)), |scale| {
+            Some(scale * 1.3)
+        });
+        for scale in scales.take_while(|&scale| scale < 3.0) {
+            let (mut pen, rect) = (picture::Group::default(), scene.bounds);
+            paint(
+                &scene,
+                &plain_styles(&scene),
+                None,
+                Region { rect, scale },
+                &mut pen,
+            );
+            for name in (0..9).map(|index| format!("team-{index}")) {
+                let is_name =
+                    |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains(&name));
+                assert!(
+                    pen.shapes.iter().any(is_name),
+                    "{name} at {scale} with {expansion:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn the_whole_cluster_expands_only_the_namespace_of_the_question() {
+    let source = cluster(3, 2, 2);
+    for (kind, namespace, name) in [("Namespace", "", "team-1"), ("Deployment", "team-1", "app-0")] {
+        let subject = source.catalog.find(kind, namespace, name).unwrap();
+        let groups = namespaces_of_question(&source.catalog, &[subject], None).unwrap();
+        let graph = Graph::new(&source, &[], &Expansion::Only(groups), None);
+        let expanded = graph
+            .expanded
+            .iter()
+            .map(|group| source.catalog.text(group.key.name()));
+        assert_eq!(expanded.collect::<Vec<_>>(), ["team-1"]);
+    }
+    assert_eq!(namespaces_of_question(&source.catalog, &[], None), None);
 }

@@ -1,10 +1,12 @@
 use super::Surface;
 use super::input::{Gesture, ZOOM_STEP};
 use crate::cluster::{Mark, ObjectId, Outcomes, Source};
-use crate::graph::{Expansion, Graph, MAX_BOXES, Node, Playback, Scene, Styles, Styling};
+use crate::graph::{
+    Expansion, Graph, MAX_BOXES, Node, Playback, Scene, Styles, Styling, namespaces_of_question,
+};
 use crate::hooks::use_size;
 use crate::lenses::deletion::model::Frame;
-use crate::lenses::deletion::state::{DeletionStores, use_deletion};
+use crate::lenses::deletion::state::{DeletionStores, use_deletion, use_forecast};
 use crate::ui::{Icon, Shape, use_job, use_lang};
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::job::WorkBudget;
@@ -33,7 +35,7 @@ struct Request {
     expansion: Expansion,
     /// An object whose groups are expanded, and to which the camera moves.
     reveal: Option<ObjectId>,
-    /// The group that was toggled, which keeps its place on the screen.
+    /// The group that was toggled.
     anchor: Option<Node>,
 }
 
@@ -47,7 +49,17 @@ struct Layout {
 #[component]
 pub fn Canvas(props: &Props) -> Html {
     let (lang, stores, surface) = (use_lang(), use_deletion(), &props.surface);
-    let (request, layout) = (use_state_eq(Request::default), use_state(|| None::<Layout>));
+    let forecast = use_forecast();
+    let namespaces = use_memo((), |()| {
+        let subjects = forecast.targets.iter().copied().chain(props.selected);
+        let subjects: Vec<_> = subjects.filter(|_| props.focus.is_empty()).collect();
+        namespaces_of_question(&props.source.catalog, &subjects, props.outcomes.as_deref())
+    });
+    let request = use_state_eq(|| Request {
+        expansion: (*namespaces).clone().map(Expansion::Only).unwrap_or_default(),
+        ..Request::default()
+    });
+    let layout = use_state(|| None::<Layout>);
     let announcement = use_state_eq(String::new);
     use_surface(surface);
     let (setter, focus) = (layout.setter(), props.focus.clone());
@@ -98,7 +110,18 @@ pub fn Canvas(props: &Props) -> Html {
             }
         }
     });
-    use_selection_in_view(surface, scene.clone(), props.selected, request.setter());
+    // The namespaces that a cluster-scoped object affects say more than the list that it is in.
+    let is_cluster_scoped = |id: &ObjectId| props.source.catalog.namespace_of(*id).is_empty();
+    let unrevealed = props
+        .selected
+        .filter(|id| namespaces.is_some() && is_cluster_scoped(id));
+    use_selection_in_view(
+        surface,
+        scene.clone(),
+        props.selected,
+        unrevealed,
+        request.setter(),
+    );
 
     let on_gesture = {
         let (surface, request, announcement) = (surface.clone(), request.setter(), announcement.setter());
@@ -211,15 +234,17 @@ fn use_surface(surface: &Surface) {
     });
 }
 
-/// Expands the groups around an object that was selected elsewhere, and moves the camera to it.
+/// Expands the groups around an object that was selected elsewhere, and moves the camera to it. `unrevealed` is a
+/// selection that the first picture leaves in its group.
 #[hook]
 fn use_selection_in_view(
     surface: &Surface,
     scene: Option<Rc<Scene>>,
     selected: Option<ObjectId>,
+    unrevealed: Option<ObjectId>,
     request: UseStateSetter<Request>,
 ) {
-    let (surface, handled) = (surface.clone(), use_mut_ref(|| None));
+    let (surface, handled) = (surface.clone(), use_mut_ref(|| unrevealed.map(Some)));
     use_effect_with((scene.as_ref().map(Rc::as_ptr), selected), move |_| {
         let Some(scene) = scene.filter(|scene| Rc::ptr_eq(scene, &surface.state().scene)) else {
             return;
@@ -288,18 +313,19 @@ fn describe(lang: Lang, scene: &Scene, styles: &Styles, index: usize) -> String 
         match item.node {
             Node::Group(_) if item.expanded => Some(tr!(lang, graph_group_expanded)),
             Node::Group(_) => Some(tr!(lang, graph_group_collapsed)),
-            Node::Object(_) => style
-                .node
-                .tag
+            Node::Object(_) => (style.node.tag)
+                .or(style.outcome_labels(lang).next().map(|(label, _)| label))
                 .or((style.mark != Mark::Untouched).then(|| style.mark.label(lang))),
         }
         .map(str::to_owned),
     );
     parts.extend(style.node.rows.iter().map(|row| row.text().to_owned()));
-    parts.extend(
-        style
-            .counts()
-            .map(|(mark, count)| format!("{count} {}", mark.label(lang))),
-    );
+    if matches!(item.node, Node::Group(_)) {
+        parts.extend(
+            style
+                .outcome_labels(lang)
+                .map(|(label, count)| format!("{count} {label}")),
+        );
+    }
     parts.join(lang.comma())
 }
