@@ -35,9 +35,13 @@ const hasPods = (page, expected) => eventuallyEqual(() => pods(page), expected);
 
 async function open(t, options) {
   const page = await openApp(browser, t, { hash: "#/expectations", ...DESKTOP, ...options });
-  await hasPods(page, "3 3 0, 3 6 0");
+  await hasPods(page, "3 0 0, 3 0 0");
+  await simulated(page);
   return page;
 }
+
+/** Steps to where the run without expectations has created the Pods twice. */
+const showDuplicates = (page) => nextUntil(page, part(page, "1:stored-count").filter({ hasText: "6 Pods 3 too many" }));
 
 async function choose(page, name, scenario) {
   await button(page, "Examples").click();
@@ -93,7 +97,8 @@ async function assertRestored(t, page, { isFile = false } = {}) {
 
 test("the examples show the whole loop without scrolling", async (t) => {
   const page = await open(t);
-  await shows(page, "1:stored-count", "6 Pods 3 too many");
+  await dock(page).getByText("needs 3 Pods and has none").waitFor();
+  await showDuplicates(page);
   await shows(page, "0:counter:0", "3 creations");
   await lens(page).getByText("Outcome: 3 Pods created with expectations, 9 without").waitFor();
   const stage = await lens(page)
@@ -108,9 +113,10 @@ test("the examples show the whole loop without scrolling", async (t) => {
   await nextUntil(page, part(page, "1:stored-count").filter({ hasText: "+3 terminating" }));
   await jump(page, "End");
   await hasPods(page, "3 3 3, 3 3 3");
+  await dock(page).getByText("created 3 Pods and deleted 0. Without expectations, it has created 9").waitFor();
 
   await choose(page, "Quota and slow start", "quota");
-  await shows(page, "0:totals", "10 created, 5 rejected, 85 not sent");
+  await nextUntil(page, part(page, "0:totals").filter({ hasText: "10 created, 5 rejected, 85 not sent" }));
   await eventuallyEqual(() => texts(lens(page).locator('[data-key^="0:batch:"]')), ["1", "2", "4", "8"]);
   await jump(page, "End");
   await shows(page, "0:stored", "✓ ×100");
@@ -140,6 +146,7 @@ test("Next plays the requests, and Play reaches the next key steps", async (t) =
 
 test("an event can be dropped in flight, and a short link keeps the actions", async (t) => {
   const page = await open(t);
+  await showDuplicates(page);
   await control(page, "0:event:2").click();
   await item(page, /Drop the next event: ADDED for web-/).waitFor();
   await item(page, "Drop the next ADDED event").click();
@@ -181,8 +188,10 @@ test("controls and commands change both runs at the shown step", async (t) => {
   await jump(page, "End");
   await hasPods(page, "1 1 1, 1 1 1");
   await part(page, "0:set:1").waitFor();
-  await button(page, "Reset").click();
-  await eventuallyEqual(async () => (await pods(page))[0], "3");
+  await button(page, "Start over").click();
+  await hasPods(page, "3 0 0");
+  await button(page, "Undo Start over").click();
+  await hasPods(page, "1 1 1, 1 1 1");
 });
 
 test("on a phone the runs are stacked, and touch opens the menus", async (t) => {
@@ -240,7 +249,7 @@ actions:
   await jump(page, "End");
   await hasPods(page, "4 4 4, 4 4 4");
   await run(page, "kubectl scale deploy cart --replicas=2");
-  await button(page, "Reset").waitFor();
+  await button(page, "Start over").waitFor();
   await jump(page, "End");
   await hasPods(page, "2 2 2, 2 2 2");
   await assertRestored(t, page, { isFile: true });

@@ -4,7 +4,7 @@ import { after, test } from "node:test";
 import { APP_URL, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { box, DESKTOP, menuItem } from "./helpers/deletion-stage.mjs";
+import { box, choose, DESKTOP, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { chooseSource, idle, objectCount, openPasted } from "./helpers/shell.mjs";
 
@@ -36,6 +36,9 @@ const storedDrawings = (page) =>
       .map(([, text]) => JSON.parse(text).scenario.objects.length)
       .sort(),
   );
+
+const status = (page) => page.locator(".edit-status [role=status]").allTextContents();
+const tool = (page, name) => page.locator(".deletion-lens .toolbar").getByRole("button", { name });
 
 const warnsBeforeClosing = (page) =>
   page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
@@ -99,6 +102,23 @@ test("another tab resumes the drawing, and conflicting edits keep both versions"
   await eventuallyEqual(() => storedDrawings(first), [4]);
   await add(first, "Pod");
   await eventuallyEqual(() => storedDrawings(first), [3, 4]);
+
+  await first.reload();
+  await chooseSource(first, "Saved drawings");
+  const rows = first.locator(".sheet-choices li");
+  await eventuallyEqual(() => rows.locator("b").allTextContents(), ["drawn-cluster-2", "drawn-cluster"]);
+  assert.match(await rows.first().locator("small").textContent(), /^3 objects · edited .*\d{4}.*\d:\d\d/);
+  for (const [index, name] of ["<b>Pods</b>", "ConfigMaps"].entries()) {
+    await rows.nth(index).getByRole("button", { name: "Rename" }).click();
+    await first.getByLabel("Name of the drawing").fill(name);
+    await first.keyboard.press("Enter");
+  }
+  await first.keyboard.press("Escape");
+  await add(first, "Pod");
+  await first.reload();
+  await chooseSource(first, "Saved drawings");
+  await eventuallyEqual(() => rows.locator("b").allTextContents(), ["<b>Pods</b>", "ConfigMaps"]);
+  assert.deepEqual(await storedDrawings(first), [4, 4]);
 });
 
 test("an edited upload stays in the tab, and never reaches localStorage", async (t) => {
@@ -145,4 +165,76 @@ test("a drawing falls back to the tab's storage when localStorage is full", asyn
   await expectObjects(page, 1);
   await chooseSource(page, "My drawing");
   await expectObjects(page, edited);
+});
+
+test("objects that are added during a run survive Start over through Undo, and can be kept", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, hash: "#/" });
+  await draw(page);
+  await expectObjects(page, 1);
+  await add(page, "Deployment");
+  assert.deepEqual(await status(page), ["Saved"]);
+  await page.keyboard.press("Escape");
+  await choose(page, "Deployment default/web", "Background");
+  await finish(page);
+  assert.deepEqual(await status(page), ["Changes apply to this run"]);
+  await add(page, "StatefulSet");
+  await choose(page, "StatefulSet default/db", "Add a dependent");
+  await expectObjects(page, 4);
+  assert.deepEqual(await status(page), ["Run changes are not saved"]);
+  await assertAccessible(page);
+
+  await tool(page, "Start over").click();
+  await expectObjects(page, 2);
+  await tool(page, "Undo: Start over").click();
+  await expectObjects(page, 4);
+  await tool(page, "Keep 2 new objects").click();
+  await eventuallyEqual(() => status(page), ["Saved"]);
+  const [owner, dependent] = await page.evaluate(() => {
+    const key = Object.keys(localStorage).find((key) => key.startsWith("kubeloupe.drawing."));
+    return JSON.parse(localStorage[key]).scenario.objects.slice(2).map(({ metadata }) => metadata);
+  });
+  assert.deepEqual([owner.name, dependent.ownerReferences[0].uid], ["db", owner.uid]);
+});
+
+test("after seeded random actions, whatever is labelled Saved opens in a new tab", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, hash: "#/" });
+  await draw(page);
+  await expectObjects(page, 1);
+  await add(page, "Deployment");
+  let seed = 7;
+  const pick = (items) => {
+    seed = (seed * 48271) % 2147483647;
+    return items[seed % items.length];
+  };
+  const boxes = (tab) => tab.locator('.deletion-lens [data-control^="object:"]');
+  const subjects = (tab) => boxes(tab).evaluateAll((all) => all.map(({ dataset }) => dataset.subject).sort());
+  const clickAny = async (locator) => (await locator.count()) > 0 && pick(await locator.all()).click();
+  const useMenu = async (label) => {
+    await clickAny(boxes(page));
+    await clickAny(page.getByRole("menuitem", { name: label }));
+  };
+  const actions = [
+    () => add(page, pick(["ConfigMap", "Pod"])),
+    () => useMenu(/^Add a dependent/),
+    () => useMenu(/^(Background|Foreground|Orphan)/),
+    () => clickAny(tool(page, /^(Start over|Keep)/)),
+    () => clickAny(tool(page, /^(Undo|Redo)/)),
+  ];
+  const seen = new Set();
+  for (let step = 0; step < 24; step++) {
+    await page.keyboard.press("Escape");
+    await pick(actions)();
+    await idle(page);
+    const [label] = await status(page);
+    seen.add(label);
+    if (label !== "Saved" || step % 4 !== 3) continue;
+    const other = await page.context().newPage();
+    await other.goto(APP_URL);
+    await draw(other);
+    await idle(other);
+    await eventuallyEqual(async () => String(await subjects(other)) === String(await subjects(page)), true);
+    await other.close();
+    seen.add("compared");
+  }
+  assert.ok(["compared", "Run changes are not saved"].every((one) => seen.has(one)), String([...seen]));
 });

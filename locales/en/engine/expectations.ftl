@@ -48,9 +48,12 @@ expectations_event_pod_change = { $change ->
     [adopted] A ReplicaSet with a matching selector has adopted { $pods }.
    *[released] The ReplicaSet no longer owns { $pods }.
     }
-expectations_event_batch = { $count ->
-    [1] Slow start batch { $number } sends 1 create request.
-   *[other] Slow start batch { $number } sends { $count } create requests.
+expectations_event_batch = { $number ->
+    [1] Slow start sends 1 create request first. After each batch that succeeds, the next is twice as large.
+   *[other] { $count ->
+        [1] Slow start batch { $number } sends 1 create request.
+       *[other] Slow start batch { $number } sends { $count } create requests.
+        }
     }
 expectations_event_batch_failed = In a batch of { $size }, the API server rejects { $count }. The sync skips the remaining { $skipped } and is retried later.
 

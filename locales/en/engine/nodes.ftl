@@ -185,3 +185,5 @@ nodes_state_initial = Initial
 nodes_state_normal = Normal
 nodes_state_partial = Partial disruption
 nodes_state_full = Full disruption
+nodes_state_partial_short = Partial
+nodes_state_full_short = Full

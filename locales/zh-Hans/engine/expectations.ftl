@@ -48,8 +48,8 @@ expectations_event_pod_change = { $change ->
     [adopted] 选择算符匹配的 ReplicaSet 收养了 { $pods }。
    *[released] ReplicaSet 不再拥有 { $pods }。
     }
-expectations_event_batch = { $count ->
-    [1] 慢启动的第 { $number } 批发送 1 个创建请求。
+expectations_event_batch = { $number ->
+    [1] 慢启动先发送 1 个创建请求。每成功一批，下一批的数量就翻倍。
    *[other] 慢启动的第 { $number } 批发送 { $count } 个创建请求。
     }
 expectations_event_batch_failed = 本批 { $size } 个请求中有 { $count } 个被 API 服务器拒绝。同步跳过其余 { $skipped } 个，稍后重试。

@@ -181,3 +181,5 @@ nodes_state_initial = 初始
 nodes_state_normal = 正常
 nodes_state_partial = 部分中断
 nodes_state_full = 完全中断
+nodes_state_partial_short = 部分
+nodes_state_full_short = 完全

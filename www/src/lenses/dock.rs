@@ -1,7 +1,7 @@
 //! The bar below the stage: the caption, the playback controls and the timeline.
 
 use super::use_timeline;
-use crate::hooks::use_lens_keys;
+use crate::hooks::{use_lens_keys, use_size};
 use crate::state::Lens;
 use crate::store::{use_shell, use_stores};
 use crate::ui::{
@@ -222,15 +222,15 @@ fn use_ticks(step: Option<usize>, on_command: Callback<StepCommand>) {
 /// change size with every caption.
 #[hook]
 fn use_growing_box(content: &Html) -> NodeRef {
-    let (node, width) = (use_node_ref(), use_mut_ref(|| 0));
-    let element = node.clone();
-    use_effect_with(content.clone(), move |_| {
+    let node = use_node_ref();
+    let (element, width, known_width) = (node.clone(), use_size(node.clone()).width, use_mut_ref(|| 0.0));
+    use_effect_with((content.clone(), width), move |_| {
         let Some(element) = element.cast::<HtmlElement>() else {
             return;
         };
         let style = element.style();
         // These calls fail only on a read-only style.
-        if width.replace(element.offset_width()) != element.offset_width() {
+        if known_width.replace(width) != width {
             let _ = style.remove_property("--tallest");
         }
         let _ = style.set_property("--tallest", &format!("{}px", element.offset_height()));

@@ -47,7 +47,12 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
             tr!(lang, nodes_name_with_detail, name = name, detail = label),
         )
         .rect(zone_rect, 12.0, None, Some(Stroke::new(border, 1.5)));
-    draw_heading(scene, drawing, zone, label, colours);
+    let short_label = match state {
+        Some(ZoneState::PartialDisruption) => tr!(lang, nodes_state_partial_short),
+        Some(ZoneState::FullDisruption) => tr!(lang, nodes_state_full_short),
+        _ => label,
+    };
+    draw_heading(scene, drawing, zone, [label, short_label], colours);
     draw_unhealthy_fraction(scene, drawing, zone, colours);
     if layout.tiles.is_none() {
         draw_counts(scene, drawing, zone);
@@ -61,7 +66,14 @@ pub(super) fn count_key(zone: usize, mark: Mark) -> String {
     format!("count:{zone}:{}", mark.class())
 }
 
-fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &str, colours: Colours) {
+/// The state has its short label if the name would not fit beside the long one.
+fn draw_heading(
+    scene: &Scene<'_>,
+    drawing: &mut Drawing,
+    zone: usize,
+    [long, short]: [&str; 2],
+    colours: Colours,
+) {
     let (layout, lang, origin) = (scene.layout, scene.lang, scene.layout.origin(zone));
     let (size, height, top) = match layout.density {
         Density::Tight => (layout.font_size + 2.0, 24.0, 4.0),
@@ -83,17 +95,19 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
         ),
         false => (0.0, 0.0),
     };
-    let title = fit(
-        name,
-        size * BOLD_WIDTH_FACTOR,
-        width - button_width - chevron_width - scene.pill_width(state) - 6.0,
-    );
+    let room = |state| width - button_width - chevron_width - scene.pill_width(state) - 6.0;
+    let state = if text_width(name, size * BOLD_WIDTH_FACTOR) <= room(long) {
+        long
+    } else {
+        short
+    };
+    let title = fit(name, size * BOLD_WIDTH_FACTOR, room(state));
     let title_width = text_width(&title, size * BOLD_WIDTH_FACTOR);
     let group = drawing.group(format!("name:{zone}"), x, y);
     if layout.is_interactive {
         group
             .make_button(ZoneControl::Zone(zone).id())
-            .describe("", tr!(lang, node_zone_menu, name = name));
+            .describe("menu", tr!(lang, node_zone_menu, name = name));
         group.rect(
             Rect::new(-4.0, 0.0, title_width + chevron_width + 6.0, height),
             7.0,

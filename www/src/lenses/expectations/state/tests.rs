@@ -155,7 +155,7 @@ fn the_deletion_of_a_recreated_pod_counts_once() {
 fn the_first_example_starts_without_pods_and_ends_with_the_comparison() {
     assert_eq!(stored(&play("behind", Target::Position(0))), [0, 0]);
     let lens = play("behind", END);
-    assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 9));
+    assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 6));
     assert_eq!(
         conclusion(&lens.session, En),
         "In the end, the controller has created 3 Pods and deleted 0. Without expectations, it has created 9 and deleted 6."
