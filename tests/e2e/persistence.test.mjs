@@ -180,14 +180,14 @@ test("objects that are added during a run survive Start over through Undo, and c
   await add(page, "StatefulSet");
   await choose(page, "StatefulSet default/db", "Add a dependent");
   await expectObjects(page, 4);
-  assert.deepEqual(await status(page), ["Run changes are not saved"]);
+  assert.deepEqual(await status(page), ["Run is not saved"]);
   await assertAccessible(page);
 
   await tool(page, "Start over").click();
   await expectObjects(page, 2);
   await tool(page, "Undo: Start over").click();
   await expectObjects(page, 4);
-  await tool(page, "Keep 2 new objects").click();
+  await tool(page, "Keep 2 objects").click();
   await eventuallyEqual(() => status(page), ["Saved"]);
   const [owner, dependent] = await page.evaluate(() => {
     const key = Object.keys(localStorage).find((key) => key.startsWith("kubeloupe.drawing."));
@@ -236,5 +236,5 @@ test("after seeded random actions, whatever is labelled Saved opens in a new tab
     await other.close();
     seen.add("compared");
   }
-  assert.ok(["compared", "Run changes are not saved"].every((one) => seen.has(one)), String([...seen]));
+  assert.ok(["compared", "Run is not saved"].every((one) => seen.has(one)), String([...seen]));
 });

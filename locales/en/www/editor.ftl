@@ -15,13 +15,13 @@ editor_last_request = the last request
 editor_schedule_change = the change of order
 editor_adds_to_run = Create in this run only
 status_run = Changes apply to this run
-status_run_changed = Run changes are not saved
+status_run_changed = Run is not saved
 status_saved = Saved
 status_in_tab = In this tab only
 status_not_saved = Not saved
 status_keep = { $count ->
-    [one] Keep { $count } new object
-   *[other] Keep { $count } new objects
+    [one] Keep { $count } object
+   *[other] Keep { $count } objects
     }
 status_keep_help = End the run, and add the objects that you created in it to the drawing
 drawings_rename = Rename
