@@ -99,7 +99,11 @@ fn unknown_strings_and_placeholders_get_a_warning() {
 #[test]
 fn engine_and_player_have_the_same_string_keys() {
     let player_source = include_str!("../../web/npm/src/lesson/strings.ts");
-    let messages = include_str!("../../locales/en/npm/player.ftl");
+    let messages = concat!(
+        include_str!("../../locales/en/npm/player.ftl"),
+        include_str!("../../locales/en/www/step_bar.ftl"),
+        include_str!("../../locales/en/www/editor.ftl"),
+    );
     let player_keys = player_source.lines().filter_map(|line| {
         let (key, id) = line.trim().strip_suffix(',')?.split_once(": messages.")?;
         let text = messages
