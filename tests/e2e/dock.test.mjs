@@ -39,7 +39,10 @@ for (const lens of LENSES) {
     const prompt = dock(page).getByRole("textbox");
     await prompt.fill(COMMANDS[lens]);
     await prompt.press("Enter");
-    await page.getByRole("button", { name: /^Undo|^Start over/ }).first().waitFor();
+    await page
+      .getByRole("button", { name: /^Undo|^Start over/ })
+      .first()
+      .waitFor();
     await dock(page, '[data-complete="true"]').waitFor();
     await idle(page);
     assert.equal(await playButton(page).textContent(), "Play");
@@ -47,11 +50,17 @@ for (const lens of LENSES) {
 
   test(`in ${lens}, the picture has 180 px and the caption is whole in small windows`, async (t) => {
     const page = await open(t, lens);
-    for (const [width, height] of [[640, 360], [667, 375], [390, 740]]) {
+    for (const [width, height] of [
+      [640, 360],
+      [667, 375],
+      [390, 740],
+    ]) {
       await page.setViewportSize({ width, height });
       for (let step = 0; step < 2; step++) {
         await next(page);
-        const caption = await dock(page).locator(".dock-caption").evaluate((box) => box.scrollHeight - box.clientHeight);
+        const caption = await dock(page)
+          .locator(".dock-caption")
+          .evaluate((box) => box.scrollHeight - box.clientHeight);
         assert.ok(caption <= 1 && (await stage(page).boundingBox()).height >= 180, `${width}x${height}`);
       }
       if (width === 640) await assertAccessible(page);
@@ -77,10 +86,9 @@ test("the clock never runs backwards, and a result is not stated before its time
   await dock(page).evaluate((element) => {
     const read = (selector) => element.querySelector(selector).textContent;
     globalThis.readings = [];
-    new MutationObserver(() => globalThis.readings.push([Number.parseFloat(read(".dock-clock")), read(".dock-caption")])).observe(
-      element,
-      { subtree: true, childList: true, characterData: true },
-    );
+    new MutationObserver(() =>
+      globalThis.readings.push([Number.parseFloat(read(".dock-clock")), read(".dock-caption")]),
+    ).observe(element, { subtree: true, childList: true, characterData: true });
   });
   const { time } = await next(page);
   await eventuallyEqual(() => dock(page).locator(".dock-clock").textContent(), "50 s");
@@ -88,7 +96,10 @@ test("the clock never runs backwards, and a result is not stated before its time
   assert.equal((await dockState(page)).time, time);
   const readings = await page.evaluate(() => globalThis.readings);
   const seconds = readings.map(([clock]) => clock);
-  assert.deepEqual(seconds, seconds.toSorted((a, b) => a - b));
+  assert.deepEqual(
+    seconds,
+    seconds.toSorted((a, b) => a - b),
+  );
   for (const [clock, caption] of readings.filter(([clock]) => clock > 1 && clock < 49)) {
     assert.match(caption, /^10 nodes send no heartbeats, but stay Ready/, `${clock} s`);
   }

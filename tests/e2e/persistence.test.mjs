@@ -191,7 +191,9 @@ test("objects that are added during a run survive Start over through Undo, and c
   await eventuallyEqual(() => status(page), ["Saved"]);
   const [owner, dependent] = await page.evaluate(() => {
     const key = Object.keys(localStorage).find((key) => key.startsWith("kubeloupe.drawing."));
-    return JSON.parse(localStorage[key]).scenario.objects.slice(2).map(({ metadata }) => metadata);
+    return JSON.parse(localStorage[key])
+      .scenario.objects.slice(2)
+      .map(({ metadata }) => metadata);
   });
   assert.deepEqual([owner.name, dependent.ownerReferences[0].uid], ["db", owner.uid]);
 });
@@ -236,5 +238,8 @@ test("after seeded random actions, whatever is labelled Saved opens in a new tab
     await other.close();
     seen.add("compared");
   }
-  assert.ok(["compared", "Run is not saved"].every((one) => seen.has(one)), String([...seen]));
+  assert.ok(
+    ["compared", "Run is not saved"].every((one) => seen.has(one)),
+    String([...seen]),
+  );
 });
