@@ -68,6 +68,12 @@ for (const lens of LENSES) {
   });
 }
 
+test("Play starts the planned deletion and continues past its first step", async (t) => {
+  const page = await open(t, "deletion");
+  await playButton(page).click();
+  await eventuallyEqual(async () => Number((await dockState(page)).step) > 1, true);
+});
+
 test("deleting an object in a paused run leaves it paused on that request", async (t) => {
   const page = await open(t, "deletion");
   await next(page);

@@ -108,6 +108,7 @@ impl PlaybackStore {
                 .unwrap_or(self.position().saturating_add_signed(offset))
         };
         match (self.run(|run| run.position()), to) {
+            (None, Move::Next) if self.timeline.is_playing(Lens::Deletion) => self.start_and_play(),
             (None, Move::Next) => self.start(1, Some(0)),
             (None, Move::End) => self.start(usize::MAX, None),
             (None, Move::Back | Move::To(_)) => {}
