@@ -11,6 +11,7 @@ import {
   openDeletion,
   openDetails,
   openDrawer,
+  openFixture,
   previewDeletion,
   seekEnd,
   shows,
@@ -46,7 +47,7 @@ test("the outcome opens the policies side by side, and follows the chosen one", 
   await choose(forecast, /^Background/);
 
   await click(await openDetails(page, "api"), "Add to the deletion");
-  await hasOutcome(page, "6 deleted, 1 stuck");
+  await hasOutcome(page, "6 deleted, 1 will be stuck");
   await shows(page, ".if-finalized", /token.*deleted/);
   await click(forecast, "Do not delete Deployment shop/api");
   await hasOutcome(page, DEFAULT_OUTCOME);
@@ -101,7 +102,7 @@ test("details edit the initial state, and reject invalid values", async (t) => {
   await shows(details, ".text-field [role=alert]", "Invalid value");
   await finalizer.fill("example.com/keep");
   await finalizer.press("Enter");
-  await hasOutcome(page, "4 deleted, 1 stuck");
+  await hasOutcome(page, "4 deleted, 1 will be stuck");
   await details.getByLabel("Add an owner").fill("token");
   await click(details, "Secret shop/token");
   await hasOutcome(page, DEFAULT_OUTCOME);
@@ -214,4 +215,24 @@ test("a long list renders only nearby rows, and a cancelled forecast can be resu
   const forecast = await previewDeletion(page, "top");
   await forecast.getByRole("radio", { name: /API default.*Cancelled/ }).click();
   await hasOutcome(page, "12,001 deleted, 0 stuck");
+});
+
+test("a new target gets its own picture, and Summary leads back", async (t) => {
+  const page = await openDeletion(browser, t);
+  await openFixture(page, "dumps/full-cluster/everything.json.gz");
+  const boxes = page.locator(".deletion-lens [data-control]");
+  const summary = page.getByRole("button", { name: "Summary", exact: true });
+  await page.locator(".cluster-summary").waitFor();
+  assert.equal(await summary.count(), 0);
+  await previewDeletion(page, "kind:ns db");
+  await eventuallyEqual(async () => (await boxes.count()) > 40, true);
+  await previewDeletion(page, "sts/redis");
+  await eventuallyEqual(() => boxes.count(), 8);
+  await previewDeletion(page, "crd caches");
+  await eventuallyEqual(() => boxes.count(), 13);
+  await page.keyboard.press("Escape");
+  await assertAccessible(page);
+  await summary.click();
+  await page.locator(".cluster-summary").waitFor();
+  await summary.waitFor({ state: "detached" });
 });

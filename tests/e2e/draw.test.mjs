@@ -1,10 +1,11 @@
 // Drawing on the Deletion stage, by pointer, keyboard and touch.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { openApp } from "./helpers/app.mjs";
+import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { box, choose, DESKTOP, dock, edges, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
+import { openDeletion } from "./helpers/drawers.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { chooseSource, idle } from "./helpers/shell.mjs";
 
@@ -15,6 +16,29 @@ const [REPLICA_SET, CONFIG] = ["ReplicaSet default/web-1", "ConfigMap default/co
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const itemOf = (page, menu, label) =>
   page.getByRole("menu", { name: menu, exact: true }).locator(menuItem(page, label));
+
+const [SHOP_WEB, SHOP_API, TOKEN] = ["Deployment shop/web", "Deployment shop/api", "Secret shop/token"];
+const arrows = (page) => page.locator("[data-arrow]");
+const arrowTo = (page, subject) => page.locator(`[data-arrow][aria-label*="owns ${subject}"]`);
+
+/** The place of each box in the drawing, by subject. */
+const places = (page) =>
+  page.locator(".deletion-lens [data-control]").evaluateAll((all) => {
+    const place = ({ e, f }) => [Math.round(e), Math.round(f)];
+    return Object.fromEntries(all.map((one) => [one.dataset.subject, place(one.transform.baseVal[0].matrix)]));
+  });
+
+async function centreOf(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** The middle of an arrow's line, which the centre of its bounding box can miss. */
+const pointOn = (arrow) =>
+  arrow.evaluate(({ firstElementChild: path }) => {
+    const { x, y } = path.getPointAtLength(path.getTotalLength() / 2).matrixTransform(path.getScreenCTM());
+    return [x, y];
+  });
 
 /** Draws two Deployments, a ReplicaSet, a Pod with a finalizer and a ConfigMap of the second Deployment. */
 async function drawObjects(page, press) {
@@ -46,15 +70,12 @@ test("five objects take at most 12 pointer actions from the home page", async (t
   });
   await drawObjects(page, (locator) => locator.click());
   await assertAccessible(page);
-  const places = () => Promise.all([WEB, API, POD].map((subject) => box(page, subject).getAttribute("transform")));
-  const before = await places();
   await box(page, CONFIG).hover();
   await page.mouse.down();
   await box(page, WEB).hover();
   await page.mouse.up();
   await expectDrawing(page);
   assert.ok((await page.evaluate(() => window.presses)) <= 12);
-  assert.deepEqual(await places(), before, "a new reference moves no box");
 
   await t.test("edits can be undone and redone", async () => {
     await page.keyboard.press("Control+z");
@@ -78,7 +99,7 @@ test("five objects take at most 12 pointer actions from the home page", async (t
   await t.test("the menu forecasts each policy, and plays the chosen one", async () => {
     await box(page, WEB).click();
     await menuItem(page, "Background").getByText("2 deleted").waitFor();
-    await menuItem(page, "Foreground").getByText("3 stuck").waitFor();
+    await menuItem(page, "Foreground").getByText("3 will be stuck").waitFor();
     await menuItem(page, "Foreground").hover();
     await page.getByText("kubectl delete deployment web -n default --cascade=foreground").waitFor();
     await menuItem(page, "Foreground").click();
@@ -139,7 +160,7 @@ test("the form adds a custom kind in a new namespace, and reports what is refuse
   await idle(page);
   await chooseSource(page, "New drawing");
   await button(page, "Another kind or name…").click();
-  assert.equal(await page.locator(".top .storage").count(), 0, "there is nothing to save yet");
+  assert.equal(await page.locator(".edit-status").count(), 0, "there is nothing to save yet");
   const form = page.getByRole("dialog", { name: "Add object" });
   // The fields for a Pod come and go while the kind is typed.
   await form.getByLabel("Kind").pressSequentially("PodGroup");
@@ -154,21 +175,107 @@ test("the form adds a custom kind in a new namespace, and reports what is refuse
   await box(page, "ConfigMap data/config").waitFor();
 });
 
-test("a dependent beside its owner moves below it when playback starts", async (t) => {
-  const page = await openApp(browser, t, { ...DESKTOP, hash: "" });
-  await page.locator(".home").getByRole("button", { name: /^Draw/ }).click();
-  await page.locator(".invitation").getByRole("button", { name: "Deployment" }).click();
-  await itemOf(page, "Deployment web", "Rename").waitFor();
-  await button(page, "Add object").click();
-  await menuItem(page, "ConfigMap").click();
-  await itemOf(page, "ConfigMap config", "Add an owner…").click();
-  await box(page, WEB).click();
-  await eventuallyEqual(() => edges(page).count(), 1);
-  const isBelow = async () => {
-    const [owner, dependent] = await Promise.all([WEB, CONFIG].map((subject) => box(page, subject).boundingBox()));
-    return dependent.y > owner.y + owner.height;
+test("a box is moved, saved, shared and tidied", async (t) => {
+  const page = await openDeletion(browser, t);
+  await expectBox(page, SHOP_WEB, /will be deleted/);
+  const automatic = await places(page);
+  assert.equal(await button(page, "Tidy").count(), 0);
+  const { x, y } = await centreOf(box(page, TOKEN));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x - 20, y + 120, { steps: 3 });
+  await page.mouse.up();
+  await button(page, "Tidy").waitFor();
+  const moved = { ...automatic, [TOKEN]: [automatic[TOKEN][0] - 20, automatic[TOKEN][1] + 120] };
+  await eventuallyEqual(() => places(page), moved);
+  assert.equal(await page.getByRole("menu").count(), 0, "a drag is not a click");
+
+  await t.test("Shift with an arrow key moves it, and each move is undone", async () => {
+    await page.keyboard.press("Shift+ArrowLeft");
+    await eventuallyEqual(() => places(page), { ...moved, [TOKEN]: [moved[TOKEN][0] - 24, moved[TOKEN][1]] });
+    await button(page, "Undo: move Secret token").click();
+    await eventuallyEqual(() => places(page), moved);
+  });
+
+  await t.test("Tidy keeps a run, and is undone", async () => {
+    await dock(page).getByRole("button", { name: "Next" }).click();
+    await expectBox(page, SHOP_WEB, /, deleted/);
+    await button(page, "Tidy").press("Enter");
+    await eventuallyEqual(() => places(page), automatic);
+    assert.equal(await button(page, "Tidy").count(), 0);
+    await page.keyboard.press("Control+z");
+    await eventuallyEqual(() => places(page), moved);
+    await expectBox(page, SHOP_WEB, /, deleted/);
+  });
+
+  await t.test("a reload, a link and the saved drawing show the same places", async () => {
+    await button(page, "Start over").click();
+    await page.reload();
+    await eventuallyEqual(() => places(page), moved);
+    await button(page, "Share").click();
+    await page.getByText("Copy link", { exact: true }).click();
+    const linked = await openApp(browser, t, { ...DESKTOP, hash: new URL(await copied(page, /#v3/)).hash });
+    await eventuallyEqual(() => places(linked), moved);
+    const other = await page.context().newPage();
+    await other.goto(page.url().split("#")[0]);
+    await other.locator(".home").getByRole("button", { name: /^Draw/ }).click();
+    await eventuallyEqual(() => places(other), moved);
+  });
+});
+
+test("Delete removes the selected arrow or box", async (t) => {
+  const page = await openDeletion(browser, t);
+  await eventuallyEqual(() => arrows(page).count(), 6);
+  await page.mouse.click(...(await pointOn(arrowTo(page, TOKEN))));
+  await itemOf(page, "Owner reference of Secret token", "Remove owner Deployment api").waitFor();
+  assert.equal(await arrowTo(page, TOKEN).getAttribute("aria-pressed"), "true");
+  await assertAccessible(page);
+  await page.keyboard.press("Delete");
+  await arrowTo(page, TOKEN).waitFor({ state: "detached" });
+  await box(page, TOKEN).click();
+  await page.keyboard.press("Backspace");
+  await box(page, TOKEN).waitFor({ state: "detached" });
+  await button(page, "Undo: remove Secret shop/token").click();
+  await box(page, TOKEN).waitFor();
+
+  await t.test("during a run, by keyboard, as API requests", async () => {
+    await dock(page).getByRole("button", { name: "Next" }).press("Enter");
+    await expectBox(page, SHOP_WEB, /, deleted/);
+    await idle(page);
+    await box(page, "Pod shop/web-1-a").press("ArrowUp");
+    await page.locator("[data-arrow]:focus").waitFor();
+    await page.keyboard.press("Delete");
+    await arrowTo(page, "Pod shop/web-1-a").waitFor({ state: "detached" });
+    await page.locator("[data-control]:focus").waitFor();
+    await idle(page);
+    await box(page, TOKEN).press("Delete");
+    await expectBox(page, TOKEN, /Terminating/);
+    await button(page, "Undo: the last request").waitFor();
+  });
+});
+
+test("a finger moves a box, connects two boxes and removes an arrow", async (t) => {
+  const page = await openDeletion(browser, t, { viewport: { width: 390, height: 844 }, hasTouch: true });
+  await expectBox(page, SHOP_WEB, /will be deleted/);
+  const session = await page.context().newCDPSession(page);
+  const drag = async (from, to) => {
+    const send = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
+    await send("touchStart", from);
+    for (const t of [0.5, 1]) await send("touchMove", { x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
+    await send("touchEnd");
   };
-  assert.equal(await isBelow(), false);
-  await choose(page, WEB, "Orphan");
-  await eventuallyEqual(isBelow, true);
+  const [before, start] = [await places(page), await centreOf(box(page, TOKEN))];
+  await drag(start, { x: start.x, y: start.y + 60 });
+  await eventuallyEqual(async () => (await places(page))[TOKEN][1] > before[TOKEN][1], true);
+  await button(page, "Tidy").tap();
+  await eventuallyEqual(() => places(page), before);
+
+  await drag(await centreOf(box(page, SHOP_API)), await centreOf(box(page, SHOP_WEB)));
+  await arrowTo(page, SHOP_API).waitFor({ state: "attached" });
+  const { [SHOP_WEB]: owner, [SHOP_API]: dependent } = await places(page);
+  assert.ok(owner[1] < dependent[1], "the new dependent moves below its owner");
+  await idle(page);
+  await page.touchscreen.tap(...(await pointOn(arrowTo(page, SHOP_API))));
+  await menuItem(page, "Remove owner Deployment web").tap();
+  await arrowTo(page, SHOP_API).waitFor({ state: "detached" });
 });

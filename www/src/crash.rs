@@ -98,6 +98,7 @@ fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
             None => SharedCluster {
                 scenario: scenario(&checkpoint.source, &checkpoint.targets, checkpoint.cascade),
                 scenario_file: None,
+                positions: Default::default(),
                 epoch: Some(checkpoint.source.epoch),
                 saved_position,
             },

@@ -24,6 +24,7 @@ policy_volumes_destroyed = { $count ->
 }
 policy_deleted_later = { $count } deleted if finalized
 
+summary_back = Summary
 objects_title = Objects
 objects_cluster_scoped = cluster-scoped
 objects_no_match = No objects match this filter.

@@ -1,5 +1,6 @@
 menu_delete = Delete { $object }
 menu_delete_again = Start over and delete with
+menu_reference = Owner reference of { $object }
 menu_add_dependent = Add a dependent
 menu_add_other_dependent = Add a dependent of another kind…
 menu_add_owner = Add an owner…
@@ -35,6 +36,8 @@ editor_choose_owner = Select the owner of { $object }.
 editor_kind_about = Choose a kind that the cluster serves, or enter a custom kind.
 editor_namespace_about = Leave it empty for a cluster-scoped kind.
 editor_add = Add object
+editor_tidy = Tidy
+editor_tidy_about = Return all boxes to their automatic places
 editor_undo = Undo
 editor_redo = Redo
 editor_undo_change = Undo: { $change }
@@ -71,6 +74,8 @@ undo_add_owner = add an owner to { $name }
 undo_write_owner = edit an owner reference of { $name }
 undo_controller = change the controller of { $name }
 undo_blocks = change blockOwnerDeletion of { $name }
+undo_move = move { $name }
+undo_tidy = tidy the drawing
 undo_remove_owner = remove an owner from { $name }
 
 invalid_object_count = The editor supports at most { $limit } objects.

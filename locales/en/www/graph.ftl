@@ -18,7 +18,8 @@ graph_keys = Arrow keys move to owners, dependents and siblings. Enter opens an 
 
 hint_target = Press Next to delete { $object } with the { $policy } policy, or select any object to delete or change it.
 hint_targets = Press Next to delete { $count } objects with the { $policy } policy.
-hint_select = Select an object to delete or change it. To add an owner reference, drag from the dependent to its owner.
+hint_select = Select an object to delete or change it.
+hint_draw = Select an object or an arrow to change it. Drag a box to move it, or drop it on its new owner.
 hint_canvas = Select a group to expand it, or an object to delete or change it. Drag to pan, and scroll or pinch to zoom.
 hint_summary = Choose a suggested deletion, or search the objects.
 hint_empty = Draw objects and their owners, then delete one and watch the garbage collector.

@@ -15,6 +15,7 @@ policy_outages = 造成 { $count } 处中断
 policy_volumes_destroyed = 销毁 { $count } 个卷
 policy_deleted_later = 终结后删除 { $count } 个
 
+summary_back = 摘要
 objects_title = 对象
 objects_cluster_scoped = 集群作用域
 objects_no_match = 没有对象符合此过滤条件。

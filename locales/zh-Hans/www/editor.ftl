@@ -1,5 +1,6 @@
 menu_delete = 删除 { $object }
 menu_delete_again = 重新开始，并用以下策略删除
+menu_reference = { $object } 的属主引用
 menu_add_dependent = 添加依赖对象
 menu_add_other_dependent = 添加其他类型的依赖对象…
 menu_add_owner = 添加属主…
@@ -32,6 +33,8 @@ editor_choose_owner = 请选择 { $object } 的属主。
 editor_kind_about = 选择集群提供的类型，或者输入自定义类型。
 editor_namespace_about = 集群作用域的类型请留空。
 editor_add = 添加对象
+editor_tidy = 整理
+editor_tidy_about = 将所有方框恢复到自动布局的位置
 editor_undo = 撤销
 editor_redo = 重做
 editor_undo_change = 撤销：{ $change }
@@ -66,6 +69,8 @@ undo_add_owner = 为 { $name } 添加属主
 undo_write_owner = 编辑 { $name } 的属主引用
 undo_controller = 更改 { $name } 的 controller 字段
 undo_blocks = 更改 { $name } 的 blockOwnerDeletion
+undo_move = 移动 { $name }
+undo_tidy = 整理绘图
 undo_remove_owner = 移除 { $name } 的属主
 
 invalid_object_count = 编辑器最多支持 { $limit } 个对象。

@@ -36,6 +36,12 @@ fn shortcuts(shell: &ShellState, is_page: bool) -> Vec<(&'static str, &'static s
         (shell.shows(Lens::Hash), "1–6 0", tr!(lang, help_hash_tabs)),
         (has_playback, "↑ ↓ ← →", tr!(lang, help_picture)),
         (has_playback, "Enter", tr!(lang, help_activate)),
+        (
+            is_deletion,
+            "Shift+↑ Shift+↓ Shift+← Shift+→",
+            tr!(lang, help_move),
+        ),
+        (is_deletion, "Delete", tr!(lang, help_remove)),
         (is_deletion, "+ − 0", tr!(lang, help_zoom)),
         (is_deletion, "1 2 3 4", tr!(lang, help_policy)),
         (is_deletion, "A", tr!(lang, help_add)),

@@ -250,7 +250,11 @@ impl Activity {
             }
             self.requests.retain(|request| request.target != target);
             self.requests.push(Request {
-                sender: call.by,
+                sender: if call.by == Actor::Client {
+                    step.requester
+                } else {
+                    call.by
+                },
                 controller,
                 omits_policy,
                 verb: http_method(&call.request.verb),

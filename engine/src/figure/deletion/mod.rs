@@ -27,7 +27,7 @@ use crate::recorder::Recorder;
 use crate::run::Run;
 use draw::Scene;
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_core::sim::{Action, Effect, World};
+use kubeloupe_core::sim::{Action, Actor, Effect, World};
 use kubeloupe_formats::text::Lang;
 use layout::{CollectorParts, LayoutCache};
 use model::Model;
@@ -42,6 +42,8 @@ pub struct Step<'a> {
     pub world: &'a World,
     /// The action that led to the position.
     pub action: Option<&'a Action>,
+    /// Who sends the action's client request. A simulated fix can stand for an operator or a kubelet.
+    pub requester: Actor,
     /// The effects of that action.
     pub effects: &'a [Effect],
     /// The steps at which playback stops, and what the run has affected, or `None` before playback.
@@ -57,6 +59,7 @@ impl<'a> Step<'a> {
         Step {
             world,
             action: None,
+            requester: Actor::Client,
             effects: &[],
             key_steps: None,
             position: 0,
@@ -69,6 +72,7 @@ impl<'a> Step<'a> {
         Step {
             world: run.world(),
             action: run.last_action(),
+            requester: Actor::Client,
             effects: run.effects(),
             key_steps: Some(key_steps),
             position: run.position(),

@@ -27,6 +27,8 @@ export function listenForDrags(picture: SVGElement, handlers: DragHandlers): voi
   const line = createSvg("path", { class: "connection" });
   let drag: { source: Element; moves: boolean; start: PointerEvent; offset?: Offset; target?: Element } | undefined;
 
+  let wasDragged = false;
+
   const pointOf = ({ clientX, clientY }: PointerEvent) =>
     new DOMPoint(clientX, clientY).matrixTransform((picture as SVGSVGElement).getScreenCTM()?.inverse());
   const connectableAt = ({ clientX, clientY }: PointerEvent, source: Element) =>
@@ -50,6 +52,7 @@ export function listenForDrags(picture: SVGElement, handlers: DragHandlers): voi
 
   picture.addEventListener("pointerdown", (start) => {
     end(false);
+    wasDragged = false;
     const dragged = start.button === 0 && start.isPrimary ? handlers.start(start.target as Element) : undefined;
     drag = dragged && { ...dragged, start };
     if (drag) addEventListener("keydown", cancelOnEscape, true);
@@ -60,7 +63,7 @@ export function listenForDrags(picture: SVGElement, handlers: DragHandlers): voi
     if (!drag || event.buttons === 0) return end(false);
     const distance = Math.hypot(event.clientX - drag.start.clientX, event.clientY - drag.start.clientY);
     if (!drag.offset && distance < THRESHOLD) return;
-    // With the capture, the drag does not end in a click on a control.
+    wasDragged = true;
     picture.setPointerCapture(event.pointerId);
     const [from, to] = [pointOf(drag.start), pointOf(event)];
     drag.offset = { x: to.x - from.x, y: to.y - from.y };
@@ -74,6 +77,7 @@ export function listenForDrags(picture: SVGElement, handlers: DragHandlers): voi
     picture.append(line);
   });
   picture.parentElement?.addEventListener("pointerup", () => end(true));
+  picture.addEventListener("click", (event) => wasDragged && event.detail > 0 && event.stopPropagation());
   picture.addEventListener("pointercancel", () => end(false));
 }
 

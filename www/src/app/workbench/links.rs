@@ -44,6 +44,7 @@ impl Workbench {
         if let Some(sample) = self.cluster.unedited_sample() {
             cluster.scenario["sample"] = sample.slug.into();
         }
+        cluster.positions = self.workspace.positions();
         saved.cluster = Some(cluster);
         Ok(saved)
     }

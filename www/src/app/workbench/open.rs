@@ -123,6 +123,11 @@ impl Workbench {
     }
 
     pub(super) fn restore_cluster(&self, shared: SharedCluster, on_open: OnOpen) {
+        let positions = shared.positions.clone();
+        let on_open: OnOpen = Box::new(move |stores| {
+            stores.workspace.set_positions(positions);
+            on_open(stores);
+        });
         if let Some(file) = shared.scenario_file {
             return self.open_scenario(file, ScenarioStart::Saved(shared.saved_position, on_open));
         }

@@ -23,6 +23,8 @@ pub struct Props {
     pub playhead: Playhead,
     pub clip: Option<Rc<Clip>>,
     pub content: Content,
+    /// Whether the picture's boxes can be moved.
+    pub is_movable: bool,
 }
 
 impl PartialEq for Props {
@@ -45,7 +47,7 @@ pub fn DeletionDock(props: &Props) -> Html {
         resting.and_then(|_| stores.workspace.with_world(World::digest))
     });
     let caption = match frame.filter(|frame| frame.position > 0) {
-        None => hint(lang, props.content, cluster.source.as_deref(), &forecast).into(),
+        None => hint(lang, props, cluster.source.as_deref(), &forecast).into(),
         Some(frame) => {
             let mut narration = narrate(frame, lang, playback.shows_all_steps());
             let revised = forecast.revised.as_ref().filter(|_| frame.is_end());
@@ -90,14 +92,15 @@ pub fn DeletionDock(props: &Props) -> Html {
 }
 
 /// What the user can do before the first step.
-fn hint(lang: Lang, content: Content, source: Option<&Source>, forecast: &ForecastState) -> String {
+fn hint(lang: Lang, props: &Props, source: Option<&Source>, forecast: &ForecastState) -> String {
     let policy = policy_name(lang, forecast.cascade);
-    match (content, source, &forecast.targets[..]) {
+    match (props.content, source, &forecast.targets[..]) {
         (Content::Loading, ..) | (_, None, _) => String::new(),
         _ if forecast.played().is_some() => tr!(lang, hint_scenario).to_owned(),
         (Content::Empty, ..) => tr!(lang, hint_empty).to_owned(),
         (Content::Summary, ..) => tr!(lang, hint_summary).to_owned(),
         (Content::Canvas, _, []) => tr!(lang, hint_canvas).to_owned(),
+        (_, _, []) if props.is_movable => tr!(lang, hint_draw).to_owned(),
         (_, _, []) => tr!(lang, hint_select).to_owned(),
         (_, Some(source), &[id]) => tr!(
             lang,

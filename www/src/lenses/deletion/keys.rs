@@ -1,6 +1,6 @@
 use super::edit::{Editor, Popup};
 use crate::hooks::use_lens_keys;
-use gloo_events::{EventListener, EventListenerOptions};
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use kubeloupe_core::analyse::Cascade;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -13,7 +13,7 @@ pub fn use_deletion_keys(hidden: bool, editor: Editor) {
         hidden,
         Callback::from(move |event: KeyboardEvent| press(&editor, &event.key())),
     );
-    // `use_lens_keys` leaves out keys with Ctrl.
+    // `use_lens_keys` leaves out keys with Ctrl, and menus keep keys from it.
     use_effect_with((hidden, for_history), |(hidden, editor)| {
         let editor = editor.clone();
         let listener = editor
@@ -22,11 +22,18 @@ pub fn use_deletion_keys(hidden: bool, editor: Editor) {
             .event_target()
             .filter(|_| !hidden)
             .map(|target| {
-                let options = EventListenerOptions::enable_prevent_default();
+                let options = EventListenerOptions {
+                    phase: EventListenerPhase::Capture,
+                    passive: false,
+                };
                 EventListener::new_with_options(&target, "keydown", options, move |event| {
                     match event.dyn_ref().and_then(history_key) {
                         Some(History::Undo) => editor.undo(),
                         Some(History::Redo) => editor.redo(),
+                        None if event
+                            .dyn_ref()
+                            .and_then(|event| press_delete(&editor, event))
+                            .is_some() => {}
                         None => return,
                     }
                     event.prevent_default();
@@ -46,6 +53,19 @@ fn press(editor: &Editor, key: &str) -> bool {
         _ => return false,
     }
     true
+}
+
+/// Returns `None` unless the event is Delete or Backspace on a box, an arrow or the menu of one.
+fn press_delete(editor: &Editor, event: &KeyboardEvent) -> Option<()> {
+    // The focus moves to another box, which a held key must not remove too.
+    let is_delete = matches!(event.key().as_str(), "Delete" | "Backspace") && !event.repeat();
+    let target = event.target_dyn_into::<Element>().filter(|_| is_delete)?;
+    let selector = ".deletion-lens :is([data-control], [data-arrow], .object-menu)";
+    let element = target.closest(selector).ok()??;
+    let control = element
+        .get_attribute("data-control")
+        .or(element.get_attribute("data-arrow"));
+    editor.remove(&control.unwrap_or_default())
 }
 
 enum History {

@@ -1,13 +1,14 @@
 use super::canvas::Canvas;
+use super::controls::{control_id, object_of, reference_id, reference_of};
 use super::dock::DeletionDock;
 use super::drawers::{ClusterSummary, DrawerButtons, DrawerKind, Drawers, Notices, Outcome};
 use super::edit::{EditButtons, EditStatus, Invitation, Popup, Popups, use_editor};
 use super::keys::use_deletion_keys;
-use super::presenter::{Content, Inputs, Presenter, control_id, object_of};
+use super::presenter::{Content, Inputs, Presenter};
 use crate::cluster::ObjectId;
 use crate::hooks::use_main_tag;
 use crate::lenses::deletion::state::{
-    DeletionStores, use_deletion, use_drawing, use_forecast, use_playback, use_selection,
+    DeletionStores, use_deletion, use_drawing, use_forecast, use_playback, use_positions, use_selection,
 };
 use crate::lenses::{LensProps, use_playing};
 use crate::state::Lens;
@@ -15,6 +16,7 @@ use crate::store::{use_cluster, use_shell};
 use crate::ui::{Activation, Stage, use_playhead};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::Viewport;
+use kubeloupe_engine::picture::Point;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -29,7 +31,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     );
     let (presenter, update) = (use_mut_ref(Presenter::default), use_force_update());
 
-    let is_playing = use_playing(Lens::Deletion);
+    let (is_playing, positions) = (use_playing(Lens::Deletion), use_positions());
     let outcomes = forecast
         .outcomes()
         .filter(|_| !shell.presenting || shell.revealed)
@@ -40,6 +42,8 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             source,
             generation: cluster.generation,
             is_authored: drawing.current.is_some() || forecast.played().is_some(),
+            is_drawing: drawing.current.is_some(),
+            positions,
             targets: forecast.targets.clone(),
             selected,
             outcomes: outcomes.clone(),
@@ -65,8 +69,20 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
 
     let source = cluster.source.clone();
     let on_activate = editor.callback(move |editor, Activation { control, anchor }| {
-        if let Some(id) = source.as_ref().and_then(|source| object_of(source, &control)) {
+        let Some(source) = &source else { return };
+        if let Some(id) = object_of(source, &control) {
             editor.activate(id, anchor);
+        } else if let Some(reference) = reference_of(source, &control) {
+            editor.activate_reference(reference, anchor);
+        }
+    });
+    let (source, shared, redraw) = (cluster.source.clone(), presenter.clone(), update.clone());
+    let on_move = editor.callback(move |editor, (control, offset): (String, Point)| {
+        let id = source.as_ref().and_then(|source| object_of(source, &control));
+        let positions = id.and_then(|id| shared.borrow_mut().move_box(id, offset));
+        match id.zip(positions) {
+            Some((id, positions)) => editor.move_box(id, positions),
+            None => redraw.force_update(),
         }
     });
     let source = cluster.source.clone();
@@ -80,6 +96,13 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     let on_show = editor.callback(|editor, id: ObjectId| editor.scroll_to(id));
     let (open, setter) = (*drawer, drawer.setter());
     let on_open = Callback::from(move |kind| setter.set(kind));
+    let (shared, close_drawer) = (presenter.clone(), on_open.reform(|()| None));
+    let show_summary = editor.callback(move |editor, _: MouseEvent| {
+        shared.borrow_mut().clear_focus();
+        editor.dismiss();
+        editor.stores.plan_deletion(Vec::new());
+        close_drawer.emit(());
+    });
     let shared = presenter.clone();
     let toggle_scope = Callback::from(move |()| {
         shared.borrow_mut().toggle_whole_cluster();
@@ -90,20 +113,27 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
         .map_or((0, Time::START), |frame| (frame.position, frame.time));
     // During playback, a ring would compete with the subject of the step.
     let ringed = selected.filter(|_| position == 0 || open.is_some() || editor.popup().is_some());
-    let ringed = cluster
-        .source
-        .as_ref()
-        .zip(ringed)
-        .map(|(source, id)| control_id(source, id));
+    let ringed = cluster.source.as_ref().and_then(|source| match editor.popup() {
+        Some(Popup::Reference(reference, _)) if reference.exists_in(source) => {
+            Some(reference_id(source, reference))
+        }
+        _ => Some(control_id(source, ringed?)),
+    });
     let choosing = matches!(editor.popup(), Some(Popup::ChooseOwner(_)));
     html! {
         <@{main} ref={root} class={classes!("workspace", "deletion-lens", choosing.then_some("choosing"))} data-main="" data-content={picture.content.name()} data-played={frame.as_ref().is_some_and(|frame| frame.is_end()).then_some("")} {hidden}>
             <div class="toolbar">
+                if picture.has_summary {
+                    <button type="button" class="ghost" onclick={show_summary}>{tr!(lang, summary_back)}</button>
+                }
                 <DrawerButtons {open} on_open={&on_open} />
                 if let Some(whole) = picture.whole_cluster {
                     <button type="button" class="ghost" aria-pressed={whole.to_string()} onclick={toggle_scope.reform(drop)}>{tr!(lang, graph_whole_cluster)}</button>
                 }
                 <EditButtons editor={editor.clone()} />
+                if picture.is_arranged {
+                    <button type="button" class="ghost" title={tr!(lang, editor_tidy_about)} onclick={editor.callback(|editor, _: MouseEvent| editor.tidy())}>{tr!(lang, editor_tidy)}</button>
+                }
                 <EditStatus editor={editor.clone()} />
                 <Outcome {open} on_open={&on_open} />
             </div>
@@ -111,7 +141,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             <Stage
                 clip={picture.clip.clone()} label={tr!(lang, graph_title)} {position} {time} playhead={playhead.clone()}
                 selected={Vec::from_iter(ringed)} on_resize={move |size| viewport.set(Some(size))}
-                {on_activate} {on_connect} on_dismiss={&on_dismiss}
+                {on_activate} {on_connect} {on_move} on_dismiss={&on_dismiss}
             >
                 {match (picture.content, cluster.source.clone()) {
                     (Content::Empty, _) => html! { <Invitation editor={editor.clone()} /> },
@@ -128,7 +158,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                 <Drawers {open} on_open={&on_open} {on_show} />
                 <Popups editor={editor.clone()} on_details={on_open.reform(|()| Some(DrawerKind::Details))} />
             </Stage>
-            <DeletionDock {playhead} clip={picture.clip} content={picture.content} />
+            <DeletionDock {playhead} clip={picture.clip} content={picture.content} is_movable={picture.is_movable} />
         </@>
     }
 }

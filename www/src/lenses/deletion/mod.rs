@@ -1,6 +1,7 @@
 //! The Deletion lens: the owner graph, on which the user draws and deletes objects, beside the garbage collector.
 
 mod canvas;
+mod controls;
 mod dock;
 mod drawers;
 mod edit;

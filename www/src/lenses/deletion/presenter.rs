@@ -9,13 +9,13 @@ use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
 use crate::lenses::deletion::model::{DeletionSession, Frame};
 use crate::lenses::deletion::state::DeletionStores;
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_engine::figure::{DeletionPicture, Forecast, Overlays, Playback, Scope, Step, Viewport};
-use kubeloupe_engine::picture::{Clip, Rect, Transition};
+use kubeloupe_engine::figure::{
+    Arrangement, DeletionPicture, Forecast, Overlays, Playback, Positions, Scope, Step, Viewport,
+};
+use kubeloupe_engine::picture::{Clip, Point, Rect, Transition};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use web_sys::Element;
-
-const CONTROL_PREFIX: &str = "object:";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Content {
@@ -41,6 +41,8 @@ pub struct Inputs {
     pub generation: u64,
     /// Whether the cluster is a drawing or a scenario, which is shown whole.
     pub is_authored: bool,
+    pub is_drawing: bool,
+    pub positions: Rc<Positions>,
     pub targets: Rc<Vec<ObjectId>>,
     pub selected: Option<ObjectId>,
     pub outcomes: Option<Rc<Outcomes>>,
@@ -60,6 +62,11 @@ pub struct Picture {
     pub scope: u64,
     /// Whether the whole cluster is shown. It is `None` if there is nothing to switch to.
     pub whole_cluster: Option<bool>,
+    /// Whether the cluster opened on a summary, and now shows objects.
+    pub has_summary: bool,
+    pub is_movable: bool,
+    /// Whether the user's positions change the picture.
+    pub is_arranged: bool,
 }
 
 #[derive(Default)]
@@ -102,6 +109,18 @@ impl Presenter {
         self.focus.toggle();
     }
 
+    /// Forgets the objects that were added to the picture.
+    pub fn clear_focus(&mut self) {
+        self.focus = Focus::default();
+    }
+
+    /// The positions after a box has moved by `offset`. The next update draws the box, even if it had to stay.
+    pub fn move_box(&mut self, id: ObjectId, offset: Point) -> Option<Positions> {
+        self.pending = Some(Motion::Jump(Transition::Change(120)));
+        let uid = self.source.as_ref()?.catalog.get(id).identity.uid;
+        self.painter.positions_after_move(uid, offset)
+    }
+
     /// Called on every render. The clip stays the same `Rc` unless it must change, so that its motion continues.
     pub fn update(&mut self, stores: &DeletionStores, inputs: &Inputs) -> Picture {
         if self.generation != Some(inputs.generation) {
@@ -125,6 +144,14 @@ impl Presenter {
         // Among many objects, the painter draws only the edges of the selected one.
         let new_scope =
             before.0 != self.picture.scope || (before.1 != self.focus.selected && !inputs.is_playing);
+        // Each preview of a large cluster has other objects, so only the whole cluster keeps positions.
+        let new_arrangement = self.painter.arrange(Arrangement {
+            positions: self
+                .focus
+                .whole_cluster
+                .then(|| Positions::clone(&inputs.positions)),
+            is_drawing: inputs.is_drawing && self.focus.whole_cluster,
+        });
         let frame = inputs.frame.as_deref();
         let (position, revision) = frame.map_or((0, 0), |frame| (frame.position, frame.revision));
         let stepped_from = frame
@@ -144,7 +171,7 @@ impl Presenter {
             _ if position != self.position => Some(Motion::Jump(Transition::Change(120))),
             _ => self
                 .pending
-                .or((new_scope || new_marks).then_some(Motion::Jump(Transition::CHANGE))),
+                .or((new_scope || new_marks || new_arrangement).then_some(Motion::Jump(Transition::CHANGE))),
         };
         (self.layout, self.position, self.revision, self.pending) = (layout, position, revision, motion);
         if !matches!(self.picture.content, Content::Objects | Content::Canvas) {
@@ -152,6 +179,8 @@ impl Presenter {
         } else if let Some(clip) = motion.and_then(|motion| self.draw(stores, inputs, motion)) {
             (self.picture.clip, self.pending) = (Some(Rc::new(clip)), None);
         }
+        self.picture.is_movable = self.picture.content == Content::Objects && self.painter.is_movable();
+        self.picture.is_arranged = self.picture.is_movable && self.painter.is_arranged();
         self.picture.clone()
     }
 
@@ -245,6 +274,7 @@ impl Presenter {
         let can_switch =
             !(whole_cluster && Focus::is_small(catalog)) && self.picture.content != Content::Summary;
         self.picture.whole_cluster = can_switch.then_some(whole_cluster);
+        self.picture.has_summary = !self.stays_whole && self.picture.content != Content::Summary;
     }
 
     /// Returns `None` without a viewport, and while the simulation is ahead of the source.
@@ -303,25 +333,11 @@ impl Playback for DeletionSession {
     }
 
     fn step(&self) -> Step<'_> {
-        Step::from_run(self, self.key_steps(), self.origin())
+        Step {
+            requester: self.requester(self.position()),
+            ..Step::from_run(self, self.key_steps(), self.origin())
+        }
     }
-}
-
-/// The id of an object's control in the picture.
-pub fn control_id(source: &Source, id: ObjectId) -> String {
-    format!(
-        "{CONTROL_PREFIX}{}",
-        source.catalog.text(source.catalog.get(id).identity.uid)
-    )
-}
-
-pub fn object_of(source: &Source, control: &str) -> Option<ObjectId> {
-    source.catalog.by_uid(
-        source
-            .catalog
-            .names()
-            .find(control.strip_prefix(CONTROL_PREFIX)?)?,
-    )
 }
 
 /// Whether the cluster has no object but the Namespace `default`.

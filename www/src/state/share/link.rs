@@ -10,6 +10,7 @@ use flate2::write::DeflateEncoder;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
+use kubeloupe_engine::figure::{DeletionPicture, Positions};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::versions::parse_minor;
 use serde_json::{Value, json};
@@ -34,6 +35,8 @@ pub struct SharedCluster {
     /// The time that becomes virtual time 0. By default, the newest among the objects.
     pub epoch: Option<Epoch>,
     pub saved_position: SharedPosition,
+    /// Where the user put the picture's boxes.
+    pub positions: Positions,
 }
 
 impl SharedCluster {
@@ -57,6 +60,7 @@ impl SharedCluster {
             },
             scenario,
             scenario_file: None,
+            positions: Positions::default(),
         }
     }
 
@@ -66,6 +70,7 @@ impl SharedCluster {
             scenario_file: Some(scenario_file),
             epoch: None,
             saved_position,
+            positions: Positions::default(),
         }
     }
 
@@ -89,6 +94,7 @@ impl SharedCluster {
     pub(super) fn from_json(content: &Value) -> Option<Self> {
         Some(SharedCluster {
             scenario_file: None,
+            positions: Positions::default(),
             epoch: Some(Epoch {
                 unix_s: content["epoch"].as_i64()?,
             }),
@@ -101,6 +107,15 @@ impl SharedCluster {
                 })?
                 .clone(),
         })
+    }
+
+    /// Parses the optional field `positions` of a link or a stored drawing. `None` if it is invalid.
+    pub fn read_positions(content: &Value) -> Option<Positions> {
+        let Some(positions) = content.get("positions") else {
+            return Some(Positions::default());
+        };
+        let is_within_limit = positions.as_array()?.len() <= DeletionPicture::MAX_OBJECTS;
+        is_within_limit.then(|| serde_json::from_value(positions.clone()).ok())?
     }
 
     pub fn minor(&self) -> Option<u32> {
@@ -200,6 +215,7 @@ mod tests {
         SharedCluster {
             scenario: json!({ "kubeloupe": "v1", "title": title, "objects": [] }),
             scenario_file: None,
+            positions: Positions::default(),
             epoch: Some(Epoch {
                 unix_s: 1_800_000_000,
             }),

@@ -56,6 +56,13 @@ impl SavedState {
             Some(cluster) => cluster.content(),
         };
         content["minor"] = self.minor.into();
+        if let Some(cluster) = self
+            .cluster
+            .as_ref()
+            .filter(|cluster| !cluster.positions.is_empty())
+        {
+            content["positions"] = json!(cluster.positions);
+        }
         for (lens, state) in &self.lenses {
             let mut value = match &state.source {
                 LensSource::Preset(slug) => json!({ "preset": slug }),
@@ -98,6 +105,8 @@ impl SavedState {
         } else {
             None
         };
+        let positions = SharedCluster::read_positions(content)?;
+        let cluster = cluster.map(|cluster| SharedCluster { positions, ..cluster });
         let mut lenses = Vec::new();
         for &lens in &Lens::ALL[1..] {
             let Some(value) = content.get(lens.slug()) else {

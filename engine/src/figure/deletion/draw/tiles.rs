@@ -92,6 +92,9 @@ impl Scene<'_> {
     /// Shortens the name, and its namespace if it `is_qualified`, so that both stay recognizable.
     fn fit_tile_name(&self, index: usize, is_qualified: bool, font_size: f64, width: f64) -> String {
         let entity = &self.model.entities[index];
+        if is_qualified && text_width(&entity.qualified_name(), font_size) <= width + 0.01 {
+            return entity.qualified_name();
+        }
         if !(is_qualified && entity.shows_namespace) || width < 80.0 {
             return self.fit_name(index, font_size, width);
         }

@@ -16,16 +16,23 @@ pub struct Props {
 pub fn EditButtons(Props { editor }: &Props) -> Html {
     let (lang, drawing, playback) = (use_lang(), use_drawing(), use_playback());
     let has_started = playback.has_acted || playback.frame.as_ref().is_some_and(|frame| frame.position > 0);
-    let [undo, redo] = [&drawing.undo, &drawing.redo].map(|edit| {
-        edit.as_ref()
-            .filter(|_| playback.is_editing())
-            .map(|edit| edit.label(lang))
-    });
-    let run_change = playback.undo.map(|change| match change {
-        RunChange::Request => tr!(lang, editor_last_request),
-        RunChange::Schedule => tr!(lang, editor_schedule_change),
-        RunChange::StartOver => tr!(lang, dock_start_over),
-    });
+    let undo = drawing
+        .undo
+        .as_ref()
+        .filter(|_| playback.is_editing() || drawing.undoes_layout);
+    let redo = drawing
+        .redo
+        .as_ref()
+        .filter(|edit| playback.is_editing() || edit.is_layout());
+    let [undo, redo] = [undo, redo].map(|edit| edit.map(|edit| edit.label(lang)));
+    let run_change = playback
+        .undo
+        .filter(|_| !drawing.undoes_layout)
+        .map(|change| match change {
+            RunChange::Request => tr!(lang, editor_last_request),
+            RunChange::Schedule => tr!(lang, editor_schedule_change),
+            RunChange::StartOver => tr!(lang, dock_start_over),
+        });
     let undo = run_change.map(str::to_owned).or(undo);
     let button = |label: String, shape, text: &str, action: fn(&Editor)| {
         let onclick = editor.callback(move |editor, _: MouseEvent| action(editor));
@@ -40,7 +47,7 @@ pub fn EditButtons(Props { editor }: &Props) -> Html {
                 {kind_items(lang, editor, None)}
             </MenuButton>
             if has_started {
-                {button(tr!(lang, dock_start_over).to_owned(), Shape::Rewind, tr!(lang, dock_start_over), |editor| editor.stores.playback.start_over())}
+                {button(tr!(lang, dock_start_over).to_owned(), Shape::Rewind, tr!(lang, dock_start_over), |editor| editor.stores.start_over())}
             }
             if let Some(change) = undo {
                 {button(tr!(lang, editor_undo_change, change = change), Shape::Undo, tr!(lang, editor_undo), Editor::undo)}

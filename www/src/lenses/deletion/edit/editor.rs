@@ -1,9 +1,16 @@
+use super::Reference;
 use super::defaults::draft;
+use super::object_menu::shown_meta;
 use crate::cluster::ObjectId;
-use crate::lenses::deletion::model::{Change, Draft, Rejection, UserAction, owner_of};
-use crate::lenses::deletion::presenter::control_id;
+use crate::lenses::deletion::controls::{control_id, object_of, reference_of};
+use crate::lenses::deletion::model::{
+    Change, Draft, EditName, Rejection, RejectionReason, UserAction, owner_of,
+};
 use crate::lenses::deletion::state::{DeletionStores, use_deletion};
 use crate::ui::StepCommand;
+use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::object::ObjectMeta;
+use kubeloupe_engine::figure::Positions;
 use kubeloupe_engine::picture::Rect;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,6 +24,8 @@ pub enum Popup {
     Menu(ObjectId, Rect),
     /// The shorter menu that opens by itself for a new object.
     Added(ObjectId, Rect),
+    /// The menu of an arrow.
+    Reference(Reference, Rect),
     /// The kinds of a new dependent.
     Kinds(ObjectId, Rect),
     Rename(ObjectId, Rect),
@@ -120,6 +129,56 @@ impl Editor {
         self.open(Popup::Menu(id, anchor));
     }
 
+    /// Handles a click, a tap or Enter on an arrow.
+    pub fn activate_reference(&self, reference: Reference, anchor: Rect) {
+        self.stores.workspace.select(None);
+        self.stores.playback.command(StepCommand::Play(false));
+        self.open(Popup::Reference(reference, anchor));
+    }
+
+    /// Handles the Delete key for the box or arrow whose menu is open, or else for the focused `control`.
+    pub fn remove(&self, control: &str) -> Option<()> {
+        let source = self.stores.cluster.source()?;
+        let (object, reference) = match self.popup() {
+            Some(Popup::Menu(id, _) | Popup::Added(id, _)) => (Some(id), None),
+            Some(Popup::Reference(reference, _)) => (None, Some(reference)),
+            Some(Popup::Kinds(..) | Popup::Rename(..) | Popup::ChooseOwner(_) | Popup::NewObject(_)) => {
+                return None;
+            }
+            None => (object_of(&source, control), reference_of(&source, control)),
+        };
+        self.close();
+        match (object, reference) {
+            (Some(id), _) if self.with_meta(id, |_| ()).is_none() => {
+                self.report(Err(RejectionReason::Gone.into()))
+            }
+            (Some(id), _) if self.stores.playback.state().is_editing() => {
+                self.perform(&UserAction::Erase(id))
+            }
+            (Some(id), _) => self.perform(&UserAction::Delete(id, Cascade::Background)),
+            (None, reference) => self.remove_reference(reference?),
+        }
+        Some(())
+    }
+
+    /// Records the positions after the user has moved an object's box, and selects the object.
+    pub fn move_box(&self, id: ObjectId, positions: Positions) {
+        self.close();
+        if let Some(source) = self.stores.cluster.source() {
+            self.stores.workspace.select(Some(id));
+            let name = EditName::Move(super::object_title(&source, id));
+            self.stores.drawing.arrange(name, positions);
+        }
+    }
+
+    /// Returns all boxes to their automatic places. The focus goes to the picture, because the button disappears.
+    pub fn tidy(&self) {
+        self.stores.drawing.arrange(EditName::Tidy, Positions::default());
+        if let Some(control) = self.find(".picture [tabindex='0']") {
+            let _ = control.unchecked_ref::<SvgElement>().focus();
+        }
+    }
+
     /// Handles a click beside all objects.
     pub fn dismiss(&self) {
         self.stores.workspace.select(None);
@@ -136,10 +195,12 @@ impl Editor {
         }
     }
 
-    /// Takes back the last change of the run, or else the last edit unless a run is shown.
+    /// Takes back the latest move or change of the run, or else the last edit unless a run is shown.
     pub fn undo(&self) {
         let playback = self.stores.playback.state();
-        if playback.undo.is_some() {
+        if self.stores.drawing.state.get().undoes_layout {
+            self.stores.drawing.undo();
+        } else if playback.undo.is_some() {
             self.stores.playback.undo();
         } else if playback.is_editing() {
             self.stores.drawing.undo();
@@ -147,13 +208,45 @@ impl Editor {
     }
 
     pub fn redo(&self) {
-        if self.stores.playback.state().is_editing() {
+        let redoes_layout = self
+            .stores
+            .drawing
+            .state
+            .get()
+            .redo
+            .as_ref()
+            .is_some_and(EditName::is_layout);
+        if redoes_layout || self.stores.playback.state().is_editing() {
             self.stores.drawing.redo();
         }
     }
 
     pub(super) fn keep_added_objects(&self) {
         self.report(self.stores.keep_added_objects());
+    }
+
+    /// The action that removes a reference, if it exists at the shown step.
+    pub(super) fn removal(&self, reference: Reference) -> Option<UserAction> {
+        let source = self
+            .stores
+            .cluster
+            .source()
+            .filter(|source| reference.exists_in(source))?;
+        let uid = source.catalog.get(reference.owner).identity.uid;
+        let index = self.with_meta(reference.dependent, |meta| {
+            meta.owner_references.iter().position(|owner| owner.uid == uid)
+        })??;
+        Some(UserAction::Change(
+            reference.dependent,
+            Change::RemoveOwner(index),
+        ))
+    }
+
+    pub(super) fn remove_reference(&self, reference: Reference) {
+        match self.removal(reference) {
+            Some(action) => self.perform(&action),
+            None => self.report(Err(RejectionReason::Gone.into())),
+        }
     }
 
     /// Reports a rejection as a problem.
@@ -203,6 +296,18 @@ impl Editor {
         } else if let Some(canvas) = self.find("canvas") {
             let _ = canvas.unchecked_ref::<HtmlElement>().focus();
         }
+    }
+
+    fn with_meta<T>(&self, id: ObjectId, read: impl FnOnce(&ObjectMeta) -> T) -> Option<T> {
+        let source = self
+            .stores
+            .cluster
+            .source()
+            .filter(|source| source.catalog.has_id(id))?;
+        let is_editing = self.stores.playback.state().is_editing();
+        self.stores
+            .workspace
+            .with_world(|world| shown_meta(world, &source, id, is_editing).map(read))?
     }
 
     fn report(&self, result: Result<(), Rejection>) {

@@ -6,11 +6,13 @@ mod editor;
 mod forms;
 mod object_menu;
 mod popups;
+mod reference_menu;
 mod status;
 
 pub use buttons::{EditButtons, Invitation};
 pub use editor::{Editor, Popup, use_editor};
 pub use popups::Popups;
+pub use reference_menu::Reference;
 pub use status::EditStatus;
 
 use crate::cluster::{ObjectId, Source};

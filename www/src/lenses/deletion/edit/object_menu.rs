@@ -8,6 +8,7 @@ use crate::lenses::deletion::state::{use_forecast, use_playback, use_policy_fore
 use crate::text::policy_name;
 use crate::ui::{Menu, MenuItem, use_lang};
 use kubeloupe_core::analyse::Cascade;
+use kubeloupe_core::object::ObjectMeta;
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_formats::text::Lang;
@@ -67,7 +68,7 @@ pub fn ObjectMenu(props: &Props) -> Html {
     let open = |popup| editor.callback(move |editor, ()| editor.open(popup));
     let replay = |cascade| {
         editor.callback(move |editor, ()| {
-            editor.stores.playback.start_over();
+            editor.stores.start_over();
             editor.stores.set_cascade(cascade);
             editor.stores.playback.start_and_play();
         })
@@ -123,13 +124,22 @@ pub fn ObjectMenu(props: &Props) -> Html {
 }
 
 /// Returns `None` if the object does not exist. Edits apply to the object as it was loaded.
-fn metadata(world: &World, source: &Source, id: ObjectId, editing: bool) -> Option<Metadata> {
+pub(super) fn shown_meta<'a>(
+    world: &'a World,
+    source: &'a Source,
+    id: ObjectId,
+    editing: bool,
+) -> Option<&'a ObjectMeta> {
     let loaded = source.catalog.get(id).object.as_ref()?;
     let stored = world
         .api()
         .get(&loaded.key())
         .filter(|stored| stored.meta.uid == loaded.meta.uid);
-    let meta = if editing { &loaded.meta } else { &stored?.meta };
+    Some(if editing { &loaded.meta } else { &stored?.meta })
+}
+
+fn metadata(world: &World, source: &Source, id: ObjectId, editing: bool) -> Option<Metadata> {
+    let meta = shown_meta(world, source, id, editing)?;
     let text = |name| world.cluster().names.text(name);
     let owners = meta.owner_references.iter();
     Some(Metadata {
@@ -146,7 +156,7 @@ fn metadata(world: &World, source: &Source, id: ObjectId, editing: bool) -> Opti
 }
 
 /// Keeps a line from breaking inside a flag.
-fn command(line: &str) -> Html {
+pub(super) fn command(line: &str) -> Html {
     html! {
         for word in line.split(' ') {
             <span>{word}</span>{" "}

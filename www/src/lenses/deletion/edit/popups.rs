@@ -1,6 +1,7 @@
 use super::buttons::kind_items;
 use super::forms::{NewObjectForm, RenameForm};
 use super::object_menu::ObjectMenu;
+use super::reference_menu::ReferenceMenu;
 use super::{Editor, Popup, object_title};
 use crate::cluster::ObjectId;
 use crate::store::use_cluster;
@@ -36,6 +37,10 @@ pub fn Popups(Props { editor, on_details }: &Props) -> Html {
         Popup::Menu(id, anchor) | Popup::Added(id, anchor) => {
             let is_new = matches!(popup, Popup::Added(..));
             html! { <ObjectMenu key={id.0} {editor} {source} {id} {anchor} {is_new} {on_details} /> }
+        }
+        Popup::Reference(reference, _) if !reference.exists_in(&source) => Html::default(),
+        Popup::Reference(reference, anchor) => {
+            html! { <ReferenceMenu {editor} {source} {reference} {anchor} /> }
         }
         Popup::Kinds(id, anchor) => {
             let label = tr!(lang, editor_dependent_of, object = object_title(&source, id));

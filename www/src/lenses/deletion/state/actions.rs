@@ -50,12 +50,19 @@ impl DeletionStores {
             }
             _ if is_edit => self.drawing.edit(&action.to_edit(&source)?),
             _ => {
+                self.drawing.note_run_change();
                 let request = self
                     .workspace
                     .write(|workspace| workspace.scenario_action(action));
                 self.playback.perform(&[request.ok_or(RejectionReason::Gone)??])
             }
         }
+    }
+
+    /// Returns to the initial state. Undo restores the run.
+    pub fn start_over(&self) {
+        self.drawing.note_run_change();
+        self.playback.start_over();
     }
 
     /// Adds the objects that the user created during the run to the drawing. This ends playback.
@@ -78,6 +85,9 @@ impl DeletionStores {
             workspace.return_to_position();
             kubectl::run(workspace.kubectl(namespace, lang), line)
         })?;
+        if !outcome.actions.is_empty() {
+            self.drawing.note_run_change();
+        }
         if let Err(rejection) = self.playback.perform(&outcome.actions) {
             self.shell.report(rejection.reason.message(lang));
         }

@@ -4,6 +4,7 @@ use super::{DeletionStores, DrawingState, ForecastState, PlaybackState, PolicyFo
 use crate::cluster::ObjectId;
 use crate::store::{use_cluster, use_observed};
 use crate::ui::use_job;
+use kubeloupe_engine::figure::Positions;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -17,6 +18,12 @@ pub fn use_deletion() -> DeletionStores {
 pub fn use_selection() -> Option<ObjectId> {
     let stores = use_deletion();
     *use_observed(&stores.workspace.selection)
+}
+
+#[hook]
+pub fn use_positions() -> Rc<Positions> {
+    let stores = use_deletion();
+    use_observed(&stores.workspace.positions)
 }
 
 #[hook]

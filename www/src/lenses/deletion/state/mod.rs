@@ -13,7 +13,9 @@ mod workspace;
 
 pub use drawing::{DrawingState, DrawingStorage, MAX_TITLE_CHARS, SavedDrawing, open_drawing};
 pub use forecast::{ForecastState, PolicyForecasts};
-pub use hooks::{use_deletion, use_drawing, use_forecast, use_playback, use_policy_forecasts, use_selection};
+pub use hooks::{
+    use_deletion, use_drawing, use_forecast, use_playback, use_policy_forecasts, use_positions, use_selection,
+};
 pub use loader::Loader;
 pub use playback::{PlaybackState, RunChange};
 pub use workspace::Replacement;

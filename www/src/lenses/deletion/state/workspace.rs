@@ -1,10 +1,11 @@
-//! The simulation of the open cluster, and the selected object.
+//! The simulation of the open cluster, the selected object, and the positions of the picture's boxes.
 
 use crate::cluster::{ObjectId, ObjectStatus, Source};
 use crate::lenses::deletion::model::Workspace;
 use crate::state::ExampleScenario;
 use crate::store::{ClusterStore, Observable, Origin};
 use kubeloupe_core::sim::World;
+use kubeloupe_engine::figure::Positions;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -29,6 +30,7 @@ impl Replacement {
 
 pub struct WorkspaceStore {
     pub(super) selection: Observable<Option<ObjectId>>,
+    pub(super) positions: Observable<Positions>,
     pub(super) cluster: Rc<ClusterStore>,
     workspace: RefCell<Option<Workspace>>,
 }
@@ -37,6 +39,7 @@ impl WorkspaceStore {
     pub(super) fn new(cluster: &Rc<ClusterStore>) -> Self {
         WorkspaceStore {
             selection: Observable::default(),
+            positions: Observable::default(),
             cluster: cluster.clone(),
             workspace: RefCell::default(),
         }
@@ -53,6 +56,14 @@ impl WorkspaceStore {
                 .is_some_and(|source| source.catalog.has_id(*id))
         };
         self.selection.set(id.filter(exists));
+    }
+
+    pub fn positions(&self) -> Positions {
+        Positions::clone(&self.positions.get())
+    }
+
+    pub fn set_positions(&self, positions: Positions) {
+        self.positions.set(positions);
     }
 
     /// Reads the world at the shown step. Returns `None` while it has names that the source cannot resolve yet.
@@ -114,7 +125,10 @@ impl WorkspaceStore {
         let selected = selected.and_then(|(id, before)| replacement.map_id(&before, &source, id));
         self.workspace.replace(Some(workspace));
         match replacement {
-            Replacement::Opened(origin) => self.cluster.replace(source, Some(origin), false),
+            Replacement::Opened(origin) => {
+                self.set_positions(Positions::default());
+                self.cluster.replace(source, Some(origin), false);
+            }
             Replacement::Edited => self.cluster.replace(source, None, true),
             Replacement::Reconfigured => self.cluster.replace(source, None, false),
         }

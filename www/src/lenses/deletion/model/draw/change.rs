@@ -43,6 +43,9 @@ pub(super) fn apply_change(
         Change::Uid(text) => {
             let uid = new_uid(&mut document, text)?;
             move_to(&mut document, index, |meta| meta.uid = uid)?;
+            document
+                .positions
+                .change_uid(document.cluster.names.text(meta.uid), text);
         }
         Change::AddFinalizer(_) | Change::RemoveFinalizer(_) => {
             let list = change

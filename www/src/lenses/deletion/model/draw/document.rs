@@ -6,6 +6,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey, Time, builtin_kinds};
 use kubeloupe_core::sim::Config;
+use kubeloupe_engine::figure::Positions;
 use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
@@ -26,6 +27,8 @@ pub struct Document {
     pub silent_nodes: Vec<Name>,
     /// The evidence for the version, if it was inferred.
     pub inferred_version: Option<InferredVersion>,
+    /// Where the user put the picture's boxes.
+    pub positions: Positions,
 }
 
 impl Document {
@@ -50,6 +53,7 @@ impl Document {
             epoch: Epoch::default(),
             silent_nodes: Vec::new(),
             inferred_version: None,
+            positions: Positions::default(),
         };
         super::apply::make_namespace(&mut blank, "default").expect("a namespace can be called default");
         blank
@@ -130,6 +134,8 @@ impl Document {
         object.meta.uid = loop {
             let uid = format!("d1a30000-0000-4000-8000-{number:012x}");
             if self.cluster.names.find(&uid).is_none() {
+                // A removed object may have had this UID before the drawing was loaded.
+                self.positions.remove(&uid);
                 break self.intern(&uid);
             }
             number += 1;

@@ -23,6 +23,8 @@ pub enum EditName {
     Controller(String),
     Blocks(String),
     RemoveOwner(String),
+    Move(String),
+    Tidy,
 }
 
 impl EditName {
@@ -42,7 +44,14 @@ impl EditName {
             EditName::Controller(name) => tr!(lang, undo_controller, name = name),
             EditName::Blocks(name) => tr!(lang, undo_blocks, name = name),
             EditName::RemoveOwner(name) => tr!(lang, undo_remove_owner, name = name),
+            EditName::Move(name) => tr!(lang, undo_move, name = name),
+            EditName::Tidy => tr!(lang, undo_tidy).to_owned(),
         }
+    }
+
+    /// Whether the edit changes only the positions of boxes.
+    pub fn is_layout(&self) -> bool {
+        matches!(self, EditName::Move(_) | EditName::Tidy)
     }
 }
 

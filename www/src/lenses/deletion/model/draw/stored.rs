@@ -1,4 +1,5 @@
-//! The format of a drawing in the browser's storage: a scenario file, with its epoch and the time of the last edit.
+//! The format of a drawing in the browser's storage: a scenario file, with its epoch, the time of the last edit and
+//! the positions of its boxes.
 
 use super::{Document, MAX_STORED_BYTES};
 use crate::cluster::Source;
@@ -30,8 +31,11 @@ impl StoredDrawing {
             ..document.source()
         };
         let scenario = scenario(&source, &[], Cascade::Background);
-        let text =
-            json!({ "epoch": source.epoch.unix_s, "updated": updated, "scenario": scenario }).to_string();
+        let mut stored = json!({ "epoch": source.epoch.unix_s, "updated": updated, "scenario": scenario });
+        if !document.positions.is_empty() {
+            stored["positions"] = json!(document.positions);
+        }
+        let text = stored.to_string();
         (text.len() <= MAX_STORED_BYTES).then_some(text)
     }
 
@@ -43,6 +47,8 @@ impl StoredDrawing {
             updated: stored["updated"].as_u64().unwrap_or(0),
             cluster: SharedCluster {
                 epoch: Some(Epoch { unix_s }),
+                // Damaged positions must not hide the objects.
+                positions: SharedCluster::read_positions(&stored).unwrap_or_default(),
                 ..SharedCluster::of_scenario(scenario)
             },
         })

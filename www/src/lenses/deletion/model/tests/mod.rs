@@ -5,6 +5,7 @@ mod fixes;
 mod forecasts;
 mod inputs;
 mod links;
+mod picture;
 mod playback;
 mod scenarios;
 mod snapshots;

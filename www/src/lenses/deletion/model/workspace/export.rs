@@ -46,6 +46,7 @@ impl Workspace {
         }
         Ok(SharedCluster {
             scenario_file: None,
+            positions: Default::default(),
             scenario: scenario(&self.source, targets, cascade),
             epoch: Some(self.source.epoch),
             saved_position: saved_position.ok_or(LinkError::Unsupported)?,

@@ -208,6 +208,7 @@ impl Workspace {
             inferred_version: source.inferred_version.clone(),
             epoch: source.epoch,
             silent_nodes: source.silent_nodes.clone(),
+            positions: Default::default(),
         }
     }
 

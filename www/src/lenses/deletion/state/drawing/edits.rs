@@ -3,11 +3,12 @@
 use super::DrawingStore;
 use super::entry::Drawing;
 use crate::lenses::deletion::model::{
-    Applied, Document, Edit, EditHistory, Rejection, RejectionReason, Workspace, apply,
+    Applied, Document, Edit, EditHistory, EditName, Rejection, RejectionReason, Workspace, apply,
 };
 use crate::lenses::deletion::state::Replacement;
 use crate::state::Busy;
 use kubeloupe_core::object::ObjectKey;
+use kubeloupe_engine::figure::Positions;
 use std::rc::Rc;
 
 impl DrawingStore {
@@ -19,29 +20,42 @@ impl DrawingStore {
             name,
             focus,
         } = apply(&before, edit)?;
-        if self.current.get().is_none() {
-            let drawing = Drawing::new(
-                self.new_id(),
-                self.unused_title(&document.title),
-                !self.loader.workspace.is_built_in(),
-            );
-            self.current.set(Some(drawing.id));
-            self.drawings.borrow_mut().push(drawing);
-        }
+        self.ensure_drawing(&document.title);
         self.change_history(|history| history.push(name, before, &document.cluster.names));
         self.show(document, focus);
         Ok(())
     }
 
+    /// Changes the positions of the boxes. Unlike other edits, this keeps the run.
+    pub fn arrange(&self, name: EditName, positions: Positions) {
+        let Some(before) = self.document() else { return };
+        let document = Document {
+            positions,
+            ..before.clone()
+        };
+        self.ensure_drawing(&document.title);
+        self.with_current(|drawing| drawing.history.push(name, before, &document.cluster.names));
+        self.recent_moves.update(|count| count + 1);
+        self.record(document);
+    }
+
+    /// Makes Undo take back a new change of the run before the moves so far.
+    pub fn note_run_change(&self) {
+        self.recent_moves.set(0);
+        self.publish();
+    }
+
     pub fn undo(self: &Rc<Self>) {
-        if self.state.get().undo.is_some() {
-            self.travel(EditHistory::undo);
+        if let Some(edit) = &self.state.get().undo {
+            self.recent_moves.update(|count| count.saturating_sub(1));
+            self.travel(edit, EditHistory::undo);
         }
     }
 
     pub fn redo(self: &Rc<Self>) {
-        if self.state.get().redo.is_some() {
-            self.travel(EditHistory::redo);
+        if let Some(edit) = &self.state.get().redo {
+            self.recent_moves.update(|count| count + 1);
+            self.travel(edit, EditHistory::redo);
         }
     }
 
@@ -57,16 +71,40 @@ impl DrawingStore {
     pub(super) fn document(&self) -> Option<Document> {
         let is_pending = self.history_before_pending.borrow().is_some();
         let pending = self.with_current(|drawing| drawing.document.clone().filter(|_| is_pending));
-        pending
+        let document = pending
             .flatten()
-            .or_else(|| self.loader.workspace.read(Workspace::document))
+            .or_else(|| self.loader.workspace.read(Workspace::document))?;
+        Some(Document {
+            positions: self.loader.workspace.positions(),
+            ..document
+        })
     }
 
-    fn travel(self: &Rc<Self>, step: fn(&mut EditHistory, Document) -> Option<Document>) {
-        let document = self
-            .document()
-            .and_then(|now| self.change_history(|history| step(history, now))?);
-        if let Some(document) = document {
+    /// Makes the open cluster a drawing, unless it is one.
+    fn ensure_drawing(&self, title: &str) {
+        if self.current.get().is_none() {
+            let drawing = Drawing::new(
+                self.new_id(),
+                self.unused_title(title),
+                !self.loader.workspace.is_built_in(),
+            );
+            self.current.set(Some(drawing.id));
+            self.drawings.borrow_mut().push(drawing);
+        }
+    }
+
+    fn travel(self: &Rc<Self>, edit: &EditName, step: fn(&mut EditHistory, Document) -> Option<Document>) {
+        let Some(current) = self.document() else { return };
+        if edit.is_layout() {
+            if let Some(Some(other)) =
+                self.with_current(|drawing| step(&mut drawing.history, current.clone()))
+            {
+                self.record(Document {
+                    positions: other.positions,
+                    ..current
+                });
+            }
+        } else if let Some(Some(document)) = self.change_history(|history| step(history, current)) {
             self.show(document.in_minor(self.loader.cluster.state().minor), None);
         }
     }
@@ -80,9 +118,10 @@ impl DrawingStore {
         })
     }
 
-    /// DeletionStores an edited document, loads it and selects `focus`.
+    /// Stores an edited document, loads it and selects `focus`.
     fn show(self: &Rc<Self>, mut document: Document, focus: Option<ObjectKey>) {
         self.with_current(|drawing| document.title.clone_from(&drawing.title));
+        self.recent_moves.set(0);
         self.record(document.clone());
         self.loader.shell.clear_problem();
         let store = self.clone();
@@ -99,6 +138,7 @@ impl DrawingStore {
     }
 
     fn record(&self, document: Document) {
+        self.loader.workspace.set_positions(document.positions.clone());
         let edit_time = self.new_id();
         let spare_title = self
             .with_current(|drawing| self.unused_title(&drawing.title))

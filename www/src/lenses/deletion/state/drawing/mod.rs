@@ -28,6 +28,8 @@ pub const MAX_TITLE_CHARS: usize = 80;
 pub struct DrawingState {
     pub undo: Option<EditName>,
     pub redo: Option<EditName>,
+    /// Whether `undo` is a move or Tidy that is newer than every change of the run, and so is undone first.
+    pub undoes_layout: bool,
     /// The id of the open drawing, if the open cluster is one.
     pub current: Option<u64>,
     /// All drawings that were edited, most recent first.
@@ -54,6 +56,8 @@ pub struct DrawingStore {
     current: Cell<Option<u64>>,
     /// While edits are being loaded, the history before them.
     history_before_pending: RefCell<Option<EditHistory>>,
+    /// The number of moves since the last other change of the drawing or of the run.
+    recent_moves: Cell<usize>,
 }
 
 impl DrawingStore {
@@ -64,6 +68,7 @@ impl DrawingStore {
             drawings: RefCell::default(),
             current: Cell::new(None),
             history_before_pending: RefCell::default(),
+            recent_moves: Cell::new(0),
         };
         store.read_storage();
         store
@@ -110,8 +115,11 @@ impl DrawingStore {
         };
         let store = self.clone();
         self.loader.start(Busy::WarmingUp, async move |loader, job| {
-            let workspace = if let Some(document) = document {
-                loader.prepare(job, Workspace::from_document(document)).await?
+            let (positions, workspace) = if let Some(document) = document {
+                (
+                    document.positions.clone(),
+                    loader.prepare(job, Workspace::from_document(document)).await?,
+                )
             } else {
                 let text = storage.read(id);
                 let missing = || tr!(loader.shell.language(), drawing_missing).to_owned();
@@ -121,14 +129,16 @@ impl DrawingStore {
                     drawing.checksum = text.as_deref().map(crate::state::checksum)
                 });
                 let minor = stored.cluster.minor().unwrap_or_else(|| loader.default_minor());
-                loader
+                let workspace = loader
                     .read(job, Inputs::of_shared(&stored.cluster), Some(minor))
-                    .await?
+                    .await?;
+                (stored.cluster.positions, workspace)
             };
             let is_from_earlier_release = store.with(id, |drawing| drawing.updated == 0)?;
             store.save_current();
             store.set_current(Some(id));
             loader.install(workspace, Replacement::Opened(Origin::Unavailable));
+            loader.workspace.set_positions(positions);
             // Those releases selected Foreground by default.
             if is_from_earlier_release {
                 loader.forecast.set_cascade(Cascade::Foreground);
@@ -266,6 +276,9 @@ impl DrawingStore {
         self.state.set(DrawingState {
             undo: current.and_then(|drawing| drawing.history.next_undo()),
             redo: current.and_then(|drawing| drawing.history.next_redo()),
+            undoes_layout: self.recent_moves.get() > 0
+                && current
+                    .is_some_and(|drawing| drawing.history.next_undo().is_some_and(|edit| edit.is_layout())),
             current: self.current.get(),
             saved: saved.collect(),
             storage: current.map(|drawing| drawing.storage).unwrap_or_default(),

@@ -1,0 +1,51 @@
+use super::object_menu::command;
+use super::{Editor, object_title};
+use crate::cluster::{ObjectId, Source};
+use crate::ui::{Menu, MenuItem, use_lang};
+use kubeloupe_engine::picture::Rect;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// An owner reference, which the picture draws as an arrow.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Reference {
+    pub dependent: ObjectId,
+    pub owner: ObjectId,
+}
+
+impl Reference {
+    /// The objects of a run that has ended are no longer in the source.
+    pub fn exists_in(self, source: &Source) -> bool {
+        source.catalog.has_id(self.dependent) && source.catalog.has_id(self.owner)
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub editor: Editor,
+    pub source: Rc<Source>,
+    pub reference: Reference,
+    pub anchor: Rect,
+}
+
+#[component]
+pub fn ReferenceMenu(props: &Props) -> Html {
+    let (lang, editor, reference) = (use_lang(), &props.editor, props.reference);
+    let [dependent, owner] = [reference.dependent, reference.owner].map(|id| object_title(&props.source, id));
+    let label = tr!(lang, menu_reference, object = dependent);
+    let kubectl = editor
+        .removal(reference)
+        .and_then(|action| editor.stores.kubectl_for(&action));
+    html! {
+        <div class="object-menu">
+            <Menu label={label.clone()} anchor={props.anchor} avoids_controls=true on_close={editor.on_close()}>
+                <p class="menu-heading" aria-hidden="true">{label}</p>
+                <MenuItem
+                    label={tr!(lang, menu_remove_owner, object = owner)}
+                    detail={kubectl.as_deref().map(command).unwrap_or_default()}
+                    on_select={editor.callback(move |editor, ()| editor.remove_reference(reference))}
+                />
+            </Menu>
+        </div>
+    }
+}
