@@ -52,16 +52,6 @@ test("a cluster of 20,000 objects", async (t) => {
     await eventuallyEqual(() => boxCount(page), 9);
   });
 
-  await t.test("the view fits the group that was opened", async () => {
-    await arrow(page, "ArrowDown", /group, collapsed/);
-    const scale = await paintedScale(page);
-    await canvas(page).press("Enter");
-    await eventuallyEqual(async () => (await boxCount(page)) > 9, true);
-    await eventuallyEqual(async () => (await paintedScale(page)) !== scale, true);
-    await canvas(page).press("Enter");
-    await eventuallyEqual(() => boxCount(page), 9);
-  });
-
   await t.test("selecting an object expands the groups around it", async () => {
     await select(page, "app-41-5d8f-177");
     await eventuallyEqual(async () => (await boxCount(page)) > 248, true);

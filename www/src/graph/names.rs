@@ -68,6 +68,19 @@ impl Labels<'_> {
         is_free
     }
 
+    /// Reserves a place, or for a namespace one that is up to two lines away. Returns how far down it was moved.
+    fn reserve_near(&mut self, rect: Rect, is_namespace: bool) -> Option<f64> {
+        let lines = [0.0, 1.05, -1.05, 2.1]
+            .into_iter()
+            .take(if is_namespace { 4 } else { 1 });
+        lines.map(|lines| lines * rect.height).find(|offset| {
+            self.reserve(Rect {
+                y: rect.y + offset,
+                ..rect
+            })
+        })
+    }
+
     /// A frame's name stays in view while the frame's left edge is off the screen. Only that of a namespace may be larger
     /// than its frame.
     fn add_heading(&mut self, index: usize, is_namespace: bool) {
@@ -89,18 +102,22 @@ impl Labels<'_> {
             .min(rect.x + rect.width - width - 16.0)
             .max(rect.x);
         // A heading that outgrows its row moves onto the frame's edge, so that it covers no box.
-        let middle = rect.y
+        let mut middle = rect.y
             + (HEADING_HEIGHT / 2.0 - 3.0)
                 .min(HEADING_HEIGHT - size * 0.9)
                 .max(0.0);
-        let backdrop = Rect::new(
+        let mut backdrop = Rect::new(
             left + size * 0.3,
             middle - size * 0.6,
             width + size * 0.5,
             size * 1.2,
         );
-        if size > HEADING_SIZE && !self.reserve(backdrop) {
-            return;
+        if size > HEADING_SIZE {
+            let Some(offset) = self.reserve_near(backdrop, is_namespace) else {
+                return;
+            };
+            middle += offset;
+            backdrop.y += offset;
         }
         if size > HEADING_HEIGHT * 0.6 {
             self.pen.rect(backdrop, size * 0.3, Some(Ink::Panel), None);
@@ -136,10 +153,12 @@ impl Labels<'_> {
         };
         let (x, mut y) = (rect.x + rect.width / 2.0, rect.y + rect.height / 2.0);
         let width = text_width(&text, size) * ratio;
-        let backdrop = Rect::new(x - width / 2.0, y - size * 0.5, width, size);
-        if !self.reserve(backdrop) {
+        let mut backdrop = Rect::new(x - width / 2.0, y - size * 0.5, width, size);
+        let Some(offset) = self.reserve_near(backdrop, is_namespace) else {
             return;
-        }
+        };
+        y += offset;
+        backdrop.y += offset;
         if !fits {
             self.pen
                 .rect(backdrop.expanded(size * 0.1), size * 0.3, Some(Ink::Panel), None);

@@ -1,4 +1,5 @@
 use super::details::short_reason;
+use super::outcome::requested_outcomes;
 use super::parts::{run, use_spoiler};
 use super::search::{Row, search};
 use crate::cluster::{Mark, ObjectId, ObjectStatus, Source, StuckState};
@@ -33,6 +34,7 @@ pub struct Props {
 pub fn Objects(props: &Props) -> Html {
     let (lang, stores, selected, spoiler) = (use_lang(), use_deletion(), use_selection(), use_spoiler());
     let (outcomes, is_running) = (use_forecast().outcomes().cloned(), use_playback().frame.is_some());
+    let is_requested = requested_outcomes(&use_forecast()).is_some();
     let rows = use_memo(
         (props.source.clone(), outcomes.clone(), props.query.clone()),
         |(source, outcomes, query)| search(source, outcomes.as_deref(), query),
@@ -111,7 +113,7 @@ pub fn Objects(props: &Props) -> Html {
         };
         let reason = verdict.map(|(outcomes, verdict)| {
             let reason = short_reason(lang, catalog, outcomes, verdict, status);
-            if outcomes.impact.is_relevant(verdict) {
+            if !is_requested || outcomes.impact.is_relevant(verdict) {
                 reason
             } else {
                 tr!(lang, objects_reason_unrelated, reason = reason)
