@@ -261,7 +261,8 @@ test("a finger moves a box, connects two boxes and removes an arrow", async (t) 
   const drag = async (from, to) => {
     const send = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
     await send("touchStart", from);
-    for (const t of [0.5, 1]) await send("touchMove", { x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
+    for (const t of [0.5, 1])
+      await send("touchMove", { x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
     await send("touchEnd");
   };
   const [before, start] = [await places(page), await centreOf(box(page, TOKEN))];

@@ -10,7 +10,7 @@ const UNITS: f64 = 10_000.0;
 const MIN_HEIGHT: f64 = 360.0;
 
 /// The UID of each placed object, with the x and y of the middle of its box's top edge. These are ten-thousandths of
-/// the graph's width and height, and so do not depend on the window. Where boxes would overlap, the later one yields.
+/// the graph's width and height, and so do not depend on the window.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Positions(Vec<(String, u16, u16)>);
 

@@ -92,12 +92,15 @@ export function withOffset(drawing: Drawing, control: string, { x, y }: Offset):
     if (group.shapes[0]?.type !== "path") return shifted(group, (start + end) / 2);
     const shapes = group.shapes.map((shape) => {
       if (shape.type !== "path") return shape;
-      const count = shape.d.match(POINT)?.length ?? 0;
-      let index = 0;
-      const d = shape.d.replace(POINT, (_, pointX, pointY) => {
-        // A filled path is the arrowhead. A line bends in its last curve, so that its ends keep their directions.
-        const share = shape.fill || index++ >= count - 2 ? end : start;
-        return `${(Number(pointX) + share * x).toFixed(1)} ${(Number(pointY) + share * y).toFixed(1)}`;
+      const points = [...shape.d.matchAll(POINT)].map((match) => ({ x: Number(match[1]), y: Number(match[2]) }));
+      const [first = { x, y }, last = first] = [points[0], points.at(-1)];
+      const axis = Math.abs(last.y - first.y) > 20 ? "y" : "x";
+      const d = shape.d.replace(POINT, () => {
+        const point = points.shift() ?? last;
+        // A filled path is the arrowhead. A line bends in its middle, so that its ends keep their directions.
+        const progress = (point[axis] - first[axis]) / (last[axis] - first[axis] || 1);
+        const share = shape.fill ? end : start + (end - start) * Math.min(1, Math.max(0, 2 * progress - 0.5));
+        return `${(point.x + share * x).toFixed(1)} ${(point.y + share * y).toFixed(1)}`;
       });
       return { ...shape, d };
     });

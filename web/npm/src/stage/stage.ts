@@ -207,8 +207,7 @@ export class Stage extends Picture {
       this.#emit({ type: "move", control: target.getAttribute("data-control") ?? "", x, y });
     } else if (direction && target.matches(CONTROL) && target.matches(":focus-visible")) {
       this.#nearest(target, direction)?.focus();
-    }
-    else return;
+    } else return;
     event.preventDefault();
     event.stopPropagation();
   }

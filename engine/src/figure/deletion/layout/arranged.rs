@@ -12,7 +12,7 @@ const CLEARANCE: Point = Point::new(6.0, BADGE_OVERHANG + 4.0);
 /// The distance between a new box and the others. It has room for an edge with a label.
 const NEW_BOX_CLEARANCE: Point = Point::new(24.0, 40.0);
 
-/// Places the boxes that have a position, in the order of `positions`, and then the others below their owners. A box
+/// Places the boxes that have a position, from the top down, and then the others below their owners. A box
 /// whose place is taken gets the nearest free one.
 pub(super) fn arrange(
     automatic: &GraphLayout,
@@ -21,7 +21,9 @@ pub(super) fn arrange(
     area: Rect,
 ) -> GraphLayout {
     let mut rects: Vec<Option<Rect>> = vec![None; model.entities.len()];
-    for (entity, anchor) in positions.anchors(model, area) {
+    let mut anchors: Vec<(usize, Point)> = positions.anchors(model, area).collect();
+    sort_by_key(&mut anchors, |(_, anchor)| anchor.y as i64);
+    for &(entity, anchor) in &anchors {
         let rect = automatic.placements[entity].rect;
         let wanted = Rect::new(
             (anchor.x - rect.width / 2.0).round(),
@@ -29,8 +31,21 @@ pub(super) fn arrange(
             rect.width,
             rect.height,
         );
+        // In a smaller window, a box can be pushed down. The dependents that were below it follow.
+        let mut min_y = wanted.y;
+        for &(owner, owner_anchor) in &anchors {
+            if let Some(rect) = rects[owner].filter(|rect| rect.y > owner_anchor.y + 1.0)
+                && owner_anchor.y + NEW_BOX_CLEARANCE.y < anchor.y
+                && model
+                    .edges
+                    .iter()
+                    .any(|edge| (edge.from, edge.to) == (owner, entity))
+            {
+                min_y = min_y.max(rect.bottom() + NEW_BOX_CLEARANCE.y);
+            }
+        }
         rects[entity] = None;
-        rects[entity] = Some(nearest_free(wanted, CLEARANCE, 0.0, &rects, area));
+        rects[entity] = Some(nearest_free(wanted, CLEARANCE, min_y, &rects, area));
     }
     let mut new_entities: Vec<usize> = (0..rects.len())
         .filter(|&entity| rects[entity].is_none())
@@ -87,6 +102,17 @@ pub(super) fn arrange(
         border.x >= 0.0 && border.right() <= area.right() + area.x && border.bottom() <= bottom
     });
     layout
+}
+
+/// Where a box comes to rest that the user drops at `wanted`. The extra space absorbs the rounding of positions.
+pub(super) fn drop_place(wanted: Rect, others: &[Option<Rect>], area: Rect) -> Rect {
+    nearest_free(
+        wanted,
+        Point::new(CLEARANCE.x + 2.0, CLEARANCE.y + 2.0),
+        0.0,
+        others,
+        area,
+    )
 }
 
 /// The place nearest to `wanted` that is not above `min_y`, within the width of `area`, and clear of `others`.

@@ -42,8 +42,8 @@ fn natural_width(entity: &Entity, metrics: BoxMetrics) -> f64 {
         .max(metrics.min_width)
 }
 
-/// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height. Also returns whether a
-/// level of the graph wraps onto further rows.
+/// Uses the first [`Sizing`] that fits the area, or else the one that needs the least height. Also returns whether it
+/// is cramped: a level wraps onto further rows, or the preview of a deletion has smaller boxes than it needs.
 pub(super) fn place(
     model: &Model,
     area: Rect,
@@ -99,7 +99,8 @@ pub(super) fn place(
             continue;
         };
         if layout.fits(area) && (!wraps || index + 1 >= metrics_candidates.len()) {
-            return (layout, wraps);
+            let shortens_preview = index >= metrics_candidates.len() && model.target().is_some();
+            return (layout, wraps || shortens_preview);
         }
         if shortest
             .as_ref()

@@ -206,12 +206,18 @@ impl Layout {
     pub(super) fn positions_after_move(&self, uid: Name, offset: Point) -> Option<Positions> {
         let mut boxes = self.entities.iter().zip(&self.graph.placements);
         let (mut positions, area) = (Positions::default(), self.visible_area);
+        let mut others = Vec::new();
         for (entity, placement) in boxes.clone().filter(|(entity, _)| entity.uid != uid) {
             positions.push(entity.uid_text(), placement.rect, area);
+            others.push(Some(placement.rect));
         }
         let (entity, &ObjectPlacement { rect, .. }) = boxes.find(|(entity, _)| entity.uid == uid)?;
         let moved = Rect::new(rect.x + offset.x, rect.y + offset.y, rect.width, rect.height);
-        positions.push(entity.uid_text(), moved, area);
+        positions.push(
+            entity.uid_text(),
+            arranged::drop_place(moved, &others, area),
+            area,
+        );
         self.is_movable.then_some(positions)
     }
 }
@@ -233,7 +239,7 @@ pub(super) fn reduce_viewport(viewport: Viewport, model: &Model, parts: Collecto
     }
 }
 
-/// Uses the most detailed layout that fits: boxes, an outline, boxes that wrap or are grouped, or a list of tiles.
+/// Uses the most detailed layout that fits: boxes, an outline, cramped boxes, or a list of tiles.
 fn place_graph(model: &Model, area: Rect, viewport: Viewport, arrangement: &Arrangement) -> GraphLayout {
     /// A graph with at most this many objects is never drawn as a list, even if the picture then scrolls.
     const MAX_SMALL_GRAPH: usize = 12;
@@ -245,12 +251,12 @@ fn place_graph(model: &Model, area: Rect, viewport: Viewport, arrangement: &Arra
     let positions = (arrangement.positions.as_ref())
         .filter(|positions| count <= boxes::MAX_BLOCKS && positions.anchors(model, area).next().is_some());
     let keeps_boxes = positions.is_some() || arrangement.is_drawing && count <= MAX_SMALL_DRAWING;
-    let (graph, wraps) = boxes::place(model, area, viewport, !keeps_boxes);
+    let (graph, is_cramped) = boxes::place(model, area, viewport, !keeps_boxes);
     if let Some(positions) = positions {
         return arranged::arrange(&graph, model, positions, area);
     }
     let (is_small, fits) = (count <= MAX_SMALL_GRAPH, graph.fits(area));
-    if keeps_boxes || viewport.height.is_none() || fits && (is_small || !wraps) {
+    if keeps_boxes || viewport.height.is_none() || fits && (is_small || !is_cramped) {
         return graph;
     }
     let is_short = viewport.height.is_some_and(|height| height < SHORT_STAGE_HEIGHT);
