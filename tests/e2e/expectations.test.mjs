@@ -113,7 +113,7 @@ test("the examples show the whole loop without scrolling", async (t) => {
   await nextUntil(page, part(page, "1:stored-count").filter({ hasText: "+3 terminating" }));
   await jump(page, "End");
   await hasPods(page, "3 3 3, 3 3 3");
-  await dock(page).getByText("created 3 Pods and deleted 0. Without expectations, it has created 9").waitFor();
+  await dock(page).getByText("removed 0. Without expectations, it created 9 and removed 6.").waitFor();
 
   await choose(page, "Quota and slow start", "quota");
   await nextUntil(page, part(page, "0:totals").filter({ hasText: "10 created, 5 rejected, 85 not sent" }));

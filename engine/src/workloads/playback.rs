@@ -84,58 +84,54 @@ pub fn wait_caption(scenes: &[Scene], time: Time, lang: Lang) -> String {
 
 /// Summarizes the runs, which must have ended.
 pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
-    let [count, deleted, rejected] = request_counts(&session.primary().recorder);
-    match session.runs().get(1) {
-        Some(other_run) => tr!(
+    let created_count = |recording: &Recording| recording.timeline.count("created");
+    let recording = &session.primary().recorder;
+    if let Some(other_run) = session.runs().get(1) {
+        return tr!(
             lang,
             expectations_outcome_compared,
-            count = count,
-            count_without_expectations = request_counts(&other_run.recorder)[0]
-        ),
-        None => tr!(
-            lang,
-            expectations_outcome,
-            count = count,
-            deleted = deleted,
-            rejected = rejected
-        ),
+            count = created_count(recording),
+            count_without_expectations = created_count(&other_run.recorder)
+        );
     }
-}
-
-/// The caption of the last position, which compares the runs.
-pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
-    let mut counts = session.runs().iter().map(|run| request_counts(&run.recorder));
-    let [count, deleted, _] = counts.next().unwrap_or_default();
-    let first = tr!(lang, expectations_conclusion, count = count, deleted = deleted);
-    match counts.next() {
-        None => first,
-        Some(other) if other[..2] == [count, deleted] => {
-            tr!(lang, expectations_conclusion_same, first = first)
-        }
-        Some([count, deleted, _]) => tr!(
-            lang,
-            expectations_conclusion_compared,
-            first = first,
-            count = count,
-            deleted = deleted
-        ),
-    }
-}
-
-/// The numbers of Pods that the controller created, deleted, and failed to create.
-fn request_counts(recording: &Recording) -> [usize; 3] {
-    [
-        (RequestKind::Create, true),
-        (RequestKind::Delete, true),
-        (RequestKind::Create, false),
-    ]
-    .map(|(kind, succeeded)| {
+    let request_count = |kind, succeeded: bool| {
         let results = recording
             .syncs
             .iter()
             .flat_map(|sync| sync.results(kind, usize::MAX));
         results.filter(|&ok| ok == succeeded).count()
-    })
+    };
+    let (deleted_count, rejected_count) = (
+        request_count(RequestKind::Delete, true),
+        request_count(RequestKind::Create, false),
+    );
+    tr!(
+        lang,
+        expectations_outcome,
+        count = created_count(recording),
+        deleted = deleted_count,
+        rejected = rejected_count
+    )
+}
+
+/// The caption of the last position, which compares the runs. It counts Pods instead of requests, because a controller
+/// without expectations deletes the same Pod several times.
+pub fn conclusion(session: &Session<Recording>, lang: Lang) -> String {
+    let timelines = session.runs().iter().map(|run| &run.recorder.timeline);
+    let mut counts = timelines.map(|timeline| ["created", "removed"].map(|name| timeline.count(name)));
+    let [count, removed] = counts.next().unwrap_or_default();
+    let first = tr!(lang, expectations_conclusion, count = count, removed = removed);
+    match counts.next() {
+        None => first,
+        Some(other) if other == [count, removed] => tr!(lang, expectations_conclusion_same, first = first),
+        Some([count, removed]) => tr!(
+            lang,
+            expectations_conclusion_compared,
+            first = first,
+            count = count,
+            removed = removed
+        ),
+    }
 }
 
 /// A few evenly spread positions between `from` and `to`, followed by `to`.

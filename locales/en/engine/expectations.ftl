@@ -97,10 +97,10 @@ expectations_outcome_compared = { $count ->
    *[other] Outcome: { $count } Pods created with expectations, { $count_without_expectations } without
     }
 expectations_conclusion = { $count ->
-    [one] In the end, the controller has created { $count } Pod and deleted { $deleted }.
-   *[other] In the end, the controller has created { $count } Pods and deleted { $deleted }.
+    [one] In total, the API server created { $count } Pod and removed { $removed }.
+   *[other] In total, the API server created { $count } Pods and removed { $removed }.
     }
-expectations_conclusion_compared = { $first } Without expectations, it has created { $count } and deleted { $deleted }.
+expectations_conclusion_compared = { $first } Without expectations, it created { $count } and removed { $removed }.
 expectations_conclusion_same = { $first } Without expectations, these numbers are the same.
 
 ## Picture

@@ -69,8 +69,8 @@ expectations_status_idle = 时间流逝。API 服务器和缓存中的活动 Pod
 expectations_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
 expectations_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
 expectations_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $count_without_expectations } 个
-expectations_conclusion = 最终，控制器共创建了 { $count } 个 Pod，删除了 { $deleted } 个。
-expectations_conclusion_compared = { $first }停用预期时，它创建了 { $count } 个，删除了 { $deleted } 个。
+expectations_conclusion = API 服务器共创建了 { $count } 个 Pod，移除了 { $removed } 个。
+expectations_conclusion_compared = { $first }停用预期时，它创建了 { $count } 个，移除了 { $removed } 个。
 expectations_conclusion_same = { $first }停用预期时，这些数字相同。
 
 ## Picture

@@ -158,7 +158,7 @@ fn the_first_example_starts_without_pods_and_ends_with_the_comparison() {
     assert_eq!((peak(&lens, 0), peak(&lens, 1)), (3, 6));
     assert_eq!(
         conclusion(&lens.session, En),
-        "In the end, the controller has created 3 Pods and deleted 0. Without expectations, it has created 9 and deleted 6."
+        "In total, the API server created 3 Pods and removed 0. Without expectations, it created 9 and removed 6."
     );
 }
 
