@@ -25,6 +25,7 @@ status_keep = { $count ->
    *[other] Keep { $count } objects
     }
 status_keep_help = End the run, and add the objects that you created in it to the drawing
+status_changes_not_kept = The drawing now has the new objects. Your changes to its other objects belonged to the run; make them again to save them.
 drawings_rename = Rename
 drawings_save_name = Save
 drawings_name = Name of the drawing

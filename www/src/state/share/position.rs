@@ -72,9 +72,9 @@ impl SavedStep {
             identified(run, fixes)
                 .find_map(|(id, action)| (action == *taken).then_some(SavedStep::Action(id)))
         };
-        by_id(&[])
-            .or_else(|| written.cloned().map(SavedStep::Request))
-            .or_else(|| by_id(fixes))
+        // A request in place of the planned deletion is also listed as a choice, but only in this run.
+        let request = written.cloned().map(SavedStep::Request);
+        request.or_else(|| by_id(&[])).or_else(|| by_id(fixes))
     }
 
     /// The action that this identifies at the run's position.

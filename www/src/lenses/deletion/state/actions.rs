@@ -68,8 +68,14 @@ impl DeletionStores {
     /// Adds the objects that the user created during the run to the drawing. This ends playback.
     pub fn keep_added_objects(&self) -> Result<(), Rejection> {
         let objects = self.workspace.read_shown(Workspace::added_objects);
+        let drops_changes = self.workspace.read(Workspace::has_changed_initial_objects) == Some(true);
         self.drawing
-            .edit(&Edit::Keep(objects.ok_or(RejectionReason::Gone)?))
+            .edit(&Edit::Keep(objects.ok_or(RejectionReason::Gone)?))?;
+        if drops_changes {
+            self.shell
+                .report(tr!(self.shell.language(), status_changes_not_kept));
+        }
+        Ok(())
     }
 
     /// The kubectl command that is equivalent to an action at the shown step.

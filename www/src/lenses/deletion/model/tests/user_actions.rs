@@ -161,3 +161,42 @@ fn action_at_an_earlier_step_replaces_later_ones_in_the_export() {
         assert_eq!(deleted(&workspace), expected);
     }
 }
+
+#[test]
+fn a_request_in_place_of_the_planned_deletion_survives_a_link() {
+    let (mut workspace, [a, b, _]) = config_maps();
+    let create = |workspace: &Workspace, name: &str| {
+        UserAction::Create(Box::new(Draft {
+            kind: KindDraft::Known(kind_choices(&workspace.source().cluster, "Secret")[0].id),
+            namespace: "n".to_owned(),
+            name: name.to_owned(),
+            node: String::new(),
+            owner: None,
+            makes_namespace: false,
+        }))
+    };
+    workspace.start_deletion(&[b], Cascade::Orphan).unwrap();
+    play_to_end(&mut workspace);
+    for (position, name) in [(usize::MAX, "late"), (0, "early")] {
+        seek(&mut workspace, position);
+        let action = create(&workspace, name);
+        perform(&mut workspace, &action).unwrap();
+        play_to_end(&mut workspace);
+    }
+    assert_eq!(workspace.added_objects().len(), 1);
+    assert!(!workspace.has_changed_initial_objects());
+    let shared = workspace.shared(&[b], Cascade::Orphan, Schedule::Fair).unwrap();
+    let opened = open_link(&shared);
+    assert_eq!(opened.added_objects().len(), 1);
+    assert_eq!(
+        opened.run().unwrap().position(),
+        workspace.run().unwrap().position()
+    );
+
+    perform(
+        &mut workspace,
+        &UserAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
+    )
+    .unwrap();
+    assert!(workspace.has_changed_initial_objects());
+}

@@ -119,6 +119,21 @@ impl Workspace {
         objects
     }
 
+    /// Whether the user has patched an object of the initial state during the run.
+    pub fn has_changed_initial_objects(&self) -> bool {
+        let catalog = &self.source.catalog;
+        let requests = self.run.iter().flat_map(|run| &run.performed);
+        requests
+            .filter_map(|(_, action)| action.get("patch"))
+            .any(|patch| {
+                let [kind, namespace, name] =
+                    ["kind", "namespace", "name"].map(|field| patch[field].as_str().unwrap_or_default());
+                catalog
+                    .find(kind, namespace, name)
+                    .is_some_and(|id| !catalog.is_created(id))
+            })
+    }
+
     /// The scenario and its outcome, if the run plays one.
     pub fn open_scenario(&self) -> Option<OpenScenario> {
         let (previewed, run, world) = (
