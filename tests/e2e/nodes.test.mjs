@@ -106,6 +106,9 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   await run("kubectl get node zone-c-01", /zone-c-01\s+NotReady/);
   await run("kubectl delete node zone-a-06", 'node "zone-a-06" deleted');
   await lens.locator('[data-key="Node zone-a-06"]').waitFor({ state: "detached" });
+  // The open log makes the picture smaller, and so changes its labels.
+  await page.keyboard.press("Escape");
+  await lens.locator(".picture", { hasText: "Waiting for a NoExecute taint" }).waitFor();
 
   const shown = async (lens) => [
     await time(lens),

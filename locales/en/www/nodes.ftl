@@ -40,6 +40,7 @@ nodes_outcome_mixed = { $count ->
     [one] Outcome: 1 Pod evicted from { $zones }, none from { $others }
    *[other] Outcome: { $count } Pods evicted from { $zones }, none from { $others }
     }
+nodes_outcome_pending = { $outcome }. More evictions are due after the end of the run.
 nodes_two_zones = { $first } and { $second }
 nodes_zone_count = { $count } zones
 nodes_simulating = Simulating… { $time }

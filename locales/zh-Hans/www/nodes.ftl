@@ -30,6 +30,7 @@ nodes_outcome_none = { $count ->
     }
 nodes_outcome_evicted = 结果：{ $zones } 有 { $count } 个 Pod 被驱逐
 nodes_outcome_mixed = 结果：{ $zones } 有 { $count } 个 Pod 被驱逐，{ $others } 没有
+nodes_outcome_pending = { $outcome }。运行结束后还会有更多驱逐。
 nodes_two_zones = { $first } 和 { $second }
 nodes_zone_count = { $count } 个可用区
 nodes_simulating = 正在模拟… { $time }

@@ -111,7 +111,7 @@ pub fn outcome(lang: Lang, history: &NodeHistory) -> String {
         _ if zones.len() > MAX_NAMED_ZONES => tr!(lang, nodes_zone_count, count = zones.len()),
         _ => tr!(lang, nodes_two_zones, first = zones[0], second = zones[1]),
     };
-    match (evicted.is_empty(), spared.is_empty()) {
+    let outcome = match (evicted.is_empty(), spared.is_empty()) {
         (true, _) => tr!(lang, nodes_outcome_none, count = history.peak_not_ready),
         (false, true) => tr!(lang, nodes_outcome_evicted, count = count, zones = list(&evicted)),
         (false, false) => tr!(
@@ -121,6 +121,11 @@ pub fn outcome(lang: Lang, history: &NodeHistory) -> String {
             zones = list(&evicted),
             others = list(&spared)
         ),
+    };
+    let mut pods = (0..history.roster.nodes.len()).flat_map(|node| history.pods_at(node, history.end()));
+    match pods.any(|(_, eviction)| eviction.is_some()) {
+        true => tr!(lang, nodes_outcome_pending, outcome = outcome),
+        false => outcome,
     }
 }
 
