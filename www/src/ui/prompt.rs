@@ -38,7 +38,7 @@ pub struct Props {
     pub complete: Callback<String, Vec<Completion>>,
 }
 
-/// A prompt with history and completion. It is one field in a [`Dock`](super::Dock), which makes room for its log.
+/// A prompt with history and completion. It is one field in the dock, which makes room for its log.
 #[component]
 pub fn Prompt(props: &Props) -> Html {
     let (lang, host, script) = (

@@ -85,7 +85,7 @@ pub struct Activation {
     pub anchor: Rect,
 }
 
-/// Carries the progress of motion from a [`Stage`] to a [`Dock`](super::Dock), without rendering their parent.
+/// Carries the progress of motion from a [`Stage`] to the dock, without rendering their parent.
 #[derive(Clone, Default)]
 pub struct Playhead(pub(super) Rc<RefCell<Callback<Option<Progress>>>>);
 
