@@ -105,7 +105,7 @@ pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
     events
 }
 
-/// See [`Event::cause`]. Reconcilers share their actors, and are told apart by the rule.
+/// See [`Event::cause`]. Reconcilers share their actors, so the rule distinguishes them.
 fn deletion_cause(actor: Actor, rule: Rule) -> &'static str {
     match (rule.0, actor) {
         ("CTL-4", _) => "surplus",
