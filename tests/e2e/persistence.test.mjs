@@ -198,6 +198,27 @@ test("objects that are added during a run survive Start over through Undo, and c
   assert.deepEqual([owner.name, dependent.ownerReferences[0].uid], ["db", owner.uid]);
 });
 
+test("the page reports the changes that an action in a run discards", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, hash: "#/" });
+  await draw(page);
+  await expectObjects(page, 1);
+  await add(page, "Deployment");
+  await add(page, "ConfigMap");
+  await page.keyboard.press("Escape");
+  await choose(page, "Deployment default/web", "Background");
+  await finish(page);
+  await add(page, "StatefulSet");
+  await page.keyboard.press("Escape");
+  await page.locator(".dock:visible").getByRole("button", { name: "Back" }).click();
+  await choose(page, "ConfigMap default/config", "Add a finalizer");
+  await page.getByRole("alert").getByText("without the change that you made later").waitFor();
+
+  await add(page, "Secret");
+  await page.keyboard.press("Escape");
+  await tool(page, /^Keep/).click();
+  await page.getByRole("alert").getByText("Your changes to its other objects belonged to the run").waitFor();
+});
+
 test("after seeded random actions, whatever is labelled Saved opens in a new tab", async (t) => {
   const page = await openApp(browser, t, { ...DESKTOP, hash: "#/" });
   await draw(page);

@@ -26,6 +26,10 @@ status_keep = { $count ->
     }
 status_keep_help = End the run, and add the objects that you created in it to the drawing
 status_changes_not_kept = The drawing now has the new objects. Your changes to its other objects belonged to the run; make them again to save them.
+status_requests_discarded = { $count ->
+    [one] The run continues from this step, without the change that you made later. Undo restores it.
+   *[other] The run continues from this step, without the { $count } changes that you made later. Undo restores them.
+    }
 drawings_rename = Rename
 drawings_save_name = Save
 drawings_name = Name of the drawing

@@ -23,6 +23,7 @@ status_not_saved = 未保存
 status_keep = 保留 { $count } 个新对象
 status_keep_help = 结束本次运行，并把你在其中创建的对象加入绘图
 status_changes_not_kept = 新对象已加入绘图。你对其他对象的更改属于那次运行；如需保存，请重新更改。
+status_requests_discarded = 本次运行从这一步继续，不再包含你之后所做的 { $count } 项更改。撤销可以恢复它们。
 drawings_rename = 重命名
 drawings_save_name = 保存
 drawings_name = 绘图名称

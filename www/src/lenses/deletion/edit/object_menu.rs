@@ -26,7 +26,7 @@ pub struct Props {
     pub source: Rc<Source>,
     pub id: ObjectId,
     pub anchor: Rect,
-    /// The menu of a new object offers no deletion, and keeps clear of the other boxes.
+    /// The menu of a new object offers no deletion, shows no commands, and keeps clear of the other boxes.
     pub is_new: bool,
     pub on_details: Callback<()>,
 }
@@ -59,6 +59,7 @@ pub fn ObjectMenu(props: &Props) -> Html {
     let item = |label: String, note: Html, action: UserAction| {
         let detail = stores
             .kubectl_for(&action)
+            .filter(|_| !is_new)
             .as_deref()
             .map(command)
             .unwrap_or_default();

@@ -88,6 +88,12 @@ impl DeletionSession {
         Ok(())
     }
 
+    /// The user's requests at and after `position`, with their positions.
+    pub fn requests_from(&self, position: usize) -> Vec<(usize, Value)> {
+        let later = self.performed.iter().filter(|(at, _)| *at >= position);
+        later.cloned().collect()
+    }
+
     /// Whether the user has made requests beyond those that started the run.
     pub fn has_user_actions(&self) -> bool {
         self.interventions(false).next().is_some()

@@ -14,14 +14,14 @@ impl PlaybackStore {
             self.add_checkpoint(RunChange::Schedule);
         }
         self.use_schedule(schedule);
-        self.continue_after(DeletionSession::truncate_later_steps);
+        self.report_discarded(|| self.continue_after(DeletionSession::truncate_later_steps));
     }
 
     /// Takes one of the frame's choices as the next step.
     pub fn choose(self: &Rc<Self>, action: &Action) {
         self.add_checkpoint(RunChange::Request);
         self.state.update(|state| state.has_acted = true);
-        self.continue_after(|run| run.replace_next_step(action, None));
+        self.report_discarded(|| self.continue_after(|run| run.replace_next_step(action, None)));
     }
 
     /// Lets the next worker take its item and stop before its first request. Otherwise takes one step.
@@ -50,6 +50,24 @@ impl PlaybackStore {
         self.act(None, &|workspace| workspace.perform_all(actions))
     }
 
+    /// Makes a change at the shown step, and reports the user's later requests that it discards.
+    fn report_discarded<T>(&self, change: impl FnOnce() -> T) -> T {
+        let position = self.position();
+        let requests = || self.run(|run| run.requests_from(position)).unwrap_or_default();
+        let before = requests();
+        let result = change();
+        let after = requests();
+        let count = before.iter().filter(|request| !after.contains(request)).count();
+        if count > 0 {
+            self.shell.report(tr!(
+                self.shell.language(),
+                status_requests_discarded,
+                count = count
+            ));
+        }
+        result
+    }
+
     fn act(
         self: &Rc<Self>,
         focus: Option<ObjectId>,
@@ -60,7 +78,7 @@ impl PlaybackStore {
             self.state().is_editing(),
             self.checkpoint(RunChange::Request),
         );
-        let result = self.workspace.write(act);
+        let result = self.report_discarded(|| self.workspace.write(act));
         // The actions before a rejected one have taken effect.
         if self.position() != before {
             let target = focus.or(self.workspace.read(Workspace::last_written).flatten());
