@@ -143,6 +143,30 @@ fn key_steps_have_short_captions() {
 }
 
 #[test]
+fn a_blocker_that_only_the_graph_still_has_is_reported_as_stale() {
+    let cycle =
+        [("a", "c"), ("b", "a"), ("c", "b")].map(|(name, owner)| config_map("ns", name, &[owner], ""));
+    let run = play_scenario(
+        &cycle.each_ref().map(String::as_str),
+        &delete_action("Foreground"),
+    );
+    let blocked = run
+        .recorder
+        .events()
+        .iter()
+        .filter(|event| event.name == "blocked" && event.important);
+    let captions: Vec<_> = blocked.map(|event| event.caption(Lang::En)).collect();
+    assert!(
+        captions[0].ends_with("with blockOwnerDeletion still exists."),
+        "{captions:?}"
+    );
+    assert!(
+        captions[1].ends_with("The graph is stale: ConfigMap c no longer blocks it."),
+        "{captions:?}"
+    );
+}
+
+#[test]
 fn the_end_event_names_the_root_blocker() {
     let end = end_event(&blocked_cycle());
     assert_eq!((&*end.subject, &*end.detail), ("ConfigMap ns/d", "stuck"));

@@ -60,8 +60,8 @@ event_finalizer_added = The finalizer { $finalizer } is added to { $object }.
 event_finalizer_removed =
     { $reason ->
         [user] You remove the finalizer { $finalizer } from { $object }.
-        [foreground] No dependent blocks { $object }, so a worker removes its { $finalizer } finalizer.
-        [orphan] No dependent refers to { $object }, so a worker removes its { $finalizer } finalizer.
+        [foreground] A worker finds no dependent that blocks { $object }, and removes its { $finalizer } finalizer.
+        [orphan] A worker finds no dependent that refers to { $object }, and removes its { $finalizer } finalizer.
         [claim] No Pod uses { $object }, so the finalizer { $finalizer } is removed.
        *[other] A controller removes the finalizer { $finalizer } from { $object }.
     }
@@ -101,6 +101,16 @@ event_blocked =
     { $count ->
         [one] { $object } stays Terminating, because 1 dependent with blockOwnerDeletion still exists.
        *[other] { $object } stays Terminating, because { $count } dependents with blockOwnerDeletion still exist.
+    }
+event_blocked_in_graph =
+    { $count ->
+        [one] { $object } stays Terminating, because the collector's graph shows 1 blocking dependent.
+       *[other] { $object } stays Terminating, because the collector's graph shows { $count } blocking dependents.
+    }
+event_stale_graph =
+    { $cause ->
+        [gone] The graph is stale: { $dependent } is already gone.
+       *[unblocked] The graph is stale: { $dependent } no longer blocks it.
     }
 event_virtual_node =
     { $detail ->
@@ -201,6 +211,11 @@ event_end_unavailable_api =
     { $count ->
         [0] API discovery fails for { $api }, so the content of { $blocker } cannot be listed.
        *[other] API discovery fails for { $api } and { $count } more, so the content of { $blocker } cannot be listed.
+    }
+event_end_also_unavailable_api =
+    { $count ->
+        [0] The unavailable API { $api } also blocks the Namespace.
+       *[other] The unavailable API { $api } and { $count } more also block the Namespace.
     }
 event_end_blocker =
     { $reason ->

@@ -54,8 +54,8 @@ event_finalizer_added = { $object } 被加上 finalizer { $finalizer }。
 event_finalizer_removed =
     { $reason ->
         [user] 你从 { $object } 移除 finalizer { $finalizer }。
-        [foreground] 没有依赖对象阻塞 { $object }，因此工作线程移除其 finalizer { $finalizer }。
-        [orphan] 没有依赖对象引用 { $object }，因此工作线程移除其 finalizer { $finalizer }。
+        [foreground] 工作线程未发现阻塞 { $object } 的依赖对象，因此移除其 finalizer { $finalizer }。
+        [orphan] 工作线程未发现引用 { $object } 的依赖对象，因此移除其 finalizer { $finalizer }。
         [claim] 没有 Pod 使用 { $object }，因此 finalizer { $finalizer } 被移除。
        *[other] 控制器从 { $object } 移除 finalizer { $finalizer }。
     }
@@ -90,6 +90,12 @@ event_classified =
     }
 event_kept = { $object } 仍有有效（solid）引用，因此垃圾收集器保留它。
 event_blocked = { $object } 保持 Terminating 状态，因为还有 { $count } 个设置了 blockOwnerDeletion 的依赖对象。
+event_blocked_in_graph = { $object } 保持 Terminating 状态，因为垃圾收集器的图中还有 { $count } 个阻塞删除的依赖对象。
+event_stale_graph =
+    { $cause ->
+        [gone] 图已过时：{ $dependent } 已经不存在。
+       *[unblocked] 图已过时：{ $dependent } 已不再阻塞它。
+    }
 event_virtual_node =
     { $detail ->
         [added] { $dependent } 引用了未知的属主，因此图构建器为 { $object } 添加虚拟节点。
@@ -166,6 +172,11 @@ event_end_unavailable_api =
     { $count ->
         [0] { $api } 的 API 发现失败，因此无法列出 { $blocker } 的内容。
        *[other] { $api } 和另外 { $count } 个 API 的发现失败，因此无法列出 { $blocker } 的内容。
+    }
+event_end_also_unavailable_api =
+    { $count ->
+        [0] 不可用的 API { $api } 也阻塞了该命名空间。
+       *[other] 不可用的 API { $api } 和另外 { $count } 个 API 也阻塞了该命名空间。
     }
 event_end_blocker =
     { $reason ->

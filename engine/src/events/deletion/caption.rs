@@ -169,7 +169,22 @@ fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
             )
         }
         EventKind::Kept => tr!(lang, event_kept, object = object),
-        EventKind::Blocked(count) => tr!(lang, event_blocked, object = object, count = count),
+        EventKind::Blocked(count) if event.cause.is_empty() => {
+            tr!(lang, event_blocked, object = object, count = count)
+        }
+        EventKind::Blocked(count) => {
+            let first = tr!(lang, event_blocked_in_graph, object = object, count = count);
+            if other_object.is_empty() {
+                return first;
+            }
+            let second = tr!(
+                lang,
+                event_stale_graph,
+                dependent = other_object,
+                cause = event.cause
+            );
+            tr!(lang, event_sentences, first = first, second = second)
+        }
         EventKind::VirtualNode(_) => tr!(
             lang,
             event_virtual_node,

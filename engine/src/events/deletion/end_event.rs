@@ -63,6 +63,8 @@ pub(super) fn end_event(
         .flatten();
     let (blocker, reason, finalizer) = pod.map_or(found, |pod| find_blocker(world, pod));
     let disabled_controller = awaited_disabled_controller(world, blocker);
+    let has_second_cause = reason != "discovery"
+        && matches!(&object.facts, Facts::Namespace(facts) if facts.spec_finalizers.contains(&Name::KUBERNETES));
     let [object, subject, blocker] =
         [object, subject, blocker].map(|object| identity_of(world.cluster(), object));
     let failing_apis: Vec<&str> = match &world.cluster().discovery_failure {
@@ -104,12 +106,19 @@ pub(super) fn end_event(
                 finalizer = finalizer
             ),
         };
-        tr!(
-            lang,
-            event_sentences,
-            first = state_sentence,
-            second = blocker_sentence
-        )
+        let api_sentence = failing_apis.first().filter(|_| has_second_cause).map(|api| {
+            tr!(
+                lang,
+                event_end_also_unavailable_api,
+                api = *api,
+                count = failing_apis.len() - 1
+            )
+        });
+        std::iter::once(blocker_sentence)
+            .chain(api_sentence)
+            .fold(state_sentence, |first, second| {
+                tr!(lang, event_sentences, first = first, second = second)
+            })
     };
     KeyEvent {
         uid: Some(subject.uid),

@@ -1,6 +1,7 @@
 //! Derives deletion events from the action and effects of a step.
 
 use super::event::{Consequence, Event, EventKind, identity_of};
+use super::stale_graph::blocked_event;
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Change, Verb};
@@ -76,7 +77,9 @@ pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
                     .with_other(Identity::of_reference(reference, item.namespace))
                     .with_consequence(decision_consequence.unwrap_or(Consequence::None)),
             ),
-            Effect::Decided { item, decision, .. } => events.extend(decision_event(*item, decision)),
+            Effect::Decided { item, decision, .. } => {
+                events.extend(decision_event(step.world, *item, decision))
+            }
             _ => events.extend(queue_event(step, effect).or_else(|| graph_event(effect))),
         }
     }
@@ -251,7 +254,7 @@ fn removal_blocker(object: &Object) -> Consequence {
     }
 }
 
-fn decision_event(item: Identity, decision: &Decision) -> Option<Event> {
+fn decision_event(world: &World, item: Identity, decision: &Decision) -> Option<Event> {
     let invalid_reference_event = |detail, reference| {
         Event::new(EventKind::InvalidReference(detail), item)
             .with_other(Identity::of_reference(reference, item.namespace))
@@ -260,7 +263,7 @@ fn decision_event(item: Identity, decision: &Decision) -> Option<Event> {
         Decision::Keep | Decision::StripReferences { .. } => EventKind::Kept,
         // The collector clears `blockOwnerDeletion` to break a possible ownership cycle.
         Decision::Unblock => EventKind::Cycle,
-        Decision::WaitForDependents { blocking } => EventKind::Blocked(*blocking),
+        Decision::WaitForDependents { blocking } => return Some(blocked_event(world, item, *blocking)),
         Decision::UnmappedKind { reference } => return Some(invalid_reference_event("kind", reference)),
         Decision::ScopeMismatch { reference } => return Some(invalid_reference_event("scope", reference)),
         Decision::Namespace(decision) => EventKind::Namespace(match decision {

@@ -105,6 +105,12 @@ impl KeySteps {
         changes.any(|change| change.2 == uid && matches!(change.1, end_event::Change::VolumeDeleted))
     }
 
+    /// Whether the run destroys the data of a volume.
+    #[doc(hidden)]
+    pub fn destroys_any_volume(&self) -> bool {
+        (self.changes.iter()).any(|change| matches!(change.1, end_event::Change::VolumeDeleted))
+    }
+
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
     pub fn end_event(&self, world: &World, position: usize) -> KeyEvent {
         self.end_event_about(&[], world, position)

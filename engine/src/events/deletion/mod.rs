@@ -11,6 +11,7 @@ mod event;
 mod extract;
 mod key_steps;
 mod series;
+mod stale_graph;
 
 pub(crate) use affected::{ObjectRecord, is_visible_write};
 pub(crate) use attempts::{Operation, http_method};

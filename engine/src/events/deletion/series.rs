@@ -14,11 +14,11 @@ pub(super) struct SeriesKey(EventKind, Name, Consequence, &'static str);
 
 impl SeriesKey {
     fn of(event: &Event) -> Self {
-        let kind = match event.kind {
-            EventKind::Blocked(_) => EventKind::Blocked(0),
-            kind => kind,
+        let (kind, cause) = match event.kind {
+            EventKind::Blocked(_) => (EventKind::Blocked(0), ""),
+            kind => (kind, event.cause),
         };
-        SeriesKey(kind, event.subject.kind, event.consequence, event.cause)
+        SeriesKey(kind, event.subject.kind, event.consequence, cause)
     }
 }
 
