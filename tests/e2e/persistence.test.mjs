@@ -107,7 +107,7 @@ test("another tab resumes the drawing, and conflicting edits keep both versions"
   await chooseSource(first, "Saved drawings");
   const rows = first.locator(".sheet-choices li");
   await eventuallyEqual(() => rows.locator("b").allTextContents(), ["drawn-cluster-2", "drawn-cluster"]);
-  assert.match(await rows.first().locator("small").textContent(), /^3 objects · edited .*\d{4}.*\d:\d\d/);
+  assert.match(await rows.first().locator("small").textContent(), /^2 objects · edited .*\d{4}.*\d:\d\d/);
   for (const [index, name] of ["<b>Pods</b>", "ConfigMaps"].entries()) {
     await rows.nth(index).getByRole("button", { name: "Rename" }).click();
     await first.getByLabel("Name of the drawing").fill(name);

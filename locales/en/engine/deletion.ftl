@@ -11,6 +11,9 @@ deletion_blocker = { $state }: blocker
 deletion_will_be_orphaned = will be orphaned
 deletion_loses_owner = loses an owner
 deletion_will_be_replaced = will be replaced
+deletion_will_change = will change
+# Follows a kind whose list continues from the previous column.
+deletion_continued = (cont.)
 deletion_data_at_risk = data will be lost
 deletion_data_lost = data lost
 deletion_data_kept = data is kept

@@ -14,6 +14,7 @@ figure_uses = uses
 figure_bound_to = bound to
 figure_defines = defines
 figure_affects = affects
+figure_needs = needs
 figure_time = Time: { $time }
 figure_queue = { $count ->
     [0] { $queue } is empty

@@ -55,6 +55,12 @@ waits_no_node = a kubelet, but the Pod is not assigned to a node
 waits_unresponsive_node = the kubelet on { $node }, which is not responding
 waits_refusal = { $dependent }, whose owner reference cannot be removed
 waits_content = the remaining objects in the namespace
+waits_content_and_apis = the remaining objects in the namespace, and for { $apis }
+waits_apis = { $count ->
+    [one] the unavailable API { $apis }
+   *[other] the unavailable APIs { $apis }
+}
+waits_discovery = API discovery, which fails
 waits_kind = the API server to serve { $kind }
 
 assumes_title = Assumptions

@@ -14,6 +14,7 @@ figure_uses = 使用
 figure_bound_to = 绑定到
 figure_defines = 定义
 figure_affects = 影响
+figure_needs = 需要
 figure_time = 时间：{ $time }
 figure_queue = { $count ->
     [0] { $queue } 为空

@@ -52,6 +52,9 @@ waits_no_node = kubelet（但 Pod 未分配到节点）
 waits_unresponsive_node = 节点 { $node } 上无响应的 kubelet
 waits_refusal = { $dependent }（无法移除其属主引用）
 waits_content = 命名空间中剩余的对象
+waits_content_and_apis = 命名空间中剩余的对象，以及{ $apis }
+waits_apis = 不可用的 API { $apis }（共 { $count } 个）
+waits_discovery = 失败的 API 发现恢复正常
 waits_kind = API 服务器提供 { $kind }
 
 assumes_title = 假设

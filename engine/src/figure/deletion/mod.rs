@@ -108,6 +108,8 @@ pub enum Forecast {
     LosesOwner,
     /// The object is deleted, and a controller creates another.
     Replaced,
+    /// The object remains, but a controller changes it.
+    Changed,
 }
 
 /// What the app draws in addition to the simulation's state, such as the forecast. Objects are identified by UID.

@@ -63,6 +63,8 @@ pub(super) enum Relation {
     Defines,
     /// To an object that a deletion affects although no field relates them, such as a Service's Endpoints.
     Affects,
+    /// From a Namespace to an unavailable APIService, without which its deletion cannot finish (NS-12).
+    Needs,
 }
 
 /// A relation between two entities, by index. The layout puts `from` above `to`.
@@ -80,6 +82,8 @@ pub(super) struct Edge {
 pub(super) struct Preview {
     pub target: Option<Name>,
     pub effects: Vec<(Name, Option<Name>)>,
+    /// Each Namespace whose deletion is blocked at the start, with an APIService that blocks it.
+    pub needed_apis: Vec<(Name, Name)>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -135,6 +139,7 @@ impl Model {
             model.add_non_owner_edges(world, record);
         }
         model.add_definition_edges(&records);
+        model.add_api_edges();
         model.add_effect_edges();
         model.add_notes(world);
         Some(Model { records, ..model })
@@ -324,6 +329,14 @@ impl Model {
             {
                 let [from, to] = [definition, record].map(|record| self.by_uid[&record.object.meta.uid]);
                 self.add_edge(from, Relation::Defines, to, record.position);
+            }
+        }
+    }
+
+    fn add_api_edges(&mut self) {
+        for (namespace, api) in self.preview.needed_apis.clone() {
+            if let (Some(from), Some(to)) = (self.entity_index(namespace), self.entity_index(api)) {
+                self.add_edge(from, Relation::Needs, to, 0);
             }
         }
     }

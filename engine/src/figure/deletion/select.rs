@@ -3,8 +3,8 @@
 use super::Scope;
 use super::model::{Model, Preview};
 use crate::events::ObjectRecord;
-use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, NODE, POD, VOLUME};
-use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
+use kubeloupe_core::controllers::kinds::{API_SERVICE, CLAIM, NAMESPACE, NODE, POD, VOLUME};
+use kubeloupe_core::object::{DiscoveryFailure, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
@@ -35,6 +35,7 @@ pub(super) fn select(world: &World, scope: Scope<'_>, limit: usize) -> Option<Mo
             .filter(|object| is_omitted_by_default(world, object));
         objects.extend(omitted_objects.filter(|object| owners.contains(&object.meta.uid)));
     }
+    let needed_apis = add_unavailable_apis(world, scope.target, &mut objects);
     if let Some(rank) = scope.rank {
         sort_by_key(&mut objects, |object| rank(object.meta.uid));
     }
@@ -51,6 +52,7 @@ pub(super) fn select(world: &World, scope: Scope<'_>, limit: usize) -> Option<Mo
     let preview = Preview {
         target: scope.target,
         effects: scope.effects.to_vec(),
+        needed_apis,
     };
     Model::new(world, records, preview, limit)
 }
@@ -61,6 +63,56 @@ pub(super) fn is_omitted_by_default(world: &World, object: &Object) -> bool {
         Facts::Namespace(_) => !object.meta.is_deleting(),
         _ => world.cluster().names.text(object.meta.namespace) == "kube-node-lease",
     }
+}
+
+/// Whether an object is the APIService of a group version whose discovery fails.
+pub(super) fn is_unavailable_api(world: &World, object: &Object) -> bool {
+    let cluster = world.cluster();
+    let Some(DiscoveryFailure::Groups(groups)) = &cluster.discovery_failure else {
+        return false;
+    };
+    let is_failing = |(version, group)| {
+        let mut failing = groups
+            .iter()
+            .map(|failure| cluster.names.text(failure.group_version));
+        failing.any(|text| text.split_once('/').unwrap_or(("", text)) == (group, version))
+    };
+    cluster.is_kind(object.kind, API_SERVICE)
+        && cluster
+            .names
+            .text(object.meta.name)
+            .split_once('.')
+            .is_some_and(is_failing)
+}
+
+/// Adds the APIServices that block the deletion of a Namespace in `objects`. Returns [`Preview::needed_apis`].
+fn add_unavailable_apis<'a>(
+    world: &'a World,
+    target: Option<Name>,
+    objects: &mut Vec<&'a Arc<Object>>,
+) -> Vec<(Name, Name)> {
+    let is_blocked = |object: &&&Arc<Object>| {
+        matches!(object.facts, Facts::Namespace(_))
+            && (object.meta.is_deleting() || Some(object.meta.uid) == target)
+    };
+    let namespaces: Vec<Name> = objects
+        .iter()
+        .filter(is_blocked)
+        .map(|object| object.meta.uid)
+        .collect();
+    let kind = world
+        .cluster()
+        .kind_named(API_SERVICE)
+        .filter(|_| !namespaces.is_empty());
+    let apis = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
+    let mut needed_apis = Vec::new();
+    for api in apis.filter(|api| is_unavailable_api(world, api)) {
+        if objects.iter().all(|object| object.meta.uid != api.meta.uid) {
+            objects.push(api);
+        }
+        needed_apis.extend(namespaces.iter().map(|&namespace| (namespace, api.meta.uid)));
+    }
+    needed_apis
 }
 
 struct ObjectIndex<'a> {

@@ -3,6 +3,7 @@
 use super::Step;
 use super::activity::{Activity, QueueItem, read_queues};
 use super::model::{Entity, Model, Relation};
+use super::select::is_unavailable_api;
 use crate::events::{EdgeState, finalizers};
 use crate::picture::Tone;
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Time};
@@ -49,7 +50,7 @@ pub(super) struct ObjectState {
     pub presence: Presence,
     /// Selects the colours of the object's box.
     pub tone: Tone,
-    /// `Terminating` or `NotReady`.
+    /// `Terminating`, `NotReady` or `Unavailable`.
     pub status: Option<&'static str>,
     /// Whether the garbage collector has a virtual node for it.
     pub is_virtual: bool,
@@ -187,6 +188,8 @@ impl ObjectState {
                     self.rows.push(Row::Note(format!("taint: {key}")));
                 }
             }
+        } else if is_unavailable_api(world, object) {
+            (self.tone, self.status) = (Tone::Stuck, Some("Unavailable"));
         } else if entity.is_volume {
             let fields = world.fields(object);
             let parts = [

@@ -51,7 +51,7 @@ pub fn DeletionDock(props: &Props) -> Html {
         Some(frame) => {
             let mut narration = narrate(frame, lang, playback.shows_all_steps());
             let revised = forecast.revised.as_ref().filter(|_| frame.is_end());
-            if let Some(result) = revised.and_then(|revised| revised.caption(lang)) {
+            if let Some(result) = revised.and_then(|revised| revised.caption(lang, frame)) {
                 narration.add(&result);
             }
             // More links would crowd the short caption of a key step.

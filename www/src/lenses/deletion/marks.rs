@@ -2,7 +2,7 @@
 
 use crate::cluster::{Catalog, Mark, Outcomes};
 use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
-use kubeloupe_core::object::Name;
+use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_engine::figure::{DeletionPicture, Forecast};
 
 /// The part of a run that the picture shows.
@@ -46,26 +46,33 @@ fn forecast_of(catalog: &Catalog, outcomes: &Outcomes, uid: Name) -> Option<Fore
         ObjectOutcome::Deleting => Forecast::Terminating,
         ObjectOutcome::Orphaned if keeps_an_owner => Forecast::LosesOwner,
         ObjectOutcome::Orphaned => Forecast::Orphaned,
+        ObjectOutcome::Changed if outcomes.impact.is_relevant(verdict) => Forecast::Changed,
         ObjectOutcome::Kept | ObjectOutcome::Created | ObjectOutcome::Changed | ObjectOutcome::Untouched => {
             return None;
         }
     })
 }
 
-/// Whether a stuck object waits for anything but the deletion of other objects.
+/// Whether a stuck object has a cause of its own, as opposed to only waiting for other objects or for API discovery.
 fn is_root_blocker(outcomes: &Outcomes, verdict: &Verdict) -> bool {
     let is_object = |wait: &WaitsFor| matches!(wait, WaitsFor::Dependent(_) | WaitsFor::Instance(_));
     verdict.waits_for.iter().any(|wait| match wait {
         WaitsFor::Dependent(_) | WaitsFor::Instance(_) => false,
+        // A volume keeps this one until its claim is gone.
+        &WaitsFor::Finalizer(name)
+            if outcomes.impact.cluster.names.text(name) == "kubernetes.io/pv-protection" =>
+        {
+            false
+        }
         // Built-in controllers remove these once the objects are gone.
         &WaitsFor::Finalizer(name) => {
             let waits_for_objects = name == Name::CUSTOM_RESOURCE_CLEANUP
                 || outcomes.impact.cluster.names.text(name) == "kubernetes.io/pvc-protection";
             !(waits_for_objects && verdict.waits_for.iter().any(is_object))
         }
-        WaitsFor::NamespaceContent => !outcomes.impact.forecast.verdicts.iter().any(|other| {
-            other.fate == ObjectOutcome::Stuck && other.object.meta.namespace == verdict.object.meta.name
-        }),
+        // The namespace controller removes its own finalizer once the content is gone and API discovery works.
+        WaitsFor::NamespaceContent => matches!(&verdict.object.facts, Facts::Namespace(facts)
+            if facts.spec_finalizers.iter().any(|&name| name != Name::KUBERNETES)),
         WaitsFor::Kubelet
         | WaitsFor::NoNode
         | WaitsFor::SilentNode(_)
@@ -74,13 +81,13 @@ fn is_root_blocker(outcomes: &Outcomes, verdict: &Verdict) -> bool {
     })
 }
 
-/// The objects that the planned deletion removes, blocks or orphans, each with the object that causes this, if that is
+/// The objects that the planned deletion removes, blocks, orphans or changes, each with the object that causes this, if that is
 /// known. `None` if the outcomes include the user's later actions.
 pub fn effects(catalog: &Catalog, outcomes: &Outcomes) -> Option<Vec<(Name, Option<Name>)>> {
     let verdicts = outcomes.impact.relevant_verdicts().filter(|verdict| {
         matches!(
             Mark::of(verdict.fate),
-            Mark::Deleted | Mark::Stuck | Mark::Waiting | Mark::Orphaned
+            Mark::Deleted | Mark::Stuck | Mark::Waiting | Mark::Orphaned | Mark::Changed
         ) && catalog.of_object(&verdict.object).is_some()
     });
     let effects = verdicts

@@ -51,6 +51,7 @@ impl Scene<'_> {
             Forecast::NeverCollected => (tr!(lang, deletion_never_collected), "∞", grey),
             Forecast::Terminating => (tr!(lang, deletion_will_terminate), "…", blue),
             Forecast::Orphaned => (tr!(lang, deletion_will_be_orphaned), "−", purple),
+            Forecast::Changed => (tr!(lang, deletion_will_change), "~", blue),
             Forecast::LosesOwner => (tr!(lang, deletion_loses_owner), "−", purple),
         };
         let is_root_blocker = forecast

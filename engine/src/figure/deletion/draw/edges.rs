@@ -214,6 +214,7 @@ impl Scene<'_> {
             Relation::BoundTo => tr!(self.lang, figure_bound_to),
             Relation::Defines => tr!(self.lang, figure_defines),
             Relation::Affects => tr!(self.lang, figure_affects),
+            Relation::Needs => tr!(self.lang, figure_needs),
         }
     }
 

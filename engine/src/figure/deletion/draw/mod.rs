@@ -117,10 +117,11 @@ impl Scene<'_> {
                     Some(Stroke::new(Ink::Line, 1.0)),
                 );
             }
-            let count_suffix = frame
-                .count
-                .filter(|&count| count > 1)
-                .map_or_else(String::new, |count| format!(" ×{count}"));
+            let count_suffix = match frame.count {
+                None => format!(" {}", tr!(self.lang, deletion_continued)),
+                Some(0 | 1) => String::new(),
+                Some(count) => format!(" ×{count}"),
+            };
             let width = frame.rect.width - 2.0 * inset - text_width(&count_suffix, font_size);
             let heading = match &frame.namespace {
                 None => fit_kind(&frame.kind, font_size, width) + &count_suffix,

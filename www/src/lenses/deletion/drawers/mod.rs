@@ -19,6 +19,8 @@ mod summary;
 
 pub use crate::cluster::outcome_note;
 pub use buttons::DrawerButtons;
+#[cfg(test)]
+pub use details::short_reason;
 pub use notices::Notices;
 pub use open_drawer::Drawers;
 pub use outcome::Outcome;

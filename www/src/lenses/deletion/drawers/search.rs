@@ -6,6 +6,9 @@ use kubeloupe_core::Map;
 use kubeloupe_core::analyse::ObjectOutcome;
 use kubeloupe_core::object::Name;
 
+/// The number of ways in which a name can match. See [`Query::rank`].
+const NAME_RANKS: usize = 4;
+
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Row {
     pub id: ObjectId,
@@ -16,11 +19,11 @@ pub struct Row {
 /// The objects that match `query`, each namespace as trees of owners and dependents.
 ///
 /// Without search words, the objects that the deletion affects come first, led by destroyed volumes. With them, the
-/// closest names come first.
+/// named kind and the closest names come first.
 pub fn search(source: &Source, outcomes: Option<&Outcomes>, query: &str) -> Vec<Row> {
     let (catalog, forest) = (&source.catalog, &source.forest);
     let mut query = Query::parse(query);
-    let mut sections: [Vec<Row>; 4] = Default::default();
+    let mut sections: [Vec<Row>; 2 * NAME_RANKS] = Default::default();
     for (_, roots) in forest.namespaces() {
         // Each entry has its owner's section and depth, if the owner is listed.
         let mut stack: Vec<(ObjectId, Option<(usize, u8)>)> =
@@ -28,7 +31,7 @@ pub fn search(source: &Source, outcomes: Option<&Outcomes>, query: &str) -> Vec<
         while let Some((id, owner)) = stack.pop() {
             let place = query.matches(catalog, outcomes, id).then(|| {
                 if !query.words.is_empty() {
-                    return (query.rank(catalog.name_of(id)), 0);
+                    return (query.rank(catalog, id), 0);
                 }
                 let section = outcomes.map_or(0, |outcomes| relevance(outcomes, id));
                 match owner {
@@ -118,13 +121,24 @@ impl Query {
             })
     }
 
-    /// 0 if a word is the whole name, 1 if one starts it, and 2 otherwise.
-    fn rank(&self, name: &str) -> usize {
-        let ranks = self.words.iter().map(|word| {
-            let word = word.rsplit('/').next().unwrap_or(word);
-            usize::from(name != word) + usize::from(!name.starts_with(word))
+    /// The section of an object that [matches](Self::matches). Objects whose kind a word names come first. Then a whole
+    /// name precedes the start of a name, and an owner precedes the dependents that share its name.
+    fn rank(&self, catalog: &Catalog, id: ObjectId) -> usize {
+        let (entry, name) = (catalog.get(id), catalog.name_of(id));
+        let (kind, short) = &self.kind_names[&entry.identity.kind];
+        let names_kind = self.words.iter().any(|word| {
+            let word = word.split('/').next().unwrap_or(word);
+            word == kind || word == short || word.strip_suffix('s') == Some(kind)
         });
-        ranks.min().unwrap_or(2)
+        let ranks = self
+            .words
+            .iter()
+            .map(|word| match word.rsplit('/').next().unwrap_or(word) {
+                word if name == word => usize::from(!entry.owners.is_empty()),
+                word if name.starts_with(word) => 2,
+                _ => 3,
+            });
+        ranks.min().unwrap_or(3) + if names_kind { 0 } else { NAME_RANKS }
     }
 }
 
@@ -132,7 +146,7 @@ impl Query {
 mod tests {
     use super::search;
     use crate::cluster::Sample;
-    use crate::lenses::deletion::model::opened_sample;
+    use crate::lenses::deletion::model::{opened_full_dump, opened_sample};
 
     #[test]
     fn rows_follow_owners_until_search_words_rank_them() {
@@ -152,6 +166,24 @@ mod tests {
             let rows = search(&source, None, query).into_iter();
             let names = rows.map(|row| ".".repeat(row.depth.into()) + source.catalog.name_of(row.id));
             assert_eq!(names.collect::<Vec<_>>().join(" "), expected, "{query}");
+        }
+    }
+
+    #[test]
+    fn a_word_that_names_a_kind_puts_that_kind_first() {
+        let source = opened_full_dump();
+        for (query, kind) in [
+            ("node", "Node"),
+            ("nodes", "Node"),
+            ("node worker-1", "Node"),
+            ("node/worker-1", "Node"),
+            ("worker-1", "Node"),
+            ("lease worker-1", "Lease"),
+            ("service", "Service"),
+            ("role", "Role"),
+        ] {
+            let first = search(&source, None, query)[0].id;
+            assert_eq!(source.catalog.kind_of(first), kind, "{query}");
         }
     }
 }

@@ -122,6 +122,7 @@ fn describe(lang: Lang, reason: Reason) -> String {
 struct Census {
     /// The number of objects of each kind, most frequent first.
     kinds: Vec<(usize, Name)>,
+    /// The namespaces that were read, even if empty, and those that objects only name.
     namespaces: usize,
 }
 
@@ -134,6 +135,8 @@ impl Census {
             *counts.entry(identity.kind).or_default() += 1;
             if identity.namespace != Name::EMPTY {
                 namespaces.insert(identity.namespace);
+            } else if (catalog.text(identity.api_version), catalog.kind_of(id)) == ("v1", "Namespace") {
+                namespaces.insert(identity.name);
             }
         }
         let mut kinds: Vec<_> = counts.into_iter().map(|(kind, count)| (count, kind)).collect();
@@ -142,5 +145,25 @@ impl Census {
             kinds,
             namespaces: namespaces.len(),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Census;
+    use crate::cluster::Sample;
+    use crate::lenses::deletion::model::opened_sample;
+
+    #[test]
+    fn the_namespace_count_includes_empty_namespaces() {
+        let catalog = &opened_sample(Sample::STUCK).catalog;
+        let namespaces = Vec::from_iter(catalog.opened().filter(|&id| catalog.kind_of(id) == "Namespace"));
+        let is_empty = |&namespace: &_| {
+            catalog
+                .opened()
+                .all(|id| catalog.namespace_of(id) != catalog.name_of(namespace))
+        };
+        assert!(namespaces.iter().any(is_empty));
+        assert_eq!(Census::of(catalog).namespaces, namespaces.len());
     }
 }

@@ -19,6 +19,8 @@ pub(super) struct Captions {
     action: Option<[String; 2]>,
     /// Whether the step stands for the work of a restored controller, which its effects ascribe to the user.
     is_restored_actor: bool,
+    /// Whether `closing` counts the volumes whose data is lost.
+    pub(super) states_data_loss: bool,
 }
 
 impl Captions {
@@ -28,13 +30,15 @@ impl Captions {
         let action = run
             .last_action()
             .filter(|action| run.effects().is_empty() || matches!(action, Action::Fault(_)));
+        let closing = (run.is_complete() && position == run.length()).then(|| closing(run, findings));
         Captions {
             key: Lang::ALL.map(|lang| {
                 partial_repair(run, lang).or_else(|| {
                     (run.key_steps()).caption_by(requester, position, &world.cluster().names, lang)
                 })
             }),
-            closing: (run.is_complete() && position == run.length()).then(|| closing(run, findings)),
+            states_data_loss: closing.as_ref().is_some_and(|closing| closing.1),
+            closing: closing.map(|closing| closing.0),
             is_restored_actor: requester != Actor::Client,
             action: action.map(|action| {
                 Lang::ALL.map(|lang| describe_action(lang, world, &|time| run.since_start(time), action))
@@ -58,20 +62,24 @@ fn partial_repair(run: &DeletionSession, lang: Lang) -> Option<String> {
 }
 
 /// What blocks the deletion or the objects that a fix was meant to free. If nothing does, what was deleted, and how many
-/// unrelated objects remain Terminating.
-fn closing(run: &DeletionSession, findings: Option<&IndexedFindings>) -> [String; 2] {
+/// unrelated objects remain Terminating. Also returns [`Captions::states_data_loss`].
+fn closing(run: &DeletionSession, findings: Option<&IndexedFindings>) -> ([String; 2], bool) {
     let to_free = findings.map_or(Vec::new(), |findings| findings.objects_to_free(run));
     let event = (run.key_steps()).end_event_about(&to_free, run.world(), run.position());
     let objects = run.world().api().objects();
     let count = objects.filter(|object| object.meta.is_deleting()).count();
-    Lang::ALL.map(|lang| {
+    let texts = Lang::ALL.map(|lang| {
         let mut narration = Narration::default();
         narration.add(event.caption(lang));
         if event.detail == "done" && count > 0 {
             narration.add(&tr!(lang, caption_still_terminating, count = count));
         }
         narration.text
-    })
+    });
+    (
+        texts,
+        event.detail == "done" && run.key_steps().destroys_any_volume(),
+    )
 }
 
 /// The caption of the step that led to a frame. A key step has a short one, unless `detailed` is set. The last step
@@ -82,6 +90,7 @@ pub fn narrate(frame: &Frame, lang: Lang, detailed: bool) -> Narration {
         closing,
         action,
         is_restored_actor,
+        ..
     } = &frame.captions;
     let mut narration = describe_effects(frame, lang);
     match (&key[lang as usize], action) {

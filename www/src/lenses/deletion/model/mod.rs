@@ -28,6 +28,6 @@ pub use fix::SimulatedFix;
 pub use frame::{Frame, call_detail};
 pub use session::DeletionSession;
 #[cfg(test)]
-pub use tests::opened_sample;
+pub use tests::{opened_full_dump, opened_sample};
 pub use user_action::UserAction;
 pub use workspace::{RevisedForecast, RunCopy, Workspace};

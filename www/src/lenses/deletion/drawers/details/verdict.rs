@@ -4,7 +4,7 @@ use crate::cluster::{Catalog, Mark, ObjectStatus, Outcomes, StuckState, main_rea
 use crate::components::{FateMark, RuleLink};
 use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
 use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
-use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::DiscoveryFailure;
 use kubeloupe_formats::text::{Lang, assumption};
 use yew::prelude::*;
 
@@ -80,7 +80,7 @@ pub fn short_reason(
                     count = count - 1
                 )
             }
-            _ => blocker(lang, cluster, first),
+            _ => blocker(lang, outcomes, verdict, first),
         };
         return tr!(
             lang,
@@ -151,7 +151,7 @@ fn explanation(
                     {limited_list(lang, "timeline", steps.len(), usize::MAX, &step)}
                     if !blockers.is_empty() {
                         <h3>{tr!(lang, waits_title)}</h3>
-                        {limited_list(lang, "bullets", blockers.len(), MAX_ROWS, &|index| html! { {blocker(lang, cluster, &blockers[index])} })}
+                        {limited_list(lang, "bullets", blockers.len(), MAX_ROWS, &|index| html! { {blocker(lang, outcomes, verdict, &blockers[index])} })}
                     }
                     {sentence_list(lang, tr!(lang, assumes_title), &assumptions)}
                 </details>
@@ -160,7 +160,8 @@ fn explanation(
     }
 }
 
-fn blocker(lang: Lang, cluster: &Cluster, waits: &WaitsFor) -> String {
+fn blocker(lang: Lang, outcomes: &Outcomes, verdict: &Verdict, waits: &WaitsFor) -> String {
+    let cluster = &outcomes.impact.cluster;
     match waits {
         WaitsFor::Finalizer(finalizer) => {
             tr!(lang, waits_finalizer, finalizer = cluster.names.text(*finalizer))
@@ -180,7 +181,7 @@ fn blocker(lang: Lang, cluster: &Cluster, waits: &WaitsFor) -> String {
         WaitsFor::Kubelet => tr!(lang, waits_kubelet).to_owned(),
         WaitsFor::NoNode => tr!(lang, waits_no_node).to_owned(),
         WaitsFor::SilentNode(node) => tr!(lang, waits_unresponsive_node, node = cluster.names.text(*node)),
-        WaitsFor::NamespaceContent => tr!(lang, waits_content).to_owned(),
+        WaitsFor::NamespaceContent => namespace_blockers(lang, outcomes, verdict),
         WaitsFor::UnmappedKind { api_version, kind } => tr!(
             lang,
             waits_kind,
@@ -190,5 +191,35 @@ fn blocker(lang: Lang, cluster: &Cluster, waits: &WaitsFor) -> String {
                 cluster.names.text(*kind)
             )
         ),
+    }
+}
+
+/// A Namespace waits for its content, and for every API whose discovery fails (NS-12).
+fn namespace_blockers(lang: Lang, outcomes: &Outcomes, namespace: &Verdict) -> String {
+    let cluster = &outcomes.impact.cluster;
+    let apis = match &cluster.discovery_failure {
+        None => return tr!(lang, waits_content).to_owned(),
+        Some(DiscoveryFailure::Whole(_)) => tr!(lang, waits_discovery).to_owned(),
+        Some(DiscoveryFailure::Groups(groups)) => {
+            let apis: Vec<&str> = groups
+                .iter()
+                .map(|group| cluster.names.text(group.group_version))
+                .collect();
+            tr!(
+                lang,
+                waits_apis,
+                apis = apis.join(lang.comma()),
+                count = apis.len()
+            )
+        }
+    };
+    let has_content = outcomes.impact.forecast.verdicts.iter().any(|other| {
+        matches!(other.fate, ObjectOutcome::Stuck | ObjectOutcome::Deleting)
+            && other.object.meta.namespace == namespace.object.meta.name
+    });
+    if has_content {
+        tr!(lang, waits_content_and_apis, apis = apis)
+    } else {
+        apis
     }
 }

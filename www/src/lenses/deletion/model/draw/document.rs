@@ -4,7 +4,7 @@ use crate::cluster::Source;
 use crate::lenses::deletion::model::version::as_minor;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{KindId, Name, Object, ObjectKey, Time, builtin_kinds};
+use kubeloupe_core::object::{Facts, KindId, Name, Object, ObjectKey, Time, builtin_kinds};
 use kubeloupe_core::sim::Config;
 use kubeloupe_engine::figure::Positions;
 use kubeloupe_formats::dump::{Epoch, Note};
@@ -57,6 +57,14 @@ impl Document {
         };
         super::apply::make_namespace(&mut blank, "default").expect("a namespace can be called default");
         blank
+    }
+
+    /// The number of objects to display for a drawing. Like the picture, it omits Namespaces that are not Terminating.
+    pub fn object_count(&self) -> usize {
+        let objects = self.objects.iter();
+        objects
+            .filter(|object| !matches!(object.facts, Facts::Namespace(_)) || object.meta.is_deleting())
+            .count()
     }
 
     /// Converts it to another version, unless it was read from a live cluster.

@@ -68,7 +68,12 @@ impl StoredDrawing {
         self.cluster.scenario["title"].as_str().unwrap_or_default()
     }
 
+    /// See [`Document::object_count`].
     pub fn object_count(&self) -> usize {
-        self.cluster.scenario["objects"].as_array().map_or(0, Vec::len)
+        let objects = self.cluster.scenario["objects"].as_array().into_iter().flatten();
+        let is_namespace = |object: &Value| object["apiVersion"] == "v1" && object["kind"] == "Namespace";
+        objects
+            .filter(|object| !is_namespace(object) || !object["metadata"]["deletionTimestamp"].is_null())
+            .count()
     }
 }

@@ -4,8 +4,7 @@ use super::*;
 
 /// The caption of each wait and each stop while an object of the full dump is deleted.
 fn captions(kind: &str, namespace: &str, name: &str) -> Vec<String> {
-    let dump = include_bytes!("../../../../../../tests/dumps/full-cluster/everything.json.gz");
-    let mut workspace = open(Inputs::one("everything.json.gz", &dump[..]));
+    let mut workspace = open_full_dump();
     let target = workspace.source().catalog.find(kind, namespace, name).unwrap();
     workspace.start_deletion(&[target], Cascade::Background).unwrap();
     let (mut frame, mut captions) = (simulate(&mut workspace, Schedule::Fair, 0), Vec::new());
@@ -75,4 +74,25 @@ fn replica_counts_of_the_first_sample_agree_with_its_pods() {
     assert_eq!(counts(&workspace), "web-1 2 1 1");
     play_to_end(&mut workspace);
     assert_eq!(counts(&workspace), "web-1 2 2 2");
+}
+
+#[test]
+fn lost_data_is_stated_once() {
+    let mut workspace = open_full_dump();
+    let catalog = &workspace.source().catalog;
+    let [node, namespace] =
+        [("Node", "worker-1"), ("Namespace", "db")].map(|(kind, name)| catalog.find(kind, "", name).unwrap());
+
+    workspace.start_deletion(&[node], Cascade::Background).unwrap();
+    play_to_end(&mut workspace);
+    perform(
+        &mut workspace,
+        &UserAction::Delete(namespace, Cascade::Background),
+    )
+    .unwrap();
+    let frame = simulate(&mut workspace, Schedule::Fair, usize::MAX);
+    let addition = revise(&workspace).unwrap().caption(Lang::En, &frame);
+    let caption = narrate(&frame, Lang::En, false).text + &addition.unwrap_or_default();
+    let count = caption.matches(" is lost.").count() + caption.matches("Volumes destroyed").count();
+    assert_eq!(count, 1, "{caption}");
 }

@@ -5,7 +5,7 @@ use kubeloupe_formats::diagnosis::{Findings, StepReport};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_scenario, with_actions};
 
 /// Plays the last step of the cause whose title contains `title`.
-fn fix(workspace: &mut Workspace, findings: &Findings, title: &str) -> RevisedForecast {
+pub(super) fn fix(workspace: &mut Workspace, findings: &Findings, title: &str) -> RevisedForecast {
     let (number, cause) = findings
         .causes(Lang::En)
         .enumerate()

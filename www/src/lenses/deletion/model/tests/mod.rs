@@ -39,6 +39,15 @@ pub fn opened_sample(sample: Sample) -> Rc<Source> {
     open_sample(sample).source().clone()
 }
 
+fn open_full_dump() -> Workspace {
+    let dump = include_bytes!("../../../../../../tests/dumps/full-cluster/everything.json.gz");
+    open(Inputs::one("everything.json.gz", &dump[..]))
+}
+
+pub fn opened_full_dump() -> Rc<Source> {
+    open_full_dump().source().clone()
+}
+
 /// Does what the loader does before it installs a workspace.
 pub(super) fn prepare(mut workspace: Workspace) -> Workspace {
     while !workspace.warm_up(64) {}

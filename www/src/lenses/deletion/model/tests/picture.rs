@@ -1,6 +1,7 @@
 //! What the picture shows for a preview, and how it marks objects.
 
 use super::*;
+use crate::lenses::deletion::drawers::short_reason;
 use crate::lenses::deletion::marks::{Phase, effects, mark_of};
 use kubeloupe_core::sim::World;
 use kubeloupe_engine::figure::{DeletionPicture, Drawing, Overlays, Playback, Scope, Step, Viewport};
@@ -115,9 +116,9 @@ fn a_preview_is_a_named_tree_of_the_target_and_what_it_affects() {
     ] {
         let (drawing, outcomes) = picture_of(&workspace, target, true);
         let drawn = BTreeSet::from_iter(objects(&drawing).map(|group| &group.key["object:".len()..]));
-        let deleted = outcomes
-            .marks()
-            .filter(|&(id, mark)| mark == Mark::Deleted && !outcomes.verdict(id).unwrap().anyway);
+        let deleted = outcomes.marks().filter(|&(id, mark)| {
+            matches!(mark, Mark::Deleted | Mark::Changed) && !outcomes.verdict(id).unwrap().anyway
+        });
         let deleted = BTreeSet::from_iter(deleted.map(|(id, _)| catalog.text(catalog.get(id).identity.uid)));
         assert!(deleted.len() >= min_count, "{target:?}: {}", deleted.len());
         assert_eq!(drawn, deleted, "{target:?}");
@@ -177,6 +178,107 @@ fn objects_that_are_already_stuck_say_so_and_root_blockers_are_marked() {
         "pg: stuck",
     ];
     assert_eq!(Vec::from_iter(stuck_marks(&drawing)), expected);
+}
+
+fn labels(drawing: &Drawing) -> Vec<&str> {
+    objects(drawing)
+        .filter_map(|group| group.label.as_deref())
+        .collect()
+}
+
+#[test]
+fn an_unavailable_api_is_a_cause_of_a_stuck_namespace() {
+    let mut workspace = open_sample(Sample::STUCK);
+    let source = workspace.source().clone();
+    let namespace = source.catalog.find("Namespace", "", "team-x").unwrap();
+    let reason = |outcomes: &Outcomes| {
+        let verdict = outcomes.verdict(namespace).unwrap();
+        short_reason(
+            Lang::En,
+            &source.catalog,
+            outcomes,
+            verdict,
+            ObjectStatus::Deleted,
+        )
+    };
+    let (content, api) = (
+        "the remaining objects",
+        "the unavailable API broken.example.com/v1beta1",
+    );
+    let (drawing, outcomes) = picture_of(&workspace, ("Namespace", "", "team-x"), false);
+    assert!(
+        labels(&drawing).contains(&"APIService v1beta1.broken.example.com, Unavailable"),
+        "{:?}",
+        labels(&drawing)
+    );
+    assert_eq!(
+        Vec::from_iter(stuck_marks(&drawing)),
+        ["held: stuck: root blocker", "team-x: stuck"]
+    );
+    assert!(reason(&outcomes).contains(content) && reason(&outcomes).contains(api));
+
+    // Either fix alone leaves the Namespace waiting for the other cause.
+    let findings = workspace.findings().unwrap().clone();
+    for (title, remaining, fixed) in [
+        ("example.com/backup", api, content),
+        ("broken.example.com", content, api),
+    ] {
+        workspace = open_sample(Sample::STUCK);
+        let outcomes = fixes::fix(&mut workspace, &findings.findings, title).outcomes;
+        let uid = source.catalog.get(namespace).identity.uid;
+        assert_eq!(
+            mark_of(&source.catalog, &outcomes, Phase::End, uid),
+            Some(kubeloupe_engine::figure::Forecast::Stuck {
+                is_root_blocker: false
+            })
+        );
+        let reason = reason(&outcomes);
+        assert!(
+            reason.contains(remaining) && !reason.contains(fixed),
+            "{title}: {reason}"
+        );
+    }
+}
+
+#[test]
+fn every_object_that_a_preview_counts_as_changed_is_marked() {
+    let workspace = open_full_dump();
+    for target in [("StatefulSet", "db", "queue"), ("Namespace", "", "db")] {
+        let (drawing, outcomes) = picture_of(&workspace, target, true);
+        let marked = labels(&drawing)
+            .into_iter()
+            .filter(|label| label.contains("will change"));
+        let (phrase, line) = (
+            format!(" {} changed", marked.count()),
+            Totals::of(&outcomes).line(Lang::En),
+        );
+        assert!(line.contains(&phrase), "{target:?}: {line}, but{phrase}");
+    }
+}
+
+#[test]
+fn a_kind_that_continues_in_the_next_column_says_so() {
+    let (drawing, _) = picture_of(&open_full_dump(), ("Namespace", "", "db"), true);
+    let frames = drawing
+        .groups
+        .iter()
+        .filter(|group| group.key.starts_with("frame:"));
+    let headings = Vec::from_iter(
+        frames
+            .flat_map(|group| &group.shapes)
+            .filter_map(|shape| match shape {
+                Shape::Text { text, .. } => Some(text.as_str()),
+                _ => None,
+            }),
+    );
+    let repeats = headings
+        .windows(2)
+        .filter(|pair| pair[0].split(' ').next() == pair[1].split(' ').next());
+    let repeats = Vec::from_iter(repeats.map(|pair| pair[1]));
+    assert!(
+        !repeats.is_empty() && repeats.iter().all(|heading| heading.ends_with("(cont.)")),
+        "{headings:?}"
+    );
 }
 
 #[test]

@@ -141,6 +141,23 @@ fn counts_and_captions_agree_with_the_world_at_every_step() {
             check("the API server removes it", &is_gone);
             check("It is Terminating", &is_terminating);
             check("stays Terminating", &is_terminating);
+            let blocking = || {
+                let (world, owner) = (workspace.world(), subject(&caption));
+                let references = world
+                    .api()
+                    .objects()
+                    .flat_map(|object| &object.meta.owner_references);
+                let blocking = references.filter(|reference| reference.blocks_owner_deletion());
+                blocking
+                    .filter(|reference| world.cluster().names.text(reference.uid) == owner)
+                    .count()
+            };
+            check("with blockOwnerDeletion still", &|| {
+                number_before(&caption, " dependent") <= blocking()
+            });
+            check("The graph is stale", &|| {
+                number_before(&caption, " blocking dependent") > blocking()
+            });
             check("A worker deletes", &|| is_gone() || is_terminating());
             check("removes it. Earlier steps", &|| {
                 number_before(&caption, " other Pods") == confirmed_pods
@@ -165,7 +182,7 @@ fn counts_and_captions_agree_with_the_world_at_every_step() {
             }
         }
     }
-    assert_eq!(checked.len(), 9, "{checked:?}");
+    assert_eq!(checked.len(), 11, "{checked:?}");
 }
 
 /// Checks the caption of the time between a step and the next. Returns whether it is about a grace period.

@@ -2,7 +2,7 @@
 
 use super::Workspace;
 use crate::cluster::Outcomes;
-use crate::lenses::deletion::model::IndexedFindings;
+use crate::lenses::deletion::model::{Frame, IndexedFindings};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Finding;
 use kubeloupe_core::analyse::{ForecastRun, Impact, ObjectOutcome};
@@ -26,25 +26,31 @@ pub struct RevisedForecast {
 impl RevisedForecast {
     /// The result in one or two sentences.
     pub fn summary(&self, lang: Lang) -> String {
-        let findings = tr!(
-            lang,
-            findings_after_changes,
-            resolved = self.resolved,
-            count = self.findings.list().len()
-        );
+        let findings = self.findings_left(lang);
         match self.data_loss(lang) {
             Some(data_loss) => format!("{findings} {data_loss}"),
             None => findings,
         }
     }
 
-    /// The summary, which mentions findings only if there are or were any.
-    pub fn caption(&self, lang: Lang) -> Option<String> {
-        if self.resolved == 0 && self.findings.list().is_empty() {
-            self.data_loss(lang)
-        } else {
-            Some(self.summary(lang))
+    /// What the summary adds to the caption of the last frame. It mentions findings only if there are or were any.
+    pub fn caption(&self, lang: Lang, frame: &Frame) -> Option<String> {
+        let has_findings = self.resolved > 0 || !self.findings.list().is_empty();
+        match (has_findings, frame.captions.states_data_loss) {
+            (true, true) => Some(self.findings_left(lang)),
+            (true, false) => Some(self.summary(lang)),
+            (false, true) => None,
+            (false, false) => self.data_loss(lang),
         }
+    }
+
+    fn findings_left(&self, lang: Lang) -> String {
+        tr!(
+            lang,
+            findings_after_changes,
+            resolved = self.resolved,
+            count = self.findings.list().len()
+        )
     }
 
     fn data_loss(&self, lang: Lang) -> Option<String> {
@@ -116,6 +122,10 @@ impl RevisionRun {
             self.replay.initial_cluster(),
             self.replay.finish(workspace.baseline.as_ref()),
         );
+        impact
+            .cluster
+            .discovery_failure
+            .clone_from(&self.replay.world().cluster().discovery_failure);
         indexed.mark_progress(catalog, &mut impact);
         // An object that the user tried to free is part of the outcome, even if it is stuck as before.
         for verdict in &mut impact.forecast.verdicts {

@@ -200,3 +200,11 @@ fn manifests_include_ownership_cycles() {
     let text = manifest(&document, "");
     assert_eq!(text.matches("\nkind: ConfigMap").count(), 2, "{text}");
 }
+
+#[test]
+fn the_object_count_of_a_drawing_omits_its_namespace() {
+    for (document, expected) in [(blank(), 0), (chain().0, 4)] {
+        let stored = StoredDrawing::parse(&StoredDrawing::text(&document, 0).unwrap()).unwrap();
+        assert_eq!([document.object_count(), stored.object_count()], [expected; 2]);
+    }
+}
