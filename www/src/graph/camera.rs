@@ -1,3 +1,4 @@
+use super::Scene;
 use kubeloupe_engine::picture::{Point, Rect, Size};
 
 const MIN_SCALE: f64 = 0.002;
@@ -6,6 +7,8 @@ const MAX_FIT_SCALE: f64 = 1.3;
 /// The scale at which a box is shown when the camera moves to it.
 const READABLE_SCALE: f64 = 1.1;
 const MARGIN: f64 = 20.0;
+/// The strip at the right of the screen that `.graph-buttons` takes.
+pub(super) const CONTROLS_WIDTH: f64 = 38.0;
 
 /// Maps the scene to the screen: first the scale, then the offset.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -15,11 +18,32 @@ pub struct Camera {
 }
 
 impl Camera {
-    /// Shows all of `bounds`, centred.
+    /// Shows all of `bounds`, centred beside the controls.
     pub fn fit(bounds: Rect, screen: Size) -> Self {
+        let screen = Size {
+            width: screen.width - CONTROLS_WIDTH,
+            ..screen
+        };
         let ratio = |available: f64, needed: f64| (available - 2.0 * MARGIN).max(1.0) / needed.max(1.0);
         let scale = ratio(screen.width, bounds.width).min(ratio(screen.height, bounds.height));
         Camera::centred(bounds, screen, scale.clamp(MIN_SCALE, MAX_FIT_SCALE))
+    }
+
+    /// The camera after the group at `index` was opened or closed. It fits an opened group. A closed one stays at `before`,
+    /// its place on the screen, unless it is at the top level: then the result is `None`, which fits the whole scene.
+    pub fn after_toggle(
+        self,
+        scene: &Scene,
+        index: usize,
+        before: Option<Rect>,
+        screen: Size,
+    ) -> Option<Self> {
+        let (item, rect) = (&scene.graph.boxes[index], scene.rects[index]);
+        if item.expanded {
+            return Some(Camera::fit(rect, screen));
+        }
+        let (before, after) = (before.filter(|_| item.frame.is_some())?, self.to_screen(rect));
+        Some(self.pan(before.x - after.x, before.y - after.y))
     }
 
     /// How far the user can zoom out: a little beyond the whole scene.

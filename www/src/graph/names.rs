@@ -19,6 +19,12 @@ pub(super) fn has_own_name(scene: &Scene, index: usize, scale: f64) -> bool {
     scale >= MIN_TEXT_SCALE && scene.rects[index].height < scene.labels[index].size().height + 1.0
 }
 
+/// Nested frames alternate between two colours.
+pub(super) fn frame_fill(scene: &Scene, index: usize) -> Ink {
+    let is_nested = scene.graph.with_frames(index).count().is_multiple_of(2);
+    if is_nested { Ink::Panel } else { Ink::Bg }
+}
+
 /// Names the namespaces, then the other frames, and then the boxes that do not name themselves. A name that would cover
 /// an earlier one is omitted.
 pub(super) fn paint_names(
@@ -106,8 +112,9 @@ impl Labels<'_> {
             + (HEADING_HEIGHT / 2.0 - 3.0)
                 .min(HEADING_HEIGHT - size * 0.9)
                 .max(0.0);
+        let x = left + (size * 0.55).max(14.0);
         let mut backdrop = Rect::new(
-            left + size * 0.3,
+            x - size * 0.25,
             middle - size * 0.6,
             width + size * 0.5,
             size * 1.2,
@@ -119,10 +126,13 @@ impl Labels<'_> {
             middle += offset;
             backdrop.y += offset;
         }
-        if size > HEADING_HEIGHT * 0.6 {
-            self.pen.rect(backdrop, size * 0.3, Some(Ink::Panel), None);
-        }
-        let x = left + (size * 0.55).max(14.0);
+        // The backdrop hides the arrows that pass behind the heading.
+        let fill = if size > HEADING_HEIGHT * 0.6 {
+            Ink::Panel
+        } else {
+            frame_fill(self.scene, index)
+        };
+        self.pen.rect(backdrop, size * 0.3, Some(fill), None);
         let line = Line::new(&text, x, middle + size * 0.35, Ink::Heading);
         self.pen.text(line.size(size).bold());
     }

@@ -1,7 +1,7 @@
 //! Draws a scene on a [`Pen`], with less detail at small scales.
 
 use super::layout::straight_line;
-use super::names::{has_own_name, paint_names};
+use super::names::{frame_fill, has_own_name, paint_names};
 use super::style::BoxStyle;
 use super::{Scene, Styles};
 use crate::cluster::Mark;
@@ -26,12 +26,10 @@ pub fn paint(scene: &Scene, styles: &Styles, selected: Option<usize>, region: Re
     let visible = scene.box_index.query(&area).into_iter();
     let (frames, boxes): (Vec<_>, Vec<_>) = visible.partition(|&index| scene.graph.boxes[index].expanded);
     for &index in &frames {
-        let is_nested = scene.graph.with_frames(index).count().is_multiple_of(2);
-        let fill = if is_nested { Ink::Panel } else { Ink::Bg };
         pen.rect(
             scene.rects[index],
             12.0,
-            Some(fill),
+            Some(frame_fill(scene, index)),
             Some(Stroke::new(Ink::Line, 1.0 / scale)),
         );
     }

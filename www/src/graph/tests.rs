@@ -292,3 +292,76 @@ fn the_whole_cluster_expands_only_the_namespace_of_the_question() {
     }
     assert_eq!(namespaces_of_question(&source.catalog, &[], None), None);
 }
+
+#[test]
+fn the_view_fits_an_opened_group_beside_the_controls() {
+    let source = cluster(9, 6, 4);
+    let namespace = source.catalog.find("Namespace", "", "team-4").unwrap();
+    let groups = namespaces_of_question(&source.catalog, &[namespace], None).unwrap();
+    let [closed, open] = [[].into(), groups].map(|groups| scene(&source, &[], &Expansion::Only(groups)));
+    let index = open.graph.boxes.iter().position(|item| item.expanded).unwrap();
+    let closed_index = closed.graph.index_of(open.graph.boxes[index].node).unwrap();
+    for (width, height) in [(880.0, 440.0), (390.0, 200.0), (390.0, 600.0)] {
+        let screen = picture::Size { width, height };
+        let free = Rect::new(0.0, 0.0, width - camera::CONTROLS_WIDTH, height);
+        let whole = Camera::fit(closed.bounds, screen);
+        assert!(free.covers(&whole.to_screen(closed.bounds)));
+
+        let before = whole.to_screen(closed.rects[closed_index]);
+        let camera = whole.after_toggle(&open, index, Some(before), screen).unwrap();
+        let shown = camera.to_screen(open.rects[index]);
+        assert!(free.covers(&shown), "{shown:?} in {free:?}");
+        let share = (shown.width / free.width).max(shown.height / free.height);
+        assert!(share > 0.75, "the group fills {share} of {free:?}");
+        assert_eq!(
+            camera.after_toggle(&closed, closed_index, Some(shown), screen),
+            None
+        );
+    }
+}
+
+#[test]
+fn headings_are_painted_over_the_arrows_on_their_own_background() {
+    let scene = scene(&cluster(2, 2, 8), &[], &Expansion::All);
+    for scale in [0.5, 1.0, 2.0] {
+        let (mut pen, rect) = (picture::Group::default(), scene.bounds);
+        paint(
+            &scene,
+            &plain_styles(&scene),
+            None,
+            Region { rect, scale },
+            &mut pen,
+        );
+        let last_arrow = pen
+            .shapes
+            .iter()
+            .rposition(|shape| matches!(shape, Shape::Path { .. }));
+        let mut count = 0;
+        for pair in pen.shapes[last_arrow.unwrap()..].windows(2) {
+            if let Shape::Text { x, y, size, text, .. } = &pair[1]
+                && text.starts_with('−')
+            {
+                let heading = Rect::new(
+                    *x,
+                    y - 0.7 * size,
+                    picture::text_width(text, 1.1 * size),
+                    0.8 * size,
+                );
+                let Shape::Rect {
+                    x,
+                    y,
+                    width,
+                    height,
+                    fill: Some(_),
+                    ..
+                } = pair[0]
+                else {
+                    panic!("{text} has no background at {scale}");
+                };
+                assert!(Rect { x, y, width, height }.covers(&heading), "{text} at {scale}");
+                count += 1;
+            }
+        }
+        assert!(count >= 2, "{count} headings at {scale}");
+    }
+}

@@ -169,20 +169,13 @@ impl State {
         self.camera = Some(self.camera().reveal(self.scene.rects[index], self.screen));
     }
 
-    /// Shows a scene. The camera fits `anchor` if that group was opened, and everything if it was closed at the top level.
-    /// Otherwise the group keeps its place on the screen.
+    /// Shows a scene. `anchor` is the group that was opened or closed.
     pub fn show(&mut self, scene: Rc<Scene>, anchor: Option<Node>) {
         let (camera, before) = (self.camera(), anchor.and_then(|node| self.screen_rect(node)));
         self.scene = scene;
         let Some(index) = anchor.and_then(|node| self.scene.graph.index_of(node)) else {
             return;
         };
-        let (item, rect) = (&self.scene.graph.boxes[index], self.scene.rects[index]);
-        self.camera = if item.expanded {
-            Some(Camera::fit(rect, self.screen))
-        } else {
-            let (before, after) = (before.filter(|_| item.frame.is_some()), camera.to_screen(rect));
-            before.map(|before| camera.pan(before.x - after.x, before.y - after.y))
-        };
+        self.camera = camera.after_toggle(&self.scene, index, before, self.screen);
     }
 }
