@@ -1,9 +1,9 @@
 //! The picture in large and short stages, and as a list.
 
 use super::random::{LARGE, SHORT, assert_text_is_clear};
-use super::{DESKTOP, TestRun, boxes, config_map, object, owner_with_pods, texts};
-use kubeloupe_engine::figure::{Overlays, Playback};
-use kubeloupe_engine::picture::{Point, Shape};
+use super::{DESKTOP, PHONE, TestRun, boxes, config_map, object, owner_with_pods, texts};
+use kubeloupe_engine::figure::{Overlays, Playback, Viewport};
+use kubeloupe_engine::picture::{Point, Rect, Shape};
 use kubeloupe_formats::text::Lang;
 use serde_json::json;
 
@@ -108,4 +108,62 @@ fn a_list_names_namespaces_and_keeps_edges_out_of_its_tiles() {
         }
         assert!(point_count > 0);
     }
+}
+
+#[test]
+fn no_label_covers_an_arrowhead_or_the_middle_of_a_short_arrow() {
+    let mut objects = vec![
+        config_map("web", &[]),
+        config_map("api", &[]),
+        config_map("web-1", &["web"]),
+    ];
+    objects.extend([
+        config_map("shared", &["web", "api"]),
+        config_map("token", &["api"]),
+    ]);
+    objects.extend(["web-1-a", "web-1-b"].map(|name| object("Pod", name, &["web-1"])));
+    let points = |d: &str| {
+        let numbers = d.split(|c: char| c.is_alphabetic() || " ,".contains(c));
+        let numbers = Vec::from_iter(numbers.filter_map(|number| number.parse::<f64>().ok()));
+        Vec::from_iter(numbers.chunks(2).map(|pair| Point::new(pair[0], pair[1])))
+    };
+    let mut label_count = 0;
+    for height in [300.0, 360.0, 480.0] {
+        let viewport = Viewport {
+            height: Some(height),
+            ..PHONE
+        };
+        let clips = TestRun::deleting_web(&objects, "Foreground").clips(viewport);
+        for drawing in clips.iter().filter_map(|clip| clip.drawings().last()) {
+            let groups = |prefix: &'static str| {
+                drawing
+                    .groups
+                    .iter()
+                    .filter(move |group| group.key.starts_with(prefix))
+            };
+            for label in groups("label:") {
+                label_count += 1;
+                let rect = Rect {
+                    x: label.x,
+                    y: label.y,
+                    ..label.bounds().unwrap()
+                };
+                for shape in groups("edge:").flat_map(|edge| &edge.shapes) {
+                    let Shape::Path { d, fill, .. } = shape else {
+                        continue;
+                    };
+                    let points = points(d);
+                    let (first, last) = (points[0], points[points.len() - 1]);
+                    let middle = Point::new(first.x.midpoint(last.x), first.y.midpoint(last.y));
+                    let is_short = (first.x - last.x).hypot(first.y - last.y) < 2.0 * rect.height;
+                    let is_hidden = match fill {
+                        Some(_) => points.iter().any(|&point| rect.expanded(-2.0).contains(point)),
+                        None => is_short && rect.contains(middle),
+                    };
+                    assert!(!is_hidden, "{} covers {d} at a height of {height}", label.key);
+                }
+            }
+        }
+    }
+    assert!(label_count > 10, "{label_count} labels");
 }

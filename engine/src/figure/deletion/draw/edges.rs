@@ -271,7 +271,8 @@ impl Scene<'_> {
     }
 
     /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges. Between
-    /// tiles, and in the app, a label without a free place is omitted.
+    /// tiles, and in the app, a label without a free place is omitted. In the app, a place that hides an arrow is not
+    /// free.
     pub(super) fn draw_labels(
         &self,
         edges: &[RoutedEdge],
@@ -316,6 +317,11 @@ impl Scene<'_> {
                     Rect::new(left, top, width, height)
                 })
             });
+            let hides_arrow = |rect: &Rect| {
+                self.layout.viewport.interactive
+                    && graph.form != Form::Outline
+                    && edges.iter().any(|edge| edge.route.is_hidden_by(*rect))
+            };
             let cost = |rect: &Rect| {
                 let crossings = edges.iter().enumerate().map(|(other_index, edge)| {
                     let (area, weight) = if other_index == index {
@@ -329,6 +335,7 @@ impl Scene<'_> {
                     .iter()
                     .filter(|other| other.intersects(rect))
                     .count()
+                    + 50 * usize::from(hides_arrow(rect))
                     + crossings.sum::<usize>()
             };
             let rect = match graph.form {
@@ -336,10 +343,11 @@ impl Scene<'_> {
                 Form::Boxes | Form::List => candidates.min_by_key(cost).unwrap_or_default(),
             };
             let is_optional = self.layout.viewport.interactive || graph.form != Form::Boxes;
-            if is_optional
-                && occupied_rects
-                    .iter()
-                    .any(|other| other.intersects(&rect.expanded(-1.0)))
+            if hides_arrow(&rect)
+                || is_optional
+                    && occupied_rects
+                        .iter()
+                        .any(|other| other.intersects(&rect.expanded(-1.0)))
             {
                 continue;
             }

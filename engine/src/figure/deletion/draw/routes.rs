@@ -112,6 +112,23 @@ impl Route {
             .flat_map(|curve| (0..=12).map(|step| point_on(curve, f64::from(step) / 12.0)))
     }
 
+    /// Whether `rect` covers the route's arrowhead, or more than a fifth of its length.
+    pub(super) fn is_hidden_by(&self, rect: Rect) -> bool {
+        let (mut length, mut covered) = (0.0, 0.0);
+        for (from, to) in self.sample_points().zip(self.sample_points().skip(1)) {
+            let step = (to.x - from.x).hypot(to.y - from.y);
+            length += step;
+            if rect.contains(from) || rect.contains(to) {
+                covered += step;
+            }
+        }
+        let tip = self.sample_points().last().unwrap_or_default();
+        let mut head = self
+            .sample_points()
+            .filter(|point| (point.x - tip.x).hypot(point.y - tip.y) <= STEM_LENGTH);
+        5.0 * covered > length || head.any(|point| rect.expanded(3.0).contains(point))
+    }
+
     /// If `at_start` is set, the point at the fraction `t` of the first curve, measured from its start. Otherwise, the
     /// point at the fraction `t` of the last curve, measured from its end. Vertical pieces of at most `STEM_LENGTH`
     /// pixels are skipped.
