@@ -111,3 +111,22 @@ test("the clock never runs backwards, and a result is not stated before its time
   }
   assert.match(readings.at(-1)[1], /^zone-c is partially disrupted/);
 });
+
+for (const [lens, caption, key, width, height] of [
+  ["deletion", "A worker deletes the ReplicaSet", "check:3", 390, 740],
+  ["nodes", "zone-c is partially disrupted", "name:2", 640, 360],
+  ["nodes", "zone-b-02 takes its zone's token", "rate:1", 640, 360],
+  ["expectations", "A sync of web counts", "0:decision", 390, 740],
+  ["expectations", "Without expectations: Slow start", "1:api-server", 640, 360],
+]) {
+  test(`at ${width}x${height}, the stage scrolls to "${caption}"`, async (t) => {
+    const page = await open(t, lens, { viewport: { width, height } });
+    while (!(await dock(page).locator(".dock-caption").textContent()).includes(caption)) await next(page);
+    const isInView = async () => {
+      const [part, view] = [await stage(page).locator(`[data-key="${key}"]`).boundingBox(), await stage(page).boundingBox()];
+      const middle = part.y + part.height / 2;
+      return middle > view.y && middle < view.y + view.height;
+    };
+    await eventuallyEqual(isInView, true);
+  });
+}

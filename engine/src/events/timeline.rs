@@ -142,6 +142,15 @@ impl Timeline {
             .map(|(entry, (subject_count, _))| entry.caption(lang, subject_count))
     }
 
+    /// The name and detail of the last important event at a position, or else of the last event there.
+    pub fn main_event(&self, position: usize) -> Option<(&'static str, &str)> {
+        let entries = self
+            .with_importance()
+            .filter(|(entry, _)| entry.position == position);
+        let (entry, _) = entries.max_by_key(|&(_, (_, important))| important)?;
+        Some((entry.name, &entry.detail))
+    }
+
     /// The caption of the last event at a position, important or not.
     pub(crate) fn last_event_caption(&self, position: usize, lang: Lang) -> Option<String> {
         let entry = self.0.iter().rfind(|entry| entry.position == position)?;

@@ -16,7 +16,7 @@ extern "C" {
     /// An instance of the `Stage` class.
     type Script;
     #[wasm_bindgen(method)]
-    fn load(this: &Script, clip: &str, position: usize, seconds: f64);
+    fn load(this: &Script, clip: &str, position: usize, seconds: f64, acting: Vec<String>);
     #[wasm_bindgen(method)]
     fn select(this: &Script, controls: Vec<String>);
     #[wasm_bindgen(method)]
@@ -112,6 +112,10 @@ pub struct Props {
     /// The virtual time at the end of the clip.
     #[prop_or_default]
     pub time: Time,
+    /// The groups to scroll into view when the position changes, the most important first. Each is a key, or a prefix
+    /// and `*` for the groups that the step adds or changes.
+    #[prop_or_default]
+    pub acting: Vec<String>,
     /// The ids of the controls that have a ring.
     #[prop_or_default]
     pub selected: Vec<String>,
@@ -171,11 +175,12 @@ pub fn Stage(props: &Props) -> Html {
         }
     });
     let (slot, clip, position, time) = (script.clone(), props.clip.clone(), props.position, props.time);
+    let acting = props.acting.clone();
     // The cleanup keeps the clip alive, so that a later clip cannot have the same address.
     use_effect_with(clip.as_ref().map(Rc::as_ptr), move |_| {
         if let (Some(script), Some(clip)) = (&*slot.borrow(), &clip) {
             let json = serde_json::to_string(&**clip).unwrap_or_default();
-            script.load(&json, position, time.0 as f64 / 1e9);
+            script.load(&json, position, time.0 as f64 / 1e9, acting);
         }
         move || drop(clip)
     });

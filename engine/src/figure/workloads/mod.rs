@@ -41,7 +41,7 @@ pub struct ExpectationsPicture {
 
 impl ExpectationsPicture {
     /// Whether compared runs are drawn one below the other, at equal heights.
-    pub fn is_stacked(viewport: Viewport) -> bool {
+    fn is_stacked(viewport: Viewport) -> bool {
         viewport.width < MIN_SIDE_BY_SIDE_WIDTH
     }
 

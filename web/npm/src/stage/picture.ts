@@ -28,7 +28,6 @@ export class Picture {
   /** It starts without a size, because growing from the default size would count as a layout shift. */
   readonly element = createSvg("svg", { class: "picture", part: "picture", width: 0, height: 0 });
   protected readonly layers = new Map<string, Layer>();
-  /** The drawing at which the picture rests, or will rest. */
   #drawing: Drawing | undefined;
   #frame = 0;
 
@@ -86,6 +85,11 @@ export class Picture {
       this.#frame = requestAnimationFrame(tick);
     };
     tick();
+  }
+
+  /** The drawing at which the picture rests, or will rest. */
+  protected get destination(): Drawing | undefined {
+    return this.#drawing;
   }
 
   /** The drawing at which the picture rests. `undefined` while it moves. */

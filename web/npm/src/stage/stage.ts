@@ -2,7 +2,8 @@
 import type { Clip, Drawing, Group } from "../figure-types.js";
 import { bounds, centre } from "./blend.js";
 import { listenForDrags, type Offset, withOffset } from "./drag.js";
-import { Picture, type Progress } from "./picture.js";
+import { matchingKeys, topShowing } from "./follow.js";
+import { Picture, type Progress, prefersReducedMotion } from "./picture.js";
 import { createSvg, update } from "./svg.js";
 
 /** The clock and the slider need fewer updates than the picture. */
@@ -42,6 +43,8 @@ export class Stage extends Picture {
   #selected: string[] = [];
   #tabStop: Element | undefined;
   #end: Progress | undefined;
+  /** The keys of the groups that stay in view, until the user scrolls or touches the picture. */
+  #followed: string[] = [];
   #closed = false;
 
   /** `listener` receives each event as JSON, in a microtask of its own. */
@@ -63,6 +66,10 @@ export class Stage extends Picture {
       move: (control, offset) => this.#emit({ type: "move", control, ...offset }),
       connect: (from, to) => this.#emit({ type: "connect", from, to }),
     });
+    const release = () => {
+      this.#followed = [];
+    };
+    for (const type of ["wheel", "pointerdown", "keydown"]) host.addEventListener(type, release, { passive: true });
     host.addEventListener("click", ({ target }) => this.#activate(target));
     this.element.addEventListener("keydown", (event) => this.#onKey(event));
     this.element.addEventListener("focusin", ({ target }) => this.#moveTabStop(target as Element));
@@ -78,8 +85,12 @@ export class Stage extends Picture {
     );
   }
 
-  /** Plays a clip that is given as JSON. `position` and `seconds` are those of its end. */
-  load(json: string, position: number, seconds: number): void {
+  /**
+   * Plays a clip that is given as JSON. `position` and `seconds` are those of its end. At a new position, the groups
+   * that match `acting` are scrolled into view.
+   */
+  load(json: string, position: number, seconds: number, acting: string[]): void {
+    const before = this.destination;
     let reported = -PROGRESS_MS;
     this.#beforeDrag = undefined;
     this.play(JSON.parse(json) as Clip, this.#end, (progress) => {
@@ -87,6 +98,9 @@ export class Stage extends Picture {
       reported = performance.now();
       this.#emit({ type: "progress", progress: progress ?? null });
     });
+    if (this.destination && position !== (this.#end?.position ?? 0)) {
+      this.#followed = matchingKeys(acting, before, this.destination);
+    }
     this.#end = { position, seconds };
     this.#updateScrolling();
   }
@@ -133,9 +147,15 @@ export class Stage extends Picture {
     this.#drawRings();
   }
 
-  /** A picture that overflows needs a tab stop, so that it can be scrolled by keyboard. */
+  /** A picture that overflows follows the step, and needs a tab stop, so that it can be scrolled by keyboard. */
   #updateScrolling(): void {
-    update(this.#host, { tabindex: this.#host.scrollHeight > this.#host.clientHeight ? 0 : undefined });
+    const { scrollHeight, clientHeight, scrollTop } = this.#host;
+    const [drawing, overflows] = [this.destination, scrollHeight > clientHeight];
+    update(this.#host, { tabindex: overflows ? 0 : undefined });
+    if (!overflows || !drawing || this.#followed.length === 0) return;
+    const scale = scrollHeight / drawing.height;
+    const top = scale * topShowing(this.#followed, drawing, scrollTop / scale, clientHeight / scale);
+    this.#host.scrollTo({ top, behavior: prefersReducedMotion() ? "instant" : "smooth" });
   }
 
   #dragStart(target: Element): { source: Element; moves: boolean } | undefined {

@@ -20,6 +20,16 @@ use kubeloupe_engine::picture::Point;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// What the stage keeps in view, if a step changes it: the worker, the queues, and then the objects.
+const ACTING_GROUPS: [&str; 6] = [
+    "check:*",
+    "attemptToDelete:*",
+    "attemptToOrphan:*",
+    "graphChanges:*",
+    "request:*",
+    "object:*",
+];
+
 #[component]
 pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
     let (stores, shell, cluster, selected) = (use_deletion(), use_shell(), use_cluster(), use_selection());
@@ -140,7 +150,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             <Notices {open} on_open={&on_open} />
             <Stage
                 clip={picture.clip.clone()} label={tr!(lang, graph_title)} {position} {time} playhead={playhead.clone()}
-                selected={Vec::from_iter(ringed)} on_resize={move |size| viewport.set(Some(size))}
+                acting={Vec::from(ACTING_GROUPS.map(String::from))} selected={Vec::from_iter(ringed)} on_resize={move |size| viewport.set(Some(size))}
                 {on_activate} {on_connect} {on_move} on_dismiss={&on_dismiss}
             >
                 {match (picture.content, cluster.source.clone()) {

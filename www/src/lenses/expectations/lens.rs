@@ -1,3 +1,4 @@
+use super::acting::acting_groups;
 use super::charts::{TimeAxis, chart_data};
 use super::examples::{cluster_sets, examples_menu};
 use super::menus::{control_menu, immediate_action};
@@ -21,7 +22,6 @@ use kubeloupe_engine::text::format_clock;
 use kubeloupe_engine::workloads::{caption, conclusion, key_positions, outcome, wait_caption};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
-use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
@@ -48,16 +48,8 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
     let (position, length, complete) = (session.position(), session.length(), comparison.is_complete());
     use_source_name(Lens::Expectations, source_name(&comparison, lang));
     let clip = use_clip(&comparison.motion, *viewport, lang);
-    let (root, (run, caption)) = (use_node_ref(), caption_text(&comparison, lang));
-    let is_stacked = session.runs().len() > 1 && viewport.is_some_and(ExpectationsPicture::is_stacked);
-    use_effect_with(
-        (root.clone(), is_stacked, run, position),
-        |(root, is_stacked, run, _)| {
-            if *is_stacked {
-                scroll_to_run(root, *run);
-            }
-        },
-    );
+    let (run, caption) = caption_text(&comparison, lang);
+    let acting = acting_groups(&comparison, run);
     let steps = (state.revision, length, complete);
     let marks = use_memo(steps, |_| Vec::from_iter(key_positions(session)));
     let charts = use_memo(
@@ -115,7 +107,7 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
         _ => Default::default(),
     };
     html! {
-        <@{main} ref={root} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
+        <@{main} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
             <div class="toolbar">
                 {examples_menu(&state, &sets, show.reform(|()| Some(Overlay::Settings)), lang)}
                 {drawer_button(Overlay::Settings, tr!(lang, expectations_settings))}
@@ -128,7 +120,7 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
                 <p class="outcome spoiler">{complete.then(|| outcome_text(&comparison, lang))}</p>
             </div>
             <Stage
-                clip={clip.clone()} label={tr!(lang, expectations_picture)} {position} {time} {selected} playhead={playhead.clone()}
+                clip={clip.clone()} label={tr!(lang, expectations_picture)} {position} {time} {acting} {selected} playhead={playhead.clone()}
                 on_resize={move |size| setter.set(Some(size))} {on_activate} on_dismiss={close}
             >
                 {content}
@@ -172,17 +164,6 @@ fn use_clip(motion: &Rc<Motion>, viewport: Option<Viewport>, lang: Lang) -> Opti
         _ => clip = Clip::from_drawing(picture.draw(scenes)),
     }
     Some(shown.insert((motion.clone(), picture, clip.into())).2.clone())
-}
-
-/// Shows one of two stacked runs, unless it already fills most of the stage.
-fn scroll_to_run(root: &NodeRef, run: usize) -> Option<()> {
-    let stage = root.cast::<Element>()?.query_selector(".stage-picture").ok()??;
-    let half = stage.scroll_height() / 2;
-    let shown = usize::from(stage.scroll_top() + stage.client_height() / 2 > half);
-    if shown != run {
-        stage.set_scroll_top(if run == 0 { 0 } else { half });
-    }
-    Some(())
 }
 
 fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {

@@ -1,5 +1,6 @@
 //! The ReplicaSet controller with and without expectations.
 
+mod acting;
 mod charts;
 mod examples;
 mod lens;

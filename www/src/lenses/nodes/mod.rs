@@ -1,5 +1,6 @@
 //! The Nodes lens. It simulates a scenario to its end, and shows any moment of the engine's record of it.
 
+mod acting;
 mod charts;
 mod cluster_form;
 mod event_log;

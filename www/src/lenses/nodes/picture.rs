@@ -1,4 +1,5 @@
 use super::StateProps;
+use super::acting::acting_groups;
 use super::fault_menu::FaultMenu;
 use super::prompt::NodesPrompt;
 use super::state::{FaultKind, FaultTarget, NodesState, Report};
@@ -80,6 +81,9 @@ pub fn Picture(props: &Props) -> Html {
     let caption = caption
         .map(|report| text::caption(lang, state, report))
         .unwrap_or_default();
+    let acting = report
+        .as_ref()
+        .map(|report| acting_groups(report, time, &caption, lang));
     html! {
         <>
         <Stage
@@ -87,6 +91,7 @@ pub fn Picture(props: &Props) -> Html {
             label={tr!(lang, nodes_picture)}
             position={state.position_of(time)}
             {time}
+            acting={acting.unwrap_or_default()}
             selected={Vec::from_iter(open.map(|menu| menu.1.id()))}
             playhead={playhead.clone()}
             on_resize={move |viewport| resize.set(Some(viewport))}
