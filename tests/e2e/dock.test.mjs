@@ -123,7 +123,8 @@ for (const [lens, caption, key, width, height] of [
     const page = await open(t, lens, { viewport: { width, height } });
     while (!(await dock(page).locator(".dock-caption").textContent()).includes(caption)) await next(page);
     const isInView = async () => {
-      const [part, view] = [await stage(page).locator(`[data-key="${key}"]`).boundingBox(), await stage(page).boundingBox()];
+      const part = await stage(page).locator(`[data-key="${key}"]`).boundingBox();
+      const view = await stage(page).boundingBox();
       const middle = part.y + part.height / 2;
       return middle > view.y && middle < view.y + view.height;
     };

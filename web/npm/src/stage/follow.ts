@@ -11,11 +11,11 @@ const MARGIN = 10;
 export function matchingKeys(patterns: string[], before: Drawing | undefined, after: Drawing): string[] {
   const earlier = new Map((before ?? after).groups.map((group) => [group.key, group]));
   const hasChanged = ({ key, shapes }: Group) => JSON.stringify(shapes) !== JSON.stringify(earlier.get(key)?.shapes);
-  return patterns.flatMap((pattern) =>
-    pattern.endsWith("*")
-      ? after.groups.flatMap((group) => (group.key.startsWith(pattern.slice(0, -1)) && hasChanged(group) ? group.key : []))
-      : pattern,
-  );
+  return patterns.flatMap((pattern) => {
+    if (!pattern.endsWith("*")) return pattern;
+    const groups = after.groups.filter((group) => group.key.startsWith(pattern.slice(0, -1)) && hasChanged(group));
+    return groups.map(({ key }) => key);
+  });
 }
 
 /** Moves a view of this `height` from `top`, so that it shows the groups. Earlier ones take precedence. */
