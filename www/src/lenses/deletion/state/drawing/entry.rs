@@ -56,7 +56,7 @@ impl Drawing {
     }
 
     pub(super) fn set_document(&mut self, document: Document) {
-        self.objects = document.objects.len();
+        self.objects = document.object_count();
         self.document = Some(Document {
             title: self.title.clone(),
             ..document
