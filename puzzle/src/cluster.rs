@@ -2,7 +2,7 @@
 
 use crate::format::ChildKind;
 use kubeloupe_core::apiserver::{self, ApiServer, Create, Request, Response, Target, Verb};
-use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, ObjectMeta, OwnerReference, Time};
+use kubeloupe_core::object::{Facts, List, Name, Object, ObjectKey, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sim::{Actor, Effect, Effects, Schedule, World};
 use kubeloupe_engine::lesson::LessonError;
 use kubeloupe_formats::scenario::Scenario;
@@ -65,15 +65,7 @@ impl Cluster {
         let mut cluster = collector_world.cluster().clone();
         let child_kind =
             child_kind.and_then(|child_kind| cluster.kind_named((child_kind.group(), child_kind.name())));
-        let child_key = child_kind.map(|kind| ObjectKey {
-            kind,
-            namespace: if cluster.kinds.get(kind).is_namespaced() {
-                object_key.namespace
-            } else {
-                Name::EMPTY
-            },
-            name: object_key.name,
-        });
+        let is_child_namespaced = child_kind.is_some_and(|kind| cluster.kinds.get(kind).is_namespaced());
         let names = Arc::make_mut(&mut cluster.names);
         let owner_label_value = format!(
             "{}.{}",
@@ -84,11 +76,22 @@ impl Cluster {
             let too_long_message = |lang| tr!(lang, puzzle_name_too_long, max = MAX_LABEL_VALUE_LENGTH - 1);
             return Err(LessonError::new("objects[0].metadata.name", too_long_message));
         }
-        let prefix = format!("{}-", names.text(object_key.name));
+        let qualified_name = names.intern(&owner_label_value);
+        // Objects in different namespaces can have one name, so the name of a cluster-scoped child includes the namespace.
+        let (namespace, name) = match is_child_namespaced {
+            true => (object_key.namespace, object_key.name),
+            false => (Name::EMPTY, qualified_name),
+        };
+        let child_key = child_kind.map(|kind| ObjectKey {
+            kind,
+            namespace,
+            name,
+        });
+        let prefix = format!("{}-", names.text(name));
         Ok(Cluster {
             finalizer: names.intern(FINALIZER),
             backup_finalizer: names.intern(BACKUP_FINALIZER),
-            owner_label: (names.intern(OWNER_LABEL), names.intern(&owner_label_value)),
+            owner_label: (names.intern(OWNER_LABEL), qualified_name),
             name_prefix: names.intern(&prefix),
             tables: cluster.into(),
             collector_world,
@@ -112,6 +115,11 @@ impl Cluster {
 
     pub(crate) fn api_version(&self, key: ObjectKey) -> Name {
         self.tables().kinds.get(key.kind).preferred_api_version()
+    }
+
+    /// The `namespace.name` of the reconciled object.
+    pub(crate) fn qualified_name(&self) -> String {
+        self.text(self.owner_label.1)
     }
 
     /// Whether the object has the label of the operator's children.
@@ -163,6 +171,14 @@ impl Cluster {
         }
     }
 
+    /// The request that creates an object that has the child's name, but belongs to someone else.
+    pub(crate) fn foreign_create_request(&self) -> Option<Request> {
+        let key = self.child_key?;
+        let mut body = self.child_create_body(key, None, false);
+        body.object.meta.labels = List::EMPTY;
+        Some(self.request(key, Verb::Create(body.into())))
+    }
+
     pub(crate) fn send(&self, api: &mut ApiServer, actor: Actor, request: &Request) -> Response {
         api.handle(
             &mut self.tables.borrow_mut(),
@@ -178,12 +194,12 @@ impl Cluster {
     /// The collector starts afresh for each write. Its behaviour then depends only on the stored objects, so a search
     /// need not compare its queues and graph.
     pub(crate) fn next_collector_write(&self, api: &ApiServer) -> Option<Request> {
-        let has_work = match api.get(&self.object_key) {
-            Some(object) => object.meta.has_finalizer(Name::FOREGROUND_DELETION),
-            None => api
-                .objects()
-                .any(|object| !object.meta.owner_references.is_empty()),
-        };
+        let owner = api.get(&self.object_key).map(|object| &object.meta);
+        let mut references = api
+            .objects()
+            .flat_map(|object| object.meta.owner_references.iter());
+        let has_work = owner.is_some_and(|owner| owner.has_finalizer(Name::FOREGROUND_DELETION))
+            || references.any(|reference| owner.is_none_or(|owner| owner.uid != reference.uid));
         if !has_work {
             return None;
         }

@@ -17,7 +17,7 @@ pub(crate) enum Failure {
     DuplicateBuckets,
     /// Two children exist.
     DuplicateChildren,
-    /// The operator creates the child twice while the object is Terminating.
+    /// The operator creates the child twice while the object is Terminating, although it could know the second time.
     RecreatedChild,
     /// The operator deletes an object that is not its child.
     ForeignDeletion,
@@ -25,6 +25,8 @@ pub(crate) enum Failure {
     DroppedFinalizer,
     /// The operator deletes the bucket or the child of an object that is not being deleted.
     EarlyCleanup,
+    /// The API server refuses a write of the operator as invalid. It counts only if it is the puzzle's goal.
+    InvalidWrite,
     /// A line uses the object, although it is missing or has not been read.
     MissingObject,
     /// The object never gets its bucket or its child.

@@ -98,7 +98,7 @@ impl FailureDetector {
 /// The failure that this state would be if it lasted or recurred forever.
 pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> {
     let (cluster, spec) = (&game.level.cluster, &game.level.spec);
-    let has_child = state.api.objects().any(|object| cluster.is_child(object));
+    let has_child = state.stored_child(cluster).is_some();
     let has_bucket = !state.buckets.is_empty();
     let object = state.api.get(&cluster.object_key);
     let is_busy = !state.pending_events.is_empty() || object.is_none() && game.next_line(state).is_some();
@@ -112,6 +112,8 @@ pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> 
                 .any(|&name| meta.has_finalizer(name))
                 .then_some(Failure::StuckDeletion)
         }
+        // The operator can only report the conflict.
+        Some(_) if state.is_name_taken(cluster) => None,
         Some(_) => (spec.bucket.is_some() && !has_bucket || spec.child.is_some() && !has_child)
             .then_some(Failure::NeverProvisioned),
     };

@@ -56,6 +56,9 @@ pub(crate) struct Spec {
     /// Whether watch events for the object and for the child can overtake each other.
     #[serde(default)]
     pub separate_watches: bool,
+    /// What Check tries in addition to the moves that Break it offers.
+    #[serde(default)]
+    pub check: Vec<Hazard>,
     /// The failure that the learner must cause. Without it, any failure counts.
     pub goal: Option<Failure>,
     /// The reconciler, one statement on each line.
@@ -132,6 +135,10 @@ pub(crate) enum Action {
     AddFinalizer,
     /// The backup controller removes its finalizer.
     RemoveFinalizer,
+    /// A user deletes the child, once it exists.
+    DeleteChild,
+    /// Once the object is gone, a user creates it again. It has a new UID and no finalizers.
+    Recreate,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -142,6 +149,35 @@ pub(crate) enum Fault {
     Crash,
     /// A call to the cloud fails without effect.
     CloudError,
+    /// A write takes effect, but the operator gets an error.
+    LostResponse,
+}
+
+/// Something that can happen in a real cluster, and that a fix must withstand.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Hazard {
+    /// Each of the others that applies to the puzzle.
+    All,
+    /// The object starts without the operator's finalizer, its bucket and its child.
+    EmptyStart,
+    /// While the child's name is free, a user creates an unrelated object with that name.
+    NameTaken,
+    /// The operator crashes and restarts.
+    Crash,
+    /// A call to the cloud fails without effect.
+    CloudError,
+    /// A write takes effect, but the operator gets an error.
+    LostResponse,
+    /// A user deletes the child.
+    DeleteChild,
+    /// A user creates the object again after it is gone.
+    Recreate,
+    /// Another controller adds its finalizer, and removes it during the deletion.
+    SecondFinalizer,
+    /// Watch events for the object and for the child overtake each other.
+    SeparateWatches,
 }
 
 impl Action {

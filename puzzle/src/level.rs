@@ -2,7 +2,8 @@
 
 use crate::cluster::{BACKUP_FINALIZER, Cluster};
 use crate::failure::Failure;
-use crate::format::{Action, Fault, Spec};
+use crate::format::{Action, BucketStart, ChildStart, Fault, Spec};
+use crate::hazards::Hazards;
 use crate::program::{Program, Statement};
 use crate::state::State;
 use crate::syntax::Vocabulary;
@@ -32,6 +33,9 @@ pub(crate) struct Level {
     pub cluster: Cluster,
     /// The state before the first move.
     pub initial_state: State,
+    /// The reconciled object, as a user creates it again after it is gone.
+    pub new_object: Object,
+    pub hazards: Hazards,
     /// The faulty program that the learner starts with.
     pub program: Program,
     /// The statements that the learner can add to the program.
@@ -77,8 +81,13 @@ impl Level {
         let spec: Spec = parse_at("puzzle", &tree["puzzle"])?;
         validate(&spec)?;
         let cluster = Cluster::new(&scenario, spec.child.map(|child| child.kind))?;
-        let initial_state = State::initial(&cluster, &scenario.objects[0], &spec)?;
-        check_deletion_can_finish(&spec, &cluster, &scenario.objects[0])?;
+        let (object, has_bucket) = (&scenario.objects[0], spec.bucket == Some(BucketStart::Exists));
+        let child = spec.child.map_or(ChildStart::Missing, |child| child.start);
+        let initial_state = State::initial(&cluster, object, child, has_bucket)?;
+        check_deletion_can_finish(&spec, &cluster, object)?;
+        let hazards = Hazards::new(&spec, &cluster, object)?;
+        let mut new_object = Object::clone(object);
+        new_object.meta.finalizers = Default::default();
         let vocabulary = Vocabulary {
             variable: spec.variable.clone().unwrap_or_else(|| "obj".to_owned()),
             object_name: cluster.text(cluster.object_key.name),
@@ -109,6 +118,8 @@ impl Level {
             vocabulary,
             cluster,
             initial_state,
+            new_object,
+            hazards,
             program,
             palette,
             fixes,
@@ -211,15 +222,18 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
     if spec.separate_watches && spec.child.is_none() {
         return needs_field_error("separateWatches", "puzzle.child");
     }
-    if spec.actions.contains(&Action::ReuseName) && spec.child.is_none() {
+    let needs_child = |action: &Action| matches!(action, Action::ReuseName | Action::DeleteChild);
+    if spec.actions.iter().any(needs_child) && spec.child.is_none() {
         return needs_field_error("actions", "puzzle.child");
     }
     let deletion_index = spec.actions.iter().position(|action| action.is_deletion());
     let actions_before_deletion = &spec.actions[..deletion_index.unwrap_or(spec.actions.len())];
-    if actions_before_deletion.contains(&Action::ReuseName) {
-        return field_error("actions", &|lang| {
-            tr!(lang, puzzle_reuse_before_deletion).to_owned()
-        });
+    for (action, name) in [(Action::ReuseName, "reuseName"), (Action::Recreate, "recreate")] {
+        if actions_before_deletion.contains(&action) {
+            return field_error("actions", &|lang| {
+                tr!(lang, puzzle_action_before_deletion, action = name)
+            });
+        }
     }
     Ok(())
 }

@@ -8,21 +8,26 @@
 //! - The operator manages a *bucket*, which stands for any resource outside the cluster, or a *child* object, or both.
 //! - A *move* is one step of the operator, its watch, the garbage collector or a user. The messages and the docs call a
 //!   sequence of moves an *order*.
+//! - The player has two phases. In *Break it*, the learner chooses among the *offered* moves. *Check* searches those, and
+//!   also the level's *hazards*, such as a crash that Break it does not offer.
 //! - The *fair* move of a state is the move that follows if no user acts, nothing goes wrong and no watch event is
 //!   delayed.
 
 #[macro_use]
 extern crate kubeloupe_formats;
 
+mod actions;
 mod captions;
 mod cluster;
 mod failure;
 mod failure_detector;
 mod format;
 mod go;
+mod hazards;
 mod level;
 mod moves;
 mod operator;
+mod order;
 mod picture;
 mod program;
 mod report;

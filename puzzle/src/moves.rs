@@ -3,12 +3,10 @@
 
 use crate::format::{Action, Fault};
 use crate::level::Level;
-use crate::operator;
-use crate::program::Program;
+use crate::program::{Program, Statement};
 use crate::report::{Call, MoveEvent, MoveReport};
-use crate::state::{State, sort_by_creation, triggers_reconcile};
-use kubeloupe_core::apiserver::{DeleteOptions, Patch, Policy, Request, Verb};
-use kubeloupe_core::object::List;
+use crate::state::{Reconcile, State, sort_by_creation, triggers_reconcile};
+use crate::{actions, operator};
 use kubeloupe_core::sim::{Actor, Change};
 use serde::{Deserialize, Serialize};
 
@@ -20,7 +18,8 @@ pub(crate) const MAX_PENDING_EVENTS: usize = 4;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Move {
-    /// The operator runs its next line.
+    /// The operator runs one line, and first takes the object from its queue if necessary. Saved orders use this move, but
+    /// it is not offered.
     Run,
     /// The operator receives the oldest watch event.
     Deliver,
@@ -38,7 +37,47 @@ pub enum Move {
     /// The operator runs its next line, and the cloud returns an error.
     #[serde(rename = "fail")]
     FailCloudCall,
+    /// The operator takes the object from its work queue. From then on, an event queues it again.
+    #[serde(rename = "take")]
+    Dequeue,
+    /// The operator runs its next line, and stops before the next call. The lines between use only its variables, so no
+    /// other move can change their result.
+    #[serde(rename = "call")]
+    RunToCall,
+    /// The operator runs its next line, a write, and the response is lost.
+    #[serde(rename = "lose")]
+    LoseResponse,
+    /// The run starts without the operator's finalizer, the bucket and the child.
+    #[serde(rename = "startEmpty")]
+    StartEmpty,
+    /// A user creates an unrelated object with the child's name.
+    #[serde(rename = "takeName")]
+    TakeName,
+    /// A user deletes the child.
+    #[serde(rename = "deleteChild")]
+    DeleteChild,
+    /// A user creates the object again.
+    Recreate,
+    /// The backup controller adds its finalizer.
+    #[serde(rename = "addFinalizer")]
+    AddFinalizer,
+    /// The backup controller removes its finalizer.
+    #[serde(rename = "removeFinalizer")]
+    RemoveFinalizer,
 }
+
+/// The moves that Break it can offer, in the order of their buttons.
+const OFFERED_MOVES: [Move; 9] = [
+    Move::Dequeue,
+    Move::RunToCall,
+    Move::Deliver,
+    Move::DeliverOutOfOrder,
+    Move::CollectGarbage,
+    Move::PerformAction,
+    Move::Crash,
+    Move::FailCloudCall,
+    Move::LoseResponse,
+];
 
 /// A level with the program that its operator runs.
 #[derive(Clone, Copy)]
@@ -48,101 +87,167 @@ pub(crate) struct Game<'a> {
 }
 
 impl Game<'_> {
-    /// The possible moves, in the order of their buttons in the player UI.
+    /// The possible moves that Break it offers, in the order of their buttons.
     pub(crate) fn possible_moves(self, state: &State) -> Vec<Move> {
-        if state.failure.is_some() {
-            return Vec::new();
-        }
-        if state.pending_events.len() >= MAX_PENDING_EVENTS {
-            return vec![Move::Deliver];
-        }
-        let candidates = [
-            Move::Run,
-            Move::Deliver,
-            Move::DeliverOutOfOrder,
-            Move::CollectGarbage,
-            Move::PerformAction,
-            Move::Crash,
-            Move::FailCloudCall,
-        ];
-        candidates
-            .into_iter()
-            .filter(|&candidate| self.is_possible(state, candidate))
-            .collect()
+        let mut moves = OFFERED_MOVES.to_vec();
+        moves.retain(|&candidate| self.is_offered(state, candidate) && self.is_ready(state, candidate));
+        moves
+    }
+
+    /// The possible moves that only Check makes.
+    pub(crate) fn hazard_moves(self, state: &State) -> impl Iterator<Item = Move> {
+        let moves = self.level.hazards.moves().iter().copied();
+        moves.filter(move |&candidate| {
+            !self.is_offered(state, candidate) && self.is_possible(state, candidate)
+        })
     }
 
     /// The move that follows if no user acts, nothing goes wrong and no watch event is delayed.
     pub(crate) fn fair_move(self, state: &State) -> Option<Move> {
-        let mut candidates = [Move::Deliver, Move::CollectGarbage, Move::Run].into_iter();
-        candidates.find(|&candidate| state.failure.is_none() && self.is_possible(state, candidate))
+        let mut candidates = [
+            Move::Deliver,
+            Move::CollectGarbage,
+            Move::Dequeue,
+            Move::RunToCall,
+        ]
+        .into_iter();
+        candidates.find(|&candidate| self.is_ready(state, candidate))
     }
 
-    /// The index of the line that [`Move::Run`] runs. It is 0 if a reconcile is queued but has not started.
+    /// The index of the line that runs next. It is 0 if a reconcile is queued but has not started.
     pub(crate) fn next_line(self, state: &State) -> Option<usize> {
         let line = state.reconcile.as_ref().map(|reconcile| reconcile.line);
         line.or(state.queued.then_some(0))
             .filter(|&line| line < self.program.0.len())
     }
 
-    fn is_possible(self, state: &State, next_move: Move) -> bool {
-        let Level { cluster, spec, .. } = self.level;
-        let available_fault = spec.fault.filter(|_| !state.fault_injected);
+    /// What a user or the backup controller does in this move.
+    pub(crate) fn action(self, state: &State, next_move: Move) -> Option<Action> {
         match next_move {
-            Move::Run => self.next_line(state).is_some(),
+            Move::PerformAction => self.level.spec.actions.get(state.actions_done).copied(),
+            Move::TakeName => Some(Action::ReuseName),
+            Move::DeleteChild => Some(Action::DeleteChild),
+            Move::Recreate => Some(Action::Recreate),
+            Move::AddFinalizer => Some(Action::AddFinalizer),
+            Move::RemoveFinalizer => Some(Action::RemoveFinalizer),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_possible(self, state: &State, next_move: Move) -> bool {
+        (self.is_offered(state, next_move) || self.allows_hazard(state, next_move))
+            && self.is_ready(state, next_move)
+    }
+
+    /// Whether the level allows the move in Break it.
+    fn is_offered(self, state: &State, next_move: Move) -> bool {
+        let spec = &self.level.spec;
+        match next_move.fault() {
+            Some(fault) => spec.fault == Some(fault) && !state.fault_injected,
+            None if next_move == Move::DeliverOutOfOrder => spec.separate_watches,
+            None => next_move == Move::Run || OFFERED_MOVES.contains(&next_move),
+        }
+    }
+
+    /// Whether the move can happen in this state, if the level allows it.
+    fn is_ready(self, state: &State, next_move: Move) -> bool {
+        if state.failure.is_some()
+            || state.pending_events.len() >= MAX_PENDING_EVENTS && next_move != Move::Deliver
+        {
+            return false;
+        }
+        let Level { cluster, spec, .. } = self.level;
+        let statement = self.next_line(state).map(|line| self.program.0[line].statement);
+        let object = || state.api.get(&cluster.object_key).map(|object| &object.meta);
+        let has_backup_finalizer = |is_deleting, expected| {
+            object().is_some_and(|meta| {
+                meta.is_deleting() == is_deleting && meta.has_finalizer(cluster.backup_finalizer) == expected
+            })
+        };
+        match next_move {
+            Move::Run => statement.is_some(),
+            Move::Dequeue => statement.is_some() && state.reconcile.is_none(),
+            Move::RunToCall => state.reconcile.is_some(),
             Move::Deliver => !state.pending_events.is_empty(),
-            Move::DeliverOutOfOrder => spec.separate_watches && state.out_of_order_event_index().is_some(),
+            Move::DeliverOutOfOrder => state.out_of_order_event_index().is_some(),
             Move::CollectGarbage => state.next_collector_write(cluster).is_some(),
-            Move::PerformAction => spec.actions.get(state.actions_done).is_some_and(|&action| {
-                let mut keys = cluster.child_key.iter().chain([&cluster.object_key]);
-                action != Action::ReuseName || keys.all(|key| state.api.get(key).is_none())
-            }),
-            Move::Crash => available_fault == Some(Fault::Crash),
-            Move::FailCloudCall => {
-                let calls_cloud = |line: usize| self.program.0[line].statement.calls_cloud();
-                available_fault == Some(Fault::CloudError) && self.next_line(state).is_some_and(calls_cloud)
+            Move::PerformAction => (self.action(state, next_move))
+                .is_some_and(|action| actions::is_ready(self.level, state, action)),
+            Move::Crash => true,
+            Move::FailCloudCall => statement.is_some_and(Statement::calls_cloud),
+            Move::LoseResponse => {
+                statement.is_some_and(Statement::is_write) && operator::is_at_call(self, state)
             }
+            Move::StartEmpty => !state.has_moved,
+            Move::TakeName => cluster.child_key.is_some_and(|key| state.api.get(&key).is_none()),
+            Move::DeleteChild => object().is_some() && state.stored_child(cluster).is_some(),
+            // The level's remaining actions are meant for the old object.
+            Move::Recreate => {
+                let remaining_actions = &spec.actions[state.actions_done..];
+                object().is_none()
+                    && remaining_actions
+                        .iter()
+                        .all(|&action| action == Action::ReuseName)
+            }
+            Move::AddFinalizer => has_backup_finalizer(false, false),
+            Move::RemoveFinalizer => has_backup_finalizer(true, true),
         }
     }
 
     /// Returns `None`, and changes nothing, if the move is not possible.
     pub(crate) fn apply(self, state: &mut State, next_move: Move) -> Option<MoveReport> {
-        if !self.possible_moves(state).contains(&next_move) {
+        if !self.is_possible(state, next_move) {
             return None;
         }
-        let cluster = &self.level.cluster;
-        state.fault_injected |= matches!(next_move, Move::Crash | Move::FailCloudCall);
-        let (event, request) = match next_move {
-            Move::Run | Move::FailCloudCall => {
-                return Some(operator::run_line(
-                    cluster,
-                    self.program,
-                    state,
-                    next_move == Move::FailCloudCall,
-                ));
+        let is_offered = self.is_offered(state, next_move);
+        let report = self.make_move(state, next_move);
+        state.has_moved = true;
+        state.fault_injected |= is_offered && next_move.fault().is_some();
+        state.hazard_count += u8::from(!is_offered && next_move.is_limited_hazard());
+        report
+    }
+
+    fn make_move(self, state: &mut State, next_move: Move) -> Option<MoveReport> {
+        let Level { cluster, hazards, .. } = self.level;
+        let mut request = None;
+        let event = match next_move {
+            Move::Run | Move::RunToCall | Move::FailCloudCall | Move::LoseResponse => {
+                return Some(operator::run(self, state, next_move));
             }
-            Move::Deliver => (self.deliver_event(state, 0)?, None),
-            Move::DeliverOutOfOrder => (
-                self.deliver_event(state, state.out_of_order_event_index()?)?,
-                None,
-            ),
-            Move::CollectGarbage => (
-                MoveEvent::CollectorWrote,
-                Some((
+            Move::Dequeue => {
+                (state.queued, state.reconcile) = (false, Some(Reconcile::default()));
+                MoveEvent::Dequeued
+            }
+            Move::Deliver => self.deliver_event(state, 0)?,
+            Move::DeliverOutOfOrder => self.deliver_event(state, state.out_of_order_event_index()?)?,
+            Move::CollectGarbage => {
+                request = Some((
                     Actor::GarbageCollector,
                     state.next_collector_write(cluster)?.clone(),
-                )),
-            ),
-            Move::PerformAction => {
-                let action = self.level.spec.actions[state.actions_done];
-                state.actions_done += 1;
-                (
-                    MoveEvent::ActionPerformed(action),
-                    Some((Actor::Client, self.action_request(state, action))),
-                )
+                ));
+                MoveEvent::CollectorWrote
             }
             Move::Crash => {
                 state.restart_operator(cluster);
-                (MoveEvent::Crashed, None)
+                MoveEvent::Crashed
+            }
+            Move::StartEmpty => {
+                *state = hazards.empty_start.clone();
+                MoveEvent::StartedEmpty
+            }
+            Move::TakeName
+            | Move::PerformAction
+            | Move::DeleteChild
+            | Move::Recreate
+            | Move::AddFinalizer
+            | Move::RemoveFinalizer => {
+                let action = self.action(state, next_move)?;
+                request = Some((Actor::Client, actions::request(self.level, state, action)?));
+                state.actions_done += usize::from(next_move == Move::PerformAction);
+                if action == Action::Recreate {
+                    (state.status_bucket, state.children_created_while_terminating) = (None, 0);
+                }
+                MoveEvent::ActionPerformed(action)
             }
         };
         let call = request.map(|(actor, request)| Call {
@@ -168,45 +273,15 @@ impl Game<'_> {
         state.queued |= triggers_reconcile(cluster, &snapshot.object);
         Some(MoveEvent::Delivered(change, snapshot))
     }
+}
 
-    fn action_request(self, state: &State, action: Action) -> Request {
-        let cluster = &self.level.cluster;
-        let delete = |policy| {
-            Verb::Delete(DeleteOptions {
-                policy: Some(policy),
-                ..DeleteOptions::default()
-            })
-        };
-        let verb = match action {
-            Action::Delete => delete(Policy::Background),
-            Action::DeleteForeground => delete(Policy::Foreground),
-            Action::Edit => Verb::Patch(Box::new(Patch {
-                // `touches` forces a write. It stands for a change to the spec, which is not simulated.
-                touches: true,
-                ..Patch::default()
-            })),
-            Action::ReuseName => {
-                let key = cluster.child_key.unwrap_or(cluster.object_key);
-                let mut body = cluster.child_create_body(key, None, false);
-                // Without the owner label, the new object is not one of the operator's children.
-                body.object.meta.labels = List::EMPTY;
-                return cluster.request(key, Verb::Create(body.into()));
-            }
-            // The backup controller has no race: it reads the stored finalizers, and adds or removes only its own.
-            Action::AddFinalizer | Action::RemoveFinalizer => {
-                let stored_meta = state.api.get(&cluster.object_key).map(|object| &object.meta);
-                let finalizers = stored_meta
-                    .iter()
-                    .flat_map(|meta| meta.finalizers.iter().copied());
-                let other_finalizers = finalizers.filter(|&name| name != cluster.backup_finalizer);
-                let own_finalizer = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
-                Verb::Patch(Box::new(Patch {
-                    finalizers: Some(other_finalizers.chain(own_finalizer).collect()),
-                    resource_version: stored_meta.map(|meta| meta.resource_version),
-                    ..Patch::default()
-                }))
-            }
-        };
-        cluster.request(cluster.object_key, verb)
+impl Move {
+    fn fault(self) -> Option<Fault> {
+        match self {
+            Move::Crash => Some(Fault::Crash),
+            Move::FailCloudCall => Some(Fault::CloudError),
+            Move::LoseResponse => Some(Fault::LostResponse),
+            _ => None,
+        }
     }
 }

@@ -3,20 +3,65 @@
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
-use crate::program::{Condition, Exit, Program, ReadSource, Statement, WriteMethod};
+use crate::moves::{Game, Move};
+use crate::program::{Condition, Exit, ReadSource, Statement, WriteMethod};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{BucketId, ObjectSnapshot, Reconcile, State};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
 use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::sim::Actor;
 
-/// Runs the next line. If `cloud_fails` is set, the line must be a call to the cloud, and that call returns an error.
-pub(crate) fn run_line(
-    cluster: &Cluster,
-    program: &Program,
+/// Makes one of the moves that run lines.
+pub(crate) fn run(game: Game<'_>, state: &mut State, next_move: Move) -> MoveReport {
+    let (line, result, mut exit, call) = run_line(game, state, next_move);
+    let mut later_lines = Vec::new();
+    while next_move == Move::RunToCall
+        && exit.is_none()
+        && state.failure.is_none()
+        && !is_at_call(game, state)
+    {
+        let (line, result, line_exit, _) = run_line(game, state, next_move);
+        later_lines.push((line, result));
+        exit = line_exit;
+    }
+    MoveReport {
+        event: MoveEvent::LineRan {
+            line,
+            result,
+            later_lines,
+            exit,
+        },
+        call,
+    }
+}
+
+/// Whether the next line of the reconcile in progress uses more than its variables.
+pub(crate) fn is_at_call(game: Game<'_>, state: &State) -> bool {
+    let Some(variables) = &state.reconcile else {
+        return false;
+    };
+    let object = variables.object.as_ref().map(|snapshot| &snapshot.object.meta);
+    let has_finalizer = object.map(|meta| meta.has_finalizer(game.level.cluster.finalizer));
+    match game.program.0[variables.line].statement {
+        Statement::If(condition) | Statement::ExitIf(condition, _) => {
+            condition == Condition::ExpectationsPending
+        }
+        Statement::Exit(_) => false,
+        Statement::AddFinalizer(_) => has_finalizer == Some(false),
+        Statement::RemoveFinalizer(_) => has_finalizer == Some(true),
+        Statement::UpdateStatus => object.is_some() && variables.bucket.is_some(),
+        Statement::DeleteChild { by_uid: true } => variables.child.is_some(),
+        _ => true,
+    }
+}
+
+/// Runs the next line. Returns its index, its result, how it ended the reconcile, and its request.
+fn run_line(
+    game: Game<'_>,
     state: &mut State,
-    cloud_fails: bool,
-) -> MoveReport {
+    next_move: Move,
+) -> (usize, LineResult, Option<Exit>, Option<Call>) {
+    let (cluster, program) = (&game.level.cluster, game.program);
     let variables = state.reconcile.take().unwrap_or_else(|| {
         state.queued = false;
         Reconcile::default()
@@ -29,10 +74,19 @@ pub(crate) fn run_line(
         variables,
         call: None,
     };
-    let result = match cloud_fails {
-        true => LineResult::Error,
-        false => operator.execute(statement).unwrap_or(LineResult::NoObject),
+    let result = match next_move {
+        Move::FailCloudCall => Some(LineResult::Error),
+        Move::LoseResponse => operator.execute(statement).and(Some(LineResult::ResponseLost)),
+        _ => operator.execute(statement),
     };
+    let result = result.unwrap_or(LineResult::NoObject);
+    let is_invalid =
+        (operator.call.as_ref()).is_some_and(|call| call.response.reason() == Some(Reason::Invalid));
+    operator.fail_if(result == LineResult::NoObject, Failure::MissingObject);
+    operator.fail_if(
+        is_invalid && game.level.spec.goal == Some(Failure::InvalidWrite),
+        Failure::InvalidWrite,
+    );
     let Operator {
         mut variables, call, ..
     } = operator;
@@ -41,19 +95,13 @@ pub(crate) fn run_line(
         _ => line + 1,
     };
     let exit = match (statement, result) {
-        (_, LineResult::Error) => Some(Exit::Requeue),
+        (_, LineResult::Error | LineResult::ResponseLost) => Some(Exit::Requeue),
         (Statement::Exit(exit) | Statement::ExitIf(_, exit), LineResult::Done) => Some(exit),
         _ => (variables.line == program.0.len()).then_some(Exit::Return),
     };
-    if result == LineResult::NoObject {
-        state.failure = Some(Failure::MissingObject);
-    }
     state.queued |= exit == Some(Exit::Requeue);
     state.reconcile = exit.is_none().then_some(variables);
-    MoveReport {
-        event: MoveEvent::LineRan { line, result, exit },
-        call,
-    }
+    (line, result, exit, call)
 }
 
 struct Operator<'a> {
@@ -245,10 +293,18 @@ impl Operator<'_> {
             Verb::Create(self.cluster.child_create_body(key, owner, generate_name).into()),
         );
         if !response.is_success() {
-            return Some(result_ignoring_reason(&response, Reason::AlreadyExists));
+            // No ADDED event follows.
+            self.state.expects_child = false;
+            return Some(match self.state.is_name_taken(self.cluster) {
+                true => LineResult::Error,
+                false => result_ignoring_reason(&response, Reason::AlreadyExists),
+            });
         }
         self.variables.child = self.response_snapshot(&response);
-        self.state.children_created_while_terminating += u8::from(self.is_terminating() == Some(true));
+        let count =
+            self.state.children_created_while_terminating + u8::from(self.is_terminating() == Some(true));
+        // A limit keeps the number of states finite.
+        self.state.children_created_while_terminating = count.min(2);
         let child_count = self
             .state
             .api
@@ -256,10 +312,11 @@ impl Operator<'_> {
             .filter(|object| self.cluster.is_child(object))
             .count();
         self.fail_if(child_count > 1, Failure::DuplicateChildren);
-        // Creating one child while the object is Terminating is allowed, because the deletion can always start just
-        // before the request.
+        // No program can prevent a late child: the deletion can start after the read, and the cache can lag.
+        let copy = self.variables.object.as_ref();
+        let is_late_child = copy.is_some_and(|copy| !copy.object.meta.is_deleting());
         self.fail_if(
-            self.state.children_created_while_terminating > 1,
+            self.state.children_created_while_terminating > 1 && !is_late_child,
             Failure::RecreatedChild,
         );
         Some(LineResult::Done)
@@ -271,11 +328,13 @@ impl Operator<'_> {
             Some(ObjectSnapshot { object, .. }) => (object.key(), Some(object.meta.uid)),
             None => return Some(LineResult::NoEffect),
         };
-        let is_foreign = self
-            .state
-            .api
-            .get(&key)
-            .is_some_and(|stored| !self.cluster.is_child(stored));
+        let stored = self.state.api.get(&key);
+        let is_foreign = stored.is_some_and(|stored| !self.cluster.is_child(stored));
+        let owner_uid = stored.and_then(|stored| Some(stored.meta.owner_references.first()?.uid));
+        // The child of an earlier object with the same name is no longer needed.
+        let is_needed = (self.state.api.get(&self.cluster.object_key)).is_some_and(|object| {
+            !object.meta.is_deleting() && owner_uid.is_none_or(|uid| uid == object.meta.uid)
+        });
         let response = self.send(
             key,
             Verb::Delete(DeleteOptions {
@@ -287,7 +346,7 @@ impl Operator<'_> {
             return Some(result_ignoring_reason(&response, Reason::NotFound));
         }
         self.fail_if(is_foreign, Failure::ForeignDeletion);
-        self.fail_if(self.is_terminating() == Some(false), Failure::EarlyCleanup);
+        self.fail_if(is_needed, Failure::EarlyCleanup);
         Some(LineResult::Done)
     }
 

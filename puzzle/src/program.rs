@@ -141,6 +141,16 @@ impl Statement {
         matches!(self, Statement::CreateBucket { .. } | Statement::DeleteBucket)
     }
 
+    /// Whether the statement can change something in the cluster or in the cloud.
+    pub(crate) fn is_write(self) -> bool {
+        use Statement::*;
+        self.calls_cloud()
+            || matches!(
+                self,
+                AddFinalizer(_) | RemoveFinalizer(_) | CreateChild { .. } | DeleteChild { .. } | UpdateStatus
+            )
+    }
+
     pub(crate) fn needs_bucket(self) -> bool {
         self.calls_cloud()
             || self == Statement::UpdateStatus

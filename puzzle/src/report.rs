@@ -12,17 +12,22 @@ pub(crate) struct MoveReport {
 }
 
 pub(crate) enum MoveEvent {
-    /// `exit` is set if the line ended the reconcile.
+    /// The run starts with a new object, instead of the level's state.
+    StartedEmpty,
+    /// The operator took the object from its work queue.
+    Dequeued,
+    /// `later_lines` are the lines without a call that followed. `exit` is set if the reconcile ended.
     LineRan {
         line: usize,
         result: LineResult,
+        later_lines: Vec<(usize, LineResult)>,
         exit: Option<Exit>,
     },
     /// The operator received a watch event.
     Delivered(Change, ObjectSnapshot),
     /// The garbage collector made a write.
     CollectorWrote,
-    /// The next of the puzzle's scripted actions happened.
+    /// A user or another controller acted.
     ActionPerformed(Action),
     Crashed,
 }
@@ -42,15 +47,19 @@ pub(crate) enum LineResult {
     NoEffect,
     /// The call returned an error, so the reconcile is requeued.
     Error,
+    /// The call was made, but its response was lost, so the reconcile is requeued.
+    ResponseLost,
     /// The line uses the reconciled object, which is missing or has not been read.
     NoObject,
 }
 
 impl MoveReport {
-    /// The index of the line that the move ran.
-    pub(crate) fn line(&self) -> Option<usize> {
-        match self.event {
-            MoveEvent::LineRan { line, .. } => Some(line),
+    /// The indexes of the first and the last line that the move ran.
+    pub(crate) fn lines(&self) -> Option<(usize, usize)> {
+        match &self.event {
+            MoveEvent::LineRan {
+                line, later_lines, ..
+            } => Some((*line, later_lines.last().map_or(*line, |&(last, _)| last))),
             _ => None,
         }
     }

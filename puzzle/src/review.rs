@@ -7,7 +7,7 @@ use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::{Program, Statement};
 use crate::report::MoveEvent;
-use crate::search::{Search, SearchResult, Verdict};
+use crate::search::{Scope, Search, SearchResult, Verdict};
 use crate::syntax::is_same_variant;
 use crate::trace::trace;
 use kubeloupe_engine::lesson::{Check, LessonError};
@@ -31,11 +31,12 @@ pub fn review(source: Source<'_>, lang: Lang, include_runs: bool) -> Result<Valu
         checks: Vec::new(),
         max_branching: 0,
     };
-    let failing_moves = reviewer.check_fails("puzzle.program", &level.program, level.spec.goal);
+    let failing_moves =
+        reviewer.check_fails("puzzle.program", &level.program, level.spec.goal, Scope::Offered);
     let mut runs = vec![("puzzle.program".to_owned(), &level.program, failing_moves.clone())];
     for (index, (failure, program)) in level.wrong_fixes.iter().enumerate() {
         let field = format!("puzzle.wrongFixes[{index}]");
-        let moves = reviewer.check_fails(&field, program, Some(*failure));
+        let moves = reviewer.check_fails(&field, program, Some(*failure), Scope::Check);
         runs.push((field, program, moves));
     }
     for (index, program) in level.fixes.iter().enumerate() {
@@ -95,13 +96,13 @@ impl Reviewer<'_> {
         });
     }
 
-    fn search(&mut self, program: &Program, goal: Option<Failure>) -> Verdict {
+    fn search(&mut self, program: &Program, scope: Scope) -> Verdict {
         let level = self.level;
         let mut search = Search::new(
             level.clone(),
             program.clone(),
             level.initial_state.clone(),
-            goal,
+            scope,
             self.lang,
         );
         let verdict = search.finish();
@@ -110,11 +111,17 @@ impl Reviewer<'_> {
     }
 
     /// Checks that `program` can fail, and returns the shortest sequence of moves that causes the failure.
-    fn check_fails(&mut self, field: &str, program: &Program, goal: Option<Failure>) -> Vec<Move> {
-        let (verdict, lang) = (self.search(program, goal), self.lang);
+    fn check_fails(
+        &mut self,
+        field: &str,
+        program: &Program,
+        goal: Option<Failure>,
+        scope: fn(Option<Failure>) -> Scope,
+    ) -> Vec<Move> {
+        let (verdict, lang) = (self.search(program, scope(goal)), self.lang);
         let message = match goal.filter(|_| verdict.result == SearchResult::NoFailure) {
             Some(goal) => {
-                let any_failure_verdict = self.search(program, None);
+                let any_failure_verdict = self.search(program, scope(None));
                 let actual_message = match any_failure_verdict.result {
                     SearchResult::NoFailure => tr!(lang, check_no_failure).to_owned(),
                     _ => tr!(lang, check_other_failure, failure = any_failure_verdict.message),
@@ -135,7 +142,7 @@ impl Reviewer<'_> {
     }
 
     fn check_never_fails(&mut self, field: &str, program: &Program) {
-        let verdict = self.search(program, None);
+        let verdict = self.search(program, Scope::Check(None));
         let never_fails = verdict.result == SearchResult::NoFailure;
         match self.unavailable_statement(program).filter(|_| never_fails) {
             Some(statement) => {
@@ -149,18 +156,22 @@ impl Reviewer<'_> {
     /// Finds a statement of `fix` that is neither in the initial program nor among those that the learner can add (the
     /// palette).
     fn unavailable_statement(&self, fix: &Program) -> Option<Statement> {
-        fix.0.iter().map(|line| line.statement).find(|&statement| {
-            let has_same_variant = |other: &Statement| is_same_variant(*other, statement);
-            let count_same_variant = |program: &Program| {
-                program
-                    .0
-                    .iter()
-                    .filter(|line| has_same_variant(&line.statement))
-                    .count()
-            };
-            count_same_variant(fix) > count_same_variant(&self.level.program)
-                && !self.level.palette.iter().any(has_same_variant)
-        })
+        let statements = |program: &Program| Vec::from_iter(program.0.iter().map(|line| line.statement));
+        let (mut needed, mut unused) = (statements(fix), statements(&self.level.program));
+        // Unchanged lines are matched first, so that the result is a line that the program lacks.
+        for matches in [|first, second| first == second, is_same_variant] {
+            needed.retain(|&statement| {
+                let index = unused.iter().position(|&other| matches(other, statement));
+                index.map(|index| unused.remove(index)).is_none()
+            });
+        }
+        let is_in_palette = |statement| {
+            self.level
+                .palette
+                .iter()
+                .any(|&other| is_same_variant(other, statement))
+        };
+        needed.into_iter().find(|&statement| !is_in_palette(statement))
     }
 
     /// The verdict's message, followed by its moves.
@@ -183,26 +194,22 @@ impl Reviewer<'_> {
                 break;
             };
             match report.event {
-                MoveEvent::LineRan { line, .. } if next_move == Move::Run => {
+                MoveEvent::LineRan {
+                    line, later_lines, ..
+                } if next_move == Move::RunToCall => {
                     line_labels.push(match report.call.filter(|call| !call.response.is_success()) {
                         Some(call) => format!("{} ({})", line + 1, captions::status_text(&call.response)),
                         None => (line + 1).to_string(),
                     });
+                    line_labels.extend(later_lines.iter().map(|(line, _)| (line + 1).to_string()));
                     // Consecutive program lines are joined into one step.
-                    if verdict.moves.get(index + 1) != Some(&Move::Run) {
+                    if verdict.moves.get(index + 1) != Some(&Move::RunToCall) {
                         steps.push(tr!(
                             lang,
                             check_step_run_lines,
                             lines = std::mem::take(&mut line_labels).join(", ")
                         ));
                     }
-                }
-                MoveEvent::Delivered(change, snapshot) => {
-                    let (kind, change) = (
-                        self.level.cluster.kind_name(snapshot.object.key()),
-                        captions::event_type(change),
-                    );
-                    steps.push(tr!(lang, check_step_deliver_event, kind = kind, change = change));
                 }
                 _ => steps.push(label),
             }

@@ -3,7 +3,7 @@
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
-use crate::format::{BucketStart, ChildStart, Spec};
+use crate::format::ChildStart;
 use kubeloupe_core::apiserver::{ApiServer, Create, Request, Response, Verb};
 use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::{Actor, Change};
@@ -35,6 +35,10 @@ pub(crate) struct State {
     pub actions_done: usize,
     /// Whether the level's fault, a crash or a cloud error, has happened. It happens at most once.
     pub fault_injected: bool,
+    /// The number of hazards that have happened. See [`crate::hazards::MAX_HAZARDS`].
+    pub hazard_count: u8,
+    /// Whether a move was made. Only the first move can choose another start.
+    pub has_moved: bool,
     /// The number of children that the operator created while the object was Terminating.
     pub children_created_while_terminating: u8,
     /// A failure that has happened. It ends the run.
@@ -67,9 +71,9 @@ impl BucketId {
     /// The bucket that is named after the object.
     pub(crate) const FIXED_NAME: BucketId = BucketId(0);
 
-    pub(crate) fn name(self, object_name: &str) -> String {
+    pub(crate) fn name(self, cluster: &Cluster) -> String {
         match self {
-            BucketId::FIXED_NAME => format!("{object_name}-data"),
+            BucketId::FIXED_NAME => cluster.qualified_name(),
             BucketId(id) => format!("bucket-{}", 100 + id),
         }
     }
@@ -77,7 +81,12 @@ impl BucketId {
 
 impl State {
     /// Creates the level's objects, and starts the operator.
-    pub(crate) fn initial(cluster: &Cluster, object: &Object, spec: &Spec) -> Result<Self, LessonError> {
+    pub(crate) fn initial(
+        cluster: &Cluster,
+        object: &Object,
+        child: ChildStart,
+        has_bucket: bool,
+    ) -> Result<Self, LessonError> {
         let mut state = State::default();
         Rc::make_mut(&mut state.api).namespaces_assumed = true;
         let mut create = |key, body: Create| {
@@ -96,13 +105,11 @@ impl State {
             response.as_object().cloned().ok_or_else(rejection_error)
         };
         let owner = create(cluster.object_key, Create::new(object.clone()))?;
-        if let (Some(key), Some(child)) = (cluster.child_key, spec.child)
-            && child.start != ChildStart::Missing
-        {
-            let owner = (child.start == ChildStart::Owned).then_some(&*owner);
+        if let Some(key) = cluster.child_key.filter(|_| child != ChildStart::Missing) {
+            let owner = (child == ChildStart::Owned).then_some(&*owner);
             create(key, cluster.child_create_body(key, owner, false))?;
         }
-        if spec.bucket == Some(BucketStart::Exists) {
+        if has_bucket {
             state.buckets.push(BucketId::FIXED_NAME);
         }
         state.restart_operator(cluster);
@@ -159,6 +166,17 @@ impl State {
         self.cache.iter().find(|cached| cached.object.key() == key)
     }
 
+    /// The operator's child on the API server.
+    pub(crate) fn stored_child(&self, cluster: &Cluster) -> Option<&Arc<Object>> {
+        self.api.objects().find(|object| cluster.is_child(object))
+    }
+
+    /// Whether someone else's object has the child's fixed name.
+    pub(crate) fn is_name_taken(&self, cluster: &Cluster) -> bool {
+        let stored = cluster.child_key.and_then(|key| self.api.get(&key));
+        stored.is_some_and(|stored| !cluster.is_child(stored))
+    }
+
     /// Whether the API server has changed or removed the object since this version.
     pub(crate) fn is_stale(&self, ObjectSnapshot { object, .. }: &ObjectSnapshot) -> bool {
         let stored = self.api.get(&object.key());
@@ -190,7 +208,8 @@ impl State {
         .as_ref()
     }
 
-    /// Encodes the state so that states with equal keys behave identically from here on.
+    /// Encodes the state so that states with equal keys behave identically from here on, apart from the faults and
+    /// hazards that they have used up.
     ///
     /// Only the equality of resourceVersions, UIDs and bucket IDs affects that behaviour. The key therefore numbers
     /// them by first appearance, which also keeps the number of keys finite.
@@ -200,12 +219,7 @@ impl State {
             bytes: Vec::with_capacity(96),
             seen_ids: Vec::with_capacity(16),
         };
-        let flags = [
-            self.queued,
-            self.expects_child,
-            self.fault_injected,
-            self.reconcile.is_some(),
-        ];
+        let flags = [self.queued, self.expects_child, self.reconcile.is_some()];
         encoder.bytes.extend(flags.map(u8::from));
         let failure = self.failure.map_or(0, |failure| failure as u8 + 1);
         encoder.bytes.extend([
@@ -235,7 +249,7 @@ pub(crate) fn triggers_reconcile(cluster: &Cluster, object: &Object) -> bool {
     object.key() == cluster.object_key || cluster.is_child(object)
 }
 
-/// Puts the reconciled object first, and the others in the order of their creation.
+/// Sorts objects in the order of their creation.
 pub(crate) fn sort_by_creation(cluster: &Cluster, snapshots: &mut [ObjectSnapshot]) {
     let names = &cluster.tables().names;
     // The simulated API server generates UIDs in ascending order.
@@ -293,6 +307,9 @@ impl KeyEncoder<'_> {
             .push(flags.iter().fold(0, |bits, &flag| bits << 1 | u8::from(flag)));
         self.write_id(Identifier::Version(meta.resource_version));
         self.write_id(Identifier::Uid(meta.uid));
+        if let Some(owner) = meta.owner_references.first() {
+            self.write_id(Identifier::Uid(owner.uid));
+        }
         self.write_list(meta.finalizers.iter(), |encoder, name| {
             encoder.bytes.extend((name.index() as u32).to_le_bytes())
         });

@@ -1,18 +1,16 @@
 //! Converts a sequence of moves to API requests, which `cargo xtask conformance puzzles` sends to a real API server.
 
 use crate::cluster::Cluster;
-use crate::go;
 use crate::moves::{Game, Move};
 use crate::report::{Call, MoveEvent};
 use crate::state::{ObjectSnapshot, State};
-use kubeloupe_core::Set;
+use crate::{go, order};
 use kubeloupe_core::apiserver::{Body, Verb};
 use kubeloupe_core::sim::Actor;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
-/// Plays `planned_moves`, skipping the impossible ones. Then lets the cluster run without faults ([`Game::fair_move`])
-/// and performs the puzzle's remaining actions, until a state repeats. `field` is the program's path in the puzzle file.
+/// Plays the moves that [`order::adapt`] makes of `planned_moves`. `field` is the program's path in the puzzle file.
 pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Value {
     let (level, mut state) = (game.level, game.level.initial_state.clone());
     let stored_objects_json = |state: &State| {
@@ -23,22 +21,17 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
                 .map(|snapshot| object_json(game, snapshot)),
         )
     };
-    let initial_objects = stored_objects_json(&state);
-    let (mut moves, mut requests, mut seen_keys) = (Vec::new(), Vec::new(), Set::default());
-    let mut planned_moves = planned_moves.iter().copied();
-    while let Some(next_move) = planned_moves.next().or_else(|| {
-        let next = game.fair_move(&state).or(game
-            .possible_moves(&state)
-            .into_iter()
-            .find(|&candidate| candidate == Move::PerformAction));
-        next.filter(|_| seen_keys.insert(state.canonical_key(&level.cluster)))
-    }) {
+    let mut initial_objects = stored_objects_json(&state);
+    let (moves, mut requests) = (order::adapt(game, planned_moves), Vec::new());
+    for (index, &next_move) in moves.iter().enumerate() {
         let bucket = state.reconcile.as_ref().and_then(|variables| variables.bucket);
         let previous_status_bucket = state.status_bucket;
         let Some(report) = game.apply(&mut state, next_move) else {
             continue;
         };
-        moves.push(next_move);
+        if let MoveEvent::StartedEmpty = report.event {
+            initial_objects = stored_objects_json(&state);
+        }
         let Some(call) = &report.call else { continue };
         let mut request = request_json(game, &state, call);
         request["by"] = match report.event {
@@ -68,7 +61,7 @@ pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Valu
             }
             // Only the `edit` action sets `touches`, which stands for a change to the spec.
             Verb::Patch(patch) if patch.touches => {
-                request["body"] = json!({ "spec": { "revision": moves.len() } })
+                request["body"] = json!({ "spec": { "revision": index + 1 } })
             }
             Verb::Create(create) => {
                 let (api_version, kind) = (request["apiVersion"].clone(), request["kind"].clone());
@@ -137,7 +130,7 @@ fn object_json(
     let cluster = &game.level.cluster;
     let mut output = wire::object_metadata_json(&cluster.tables(), Default::default(), object);
     if let Some(bucket) = status_bucket {
-        output["status"] = json!({ "bucket": bucket.name(&game.level.vocabulary.object_name) });
+        output["status"] = json!({ "bucket": bucket.name(cluster) });
     }
     output
 }

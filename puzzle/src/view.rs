@@ -4,10 +4,11 @@ use crate::failure::Failure;
 use crate::failure_detector::{FailureDetector, unfinished_work};
 use crate::level::Level;
 use crate::moves::{Game, MAX_PENDING_EVENTS, Move};
+use crate::order::{self, MAX_MOVES};
 use crate::picture::{Painter, Viewport};
 use crate::program::{self, MAX_LINES, Program, Statement};
 use crate::report::MoveReport;
-use crate::search::Search;
+use crate::search::{Scope, Search};
 use crate::state::State;
 use crate::{captions, go};
 use kubeloupe_engine::lesson::{LessonError, ReaderLanguage, RichText, Text};
@@ -16,8 +17,6 @@ use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 use std::rc::Rc;
-
-const MAX_MOVES: usize = 200;
 
 /// A puzzle in the learner's language. Its methods take the learner's program and moves, and keep no state.
 pub struct Puzzle {
@@ -94,10 +93,10 @@ pub struct Turn {
     pub(crate) caption: String,
     /// The failure to cause.
     goal: String,
-    /// The index of the line that `run` would run.
+    /// The index of the line that runs next.
     #[serde(rename = "next")]
     next_line: Option<usize>,
-    /// The index of the line that the last move ran.
+    /// The index of the first line that the last move ran.
     #[serde(rename = "last")]
     last_line: Option<usize>,
     /// The possible moves with their button labels, primary button first. Empty unless the outcome is `open`.
@@ -198,10 +197,7 @@ impl Puzzle {
                 Outcome::OtherFailure,
                 Some(captions::failure_message(level, failure, lang)),
             ),
-            None if possible_moves.is_empty() => (
-                Outcome::OutOfMoves,
-                Some(tr!(lang, turn_no_moves_left).to_owned()),
-            ),
+            None if possible_moves.is_empty() => (Outcome::OutOfMoves, None),
             None if moves.len() == MAX_MOVES => (
                 Outcome::OutOfMoves,
                 Some(tr!(lang, turn_too_many_moves, max = MAX_MOVES)),
@@ -223,7 +219,7 @@ impl Puzzle {
             caption: captions::join_sentences(&sentences, lang),
             goal: captions::goal_message(level, goal, lang),
             next_line: game.next_line(&state).filter(|_| outcome == Outcome::InProgress),
-            last_line: last_move.and_then(|(_, report)| report.line()),
+            last_line: last_move.and_then(|(_, report)| Some(report.lines()?.0)),
             possible_moves: possible_moves
                 .into_iter()
                 .map(|next_move| (next_move, captions::move_label(game, &state, next_move, lang)))
@@ -232,8 +228,8 @@ impl Puzzle {
         })
     }
 
-    /// Searches from the state after `moves`. If `goal_only` is set, only the failure that is the puzzle's goal counts.
-    /// Otherwise any failure does.
+    /// Searches from the state after `moves`. If `goal_only` is set, it looks for the puzzle's goal with the moves of
+    /// Break it. Otherwise any failure counts, and the puzzle's hazards are searched too.
     pub fn search(&self, lines: &[String], moves: &[Move], goal_only: bool) -> Result<Search, String> {
         let program = self.parse(lines)?;
         let (state, _) = self.replay(
@@ -243,8 +239,26 @@ impl Puzzle {
             },
             moves,
         )?;
-        let goal = self.level.goal(&program).filter(|_| goal_only);
-        Ok(Search::new(self.level.clone(), program, state, goal, self.lang()))
+        let scope = match goal_only {
+            true => Scope::Offered(self.level.goal(&program)),
+            false => Scope::Check(None),
+        };
+        Ok(Search::new(
+            self.level.clone(),
+            program,
+            state,
+            scope,
+            self.lang(),
+        ))
+    }
+
+    /// The moves that play `order`, which broke another program, on this one, and then finish the run.
+    pub fn adapt_order(&self, lines: &[String], order: &[Move]) -> Result<Vec<Move>, String> {
+        let (level, program) = (&*self.level, &self.parse(lines)?);
+        Ok(order::adapt(
+            Game { level, program },
+            &order[..order.len().min(MAX_MOVES)],
+        ))
     }
 
     pub fn go_source(&self, lines: &[String]) -> Result<String, String> {

@@ -21,6 +21,7 @@ const FIXES = [
   [[4, "press", "Shift+ArrowDown"]],
   [
     [3, "add", "child = cache.Find(Secret)"],
+    [4, "change", "cache", "api"],
     [5, "change", "byName", "byUID"],
   ],
   [[2, "add", "if app is Terminating: return"]],
@@ -28,11 +29,14 @@ const FIXES = [
   [[9, "change", "Create", "Ensure"]],
   [
     [2, "add", "if app is Terminating:"],
-    [3, "add", "api.Delete(ClusterRole, byName)"],
-    [4, "add", "api.Update(app, remove finalizer)"],
-    [5, "add", "return"],
-    [6, "add", "api.Update(app, add finalizer)"],
-    [8, "change", "owned", "unowned"],
+    [3, "add", "child = cache.Find(ClusterRole)"],
+    [4, "change", "cache", "api"],
+    [4, "add", "api.Delete(ClusterRole, byName)"],
+    [5, "change", "byName", "byUID"],
+    [5, "add", "api.Update(app, remove finalizer)"],
+    [6, "add", "return"],
+    [7, "add", "api.Update(app, add finalizer)"],
+    [9, "change", "owned", "unowned"],
   ],
   [
     [5, "change", "Patch", "Update"],
@@ -129,6 +133,7 @@ test("the puzzle player", async (t) => {
       await activate(page, button("Check"));
       assert.match(await feedback(page, "right"), /^Your fix holds\..*\d/s);
       assert.equal(plain(await find(".rule > :last-child").textContent()), plain(level.rule));
+      assert.match(await caption(), /the order with which you broke the program/);
       const stored = await page.evaluate((id) => localStorage.getItem(`kubeloupe.lesson.puzzles/${id}`), level.id);
       assert.equal(JSON.parse(stored).completed, true);
       assert.equal(await find(".dock a").getAttribute("href"), `#/learn/puzzles/${PUZZLES[index + 1].id}`);
@@ -139,7 +144,7 @@ test("the puzzle player", async (t) => {
     await openFirst();
     const [start, place] = [await caption(), await button("Undo").boundingBox()];
     await activate(page, find(".slots .act"));
-    assert.match(await focused(), /^Run /);
+    assert.match(await focused(), /^Start a reconcile/);
     assert.deepEqual(await button("Undo").boundingBox(), place);
     await find(".slots .deliver").click();
     await button("Hint").click();
@@ -158,7 +163,8 @@ test("the puzzle player", async (t) => {
     assert.match(await feedback(page, "wrong"), /bucket/);
     assert.equal(await button("Play").count(), 1);
     await page.keyboard.press("ArrowRight");
-    assert.match(await caption(), /^Move 1 of \d+\./);
+    await page.keyboard.press("ArrowRight");
+    assert.match(await caption(), /^Move 2 of \d+\./);
     assert.match(await find(".highlighted").innerText(), /api/);
     await assertAccessibleInBothThemes();
     const toggleTwice = (toggle) =>
@@ -178,6 +184,29 @@ test("the puzzle player", async (t) => {
     await button("Reset the program").click();
     assert.deepEqual(await program(), fixing(FIRST.program).program);
     assert.equal(await focused(), "Check");
+  });
+
+  await t.test("a fix with another bug is replayed with the moves that only Check makes", async () => {
+    const level = LEVELS[3];
+    await storeWork(page, `puzzles/${level.id}`, fixing("return"));
+    await visit(level);
+    await button("Check").click();
+    assert.match(await feedback(page, "wrong"), /bug is gone, but.*never gets its Pod.*empty start/s);
+    await page.keyboard.press("ArrowRight");
+    assert.match(await caption(), /starts with a new App/);
+  });
+
+  await t.test("a fix that holds replays the learner's order to its end", async () => {
+    await openFirst({ ...fixing(FIRST.fixes[0]), order: ["take", "call", "crash", "take", "call", "call", "act"] });
+    await button("Check").click();
+    await feedback(page, "right");
+    const captions = [];
+    while ((await button("Next").getAttribute("aria-disabled")) !== "true") {
+      await button("Next").click();
+      captions.push(await caption());
+    }
+    assert.match(captions[2], /The operator restarts/);
+    assert.match(captions.join(" "), /A user deletes.*deletes the bucket.*Nothing failed\.$/s);
   });
 
   await t.test("a line is dragged into a block by mouse, and moved by touch", async () => {

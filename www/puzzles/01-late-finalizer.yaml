@@ -20,6 +20,7 @@ puzzle:
   bucket: missing
   actions: [delete]
   fault: crash
+  check: [all]
   goal: leakedBucket
   program: |
     db = cache.Get(orders)
@@ -32,7 +33,10 @@ puzzle:
     api.Update(db, add finalizer)
   palette:
     - cloud.Delete(bucket)
+    - 'if db lacks the finalizer: return'
+    - requeue
     - 'if db is missing:'
+    - db = api.Get(orders)
     - return
   hint:
     en: For a moment, the bucket exists and the finalizer does not. Can the order of two lines close that gap?

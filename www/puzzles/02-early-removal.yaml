@@ -20,6 +20,7 @@ puzzle:
   bucket: exists
   actions: [delete]
   fault: cloudError
+  check: [all]
   goal: leakedBucket
   program: |
     db = cache.Get(orders)
@@ -31,8 +32,11 @@ puzzle:
     api.Update(db, add finalizer)
     cloud.Ensure(bucket)
   palette:
-    - cloud.Delete(bucket)
     - requeue
+    - 'if db is missing:'
+    - cloud.Delete(bucket)
+    - 'if db lacks the finalizer: return'
+    - return
   hint:
     en: The retry does happen. What must still exist for it to get past line 2?
     zh: 重试确实发生了。要让它越过第 2 行，什么必须仍然存在？
@@ -72,3 +76,23 @@ puzzle:
           return
         api.Update(db, add finalizer)
         cloud.Ensure(bucket)
+    # A retry cleans up, but a crash forgets the retry.
+    - failure: leakedBucket
+      program: |
+        db = cache.Get(orders)
+        if db is missing:
+          cloud.Delete(bucket)
+          return
+        if db is Terminating:
+          api.Update(db, remove finalizer)
+          return
+        api.Update(db, add finalizer)
+        cloud.Ensure(bucket)
+    # A new Database needs its bucket too.
+    - failure: incomplete
+      program: |
+        db = cache.Get(orders)
+        if db is missing: return
+        if db is Terminating:
+          cloud.Delete(bucket)
+          api.Update(db, remove finalizer)

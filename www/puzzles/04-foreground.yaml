@@ -19,6 +19,7 @@ puzzle:
   variable: app
   child: { kind: Pod, start: owned }
   actions: [deleteForeground]
+  check: [all]
   goal: recreatedChild
   program: |
     app = cache.Get(web)
@@ -27,14 +28,17 @@ puzzle:
     if child is missing:
       api.Create(Pod, fixedName, owned)
   palette:
+    - app = api.Get(web)
+    - api.Update(app, add finalizer)
     - 'if app is Terminating: return'
+    - requeue
     - return
   hint:
     en: The App still exists while its Pod is deleted. How can the reconciler tell that the Pod is no longer wanted?
     zh: Pod 被删除时 App 仍然存在。调谐器怎样才能知道已经不需要这个 Pod 了？
   rule:
-    en: '**Check `deletionTimestamp` before you create anything, even if you have no finalizer.** One late child can still slip through, and the garbage collector deletes it.'
-    zh: '**创建任何对象之前先检查 `deletionTimestamp`，即使你没有 Finalizer。** 仍可能有一个迟到的子对象漏过去，垃圾收集器会删除它。'
+    en: '**Check `deletionTimestamp` before you create anything, even if you have no finalizer.** Late children can still slip through while the cache lags, and the garbage collector deletes them.'
+    zh: '**创建任何对象之前先检查 `deletionTimestamp`，即使你没有 Finalizer。** 缓存滞后时仍可能有迟到的子对象漏过去，垃圾收集器会删除它们。'
   fixes:
     # Stop once the owner is Terminating.
     - |
@@ -67,3 +71,7 @@ puzzle:
         child = cache.Find(Pod)
         if child is missing:
           api.Create(Pod, fixedName, unowned)
+    # Nothing comes back, but a new App gets no Pod.
+    - failure: incomplete
+      program: |
+        return

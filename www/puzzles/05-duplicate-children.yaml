@@ -20,6 +20,7 @@ puzzle:
   child: { kind: Pod }
   actions: [edit, delete]
   separateWatches: true
+  check: [all]
   goal: duplicateChildren
   program: |
     app = cache.Get(web)
@@ -28,9 +29,11 @@ puzzle:
     if child is missing:
       api.Create(Pod, generateName, owned)
   palette:
-    - 'if expectations are pending: return'
-    - expectations.Add()
     - requeue
+    - expectations.Add()
+    - 'if app is Terminating: return'
+    - app = api.Get(web)
+    - 'if expectations are pending: return'
   hint:
     en: The cache may not have the Pod that you just created. Either let the API server refuse a second one, or remember that one is on its way.
     zh: 缓存里可能还没有你刚创建的 Pod。要么让 API 服务器拒绝第二个，要么记住已有一个在途中。
@@ -80,3 +83,13 @@ puzzle:
         child = cache.Find(Pod)
         if child is missing:
           api.Create(Pod, generateName, owned)
+    # The event can arrive before the expectation, which then stays pending.
+    - failure: incomplete
+      program: |
+        app = cache.Get(web)
+        if app is missing: return
+        if expectations are pending: return
+        child = cache.Find(Pod)
+        if child is missing:
+          api.Create(Pod, generateName, owned)
+          expectations.Add()

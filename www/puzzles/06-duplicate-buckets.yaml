@@ -19,6 +19,7 @@ puzzle:
   variable: db
   bucket: missing
   actions: [delete]
+  check: [all]
   goal: duplicateBuckets
   program: |
     db = cache.Get(orders)
@@ -32,14 +33,17 @@ puzzle:
       cloud.Create(bucket)
       api.UpdateStatus(db, bucket)
   palette:
+    - db = api.Get(orders)
     - 'if db lacks the finalizer:'
+    - requeue
+    - 'if db lacks the finalizer: return'
     - return
   hint:
     en: The cloud call and the status update can never be one step. Can the call be made safe to repeat?
     zh: 对云的调用和状态更新永远不可能是同一步。能否让这个调用可以安全地重复？
   rule:
-    en: '**Make external calls idempotent: derive the name, or a client token, from the object.** The status can be stale, and its update can fail after the resource exists.'
-    zh: '**让外部调用幂等：从对象推导出名称或客户端令牌。** 状态可能过时，资源创建之后状态更新也可能失败。'
+    en: '**Make external calls idempotent: derive the name, or a client token, from the object''s namespace and name or its UID.** The status can be stale, and a response can be lost after the resource exists.'
+    zh: '**让外部调用幂等：从对象的命名空间和名称（或其 UID）推导出名称或客户端令牌。** 状态可能过时，资源创建之后响应也可能丢失。'
   fixes:
     # Name the bucket after the Database.
     - |
@@ -92,3 +96,14 @@ puzzle:
         if db.status.bucket is empty:
           cloud.Create(bucket)
           api.UpdateStatus(db, bucket)
+    # One bucket, but the finalizer goes before the cleanup.
+    - failure: leakedBucket
+      program: |
+        db = cache.Get(orders)
+        if db is missing: return
+        if db is Terminating:
+          api.Update(db, remove finalizer)
+          cloud.Delete(bucket)
+          return
+        api.Update(db, add finalizer)
+        cloud.Ensure(bucket)

@@ -20,44 +20,39 @@ puzzle:
   child: { kind: ClusterRole }
   actions: [delete]
   fault: crash
+  check: [all]
   goal: leakedChild
   program: |
     app = cache.Get(web)
     if app is missing: return
     api.Create(ClusterRole, fixedName, owned)
   palette:
-    - 'if app is Terminating:'
-    - api.Delete(ClusterRole, byName)
-    - api.Update(app, remove finalizer)
-    - return
     - api.Update(app, add finalizer)
+    - requeue
+    - api.Delete(ClusterRole, byName)
+    - return
+    - 'if app lacks the finalizer: return'
+    - child = cache.Find(ClusterRole)
+    - api.Update(app, remove finalizer)
+    - 'if app is Terminating:'
   hint:
-    en: 'The garbage collector cannot find a namespaced owner from outside its namespace. Treat the ClusterRole like a bucket: it needs a finalizer and a cleanup block.'
-    zh: 垃圾收集器无法从命名空间之外找到命名空间级的属主。把 ClusterRole 当作存储桶：它需要一个 Finalizer 和一段清理代码。
+    en: 'The garbage collector cannot find a namespaced owner from outside its namespace. Treat the ClusterRole like a bucket: it needs a finalizer and a cleanup block that deletes only your own.'
+    zh: 垃圾收集器无法从命名空间之外找到命名空间级的属主。把 ClusterRole 当作存储桶：它需要一个 Finalizer，以及一段只删除自己对象的清理代码。
   rule:
-    en: '**A cluster-scoped object cannot have a namespaced owner.** The API server accepts the reference, but the garbage collector never acts on it. Leave the reference out, use a finalizer, and delete the object yourself.'
-    zh: '**集群级对象不能有命名空间级的属主。** API 服务器会接受这个引用，但垃圾收集器永远不会处理它。请不要设置这个引用，而是使用 Finalizer 并自己删除该对象。'
+    en: '**A cluster-scoped object cannot have a namespaced owner.** The API server accepts the reference, but the garbage collector never acts on it. Leave the reference out, put the namespace in the name, and use a finalizer to delete the object yourself, by UID.'
+    zh: '**集群级对象不能有命名空间级的属主。** API 服务器会接受这个引用，但垃圾收集器永远不会处理它。请不要设置这个引用，把命名空间写进名称，并借助 Finalizer 自己按 UID 删除该对象。'
   fixes:
     # A finalizer instead of the owner reference.
     - |
       app = cache.Get(web)
       if app is missing: return
       if app is Terminating:
-        api.Delete(ClusterRole, byName)
+        child = api.Find(ClusterRole)
+        api.Delete(ClusterRole, byUID)
         api.Update(app, remove finalizer)
         return
       api.Update(app, add finalizer)
       api.Create(ClusterRole, fixedName, unowned)
-    # The useless reference does not break the fix.
-    - |
-      app = cache.Get(web)
-      if app is missing: return
-      if app is Terminating:
-        api.Delete(ClusterRole, byName)
-        api.Update(app, remove finalizer)
-        return
-      api.Update(app, add finalizer)
-      api.Create(ClusterRole, fixedName, owned)
   wrongFixes:
     # Without a finalizer, the App is never Terminating.
     - failure: leakedChild
@@ -79,3 +74,26 @@ puzzle:
           return
         api.Create(ClusterRole, fixedName, unowned)
         api.Update(app, add finalizer)
+    # The name can belong to someone else's ClusterRole.
+    - failure: foreignDeletion
+      program: |
+        app = cache.Get(web)
+        if app is missing: return
+        if app is Terminating:
+          api.Delete(ClusterRole, byName)
+          api.Update(app, remove finalizer)
+          return
+        api.Update(app, add finalizer)
+        api.Create(ClusterRole, fixedName, unowned)
+    # The cache may not have a ClusterRole that was just created.
+    - failure: leakedChild
+      program: |
+        app = cache.Get(web)
+        if app is missing: return
+        if app is Terminating:
+          child = cache.Find(ClusterRole)
+          api.Delete(ClusterRole, byUID)
+          api.Update(app, remove finalizer)
+          return
+        api.Update(app, add finalizer)
+        api.Create(ClusterRole, fixedName, unowned)

@@ -19,6 +19,7 @@ puzzle:
   variable: db
   bucket: missing
   actions: [addFinalizer, delete, removeFinalizer]
+  check: [all]
   goal: droppedFinalizer
   program: |
     db = cache.Get(orders)
@@ -30,6 +31,7 @@ puzzle:
     api.Patch(db, add finalizer)
     cloud.Ensure(bucket)
   palette:
+    - db = api.Get(orders)
     - 'if db has the finalizer: return'
     - requeue
   hint:
@@ -81,4 +83,16 @@ puzzle:
           api.Update(db, remove finalizer)
           return
         api.Patch(db, add finalizer)
+        cloud.Ensure(bucket)
+    # After a crash, the finalizer exists and the bucket does not.
+    - failure: incomplete
+      program: |
+        db = cache.Get(orders)
+        if db is missing: return
+        if db is Terminating:
+          cloud.Delete(bucket)
+          api.Update(db, remove finalizer)
+          return
+        if db has the finalizer: return
+        api.Update(db, add finalizer)
         cloud.Ensure(bucket)

@@ -4,6 +4,7 @@ panel_cloud = Cloud
 card_bucket = Bucket
 watch_label = watch
 badge_cloud_error = failed
+badge_response_lost = response lost
 watch_event_description = Watch event in transit: { $kind } { $change }
 card_deleted = gone
 card_foreign_object = someone else's

@@ -8,6 +8,7 @@ failure_recreated_child = The operator creates the { $child } twice while the { 
 failure_foreign_deletion = The operator deletes a { $child } that belongs to someone else.
 failure_dropped_finalizer = The operator removes another controller's finalizer.
 failure_early_cleanup = The operator cleans up although the { $kind } is not being deleted.
+failure_invalid_write = The API server refuses a write of the operator as invalid.
 failure_missing_object = A line uses { $variable }, which is missing or has not been read.
 failure_no_bucket = The { $kind } never gets its bucket.
 failure_no_child = The { $kind } never gets its { $child }.
@@ -16,11 +17,26 @@ failure_stuck = The deletion of the { $kind } never finishes.
 failure_never_settles = The operator never settles: it keeps making changes, or keeps reconciling after the { $kind } is gone.
 search_no_failure = No order breaks this reconciler within the bounds of the search. States searched: { $states }.
 search_limit_reached = The search stopped without a result at its limit of { $max } states. Remove lines that repeat work.
-bound_no_actions = Nobody else changes the objects.
-bound_actions = Others do only this, in this order and at any pace: { $actions }.
-bound_crash = The operator crashes at most once, and no call fails at random.
-bound_cloud_error = At most one call to the cloud fails, and the operator does not crash.
-bound_no_fault = The operator does not crash, and no call fails at random.
+search_still_fails = This program can still fail.
+search_other_bug = The puzzle's bug is gone, but this program has another.
+search_same_failure = This holds in Break it, but the same failure has another cause.
+search_hazards = This order includes { $hazards }.
+hazard_empty_start = an empty start
+hazard_name_taken = someone else's { $child } with the same name
+hazard_crash = a crash
+hazard_cloud_error = a cloud error
+hazard_lost_response = a lost response
+hazard_delete_child = a deleted { $child }
+hazard_recreate = a re-created { $kind }
+hazard_second_finalizer = a second finalizer
+hazard_separate_watches = an event that overtakes one of another kind
+bound_no_actions = In Break it, nobody else changes the objects.
+bound_actions = In Break it, others do only this, in this order and at any pace: { $actions }.
+bound_crash = In Break it, the operator crashes at most once, and no call fails at random.
+bound_cloud_error = In Break it, at most one call to the cloud fails, and the operator does not crash.
+bound_lost_response = In Break it, at most one response is lost, and the operator does not crash.
+bound_no_fault = In Break it, the operator does not crash, and no call fails at random.
+bound_hazards = Check also tries { $hazards }. It adds at most one crash, error, deletion, re-creation or finalizer to each order.
 bound_watch =
     { $single_watch ->
         [yes] At most { $max } watch events are in transit, and they arrive in the order of their writes. In a real cluster, events for different kinds can overtake each other.
@@ -28,20 +44,27 @@ bound_watch =
     }
 bound_worker = One reconcile runs at a time, and the garbage collector's caches are up to date.
 move_run = Run line { $line }
-move_deliver = Deliver the watch event
+move_run_lines = Run lines { $first } to { $last }
+move_dequeue = Start a reconcile
+move_deliver = Deliver { $kind } { $change }
 move_collect_garbage = Let the garbage collector work
 move_crash = Crash the operator
 move_fail_cloud_call = Make line { $line } fail
-move_reuse_name = Create another { $child } { $name }
+move_reuse_name = Reuse the name of the { $child }
 move_add_finalizer = Add the backup finalizer
 move_remove_finalizer = Finish the backup
-move_deliver_out_of_order = Deliver the { $kind } event first
+move_deliver_out_of_order = Deliver { $kind } { $change } first
+move_lose_response = Lose the response to line { $line }
+move_delete_child = Delete the { $child }
+move_recreate = Create { $name } again
+move_start_empty = Start empty
+start_empty = This run starts with a new { $kind }, for which the operator has done nothing yet.
 turn_start = The operator has started, and { $name } is in its work queue. You decide what happens next.
-turn_no_moves_left = Try another order.
 turn_too_many_moves = An order can have at most { $max } moves. Try a shorter one.
 turn_impossible_move = Move { $number } is not possible with this program. Start the puzzle again.
 turn_pending_event_limit = The cache cannot lag by more than { $max } events, so the next one arrives now.
 turn_leak_not_certain = This is not a failure yet: if nothing goes wrong, the cleanup still happens.
+reconcile_starts = The operator takes { $name } from its work queue. From now on, any event queues it again.
 reconcile_ends =
     { $queued ->
         [yes] The reconcile ends, and { $name } is in the queue again.
@@ -49,6 +72,7 @@ reconcile_ends =
     }
 delivered_added = The cache learns that { $object } exists.
 delivered_modified = The cache receives the next version of { $object }.
+delivered_marked_for_deletion = The API server marked { $object } as Terminating before it removed it, so DELETED follows this event.
 delivered_deleted = The cache learns that { $object } is gone.
 delivered_queues_reconcile = The event puts { $name } in the work queue.
 collector_deletes_child = The garbage collector deletes { $object }, because its owner is being deleted or is gone.
@@ -60,7 +84,9 @@ action_delete =
        *[no] A user deletes the { $kind }. It has no finalizer, so it is gone at once.
     }
 action_edit = A user edits the { $kind }. The watch event for that is on its way.
-action_reuse_name = A user creates a new { $child } with the same name. It has another UID.
+action_reuse_name = A user creates an unrelated { $child } with the name that the operator uses.
+action_delete_child = A user deletes the { $child }. The cache does not know yet.
+action_recreate = A user creates the { $kind } again. It has the old name, but a new UID.
 action_add_finalizer = A backup controller adds its own finalizer. The cache does not know yet.
 action_remove_finalizer = The backup controller is done, and removes its finalizer.
 action_delete_foreground = A user deletes the { $kind } in the foreground. The API server adds the finalizer foregroundDeletion, and it becomes Terminating.
@@ -86,10 +112,32 @@ line_request_rejected =
        *[no] The API server refuses line { $line } with { $status }.
     }
 line_cloud_error = The cloud returns an error to line { $line }.
-line_condition =
-    { $is_true ->
-        [yes] The condition on line { $line } is true.
-       *[no] The condition on line { $line } is false.
+line_response_lost = The call on line { $line } arrives, but its response is lost, so the operator sees an error.
+line_name_taken = Someone else's { $child } has that name, so line { $line } returns an error.
+line_if_missing =
+    { $missing ->
+        [yes] Line { $line } finds that { $variable } is missing.
+       *[no] Line { $line } finds that { $variable } is not missing.
+    }
+line_if_terminating =
+    { $terminating ->
+        [yes] Line { $line } finds that { $variable } is Terminating.
+       *[no] Line { $line } finds that { $variable } is not Terminating.
+    }
+line_if_finalizer =
+    { $present ->
+        [yes] Line { $line } finds that { $variable } has the finalizer.
+       *[no] Line { $line } finds that { $variable } lacks the finalizer.
+    }
+line_if_status =
+    { $present ->
+        [yes] Line { $line } finds a bucket in the status.
+       *[no] Line { $line } finds no bucket in the status.
+    }
+line_if_expectations =
+    { $pending ->
+        [yes] Line { $line } finds that expectations are pending.
+       *[no] Line { $line } finds that no expectation is pending.
     }
 line_add_finalizer =
     { $had_effect ->
@@ -162,7 +210,7 @@ statement_patch_with_lock = The patch includes the resourceVersion, so one from 
 statement_create_child =
     { $generate_name ->
         [yes] Creates a { $child } with a new name each time.
-       *[no] Creates the { $child } with a fixed name, unless it exists.
+       *[no] Creates the { $child } with a fixed name, unless it exists. If someone else's has that name, the line fails.
     }
 statement_owner_reference =
     { $owned ->
@@ -177,11 +225,11 @@ statement_delete_child =
 statement_update_status = Records the ID that the cloud returned in this reconcile. An update from a stale copy is refused, and the reconcile is requeued.
 statement_create_bucket =
     { $idempotent ->
-        [yes] Creates the bucket that is named after the { $kind }, unless it exists.
+        [yes] Creates the bucket that has the { $kind }'s namespace and name, unless it exists.
        *[no] Creates a bucket with a new ID each time.
     }
 statement_delete_bucket = Deletes the bucket in the status, or else the one that Ensure creates.
-statement_expect_child = Makes expectations pending until the cache sees a new { $child }.
+statement_expect_child = Makes expectations pending until the cache sees a new { $child }, or its creation fails.
 cause_unresolvable_owner = The garbage collector skips the { $child }: it has no namespace, so its reference to a namespaced { $kind } is invalid.
 cause_leak =
     { $cached ->

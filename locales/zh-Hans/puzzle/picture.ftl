@@ -4,6 +4,7 @@ panel_cloud = 云
 card_bucket = 存储桶
 watch_label = watch
 badge_cloud_error = 失败
+badge_response_lost = 响应丢失
 watch_event_description = 在途的 Watch 事件：{ $kind } { $change }
 card_deleted = 已消失
 card_foreign_object = 属于别人

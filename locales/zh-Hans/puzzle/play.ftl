@@ -8,6 +8,7 @@ failure_recreated_child = { $kind } 处于 Terminating 状态期间，Operator �
 failure_foreign_deletion = Operator 删除了属于别人的 { $child }。
 failure_dropped_finalizer = Operator 移除了另一个控制器的 Finalizer。
 failure_early_cleanup = { $kind } 并未被删除，Operator 却执行了清理。
+failure_invalid_write = API 服务器以请求无效为由拒绝了 Operator 的写入。
 failure_missing_object = 某一行使用了 { $variable }，但它不存在或尚未读取。
 failure_no_bucket = { $kind } 永远得不到它的存储桶。
 failure_no_child = { $kind } 永远得不到它的 { $child }。
@@ -16,11 +17,26 @@ failure_stuck = { $kind } 的删除永远无法完成。
 failure_never_settles = Operator 永远停不下来：它不断做出改动，或在 { $kind } 消失后仍不断调谐。
 search_no_failure = 在搜索范围内，没有任何顺序能让这个调谐器出错。已搜索的状态数：{ $states }。
 search_limit_reached = 搜索达到 { $max } 个状态的上限，未得出结果。请删除重复做事的行。
-bound_no_actions = 没有其他人修改这些对象。
-bound_actions = 其他人只按此顺序做这些操作，快慢任意：{ $actions }。
-bound_crash = Operator 最多崩溃一次，调用不会随机失败。
-bound_cloud_error = 对云的调用最多失败一次，Operator 不会崩溃。
-bound_no_fault = Operator 不会崩溃，调用不会随机失败。
+search_still_fails = 这个程序仍会出现故障。
+search_other_bug = 本题的缺陷已消除，但这个程序还有另一个。
+search_same_failure = 它经得住“制造故障”中的所有顺序，但同样的故障还有别的成因。
+search_hazards = 这个顺序包含：{ $hazards }。
+hazard_empty_start = 从空白状态开始
+hazard_name_taken = 别人的同名 { $child }
+hazard_crash = 一次崩溃
+hazard_cloud_error = 一次云端错误
+hazard_lost_response = 一次响应丢失
+hazard_delete_child = { $child } 被删除
+hazard_recreate = { $kind } 被重建
+hazard_second_finalizer = 第二个 Finalizer
+hazard_separate_watches = 事件超越了另一种类对象的事件
+bound_no_actions = 在“制造故障”中，没有其他人修改这些对象。
+bound_actions = 在“制造故障”中，其他人只按此顺序做这些操作，快慢任意：{ $actions }。
+bound_crash = 在“制造故障”中，Operator 最多崩溃一次，调用不会随机失败。
+bound_cloud_error = 在“制造故障”中，对云的调用最多失败一次，Operator 不会崩溃。
+bound_lost_response = 在“制造故障”中，最多丢失一次响应，Operator 不会崩溃。
+bound_no_fault = 在“制造故障”中，Operator 不会崩溃，调用不会随机失败。
+bound_hazards = “检查”还会尝试：{ $hazards }。它在每种顺序中最多额外加入一次崩溃、错误、删除、重建或 Finalizer。
 bound_watch =
     { $single_watch ->
         [yes] 在途的 Watch 事件最多 { $max } 个，并按写入顺序到达。在真实集群中，不同种类对象的事件可能互相超越。
@@ -28,20 +44,27 @@ bound_watch =
     }
 bound_worker = 同一时间只运行一次调谐，垃圾收集器的缓存总是最新的。
 move_run = 运行第 { $line } 行
-move_deliver = 投递 Watch 事件
+move_run_lines = 运行第 { $first } 至 { $last } 行
+move_dequeue = 开始一次调谐
+move_deliver = 投递 { $kind } { $change }
 move_collect_garbage = 让垃圾收集器工作
 move_crash = 让 Operator 崩溃
 move_fail_cloud_call = 让第 { $line } 行失败
-move_reuse_name = 另建一个 { $child } { $name }
+move_reuse_name = 重用 { $child } 的名称
 move_add_finalizer = 添加备份 Finalizer
 move_remove_finalizer = 完成备份
-move_deliver_out_of_order = 先投递 { $kind } 的事件
+move_deliver_out_of_order = 先投递 { $kind } { $change }
+move_lose_response = 让第 { $line } 行的响应丢失
+move_delete_child = 删除 { $child }
+move_recreate = 重新创建 { $name }
+move_start_empty = 从空白状态开始
+start_empty = 本次运行从一个新的 { $kind } 开始，Operator 还没有为它做任何事。
 turn_start = Operator 已启动，{ $name } 在它的工作队列中。接下来发生什么由你决定。
-turn_no_moves_left = 请换一种顺序。
 turn_too_many_moves = 一种顺序最多有 { $max } 步。请尝试更短的顺序。
 turn_impossible_move = 在此程序下无法执行第 { $number } 步。请重新开始谜题。
 turn_pending_event_limit = 缓存最多落后 { $max } 个事件，所以下一个事件现在必须到达。
 turn_leak_not_certain = 这还不算出错：只要不出意外，清理仍会进行。
+reconcile_starts = Operator 从工作队列中取出 { $name }。从现在起，任何事件都会让它再次入队。
 reconcile_ends =
     { $queued ->
         [yes] 本次调谐结束，{ $name } 再次进入队列。
@@ -49,6 +72,7 @@ reconcile_ends =
     }
 delivered_added = 缓存得知 { $object } 已存在。
 delivered_modified = 缓存收到了 { $object } 的下一个版本。
+delivered_marked_for_deletion = API 服务器在移除 { $object } 之前先把它标记为 Terminating，所以这个事件之后还有 DELETED。
 delivered_deleted = 缓存得知 { $object } 已消失。
 delivered_queues_reconcile = 该事件把 { $name } 放入工作队列。
 collector_deletes_child = 垃圾收集器删除了 { $object }，因为它的属主正在删除或已消失。
@@ -60,7 +84,9 @@ action_delete =
        *[no] 用户删除了 { $kind }。它没有 Finalizer，因此立即消失。
     }
 action_edit = 用户编辑了 { $kind }。对应的 Watch 事件已在途中。
-action_reuse_name = 用户创建了一个同名的新 { $child }。它的 UID 不同。
+action_reuse_name = 用户创建了一个无关的 { $child }，名称与 Operator 所用的相同。
+action_delete_child = 用户删除了 { $child }。缓存还不知道。
+action_recreate = 用户重新创建了 { $kind }。名称没变，但 UID 是新的。
 action_add_finalizer = 备份控制器添加了自己的 Finalizer。缓存还不知道。
 action_remove_finalizer = 备份控制器完成工作，移除了自己的 Finalizer。
 action_delete_foreground = 用户以前台方式删除 { $kind }。API 服务器添加了 Finalizer foregroundDeletion，它进入 Terminating 状态。
@@ -86,10 +112,32 @@ line_request_rejected =
        *[no] API 服务器以 { $status } 拒绝了第 { $line } 行。
     }
 line_cloud_error = 云向第 { $line } 行返回了错误。
-line_condition =
-    { $is_true ->
-        [yes] 第 { $line } 行的条件成立。
-       *[no] 第 { $line } 行的条件不成立。
+line_response_lost = 第 { $line } 行的调用已送达，但响应丢失了，所以 Operator 看到的是错误。
+line_name_taken = 别人的 { $child } 占用了这个名称，所以第 { $line } 行返回错误。
+line_if_missing =
+    { $missing ->
+        [yes] 第 { $line } 行发现 { $variable } 不存在。
+       *[no] 第 { $line } 行发现 { $variable } 存在。
+    }
+line_if_terminating =
+    { $terminating ->
+        [yes] 第 { $line } 行发现 { $variable } 处于 Terminating 状态。
+       *[no] 第 { $line } 行发现 { $variable } 未处于 Terminating 状态。
+    }
+line_if_finalizer =
+    { $present ->
+        [yes] 第 { $line } 行发现 { $variable } 有该 Finalizer。
+       *[no] 第 { $line } 行发现 { $variable } 没有该 Finalizer。
+    }
+line_if_status =
+    { $present ->
+        [yes] 第 { $line } 行发现状态中记录了存储桶。
+       *[no] 第 { $line } 行发现状态中没有存储桶。
+    }
+line_if_expectations =
+    { $pending ->
+        [yes] 第 { $line } 行发现期望尚未满足。
+       *[no] 第 { $line } 行发现没有待满足的期望。
     }
 line_add_finalizer =
     { $had_effect ->
@@ -162,7 +210,7 @@ statement_patch_with_lock = 补丁带有 resourceVersion，因此基于过时副
 statement_create_child =
     { $generate_name ->
         [yes] 每次都用新名称创建一个 { $child }。
-       *[no] 用固定名称创建 { $child }，已存在则跳过。
+       *[no] 用固定名称创建 { $child }，已存在则跳过。如果该名称被别人的对象占用，这一行会失败。
     }
 statement_owner_reference =
     { $owned ->
@@ -177,11 +225,11 @@ statement_delete_child =
 statement_update_status = 记录云在本次调谐中返回的 ID。基于过时副本的更新会被拒绝，调谐随后重新入队。
 statement_create_bucket =
     { $idempotent ->
-        [yes] 创建以 { $kind } 命名的存储桶，已存在则跳过。
+        [yes] 创建以 { $kind } 的命名空间和名称命名的存储桶，已存在则跳过。
        *[no] 每次都用新 ID 创建一个存储桶。
     }
 statement_delete_bucket = 删除状态中记录的存储桶；若没有记录，则删除 Ensure 创建的那个。
-statement_expect_child = 让期望保持待满足，直到缓存看到新的 { $child }。
+statement_expect_child = 让期望保持待满足，直到缓存看到新的 { $child } 或其创建失败。
 cause_unresolvable_owner = 垃圾收集器跳过了 { $child }：它没有命名空间，所以它对命名空间级 { $kind } 的引用无效。
 cause_leak =
     { $cached ->

@@ -87,7 +87,7 @@ impl Card {
         rows.extend(
             snapshot
                 .status_bucket
-                .map(|bucket| styled_text(format!("status: {}", bucket.name(reconciled_name)), Ink::Heading)),
+                .map(|bucket| styled_text(format!("status: {}", bucket.name(cluster)), Ink::Heading)),
         );
         let is_stale = is_cached && state.is_stale(snapshot);
         let tags = [
@@ -225,7 +225,7 @@ pub(super) fn memory_rows(game: Game<'_>, state: &State, lang: Lang) -> Vec<(Str
         rows.push((
             "bucket".into(),
             bucket.map_or_else(placeholder, |bucket| {
-                styled_text(bucket.name(&vocabulary.object_name), Ink::Text)
+                styled_text(bucket.name(&game.level.cluster), Ink::Text)
             }),
         ));
     }

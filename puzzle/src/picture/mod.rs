@@ -62,6 +62,16 @@ impl<'a> Painter<'a> {
                 .iter()
                 .filter(|action| matches!(action, Action::DeleteForeground | Action::AddFinalizer))
                 .count();
+        // Check can add a finalizer that the level's actions do not have.
+        let snapshots = states.iter().flat_map(|state| {
+            state
+                .api
+                .objects()
+                .chain(state.cache.iter().map(|cached| &cached.object))
+        });
+        let max_finalizers = snapshots
+            .map(|object| object.meta.finalizers.len())
+            .fold(max_finalizers, usize::max);
         let object_rows =
             max_finalizers + usize::from(has_statement(|statement| statement == Statement::UpdateStatus));
         let generates_names = has_statement(|statement| {
@@ -215,7 +225,7 @@ impl<'a> Painter<'a> {
         {
             let card = Card {
                 kind: tr!(lang, card_bucket).to_owned(),
-                name: bucket.name(&self.game.level.vocabulary.object_name),
+                name: bucket.name(cluster),
                 is_changed: !previous.buckets.contains(bucket),
                 tone: if state.api.get(&cluster.object_key).is_none() || index > 0 {
                     Tone::Stuck
@@ -386,6 +396,14 @@ impl<'a> Painter<'a> {
     fn request_badge(&self, before: &State, after: &State, report: &MoveReport) -> Option<RequestBadge> {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
         let sender_key = matches!(report.event, MoveEvent::LineRan { .. }).then_some(OPERATOR_MEMORY_KEY);
+        let is_lost = matches!(
+            report.event,
+            MoveEvent::LineRan {
+                result: LineResult::ResponseLost,
+                ..
+            }
+        );
+        let lost_text = is_lost.then(|| tr!(self.lang, badge_response_lost).to_owned());
         let Some(call) = &report.call else {
             let MoveEvent::LineRan { line, result, .. } = report.event else {
                 return None;
@@ -403,8 +421,8 @@ impl<'a> Painter<'a> {
             let result = is_error.then(|| tr!(self.lang, badge_cloud_error).to_owned());
             return Some(RequestBadge {
                 text: text.to_owned(),
-                result,
-                is_error,
+                result: result.or(lost_text),
+                is_error: is_error || is_lost,
                 target,
                 sender_key,
             });
@@ -425,8 +443,8 @@ impl<'a> Painter<'a> {
         };
         Some(RequestBadge {
             text: method.to_owned(),
-            result: Some(captions::status_text(&call.response)),
-            is_error: !call.response.is_success(),
+            result: lost_text.or_else(|| Some(captions::status_text(&call.response))),
+            is_error: is_lost || !call.response.is_success(),
             target: layout.slot(layout.api_panel, slot_index),
             sender_key,
         })

@@ -28,7 +28,7 @@ fn program_error_reports_its_line() {
         "puzzle.fixes[0]: Unknown line `print(1)`.",
     );
     assert_error(
-        ("db = api.Get", "db = apy.Get"),
+        ("        db = api.Get", "        db = apy.Get"),
         "apy",
         "puzzle.wrongFixes[0].program: Unknown line",
     );
@@ -50,7 +50,7 @@ fn program_error_reports_its_line() {
     assert_error(
         ("    - return", "    - retrun"),
         "retrun",
-        "puzzle.palette[2]: Unknown line",
+        "puzzle.palette[5]: Unknown line",
     );
 }
 

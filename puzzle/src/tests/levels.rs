@@ -3,10 +3,10 @@
 use super::{built_in_puzzles, puzzle_text, read_level, source};
 use crate::failure::Failure;
 use crate::review;
-use crate::search::Search;
+use crate::search::{Scope, Search};
 use kubeloupe_formats::text::Lang;
 
-fn failed_checks(text: &str) -> Vec<String> {
+pub(super) fn failed_checks(text: &str) -> Vec<String> {
     let report = review(source(text), Lang::En, false).unwrap();
     let failures = report["checks"]
         .as_array()
@@ -38,14 +38,14 @@ fn every_built_in_puzzle_passes_its_checks() {
 fn each_goal_takes_the_expected_number_of_moves() {
     use Failure::*;
     let expected = [
-        (LeakedBucket, 5),
-        (LeakedBucket, 7),
-        (ForeignDeletion, 13),
-        (RecreatedChild, 16),
-        (DuplicateChildren, 12),
-        (DuplicateBuckets, 14),
+        (LeakedBucket, 4),
+        (LeakedBucket, 6),
+        (ForeignDeletion, 10),
+        (RecreatedChild, 14),
+        (DuplicateChildren, 10),
+        (DuplicateBuckets, 9),
         (LeakedChild, 4),
-        (DroppedFinalizer, 5),
+        (DroppedFinalizer, 4),
     ];
     for (text, (goal, move_count)) in built_in_puzzles().iter().zip(expected) {
         let level = read_level(text);
@@ -54,7 +54,7 @@ fn each_goal_takes_the_expected_number_of_moves() {
             level.clone(),
             level.program.clone(),
             level.initial_state.clone(),
-            Some(goal),
+            Scope::Offered(Some(goal)),
             Lang::En,
         );
         assert_eq!(search.finish().moves.len(), move_count, "{goal:?}");
@@ -84,7 +84,7 @@ fn a_fix_that_fails_is_reported_with_its_moves() {
     );
     assert!(
         failures[0].contains(
-            "kubectl delete database orders → Deliver Database MODIFIED → Run program lines 1, 2, 3"
+            "kubectl delete database orders → Deliver Database MODIFIED → Start a reconcile → Run program lines 1, 2, 3"
         ),
         "{failures:?}"
     );
@@ -95,7 +95,7 @@ fn a_fix_must_be_possible_with_the_palette() {
     let failures = failed_checks(&puzzle_text(3).replace("    - child = cache.Find(Secret)\n", ""));
     assert_eq!(failures.len(), 1);
     assert!(
-        failures[0].contains("cannot add `child = cache.Find(Secret)`"),
+        failures[0].contains("cannot add `child = api.Find(Secret)`"),
         "{failures:?}"
     );
 }

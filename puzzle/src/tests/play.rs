@@ -132,7 +132,7 @@ fn invalid_programs_and_moves_are_rejected() {
 
 #[test]
 fn every_statement_round_trips_and_is_reachable_from_the_palette() {
-    let level = read_level(&puzzle_text(9));
+    let level = read_level(&puzzle_text(10));
     let vocabulary = &level.vocabulary;
     let mut reachable_statements = vocabulary.default_palette();
     let mut index = 0;

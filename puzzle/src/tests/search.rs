@@ -6,7 +6,7 @@ use crate::failure_detector::{FailureDetector, unfinished_work};
 use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::{Line, Program, Statement};
-use crate::search::{Search, SearchResult, Verdict};
+use crate::search::{Scope, Search, SearchResult, Verdict};
 use crate::state::State;
 use kubeloupe_core::Map;
 use kubeloupe_core::sim::Random;
@@ -24,7 +24,7 @@ fn new_search(level: &Rc<Level>, program: &Program) -> Search {
         level.clone(),
         program.clone(),
         level.initial_state.clone(),
-        None,
+        Scope::Offered(None),
         Lang::En,
     )
 }
@@ -136,7 +136,7 @@ type Behaviour = (Option<Failure>, Vec<(Move, Vec<u8>)>);
 /// Plays every sequence of moves without merging states, and asserts that states with equal keys behave identically.
 #[derive(Default)]
 struct Explorer {
-    behaviours: Map<Vec<u8>, Behaviour>,
+    behaviours: Map<(Vec<u8>, bool), Behaviour>,
     detector: FailureDetector,
 }
 
@@ -160,7 +160,7 @@ impl Explorer {
         let behaviour = (unfinished_work(game, state), successors);
         let earlier_behaviour = self
             .behaviours
-            .entry(state.canonical_key(cluster))
+            .entry((state.canonical_key(cluster), state.fault_injected))
             .or_insert_with(|| behaviour.clone());
         assert_eq!(
             *earlier_behaviour,
@@ -187,7 +187,7 @@ fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: u
 #[test]
 fn merging_states_changes_no_result_in_the_levels() {
     // Each depth covers the level's shortest failing sequence of moves.
-    for (text, depth) in built_in_puzzles().iter().zip([8, 10, 13, 16, 12, 14, 8, 8]) {
+    for (text, depth) in built_in_puzzles().iter().zip([8, 8, 10, 14, 10, 9, 8, 8]) {
         let level = read_level(text);
         assert_merging_changes_nothing(&level, &level.program, depth);
         assert_merging_changes_nothing(&level, &level.fixes[0], 8);
@@ -196,7 +196,7 @@ fn merging_states_changes_no_result_in_the_levels() {
 
 #[test]
 fn merging_states_changes_no_result_after_random_edits() {
-    let level = read_level(&puzzle_text(9));
+    let level = read_level(&puzzle_text(10));
     let mut statements = level.vocabulary.statements();
     statements.retain(|statement| !matches!(statement, Statement::If(_)));
     let mut random = Random::new(1);

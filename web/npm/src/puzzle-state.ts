@@ -7,4 +7,6 @@ export interface PuzzleState {
   phase: PhaseName;
   program: string[];
   moves: Move[];
+  /** The last order with which the learner broke a program. A fix that holds replays it. */
+  order?: Move[];
 }

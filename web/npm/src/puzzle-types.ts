@@ -39,7 +39,7 @@ export interface Line {
 }
 
 /** One step of one actor. */
-export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail";
+export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail" | "take" | "call" | "lose" | "startEmpty" | "takeName" | "deleteChild" | "recreate" | "addFinalizer" | "removeFinalizer";
 
 /**
  * `open`: play continues. `broken`: the goal failure happened. `other`: another failure ended the run. `ended`: no
@@ -65,9 +65,9 @@ export interface Turn {
   readonly caption: string,
   /** The failure to cause. */
   readonly goal: string,
-  /** The index of the line that `run` would run. */
+  /** The index of the line that runs next. */
   readonly next: number | null,
-  /** The index of the line that the last move ran. */
+  /** The index of the first line that the last move ran. */
   readonly last: number | null,
   /** The possible moves with their button labels, primary button first. Empty unless the outcome is `open`. */
   readonly offers: ReadonlyArray<[Move, string]>,
@@ -80,6 +80,8 @@ export interface Verdict {
   readonly states: number,
   /** The shortest failing sequence of moves, after the moves that the search started from. */
   readonly moves: ReadonlyArray<Move>,
+  /** How a failure relates to the puzzle's bug, as a sentence. It is empty for other results. */
+  readonly heading: string,
   /** The failure, or the result with the number of states, as sentences. */
   readonly message: string,
 }

@@ -67,6 +67,11 @@ impl PuzzleHandle {
             .map_err(to_error)
     }
 
+    pub fn adapt(&self, program: &str, order: &str) -> Result<String, Error> {
+        let (program, order): (Vec<String>, Vec<Move>) = (parse(program)?, parse(order)?);
+        to_json(self.0.adapt_order(&program, &order))
+    }
+
     pub fn go(&self, program: &str) -> Result<String, Error> {
         self.0
             .go_source(&parse::<Vec<String>>(program)?)

@@ -8,11 +8,14 @@ export class Attempt implements Draft {
   program: Program;
   selected = 0;
   moves: readonly Move[];
+  /** The last order that broke a program. Edits keep it. */
+  order: readonly Move[] | undefined;
   readonly #history: (Draft & { moves: readonly Move[] })[] = [];
 
-  constructor(program: Program, moves: readonly Move[]) {
+  constructor(program: Program, moves: readonly Move[], order?: readonly Move[]) {
     this.program = program;
     this.moves = moves;
+    this.order = order;
   }
 
   get canUndoEdit(): boolean {

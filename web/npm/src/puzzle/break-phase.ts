@@ -5,8 +5,9 @@ import type { MainAction } from "../lesson/navigation.js";
 import type { Move, Turn, Verdict } from "../puzzle-types.js";
 import type { Phase, PhaseContext } from "./phase.js";
 
-/** The usual place of each move's button, so that the buttons stay put as moves come and go. */
-const SLOTS: Record<Move, number> = { run: 0, deliver: 1, act: 2, collect: 2, overtake: 3, crash: 3, fail: 3 };
+/** The usual place of each move's button, so that the buttons stay put as moves come and go. The others use the last. */
+const SLOTS: Partial<Record<Move, number>> = { take: 0, call: 0, deliver: 1, act: 2, collect: 2 };
+const LAST_SLOT = 3;
 
 export class BreakPhase implements Phase {
   readonly #context: PhaseContext;
@@ -66,6 +67,7 @@ export class BreakPhase implements Phase {
     const { attempt, view } = this.#context;
     const turn = view.scene.show(attempt.program, attempt.moves, animates);
     this.#turn = turn;
+    if (turn.outcome === "broken") attempt.order = attempt.moves;
     view.element.dataset.outcome = turn.outcome;
     view.goal.textContent = turn.goal;
     view.mark(attempt.program, turn.next, turn.next);
@@ -105,8 +107,9 @@ export class BreakPhase implements Phase {
     for (const [index, [move, label]] of offers.entries()) {
       const run = () => this.#play([...moves, move]);
       const action = { label, run, className: className(move), quiet: hinted ? move !== hinted : index > 0 };
-      if (slots[SLOTS[move]]) displaced.push(action);
-      else slots[SLOTS[move]] = action;
+      const slot = SLOTS[move] ?? LAST_SLOT;
+      if (slots[slot]) displaced.push(action);
+      else slots[slot] = action;
     }
     for (const action of displaced) slots[slots.lastIndexOf(undefined)] = action;
     if (isBroken) slots[0] = { label: messages.puzzle_to_fix(lang), run: this.#onFix, className: "to-fix" };
@@ -115,7 +118,12 @@ export class BreakPhase implements Phase {
       slots[1] ??= { label: messages.puzzle_no_event(lang), quiet: true };
     }
     if (offers.length === 0 && moves.length > 0) {
-      slots[3] = { label: messages.puzzle_restart(lang), run: () => this.#play([]), className: "start", quiet: true };
+      slots[LAST_SLOT] = {
+        label: messages.puzzle_restart(lang),
+        run: () => this.#play([]),
+        className: "start",
+        quiet: true,
+      };
     }
     const run = moves.length > 0 ? () => this.#play(moves.slice(0, -1)) : undefined;
     const isMain = run && (hinted === "undo" || (offers.length === 0 && !isBroken));

@@ -4,7 +4,7 @@ import type { MainAction } from "../lesson/navigation.js";
 /** Four places for the phase's buttons, and one for Undo. */
 const SLOTS = 5;
 /** The slot whose button can be a link. */
-export const LINK_SLOT = 2;
+const LINK_SLOT = 0;
 
 /** The caption and the buttons. Each button has a fixed place, and a disabled one keeps the focus. */
 export class Dock {

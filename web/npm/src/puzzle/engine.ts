@@ -15,6 +15,7 @@ interface PuzzleHandle {
   describe(program: string): string;
   play(program: string, moves: string, layout: string): string;
   search(program: string, moves: string, forGoal: boolean): SearchHandle;
+  adapt(program: string, order: string): string;
   go(program: string): string;
   free(): void;
 }
@@ -56,6 +57,11 @@ export class Puzzle {
 
   play(program: Program, moves: readonly Move[], layout: Layout): Turn {
     return JSON.parse(this.#handle.play(json(program), json(moves), json(layout)));
+  }
+
+  /** The moves that play an order, which broke another program, on this one, and then finish the run. */
+  adapt(program: Program, order: readonly Move[]): Move[] {
+    return JSON.parse(this.#handle.adapt(json(program), json(order)));
   }
 
   go(program: Program): string {

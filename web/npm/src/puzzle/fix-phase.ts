@@ -4,10 +4,9 @@ import { create } from "../dom.js";
 import type { MainAction } from "../lesson/navigation.js";
 import { feedback, richText } from "../lesson/text.js";
 import type { Verdict } from "../puzzle-types.js";
-import { LINK_SLOT } from "./dock.js";
 import { Editor } from "./editor.js";
 import type { Phase, PhaseContext } from "./phase.js";
-import { Replay } from "./replay.js";
+import { Replay, type ReplayScript } from "./replay.js";
 
 export interface FixOptions extends PhaseContext {
   /** The main button once a fix holds. */
@@ -83,19 +82,35 @@ export class FixPhase implements Phase {
     const onProgress = (states: number) => {
       count.textContent = messages.puzzle_states(lang, { count: states.toLocaleString(lang) });
     };
-    const verdict = await puzzle.search({ program: attempt.program, signal: this.#checking.signal, onProgress });
-    if (!verdict) return;
+    const { signal } = this.#checking;
+    const verdict = await puzzle.search({ program: attempt.program, signal, onProgress });
+    const script = verdict && (await this.#replayScript(verdict, signal));
+    if (!verdict || signal.aborted) return;
     [this.#checking, this.#verdict] = [undefined, verdict];
     view.showVerdict(verdict);
-    if (verdict.result === "fails") {
-      this.#replay = new Replay(this.#options, verdict.moves, () => this.#offer());
+    if (script) {
+      this.#replay = new Replay(this.#options, script, () => this.#offer());
       this.#replay.start();
     } else {
-      view.dock.say(verdict.result === "holds" ? messages.puzzle_holds_next(lang) : messages.puzzle_fix_start(lang));
+      view.dock.say(messages.puzzle_fix_start(lang));
       this.#offer();
     }
     view.reveal(verdict.result === "fails" ? view.scene.element : view.verdict);
     if (verdict.result === "holds") onComplete();
+  }
+
+  /** The shortest failure, or for a fix that holds, the order that broke the program before. */
+  async #replayScript({ result, moves }: Verdict, signal: AbortSignal): Promise<ReplayScript | undefined> {
+    const { lang, puzzle, attempt } = this.#options;
+    if (result === "tooLarge") return undefined;
+    if (result === "fails") return { moves, opening: messages.puzzle_replay(lang) };
+    const order =
+      attempt.order ?? (await puzzle.search({ program: puzzle.level.program, forGoal: true, signal }))?.moves;
+    return {
+      moves: puzzle.adapt(attempt.program, order ?? []),
+      opening: attempt.order ? messages.puzzle_replay_own(lang) : messages.puzzle_replay_original(lang),
+      closing: messages.puzzle_replay_holds(lang),
+    };
   }
 
   #offer(): void {
@@ -115,7 +130,7 @@ export class FixPhase implements Phase {
         : { label: messages.player_check(lang), run: () => void this.#check(), quiet: holds },
       ...(this.#replay?.controls ?? []),
     ];
-    if (holds) slots[LINK_SLOT] = onward;
+    if (holds && onward) slots[0] = onward;
     slots[4] = { label: messages.editor_undo(lang), run: attempt.canUndoEdit ? undo : undefined, quiet: true };
     view.dock.offer(slots);
   }

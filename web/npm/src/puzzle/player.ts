@@ -41,10 +41,11 @@ export class PuzzlePlayer {
     const { engine, source, lang, layout, start } = options;
     this.#options = options;
     this.#puzzle = new Puzzle(engine, source, lang);
-    this.#attempt = new Attempt(start?.program ?? this.#puzzle.level.program, start?.moves ?? []);
+    this.#attempt = new Attempt(start?.program ?? this.#puzzle.level.program, start?.moves ?? [], start?.order);
     this.#phaseName = start?.phase === "fix" ? "fix" : "break";
     try {
       this.#puzzle.play(this.#attempt.program, this.#attempt.moves, DEFAULT_LAYOUT);
+      if (start?.order !== undefined) this.#puzzle.adapt(this.#attempt.program, start.order);
     } catch (error) {
       this.#puzzle.close();
       throw error;
@@ -60,7 +61,8 @@ export class PuzzlePlayer {
   }
 
   get state(): PuzzleState {
-    return { phase: this.#phaseName, program: [...this.#attempt.program], moves: [...this.#attempt.moves] };
+    const { program, moves, order } = this.#attempt;
+    return { phase: this.#phaseName, program: [...program], moves: [...moves], ...(order && { order: [...order] }) };
   }
 
   /** Appends the player and draws it at once. Otherwise it draws itself after the browser has given it a size. */

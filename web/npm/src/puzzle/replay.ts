@@ -9,19 +9,29 @@ import type { PhaseContext } from "./phase.js";
 const MOVE_MS = 600;
 const CHARACTER_MS = { en: 30, zh: 60 };
 
-/** Plays a failing order on the stage. */
+export interface ReplayScript {
+  moves: readonly Move[];
+  /** The caption before the first move. */
+  opening: string;
+  /** Follows the caption of the last move. */
+  closing?: string;
+}
+
+/** Plays an order on the stage. */
 export class Replay {
   readonly #context: PhaseContext;
   readonly #moves: readonly Move[];
+  readonly #script: ReplayScript;
   readonly #onUpdate: () => void;
   #played = 0;
   #isPlaying = false;
   #timer: number | undefined;
 
   /** `onUpdate` is called when `controls` has changed. */
-  constructor(context: PhaseContext, moves: readonly Move[], onUpdate: () => void) {
+  constructor(context: PhaseContext, script: ReplayScript, onUpdate: () => void) {
     this.#context = context;
-    this.#moves = moves;
+    this.#moves = script.moves;
+    this.#script = script;
     this.#onUpdate = onUpdate;
   }
 
@@ -75,9 +85,14 @@ export class Replay {
     const turn = view.scene.show(attempt.program, this.#moves.slice(0, played), played > this.#played);
     this.#played = played;
     view.mark(attempt.program, turn.next, turn.last);
-    const caption = played === 0 && count > 0 ? messages.puzzle_replay(lang) : turn.caption;
+    const caption = played === 0 && count > 0 ? this.#script.opening : turn.caption;
+    const closing = played === count && this.#script.closing;
     const position = messages.puzzle_replay_position(lang, { number: played, count });
-    view.dock.say(...(played > 0 ? [create("b", {}, position), " "] : []), caption);
+    view.dock.say(
+      ...(played > 0 ? [create("b", {}, position), " "] : []),
+      caption,
+      ...(closing ? [" ", create("b", {}, closing)] : []),
+    );
     this.#isPlaying &&= played < count;
     if (this.#isPlaying) {
       const readingMs = caption.length * CHARACTER_MS[lang === "en" ? "en" : "zh"];

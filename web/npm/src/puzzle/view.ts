@@ -118,15 +118,15 @@ export class View {
     this.#tabs.break.scrollIntoView({ block: "nearest" });
   }
 
-  #describe({ result, message }: Verdict): HTMLElement[] {
+  #describe({ result, heading, message }: Verdict): HTMLElement[] {
     const [lang, { rule, bounds }] = [this.#lang, this.#level];
     if (result === "tooLarge") return [feedback("neutral", undefined, new Text(message))];
-    if (result === "fails") return [feedback("wrong", new Text(messages.puzzle_fails(lang)), new Text(message))];
+    if (result === "fails") return [feedback("wrong", new Text(heading), new Text(message))];
     const box = feedback("right", new Text(messages.puzzle_holds(lang)), new Text(message));
     const list = create("ul", {}, ...bounds.map((bound) => create("li", {}, bound)));
     box.append(create("details", {}, create("summary", {}, messages.puzzle_bounds(lang)), list));
     if (!rule) return [box];
-    const heading = create("p", { class: "kind" }, messages.puzzle_rule(lang));
-    return [box, create("div", { class: "rule" }, heading, create("p", {}, richText(rule)))];
+    const label = create("p", { class: "kind" }, messages.puzzle_rule(lang));
+    return [box, create("div", { class: "rule" }, label, create("p", {}, richText(rule)))];
   }
 }

@@ -1,16 +1,19 @@
 //! The captions, labels and other text that a puzzle shows. The crate documentation defines *level*, *move* and
 //! *bucket*.
 
-use crate::cluster::{BACKUP_FINALIZER, Cluster};
+mod moves;
+
+pub(crate) use moves::caption;
+
+use crate::cluster::BACKUP_FINALIZER;
 use crate::failure::Failure;
-use crate::format::{Action, ChildKind, Fault};
+use crate::format::{Action, ChildKind, Fault, Hazard};
+use crate::hazards::Hazards;
 use crate::level::Level;
 use crate::moves::{Game, MAX_PENDING_EVENTS, Move};
 use crate::program::{Exit, ReadSource, Statement, WriteMethod};
-use crate::report::{Call, LineResult, MoveEvent, MoveReport};
-use crate::state::{State, triggers_reconcile};
-use kubeloupe_core::apiserver::{Response, Verb};
-use kubeloupe_core::object::ObjectKey;
+use crate::state::State;
+use kubeloupe_core::apiserver::Response;
 use kubeloupe_core::sim::Change;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire;
@@ -25,10 +28,6 @@ fn kind_names(level: &Level) -> (String, &'static str) {
         level.cluster.kind_name(level.cluster.object_key),
         level.vocabulary.child_kind.map_or("", ChildKind::name),
     )
-}
-
-fn kind_and_name(cluster: &Cluster, key: ObjectKey) -> String {
-    format!("{} {}", cluster.kind_name(key), cluster.text(key.name))
 }
 
 /// The type of a watch event.
@@ -59,6 +58,7 @@ pub(crate) fn failure_message(level: &Level, failure: Failure, lang: Lang) -> St
         Failure::ForeignDeletion => tr!(lang, failure_foreign_deletion, child = child_kind),
         Failure::DroppedFinalizer => tr!(lang, failure_dropped_finalizer).to_owned(),
         Failure::EarlyCleanup => tr!(lang, failure_early_cleanup, kind = kind),
+        Failure::InvalidWrite => tr!(lang, failure_invalid_write).to_owned(),
         Failure::MissingObject => tr!(lang, failure_missing_object, variable = level.vocabulary.variable),
         Failure::NeverProvisioned if level.spec.child.is_none() => tr!(lang, failure_no_bucket, kind = kind),
         Failure::NeverProvisioned if level.spec.bucket.is_none() => {
@@ -111,7 +111,9 @@ pub(crate) fn search_bounds(level: &Level, lang: Lang) -> Vec<String> {
         .iter()
         .map(|&action| action_label(level, action, lang))
         .collect();
-    vec![
+    let hazards = Hazards::among(level.hazards.moves());
+    let has_separate_watches = level.spec.separate_watches || hazards.contains(&Hazard::SeparateWatches);
+    let mut bounds = vec![
         match actions.is_empty() {
             true => tr!(lang, bound_no_actions).to_owned(),
             false => tr!(lang, bound_actions, actions = actions.join(" → ")),
@@ -119,17 +121,46 @@ pub(crate) fn search_bounds(level: &Level, lang: Lang) -> Vec<String> {
         match level.spec.fault {
             Some(Fault::Crash) => tr!(lang, bound_crash),
             Some(Fault::CloudError) => tr!(lang, bound_cloud_error),
+            Some(Fault::LostResponse) => tr!(lang, bound_lost_response),
             None => tr!(lang, bound_no_fault),
         }
         .to_owned(),
-        tr!(
+    ];
+    if !hazards.is_empty() {
+        bounds.push(tr!(
             lang,
-            bound_watch,
-            max = MAX_PENDING_EVENTS,
-            single_watch = level.spec.child.is_some() && !level.spec.separate_watches
-        ),
-        tr!(lang, bound_worker).to_owned(),
-    ]
+            bound_hazards,
+            hazards = hazard_list(level, &hazards, lang)
+        ));
+    }
+    let single_watch = level.spec.child.is_some() && !has_separate_watches;
+    bounds.push(tr!(
+        lang,
+        bound_watch,
+        max = MAX_PENDING_EVENTS,
+        single_watch = single_watch
+    ));
+    bounds.push(tr!(lang, bound_worker).to_owned());
+    bounds
+}
+
+pub(crate) fn hazard_list(level: &Level, hazards: &[Hazard], lang: Lang) -> String {
+    let (kind, child_kind) = kind_names(level);
+    let name = |hazard: &Hazard| {
+        Some(match hazard {
+            Hazard::All => return None,
+            Hazard::EmptyStart => tr!(lang, hazard_empty_start).to_owned(),
+            Hazard::NameTaken => tr!(lang, hazard_name_taken, child = child_kind),
+            Hazard::Crash => tr!(lang, hazard_crash).to_owned(),
+            Hazard::CloudError => tr!(lang, hazard_cloud_error).to_owned(),
+            Hazard::LostResponse => tr!(lang, hazard_lost_response).to_owned(),
+            Hazard::DeleteChild => tr!(lang, hazard_delete_child, child = child_kind),
+            Hazard::Recreate => tr!(lang, hazard_recreate, kind = kind),
+            Hazard::SecondFinalizer => tr!(lang, hazard_second_finalizer).to_owned(),
+            Hazard::SeparateWatches => tr!(lang, hazard_separate_watches).to_owned(),
+        })
+    };
+    Vec::from_iter(hazards.iter().filter_map(name)).join(lang.comma())
 }
 
 fn action_label(level: &Level, action: Action, lang: Lang) -> String {
@@ -139,7 +170,9 @@ fn action_label(level: &Level, action: Action, lang: Lang) -> String {
         Action::Delete => format!("kubectl delete {kind} {object_name}"),
         Action::DeleteForeground => format!("kubectl delete {kind} {object_name} --cascade=foreground"),
         Action::Edit => format!("kubectl edit {kind} {object_name}"),
-        Action::ReuseName => tr!(lang, move_reuse_name, child = child_kind, name = object_name),
+        Action::ReuseName => tr!(lang, move_reuse_name, child = child_kind),
+        Action::DeleteChild => tr!(lang, move_delete_child, child = child_kind),
+        Action::Recreate => tr!(lang, move_recreate, name = object_name),
         Action::AddFinalizer => tr!(lang, move_add_finalizer).to_owned(),
         Action::RemoveFinalizer => tr!(lang, move_remove_finalizer).to_owned(),
     }
@@ -148,21 +181,46 @@ fn action_label(level: &Level, action: Action, lang: Lang) -> String {
 /// The label of a possible move.
 pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: Lang) -> String {
     let line = game.next_line(state).unwrap_or_default() + 1;
+    let event = |index: Option<usize>| {
+        let (change, snapshot) = &state.pending_events[index.unwrap_or(0)];
+        (
+            game.level.cluster.kind_name(snapshot.object.key()),
+            event_type(*change),
+        )
+    };
     match next_move {
-        Move::Run => tr!(lang, move_run, line = line),
-        Move::Deliver => tr!(lang, move_deliver).to_owned(),
+        Move::Dequeue => tr!(lang, move_dequeue).to_owned(),
+        Move::Run | Move::RunToCall => match game
+            .apply(&mut state.clone(), next_move)
+            .and_then(|report| report.lines())
+        {
+            Some((first, last)) if first != last => tr!(lang, move_run_lines, first = line, last = last + 1),
+            _ => tr!(lang, move_run, line = line),
+        },
+        Move::Deliver => {
+            let (kind, change) = event(None);
+            tr!(lang, move_deliver, kind = kind, change = change)
+        }
         Move::DeliverOutOfOrder => {
-            let (_, event) = &state.pending_events[state.out_of_order_event_index().unwrap_or_default()];
-            tr!(
-                lang,
-                move_deliver_out_of_order,
-                kind = game.level.cluster.kind_name(event.object.key())
-            )
+            let (kind, change) = event(state.out_of_order_event_index());
+            tr!(lang, move_deliver_out_of_order, kind = kind, change = change)
         }
         Move::CollectGarbage => tr!(lang, move_collect_garbage).to_owned(),
-        Move::PerformAction => action_label(game.level, game.level.spec.actions[state.actions_done], lang),
         Move::Crash => tr!(lang, move_crash).to_owned(),
         Move::FailCloudCall => tr!(lang, move_fail_cloud_call, line = line),
+        Move::LoseResponse => tr!(lang, move_lose_response, line = line),
+        Move::StartEmpty => tr!(lang, move_start_empty).to_owned(),
+        Move::TakeName
+        | Move::PerformAction
+        | Move::DeleteChild
+        | Move::Recreate
+        | Move::AddFinalizer
+        | Move::RemoveFinalizer => {
+            let action = game.action(state, next_move);
+            action
+                .map(|action| action_label(game.level, action, lang))
+                .unwrap_or_default()
+        }
     }
 }
 
@@ -228,171 +286,4 @@ pub(crate) fn describe_statement(level: &Level, statement: Statement, lang: Lang
         Statement::DeleteBucket => tr!(lang, statement_delete_bucket).to_owned(),
         Statement::ExpectChild => tr!(lang, statement_expect_child, child = child_kind),
     }
-}
-
-/// The sentences that describe a move. `state` is the state after the move.
-pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: Lang) -> Vec<String> {
-    let (cluster, name) = (&game.level.cluster, &game.level.vocabulary.object_name);
-    let (kind, child_kind) = kind_names(game.level);
-    let error_response = report
-        .call
-        .as_ref()
-        .map(|call| &call.response)
-        .filter(|response| !response.is_success());
-    match (&report.event, &report.call) {
-        (&MoveEvent::LineRan { line, result, exit }, call) => {
-            let end_sentence = exit.map(|_| tr!(lang, reconcile_ends, name = name, queued = state.queued));
-            let line_sentence = line_caption(game, state, line, result, call.as_ref(), lang);
-            line_sentence.into_iter().chain(end_sentence).collect()
-        }
-        (MoveEvent::Delivered(change, snapshot), _) => {
-            let object = kind_and_name(cluster, snapshot.object.key());
-            let mut sentences = vec![match change {
-                Change::Added => tr!(lang, delivered_added, object = object),
-                Change::Modified => tr!(lang, delivered_modified, object = object),
-                Change::Deleted => tr!(lang, delivered_deleted, object = object),
-            }];
-            sentences.extend(
-                triggers_reconcile(cluster, &snapshot.object)
-                    .then(|| tr!(lang, delivered_queues_reconcile, name = name)),
-            );
-            sentences
-        }
-        (MoveEvent::CollectorWrote, call) => vec![match call.as_ref().map(|call| &call.request) {
-            Some(request) if matches!(request.verb, Verb::Delete(_)) => {
-                tr!(
-                    lang,
-                    collector_deletes_child,
-                    object = kind_and_name(cluster, request.target.key())
-                )
-            }
-            _ => tr!(lang, collector_removes_finalizer, kind = kind),
-        }],
-        (MoveEvent::ActionPerformed(_), _) if error_response.is_some() => {
-            vec![tr!(
-                lang,
-                action_rejected,
-                status = error_response.map(status_text).unwrap_or_default()
-            )]
-        }
-        (MoveEvent::ActionPerformed(action), _) => vec![match action {
-            Action::Delete => tr!(
-                lang,
-                action_delete,
-                kind = kind,
-                still_exists = state.api.get(&cluster.object_key).is_some()
-            ),
-            Action::DeleteForeground => tr!(lang, action_delete_foreground, kind = kind),
-            Action::Edit => tr!(lang, action_edit, kind = kind),
-            Action::ReuseName => tr!(lang, action_reuse_name, child = child_kind),
-            Action::AddFinalizer => tr!(lang, action_add_finalizer).to_owned(),
-            Action::RemoveFinalizer => tr!(lang, action_remove_finalizer).to_owned(),
-        }],
-        (MoveEvent::Crashed, _) => vec![tr!(lang, operator_crashed, name = name, queued = state.queued)],
-    }
-}
-
-fn line_caption(
-    game: Game<'_>,
-    state: &State,
-    index: usize,
-    result: LineResult,
-    call: Option<&Call>,
-    lang: Lang,
-) -> Option<String> {
-    let ((kind, child_kind), line, had_effect) =
-        (kind_names(game.level), index + 1, result == LineResult::Done);
-    let read_caption = |reader, kind: &str, is_stale: bool| match (reader, had_effect) {
-        (ReadSource::Cache, true) => tr!(lang, line_read_cache, line = line, kind = kind, stale = is_stale),
-        (ReadSource::Api, true) => tr!(lang, line_read_api, line = line, kind = kind),
-        (_, false) => tr!(
-            lang,
-            line_read_not_found,
-            line = line,
-            kind = kind,
-            cached = reader == ReadSource::Cache
-        ),
-    };
-    let cluster = &game.level.cluster;
-    let is_terminating = || {
-        state
-            .api
-            .get(&cluster.object_key)
-            .is_some_and(|object| object.meta.is_deleting())
-    };
-    Some(match game.program.0[index].statement {
-        _ if result == LineResult::NoObject => return None,
-        _ if result == LineResult::Error => match call {
-            Some(call) => tr!(
-                lang,
-                line_request_rejected,
-                line = line,
-                status = status_text(&call.response),
-                conflict = call.response.code == 409
-            ),
-            None => tr!(lang, line_cloud_error, line = line),
-        },
-        Statement::Get(reader) => read_caption(
-            reader,
-            &kind,
-            state
-                .cached_snapshot(cluster.object_key)
-                .is_some_and(|cached| state.is_stale(cached)),
-        ),
-        Statement::FindChild(reader) => {
-            let cached = state.cache.iter().find(|cached| cluster.is_child(&cached.object));
-            read_caption(
-                reader,
-                child_kind,
-                cached.is_some_and(|cached| state.is_stale(cached)),
-            )
-        }
-        Statement::If(_) | Statement::ExitIf(..) => {
-            tr!(lang, line_condition, line = line, is_true = had_effect)
-        }
-        Statement::Exit(_) => return None,
-        Statement::AddFinalizer(_) => tr!(lang, line_add_finalizer, line = line, had_effect = had_effect),
-        Statement::RemoveFinalizer(_) if had_effect && state.api.get(&cluster.object_key).is_none() => {
-            tr!(lang, line_remove_last_finalizer, line = line, kind = kind)
-        }
-        Statement::RemoveFinalizer(_) => {
-            tr!(lang, line_remove_finalizer, line = line, had_effect = had_effect)
-        }
-        Statement::CreateChild { .. }
-            if had_effect && state.children_created_while_terminating == 1 && is_terminating() =>
-        {
-            tr!(
-                lang,
-                line_create_child_while_terminating,
-                line = line,
-                child = child_kind,
-                kind = kind
-            )
-        }
-        Statement::DeleteChild { .. } if call.is_none() => {
-            tr!(lang, line_delete_child_without_uid, line = line)
-        }
-        Statement::CreateChild { .. } => {
-            tr!(
-                lang,
-                line_create_child,
-                line = line,
-                child = child_kind,
-                had_effect = had_effect
-            )
-        }
-        Statement::DeleteChild { .. } => {
-            tr!(
-                lang,
-                line_delete_child,
-                line = line,
-                child = child_kind,
-                had_effect = had_effect
-            )
-        }
-        Statement::UpdateStatus => tr!(lang, line_update_status, line = line, had_effect = had_effect),
-        Statement::CreateBucket { .. } => tr!(lang, line_create_bucket, line = line, had_effect = had_effect),
-        Statement::DeleteBucket => tr!(lang, line_delete_bucket, line = line, had_effect = had_effect),
-        Statement::ExpectChild => tr!(lang, line_expect_child, line = line, child = child_kind),
-    })
 }

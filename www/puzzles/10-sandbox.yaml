@@ -21,6 +21,7 @@ puzzle:
   child: { kind: Secret }
   actions: [edit, delete]
   fault: crash
+  check: [all]
   program: |
     db = cache.Get(orders)
     if db is missing: return
@@ -38,3 +39,16 @@ puzzle:
       api.Update(db, add finalizer)
       cloud.Ensure(bucket)
       api.Create(Secret, fixedName, owned)
+  wrongFixes:
+    # A merge patch can drop another controller's finalizer.
+    - failure: droppedFinalizer
+      program: |
+        db = cache.Get(orders)
+        if db is missing: return
+        if db is Terminating:
+          cloud.Delete(bucket)
+          api.Patch(db, remove finalizer)
+          return
+        api.Patch(db, add finalizer)
+        cloud.Ensure(bucket)
+        api.Create(Secret, fixedName, owned)

@@ -1,0 +1,108 @@
+//! The moves that Check searches in addition to those that Break it offers. The crate documentation defines the terms.
+
+use crate::cluster::Cluster;
+use crate::format::{Action, ChildStart, Hazard, Spec};
+use crate::moves::{Game, Move};
+use crate::state::State;
+use kubeloupe_core::object::Object;
+use kubeloupe_engine::lesson::LessonError;
+
+/// The number of hazards in one order, in addition to the level's own fault. An empty start, a taken name and separate
+/// watches do not count.
+pub(crate) const MAX_HAZARDS: u8 = 1;
+
+/// Each hazard with its moves.
+const MOVES: [(Hazard, Move); 10] = [
+    (Hazard::EmptyStart, Move::StartEmpty),
+    (Hazard::NameTaken, Move::TakeName),
+    (Hazard::Crash, Move::Crash),
+    (Hazard::CloudError, Move::FailCloudCall),
+    (Hazard::LostResponse, Move::LoseResponse),
+    (Hazard::DeleteChild, Move::DeleteChild),
+    (Hazard::Recreate, Move::Recreate),
+    (Hazard::SecondFinalizer, Move::AddFinalizer),
+    (Hazard::SecondFinalizer, Move::RemoveFinalizer),
+    (Hazard::SeparateWatches, Move::DeliverOutOfOrder),
+];
+
+/// The hazards of a level.
+pub(crate) struct Hazards {
+    moves: Vec<Move>,
+    /// The state after [`Move::StartEmpty`].
+    pub empty_start: State,
+}
+
+impl Hazards {
+    pub(crate) fn new(spec: &Spec, cluster: &Cluster, object: &Object) -> Result<Self, LessonError> {
+        for (index, &hazard) in spec.check.iter().enumerate() {
+            if let Some(required_field) = missing_field(spec, hazard) {
+                return Err(LessonError::new(format!("puzzle.check[{index}]"), |lang| {
+                    tr!(lang, puzzle_needs_field, required_field = required_field)
+                }));
+            }
+        }
+        let has_backup_actions =
+            spec.actions.contains(&Action::AddFinalizer) || spec.actions.contains(&Action::RemoveFinalizer);
+        let is_enabled = |hazard| {
+            (spec.check.contains(&hazard) || spec.check.contains(&Hazard::All))
+                && missing_field(spec, hazard).is_none()
+                // The level's own actions already cover these.
+                && !(hazard == Hazard::SecondFinalizer && has_backup_actions)
+                && !(hazard == Hazard::SeparateWatches && spec.separate_watches)
+        };
+        let mut object = object.clone();
+        let finalizers = object.meta.finalizers.iter().copied();
+        object.meta.finalizers = finalizers.filter(|&name| name != cluster.finalizer).collect();
+        let enabled = MOVES.into_iter().filter(|&(hazard, _)| is_enabled(hazard));
+        Ok(Hazards {
+            moves: enabled.map(|(_, hazard_move)| hazard_move).collect(),
+            empty_start: State::initial(cluster, &object, ChildStart::Missing, false)?,
+        })
+    }
+
+    pub(crate) fn moves(&self) -> &[Move] {
+        &self.moves
+    }
+
+    /// The hazards that occur in `moves`, each once.
+    pub(crate) fn among(moves: &[Move]) -> Vec<Hazard> {
+        let found = MOVES
+            .into_iter()
+            .filter(|(_, hazard_move)| moves.contains(hazard_move));
+        let mut hazards: Vec<Hazard> = found.map(|(hazard, _)| hazard).collect();
+        hazards.dedup();
+        hazards
+    }
+}
+
+/// The field that a puzzle lacks for the hazard to apply.
+fn missing_field(spec: &Spec, hazard: Hazard) -> Option<&'static str> {
+    match hazard {
+        Hazard::NameTaken | Hazard::DeleteChild | Hazard::SeparateWatches if spec.child.is_none() => {
+            Some("puzzle.child")
+        }
+        Hazard::CloudError if spec.bucket.is_none() => Some("puzzle.bucket"),
+        Hazard::Recreate if !spec.actions.iter().any(|action| action.is_deletion()) => {
+            Some("puzzle.actions: [delete]")
+        }
+        _ => None,
+    }
+}
+
+impl Move {
+    /// Whether the move counts towards [`MAX_HAZARDS`] if Break it does not offer it.
+    pub(crate) fn is_limited_hazard(self) -> bool {
+        !matches!(
+            self,
+            Move::StartEmpty | Move::TakeName | Move::DeliverOutOfOrder | Move::RemoveFinalizer
+        )
+    }
+}
+
+impl Game<'_> {
+    /// Whether the level has this hazard, and the order may include it.
+    pub(crate) fn allows_hazard(self, state: &State, next_move: Move) -> bool {
+        self.level.hazards.moves.contains(&next_move)
+            && (state.hazard_count < MAX_HAZARDS || !next_move.is_limited_hazard())
+    }
+}
