@@ -4,7 +4,7 @@
 //! normal for a while. It is a failure only if the operator never finishes it.
 
 use crate::failure::Failure;
-use crate::moves::Game;
+use crate::game::Game;
 use crate::state::State;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;

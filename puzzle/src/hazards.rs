@@ -2,7 +2,7 @@
 
 use crate::cluster::Cluster;
 use crate::format::{Action, ChildStart, Hazard, Spec};
-use crate::moves::{Game, Move};
+use crate::moves::Move;
 use crate::state::State;
 use kubeloupe_core::object::Object;
 use kubeloupe_engine::lesson::LessonError;
@@ -90,19 +90,16 @@ fn missing_field(spec: &Spec, hazard: Hazard) -> Option<&'static str> {
 }
 
 impl Move {
+    pub(crate) fn hazard(self) -> Option<Hazard> {
+        let entry = MOVES.into_iter().find(|&(_, hazard_move)| hazard_move == self);
+        entry.map(|(hazard, _)| hazard)
+    }
+
     /// Whether the move counts towards [`MAX_HAZARDS`] if Break it does not offer it.
     pub(crate) fn is_limited_hazard(self) -> bool {
         !matches!(
             self,
             Move::StartEmpty | Move::TakeName | Move::DeliverOutOfOrder | Move::RemoveFinalizer
         )
-    }
-}
-
-impl Game<'_> {
-    /// Whether the level has this hazard, and the order may include it.
-    pub(crate) fn allows_hazard(self, state: &State, next_move: Move) -> bool {
-        self.level.hazards.moves.contains(&next_move)
-            && (state.hazard_count < MAX_HAZARDS || !next_move.is_limited_hazard())
     }
 }

@@ -22,6 +22,7 @@ mod cluster;
 mod failure;
 mod failure_detector;
 mod format;
+mod game;
 mod go;
 mod hazards;
 mod level;

@@ -3,8 +3,9 @@
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
-use crate::moves::{Game, Move};
-use crate::program::{Condition, Exit, ReadSource, Statement, WriteMethod};
+use crate::level::Level;
+use crate::moves::Move;
+use crate::program::{Condition, Exit, Program, ReadSource, Statement, WriteMethod};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{BucketId, ObjectSnapshot, Reconcile, State};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
@@ -12,15 +13,15 @@ use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::sim::Actor;
 
 /// Makes one of the moves that run lines.
-pub(crate) fn run(game: Game<'_>, state: &mut State, next_move: Move) -> MoveReport {
-    let (line, result, mut exit, call) = run_line(game, state, next_move);
+pub(crate) fn run(level: &Level, program: &Program, state: &mut State, next_move: Move) -> MoveReport {
+    let (line, result, mut exit, call) = run_line(level, program, state, next_move);
     let mut later_lines = Vec::new();
     while next_move == Move::RunToCall
         && exit.is_none()
         && state.failure.is_none()
-        && !is_at_call(game, state)
+        && !is_at_call(level, program, state)
     {
-        let (line, result, line_exit, _) = run_line(game, state, next_move);
+        let (line, result, line_exit, _) = run_line(level, program, state, next_move);
         later_lines.push((line, result));
         exit = line_exit;
     }
@@ -36,13 +37,13 @@ pub(crate) fn run(game: Game<'_>, state: &mut State, next_move: Move) -> MoveRep
 }
 
 /// Whether the next line of the reconcile in progress uses more than its variables.
-pub(crate) fn is_at_call(game: Game<'_>, state: &State) -> bool {
+pub(crate) fn is_at_call(level: &Level, program: &Program, state: &State) -> bool {
     let Some(variables) = &state.reconcile else {
         return false;
     };
     let object = variables.object.as_ref().map(|snapshot| &snapshot.object.meta);
-    let has_finalizer = object.map(|meta| meta.has_finalizer(game.level.cluster.finalizer));
-    match game.program.0[variables.line].statement {
+    let has_finalizer = object.map(|meta| meta.has_finalizer(level.cluster.finalizer));
+    match program.0[variables.line].statement {
         Statement::If(condition) | Statement::ExitIf(condition, _) => {
             condition == Condition::ExpectationsPending
         }
@@ -57,11 +58,12 @@ pub(crate) fn is_at_call(game: Game<'_>, state: &State) -> bool {
 
 /// Runs the next line. Returns its index, its result, how it ended the reconcile, and its request.
 fn run_line(
-    game: Game<'_>,
+    level: &Level,
+    program: &Program,
     state: &mut State,
     next_move: Move,
 ) -> (usize, LineResult, Option<Exit>, Option<Call>) {
-    let (cluster, program) = (&game.level.cluster, game.program);
+    let cluster = &level.cluster;
     let variables = state.reconcile.take().unwrap_or_else(|| {
         state.queued = false;
         Reconcile::default()
@@ -84,7 +86,7 @@ fn run_line(
         (operator.call.as_ref()).is_some_and(|call| call.response.reason() == Some(Reason::Invalid));
     operator.fail_if(result == LineResult::NoObject, Failure::MissingObject);
     operator.fail_if(
-        is_invalid && game.level.spec.goal == Some(Failure::InvalidWrite),
+        is_invalid && level.spec.goal == Some(Failure::InvalidWrite),
         Failure::InvalidWrite,
     );
     let Operator {

@@ -1,6 +1,7 @@
 //! Plays an order of moves on another program than the one for which it was found.
 
-use crate::moves::{Game, Move};
+use crate::game::Game;
+use crate::moves::Move;
 use crate::state::State;
 use kubeloupe_core::Set;
 

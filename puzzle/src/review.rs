@@ -3,8 +3,9 @@
 
 use crate::captions;
 use crate::failure::Failure;
+use crate::game::Game;
 use crate::level::Level;
-use crate::moves::{Game, Move};
+use crate::moves::Move;
 use crate::program::{Program, Statement};
 use crate::report::MoveEvent;
 use crate::search::{Scope, Search, SearchResult, Verdict};

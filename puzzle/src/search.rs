@@ -3,9 +3,11 @@
 use crate::captions;
 use crate::failure::Failure;
 use crate::failure_detector::FailureDetector;
+use crate::format::Hazard;
+use crate::game::Game;
 use crate::hazards::Hazards;
 use crate::level::Level;
-use crate::moves::{Game, Move};
+use crate::moves::Move;
 use crate::program::Program;
 use crate::state::State;
 use kubeloupe_core::Map;
@@ -28,6 +30,8 @@ pub struct Search {
     passes: VecDeque<Pass>,
     /// Whether a pass has shown that the moves of Break it cannot cause the level's goal.
     is_goal_excluded: bool,
+    /// The failure that a pass with hazards has found. Later passes look for an order that needs fewer of them.
+    found: Option<Finding>,
     detector: FailureDetector,
     /// For each key, the lowest `hazard_count` with which it was reached before and after the level's fault.
     seen_keys: Map<Vec<u8>, [u8; 2]>,
@@ -41,11 +45,19 @@ pub struct Search {
 }
 
 /// One traversal of the states.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, PartialEq)]
 struct Pass {
     /// If set, only this failure is reported. A state with another failure is not explored further.
     goal: Option<Failure>,
-    has_hazards: bool,
+    /// The hazards that an order may include. Without a list, it has the moves of Break it.
+    hazards: Option<Vec<Hazard>>,
+}
+
+struct Finding {
+    failure: Failure,
+    moves: Vec<Move>,
+    /// The hazards that a pass has already left out.
+    tried: Vec<Hazard>,
 }
 
 /// What a search looks for. Without a failure, any counts.
@@ -89,19 +101,19 @@ pub(crate) enum SearchResult {
 
 impl Search {
     pub(crate) fn new(level: Rc<Level>, program: Program, start: State, scope: Scope, lang: Lang) -> Self {
-        let pass = |goal, has_hazards| Pass { goal, has_hazards };
+        let pass = |goal| Pass { goal, hazards: None };
         let mut passes = match scope {
-            Scope::Offered(goal) => vec![pass(goal, false)],
-            Scope::Check(goal) => vec![
-                pass(goal.or(level.spec.goal), false),
-                pass(goal, false),
-                pass(goal, !level.hazards.moves().is_empty()),
-            ],
+            Scope::Offered(goal) => vec![pass(goal)],
+            Scope::Check(goal) => {
+                let hazards = (!level.hazards.moves().is_empty()).then(|| vec![Hazard::All]);
+                vec![pass(goal.or(level.spec.goal)), pass(goal), Pass { goal, hazards }]
+            }
         };
         passes.dedup();
         let mut search = Search {
             passes: passes.into(),
             is_goal_excluded: false,
+            found: None,
             seen_keys: Map::default(),
             frontier: VecDeque::new(),
             detector: FailureDetector::default(),
@@ -129,31 +141,38 @@ impl Search {
             level: &level,
             program: &program,
         };
+        let pass = self.passes[0].clone();
         for _ in 0..STATES_PER_CALL {
-            let pass = self.passes[0];
             let Some((index, state)) = self.frontier.pop_front() else {
-                if self.passes.len() == 1 {
-                    let message = tr!(lang, search_no_failure, states = self.state_count());
-                    return Some(self.verdict(SearchResult::NoFailure, message));
-                }
-                self.is_goal_excluded |= pass.goal.is_some() && pass.goal == level.spec.goal;
-                self.passes.pop_front();
-                self.start_pass();
-                continue;
+                return self.end_pass();
             };
             if let Some(failure) = self.detector.failure(game, &state) {
                 if pass.goal.is_some_and(|goal| goal != failure) {
                     continue;
                 }
-                return Some(self.failure_verdict(failure, index));
+                let moves = self.moves_to(index);
+                if pass.hazards.is_none() {
+                    return Some(self.failure_verdict(failure, moves, &[]));
+                }
+                let tried = self.found.take().map(|found| found.tried).unwrap_or_default();
+                return self.simplify(Finding {
+                    failure,
+                    moves,
+                    tried,
+                });
             }
             if self.state_count() > self.max_states {
                 let message = tr!(lang, search_limit_reached, max = self.max_states);
-                return Some(self.verdict(SearchResult::LimitReached, message));
+                return match self.found {
+                    Some(_) => self.end_pass(),
+                    None => Some(self.verdict(SearchResult::LimitReached, message)),
+                };
             }
             let mut moves = game.possible_moves(&state);
-            if pass.has_hazards {
+            if let Some(hazards) = &pass.hazards {
                 moves.extend(game.hazard_moves(&state));
+                let is_listed = |hazard| hazards.contains(&hazard) || hazards.contains(&Hazard::All);
+                moves.retain(|next_move| next_move.hazard().is_none_or(is_listed));
             } else {
                 self.max_branching = self.max_branching.max(moves.len());
             }
@@ -169,10 +188,43 @@ impl Search {
         None
     }
 
+    /// Continues after a pass that has found nothing.
+    fn end_pass(&mut self) -> Option<Verdict> {
+        if let Some(found) = self.found.take() {
+            return self.simplify(found);
+        }
+        if self.passes.len() == 1 {
+            let message = tr!(self.lang, search_no_failure, states = self.state_count());
+            return Some(self.verdict(SearchResult::NoFailure, message));
+        }
+        let goal = self.passes.pop_front()?.goal;
+        self.is_goal_excluded |= goal.is_some() && goal == self.level.spec.goal;
+        self.start_pass();
+        None
+    }
+
+    /// The shortest order often has hazards that only save a move. This tries to do without one more of them.
+    fn simplify(&mut self, mut found: Finding) -> Option<Verdict> {
+        let mut hazards = Hazards::among(&found.moves);
+        let untried = hazards.iter().rposition(|hazard| !found.tried.contains(hazard));
+        let Some(index) = untried.filter(|_| hazards.len() > 1) else {
+            return Some(self.failure_verdict(found.failure, found.moves, &hazards));
+        };
+        found.tried.push(hazards.remove(index));
+        self.passes[0] = Pass {
+            goal: Some(found.failure),
+            hazards: Some(hazards),
+        };
+        self.found = Some(found);
+        self.start_pass();
+        None
+    }
+
     fn start_pass(&mut self) {
         let start = self.start.clone();
         self.seen_keys.clear();
         self.predecessors.clear();
+        self.frontier.clear();
         self.record(&start);
         self.frontier.push_back((0, start));
     }
@@ -198,11 +250,11 @@ impl Search {
         }
     }
 
-    fn failure_verdict(&self, failure: Failure, index: usize) -> Verdict {
-        let (level, lang, moves) = (&self.level, self.lang, self.moves_to(index));
+    fn failure_verdict(&self, failure: Failure, moves: Vec<Move>, hazards: &[Hazard]) -> Verdict {
+        let (level, lang) = (&self.level, self.lang);
         let mut sentences = vec![captions::failure_message(level, failure, lang)];
-        if self.passes[0].has_hazards {
-            let hazards = captions::hazard_list(level, &Hazards::among(&moves), lang);
+        if !hazards.is_empty() {
+            let hazards = captions::hazard_list(level, hazards, lang);
             sentences.push(tr!(lang, search_hazards, hazards = hazards));
         }
         let heading = match failure {

@@ -1,7 +1,8 @@
 //! Converts a sequence of moves to API requests, which `cargo xtask conformance puzzles` sends to a real API server.
 
 use crate::cluster::Cluster;
-use crate::moves::{Game, Move};
+use crate::game::Game;
+use crate::moves::Move;
 use crate::report::{Call, MoveEvent};
 use crate::state::{ObjectSnapshot, State};
 use crate::{go, order};

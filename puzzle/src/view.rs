@@ -2,8 +2,9 @@
 
 use crate::failure::Failure;
 use crate::failure_detector::{FailureDetector, unfinished_work};
+use crate::game::{Game, MAX_PENDING_EVENTS};
 use crate::level::Level;
-use crate::moves::{Game, MAX_PENDING_EVENTS, Move};
+use crate::moves::Move;
 use crate::order::{self, MAX_MOVES};
 use crate::picture::{Painter, Viewport};
 use crate::program::{self, MAX_LINES, Program, Statement};

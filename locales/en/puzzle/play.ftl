@@ -21,6 +21,7 @@ search_still_fails = This program can still fail.
 search_other_bug = The puzzle's bug is gone, but this program has another.
 search_same_failure = This holds in Break it, but the same failure has another cause.
 search_hazards = This order includes { $hazards }.
+hazard_list = { $first } and { $last }
 hazard_empty_start = an empty start
 hazard_name_taken = someone else's { $child } with the same name
 hazard_crash = a crash

@@ -21,6 +21,7 @@ search_still_fails = 这个程序仍会出现故障。
 search_other_bug = 本题的缺陷已消除，但这个程序还有另一个。
 search_same_failure = 它经得住“制造故障”中的所有顺序，但同样的故障还有别的成因。
 search_hazards = 这个顺序包含：{ $hazards }。
+hazard_list = { $first }，以及{ $last }
 hazard_empty_start = 从空白状态开始
 hazard_name_taken = 别人的同名 { $child }
 hazard_crash = 一次崩溃

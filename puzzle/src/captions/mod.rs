@@ -8,9 +8,10 @@ pub(crate) use moves::caption;
 use crate::cluster::BACKUP_FINALIZER;
 use crate::failure::Failure;
 use crate::format::{Action, ChildKind, Fault, Hazard};
+use crate::game::{Game, MAX_PENDING_EVENTS};
 use crate::hazards::Hazards;
 use crate::level::Level;
-use crate::moves::{Game, MAX_PENDING_EVENTS, Move};
+use crate::moves::Move;
 use crate::program::{Exit, ReadSource, Statement, WriteMethod};
 use crate::state::State;
 use kubeloupe_core::apiserver::Response;
@@ -160,7 +161,12 @@ pub(crate) fn hazard_list(level: &Level, hazards: &[Hazard], lang: Lang) -> Stri
             Hazard::SeparateWatches => tr!(lang, hazard_separate_watches).to_owned(),
         })
     };
-    Vec::from_iter(hazards.iter().filter_map(name)).join(lang.comma())
+    match &Vec::from_iter(hazards.iter().filter_map(name))[..] {
+        [first @ .., last] if !first.is_empty() => {
+            tr!(lang, hazard_list, first = first.join(lang.comma()), last = last)
+        }
+        names => names.concat(),
+    }
 }
 
 fn action_label(level: &Level, action: Action, lang: Lang) -> String {

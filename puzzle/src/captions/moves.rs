@@ -3,8 +3,8 @@
 use super::{kind_names, status_text};
 use crate::cluster::Cluster;
 use crate::format::Action;
+use crate::game::Game;
 use crate::level::Level;
-use crate::moves::Game;
 use crate::program::{Condition, ReadSource, Statement};
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{State, triggers_reconcile};

@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use crate::cluster::Cluster;
-use crate::moves::Game;
+use crate::game::Game;
 use crate::program::{Condition, Statement};
 use crate::state::{ObjectSnapshot, State};
 use kubeloupe_core::object::ObjectKey;

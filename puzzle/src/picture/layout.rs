@@ -70,7 +70,7 @@ impl Layout {
                 x: column_width + 9.0,
                 ..api_panel
             };
-            oldest_event = Rect::new(width / 2.0 - 90.0, boxes_height + 8.0, 180.0, 24.0);
+            oldest_event = Rect::new(width / 2.0 - 104.0, boxes_height + 8.0, 194.0, 24.0);
             event_offset = Point::new(-10.0, 0.0);
             let lower_area = Rect::new(cache_panel.x, boxes_height + 40.0, column_width, memory_height);
             let cloud_height = top_margin + content.bucket_count as f64 * (heading_height + 6.0 + padding);

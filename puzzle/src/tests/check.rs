@@ -3,8 +3,9 @@
 use super::levels::failed_checks;
 use super::{built_in_puzzles, puzzle_text, read_level, source, split_lines};
 use crate::failure::Failure;
+use crate::game::Game;
 use crate::level::Level;
-use crate::moves::{Game, Move};
+use crate::moves::Move;
 use crate::program::{Line, Program, ReadSource, Statement};
 use crate::search::{Scope, Search, SearchResult, Verdict};
 use crate::view::Outcome;
@@ -95,6 +96,20 @@ fn hazards_are_searched_only_if_the_author_lists_them() {
         message.contains("puzzle.check[1]") && message.contains("puzzle.bucket"),
         "{message}"
     );
+}
+
+#[test]
+fn a_failing_order_has_only_the_hazards_that_it_needs() {
+    let level = read_level(&puzzle_text(7));
+    let hazards = |index: usize| {
+        let message = search(&level, &level.wrong_fixes[index].1, Scope::Check(None)).message;
+        message.split("This order includes ").nth(1).map(str::to_owned)
+    };
+    assert_eq!(
+        hazards(2).unwrap(),
+        "someone else's ClusterRole with the same name."
+    );
+    assert_eq!(hazards(3), None);
 }
 
 #[test]

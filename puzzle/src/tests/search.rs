@@ -3,13 +3,14 @@
 use super::{built_in_puzzles, puzzle_text, read_level, split_lines};
 use crate::failure::Failure;
 use crate::failure_detector::{FailureDetector, unfinished_work};
+use crate::game::Game;
 use crate::level::Level;
-use crate::moves::{Game, Move};
+use crate::moves::Move;
 use crate::program::{Line, Program, Statement};
 use crate::search::{Scope, Search, SearchResult, Verdict};
 use crate::state::State;
-use kubeloupe_core::Map;
 use kubeloupe_core::sim::Random;
+use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
@@ -209,4 +210,77 @@ fn merging_states_changes_no_result_after_random_edits() {
         program.0.extend((0..3).map(random_line));
         assert_merging_changes_nothing(&level, &program, 8);
     }
+}
+
+/// Whether any order fails, if each line is a move and states with different faults and hazards are never merged.
+fn fails_line_by_line(game: Game<'_>) -> bool {
+    let (mut stack, mut seen) = (vec![game.level.initial_state.clone()], Set::default());
+    let mut detector = FailureDetector::default();
+    while let Some(state) = stack.pop() {
+        let key = state.canonical_key(&game.level.cluster);
+        if !seen.insert((key, state.fault_injected, state.hazard_count)) {
+            continue;
+        }
+        if detector.failure(game, &state).is_some() {
+            return true;
+        }
+        for next_move in game
+            .possible_moves(&state)
+            .into_iter()
+            .chain(game.hazard_moves(&state))
+        {
+            let mut next_state = state.clone();
+            game.apply(
+                &mut next_state,
+                if next_move == Move::RunToCall {
+                    Move::Run
+                } else {
+                    next_move
+                },
+            );
+            stack.push(next_state);
+        }
+    }
+    false
+}
+
+#[test]
+fn running_to_the_next_call_changes_no_verdict() {
+    let (mut random, mut verdicts) = (Random::new(2), Vec::new());
+    for number in [1, 6, 8] {
+        let level = read_level(&puzzle_text(number));
+        let statements = level.vocabulary.statements();
+        for _ in 0..12 {
+            let mut program = level.fixes[0].clone();
+            let index = random.below(program.0.len());
+            let line = Line {
+                statement: statements[random.below(statements.len())],
+                ..program.0[index]
+            };
+            if !matches!(line.statement, Statement::If(_)) {
+                program.0.insert(index, line);
+            }
+            let start = level.initial_state.clone();
+            let verdict = Search::new(
+                level.clone(),
+                program.clone(),
+                start,
+                Scope::Check(None),
+                Lang::En,
+            )
+            .finish();
+            let fails = fails_line_by_line(Game {
+                level: &level,
+                program: &program,
+            });
+            assert_eq!(
+                verdict.result == SearchResult::FailureFound,
+                fails,
+                "{:#?}",
+                level.vocabulary.program_lines(&program)
+            );
+            verdicts.push(fails);
+        }
+    }
+    assert!(verdicts.contains(&true) && verdicts.contains(&false));
 }

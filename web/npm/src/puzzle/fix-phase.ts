@@ -95,7 +95,7 @@ export class FixPhase implements Phase {
       view.dock.say(messages.puzzle_fix_start(lang));
       this.#offer();
     }
-    view.reveal(verdict.result === "fails" ? view.scene.element : view.verdict);
+    view.reveal(script ? view.scene.element : view.verdict);
     if (verdict.result === "holds") onComplete();
   }
 
