@@ -41,8 +41,8 @@ puzzle:
     en: Each bug is one from an earlier puzzle. Select Check, watch the replay, fix that bug, and check again.
     zh: 每个缺陷都在之前的谜题中出现过。选择“检查”，观看回放，修复那个缺陷，然后再检查。
   rule:
-    en: '**Any line can be the last one to run, and any read can be stale.** Add the finalizer first and remove it last, with a lock. Make each creation safe to repeat, and delete only what you own.'
-    zh: '**任何一行都可能是最后运行的一行，任何读取都可能过时。** 最先添加 Finalizer，最后移除它，并且都要带锁。让每次创建都可以安全地重复，只删除属于自己的对象。'
+    en: '**Any line can be the last to run, and any read can be stale.** Make each step safe to repeat, and change only what you own.'
+    zh: '**任何一行都可能是最后运行的一行，任何读取都可能过时。** 让每一步都可以安全地重复，并且只修改属于自己的内容。'
   fixes:
     # All six bugs are fixed.
     - |

@@ -53,7 +53,7 @@ impl Layout {
         let width = viewport.width.clamp(280.0, 4000.0);
         let is_narrow = width < NARROW_WIDTH;
         let (font_size, row_height, padding, heading_height, mut top_margin, spacing) = match is_narrow {
-            true => (13.0, 17.0, 6.0, 24.0, 36.0, 16.0),
+            true => (13.0, 17.0, 6.0, 24.0, 36.0, 24.0),
             false => (14.0, 22.0, 14.0, 54.0, 58.0, 28.0),
         };
         let object_space = heading_height + content.object_rows as f64 * row_height + 6.0 + spacing;
