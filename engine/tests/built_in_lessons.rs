@@ -20,8 +20,10 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("namespaces", "conditions now name", "SomeFinalizersRemain, example.com/vault"),
     ("adoption", "marks it as the owner", "owns Pod shop/web-a, blockOwnerDeletion, controller"),
     ("jobs", "did not ask for", "Request from API client: DELETE Job shop/report"),
-    ("dead-node", "without heartbeats", "no heartbeats, taint: unreachable"),
-    ("dead-node", "Nothing has stopped", "stop not confirmed"),
+    ("dead-node", "without heartbeats", "no network, taint: unreachable, db-0 is running"),
+    ("dead-node", "Nothing has stopped", "deleted, uid: 5eed…0006, still running"),
+    ("dead-node", "Node object is gone", "Node node-1, deleted, no network, db-0 is running"),
+    ("dead-node", "container has stopped", "powered off, taint: unreachable\n"),
     ("heartbeats", "The kubelet is back", "node-1: Ready"),
 ];
 

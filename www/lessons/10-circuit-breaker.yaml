@@ -21,10 +21,10 @@ objects:
     status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
   - apiVersion: v1
     kind: Pod
-    metadata: { name: db, namespace: shop, uid: db }
+    metadata: { name: api, namespace: shop, uid: api }
     spec:
       nodeName: node-2
-      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
+      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5 }]
     status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
 until: 4m
 lesson:
@@ -35,6 +35,7 @@ lesson:
     en: What if the nodes are healthy, but the cache is stale?
     zh: 如果节点是健康的，而控制器的缓存过时了，会怎样？
   view: nodes
+  hide: [rateLimiter]
   variants:
     - name: disabled
       label:
@@ -49,7 +50,7 @@ lesson:
     - say:
         en: "The same cluster runs twice: without the Lease circuit breaker, and with it, which is the default since Kubernetes 1.37."
         zh: 同一个集群运行两次：一次禁用 Lease 断路器，一次启用（Kubernetes 1.37 起的默认设置）。
-    - at: 20s
+    - at: 17s
       say:
         en: Kubelets renew their Leases in the API server (upper bar). The node controller reads a cached copy (lower bar), which watch events keep current.
         zh: kubelet 在 API 服务器中续约 Lease（上方进度条）。节点控制器读取的是缓存副本（下方进度条），它由监视事件保持更新。
@@ -58,80 +59,86 @@ lesson:
             en: Stall the watch for 90 seconds
             zh: 让监视停滞 90 秒
           on: cache
+          # The stall starts between the renewals of the two Leases, so their cached copies expire in different checks.
+          after: 500ms
           actions:
             - { fault: { cacheStalls: { kind: Lease } } }
             - { at: 90s, fault: { cacheResumes: { kind: Lease } } }
-    - at: 55s
+    - at: 50s
       in: disabled
       ask:
-        en: Heartbeats still reach the API server, but the cached Leases only get older. With the breaker **off**, which Pods are marked not ready?
-        zh: 心跳仍能到达 API 服务器，但缓存中的 Lease 越来越旧。**禁用**断路器时，哪些 Pod 会被标记为未就绪？
-      all: podNotReady
+        en: Both nodes are healthy, but their cached Leases only get older. `web` tolerates an unreachable node for 300 seconds, and `api` for 5. With the breaker **off**, which Pods are evicted?
+        zh: 两个节点都是健康的，但缓存中的 Lease 越来越旧。`web` 可以容忍节点不可达 300 秒，`api` 只能容忍 5 秒。**禁用**断路器时，哪些 Pod 会被驱逐？
+      all: evicted
       choices:
         - value: Pod shop/web
           why:
-            en: "`node-1` is healthy, but the controller sees only its lower bar, which is about to be full."
-            zh: "`node-1` 是健康的，但控制器只看得到它下方的进度条，而那条即将走满。"
-        - value: Pod shop/db
+            en: "`node-1` is tainted too, but its kubelet corrects the status long before 300 seconds have passed."
+            zh: "`node-1` 也会被添加污点，但远不到 300 秒，它的 kubelet 就会纠正状态。"
+        - value: Pod shop/api
           why:
-            en: The cache holds the Leases of all nodes, so `node-2` looks just as silent.
-            zh: 缓存保存着所有节点的 Lease，因此 `node-2` 看起来同样没有心跳。
+            en: The controller sees only the lower bar of `node-2`. The kubelet corrects the status with its next heartbeat, which is too late for `api`.
+            zh: 控制器只看得到 `node-2` 下方的进度条。kubelet 要到下一次心跳才纠正状态，对 `api` 来说已经太晚。
       why:
-        en: To the controller, a stale cache looks exactly like missing heartbeats, on every node at once.
-        zh: 在控制器看来，缓存过时与心跳丢失毫无区别，而且同时发生在所有节点上。
-    - at: podNotReady Pod shop/db
+        en: To the controller, a stale cache looks exactly like missing heartbeats.
+        zh: 在控制器看来，缓存过时与心跳丢失毫无区别。
+    - at: evictionScheduled Pod shop/api
       in: disabled
       say:
-        en: "Breaker off: the cached Leases expire. Both healthy nodes become Unknown, and both Pods are marked not ready, which stops their traffic."
-        zh: 禁用时：缓存中的 Lease 过期，两个健康的节点都变为 Unknown，两个 Pod 都被标记为未就绪，流量随之中断。
-    - at: breakerOpened
-      in: enabled
+        en: "Breaker off: the cached Lease of `node-2` expires. The healthy node becomes Unknown and is tainted, so the timer of `api` starts."
+        zh: 禁用时：`node-2` 在缓存中的 Lease 过期。这个健康的节点变为 Unknown 并被添加污点，`api` 的计时随之开始。
+    - in: enabled
       say:
-        en: "Breaker on: before it acts, the controller reads the expired Lease from the API server. The upper bar is newer than the lower, so the breaker opens and pauses health checks for **all** nodes."
-        zh: 启用时：控制器在行动之前，先从 API 服务器读取这个过期的 Lease。上方进度条比下方的新，于是断路器打开，暂停**所有**节点的健康检查。
-    - at: 85s
+        en: "Breaker on: in the same check, the controller first reads that Lease from the API server. The upper bar is newer than the lower, so the breaker opens and pauses health checks for **all** nodes."
+        zh: 启用时：在同一次检查中，控制器先从 API 服务器读取这个 Lease。上方进度条比下方的新，于是断路器打开，暂停**所有**节点的健康检查。
+    - at: 66s
       in: disabled
       say:
-        en: "Breaker off: the kubelets notice the wrong status and report Ready. In a long stall, this repeats about once a minute. A real kubelet also restores its Pods' readiness."
-        zh: 禁用时：kubelet 发现状态有误，重新上报 Ready。如果停滞很久，这种抖动大约每分钟重复一次。真实的 kubelet 还会恢复 Pod 的就绪状态。
+        en: Without the breaker, **`api` is evicted from a healthy node**. With it, both Pods are still Ready.
+        zh: 没有断路器时，**健康节点上的 `api` 被驱逐了**。有断路器时，两个 Pod 都仍然就绪。
     - in: enabled
       ask:
-        en: Suppose that `node-2` really fails now. The cache catches up at 1 min 50 s. With the breaker **on**, at about what time does `node-2` become Unknown?
-        zh: 假设 `node-2` 此刻真的发生故障。缓存将在 1 分 50 秒追上。**启用**断路器时，`node-2` 大约在什么时刻变为 Unknown？
-      time: nodeNotReady Node node-2
+        en: Suppose that `node-1` really fails now. The cache catches up at about 1 min 50 s. With the breaker **on**, at about what time does `node-1` become Unknown?
+        zh: 假设 `node-1` 此刻真的发生故障。缓存将在大约 1 分 50 秒追上。**启用**断路器时，`node-1` 大约在什么时刻变为 Unknown？
+      time: nodeNotReady Node node-1
       choices:
-        - value: 2m10s
+        - value: 1m50s
           why:
-            en: That is 50 seconds after its last heartbeat. But the controller counts from when it **sees** a renewal, and the stall delays that.
-            zh: 那是它最后一次心跳之后的 50 秒。但控制器是从**看到**续约的时刻起算的，而停滞推迟了这一刻。
-        - 2m45s
+            en: That is about 50 seconds after its last heartbeat. But the controller counts from when it **sees** a renewal, and the stall delays that.
+            zh: 那大约是它最后一次心跳之后的 50 秒。但控制器是从**看到**续约的时刻起算的，而停滞推迟了这一刻。
+        - 2m40s
         - value: never
           why:
             en: The breaker closes once the cache has caught up, and health checks resume.
             zh: 缓存追上之后断路器就会闭合，健康检查随之恢复。
       why:
-        en: The last renewal of `node-2` reaches the cache when the stall ends. The 50 seconds start only then.
-        zh: "`node-2` 的最后一次续约要到停滞结束才进入缓存，50 秒从那时才开始计算。"
+        en: The last renewal of `node-1` reaches the cache when the stall ends. The 50 seconds start only then.
+        zh: "`node-1` 的最后一次续约要到停滞结束才进入缓存，50 秒从那时才开始计算。"
     - in: enabled
       say:
         en: The breaker is still open, so nobody is checking the nodes.
         zh: 断路器仍处于打开状态，因此没有人在检查节点。
       options:
         - label:
-            en: Cut the power of `node-2`
-            zh: 切断 `node-2` 的电源
-          on: Node node-2
-          actions: [{ fault: { nodeOutage: { node: node-2 } } }]
+            en: Cut the power of `node-1`
+            zh: 切断 `node-1` 的电源
+          on: Node node-1
+          actions: [{ fault: { nodeOutage: { node: node-1 } } }]
+    - at: 100s
+      in: disabled
+      say:
+        en: "Breaker off: the controller has suspected each node in turn. `node-2` reported Ready again, and the dead `node-1` stays tainted. With the breaker on, `node-1` is still Ready."
+        zh: 禁用时：控制器先后怀疑了每个节点。`node-2` 重新上报了 Ready，而已经宕机的 `node-1` 一直带着污点。启用时，`node-1` 仍是 Ready。
     - at: breakerClosed
       in: enabled
       say:
-        en: The cache catches up, and the breaker closes. `node-2` is dead, but its cached Lease has just changed, so it still counts as Ready.
-        zh: 缓存追上了，断路器闭合。`node-2` 已经宕机，但它在缓存中的 Lease 刚刚变化过，因此仍算 Ready。
-    - at: 3m
+        en: The cache catches up, and the breaker closes. The controller has only now seen the last renewal of `node-1`, so it starts to count from here.
+        zh: 缓存追上了，断路器闭合。缓存刚刚才收到 `node-1` 的最后一次续约，因此控制器从现在才开始计时。
+    - at: 170s
       in: enabled
       say:
-        en: This time the Lease of `node-2` has expired in the API server too, so the controller marks it Unknown and taints it. `web` never lost its readiness. The price was a late detection.
-        zh: 这次 `node-2` 的 Lease 在 API 服务器中也已过期，于是控制器把它标记为 Unknown 并添加污点。`web` 始终保持就绪，代价是故障发现得更晚。
+        en: With the breaker, `node-1` is tainted **90 seconds later**, so `web` waits that much longer for its eviction. That is the price of keeping `api`.
+        zh: 有断路器时，`node-1` **晚了 90 秒**才被添加污点，`web` 的驱逐也就要多等这么久。这就是保住 `api` 的代价。
   challenge:
     task:
       en: "The breaker is on. Find its blind spot: make `node-2` fail, keep that unnoticed until 3 minutes, and then let the controller find it."

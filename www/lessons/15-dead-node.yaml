@@ -28,6 +28,7 @@ lesson:
     en: A node is gone. Why does nothing replace my database Pod?
     zh: 节点没了，为什么我的数据库 Pod 一直没有被替换？
   hide: [ControllerRevision]
+  show: [containers]
   steps:
     - say:
         en: A StatefulSet never has two Pods with the same name, so that two copies of `db-0` never run at once. Disconnect the node that runs `db-0`.
@@ -36,11 +37,11 @@ lesson:
         - label: { en: Cut its network, zh: 切断它的网络 }
           on: Node node-1
           after: 1s
-          actions: [{ fault: { nodeOutage: { node: node-1 } } }]
+          actions: [{ fault: { nodeOutage: { node: node-1, cause: network } } }]
     - at: evictionScheduled Pod shop/db-0
       say:
-        en: After 50 seconds without heartbeats, the node is tainted as unreachable. It could be dead, or only cut off. The Pod tolerates the taint for 300 seconds.
-        zh: 50 秒没有心跳之后，节点被打上 unreachable 污点。它可能已经宕机，也可能只是失联。Pod 可以容忍这个污点 300 秒。
+        en: After 50 seconds without heartbeats, the node's Ready condition is Unknown, which kubectl prints as NotReady. The node is tainted as unreachable, and the Pod tolerates that for 300 seconds.
+        zh: 50 秒没有心跳之后，节点的 Ready 状况变为 Unknown，kubectl 把它显示为 NotReady。节点被打上 unreachable 污点，Pod 可以容忍它 300 秒。
       options:
         - label: { en: Wait 5 minutes, zh: 等待 5 分钟 }
     - at: terminating Pod shop/db-0
@@ -48,7 +49,6 @@ lesson:
         en: "`db-0` is evicted. It stays Terminating until its kubelet confirms that the containers have stopped. If you do nothing, when is a new `db-0` created?"
         zh: "`db-0` 被驱逐了。在 kubelet 确认容器已经停止之前，它会一直处于 Terminating 状态。如果你什么也不做，新的 `db-0` 何时创建？"
       time: created Pod shop/db-0
-      before: request Node node-1
       choices:
         - value: 350s
           label: { en: Now, zh: 现在 }
@@ -67,33 +67,45 @@ lesson:
         zh: Kubernetes 无法得知旧的 Pod 是否已经停止，所以宁可一个也没有，也不要同时有两个。
     - at: 7m
       say:
-        en: The grace period is over, and nothing has changed. Only you can find out whether the machine is really off. There are three ways to tell Kubernetes that it is.
-        zh: 宽限期已过，却没有任何变化。只有你才能查明这台机器是否真的关机了。有三种方法可以把这一点告诉 Kubernetes。
+        en: The grace period is over, but the container still runs, because its kubelet has not heard of the deletion. Kubernetes cannot see or stop it. What do you do?
+        zh: 宽限期已过，容器却还在运行，因为它的 kubelet 根本不知道 Pod 被删除了。Kubernetes 既看不到它，也停不掉它。你会怎么做？
       options:
         - label: { en: Force its deletion, zh: 强制删除 }
           on: Pod shop/db-0
           kubectl: kubectl delete pod db-0 --force --grace-period=0
           steps:
-            - at: 425s
+            - at: secondCopy Pod shop/db-0
               say:
-                en: The object is removed at once, and a new `db-0` starts on `node-2`. **Nothing has stopped the old containers.** If `node-1` is only cut off, two databases now run.
-                zh: 对象立即被移除，新的 `db-0` 在 `node-2` 上启动。**旧的容器并没有被停止。** 如果 `node-1` 只是失联，现在就有两个数据库在运行。
+                en: The object is removed at once, and a new `db-0` starts on `node-2`. Nothing has stopped the old container, so **two databases now run**.
+                zh: 对象立即被移除，新的 `db-0` 在 `node-2` 上启动。旧的容器并没有被停止，于是**现在有两个数据库在运行**。
+            - say:
+                en: It was this fast only because `db-0` has no volume. A disk that is attached to `node-1` is detached by force after about 6 minutes, and the new Pod waits for that with a Multi-Attach error.
+                zh: 之所以这么快，只是因为 `db-0` 没有卷。挂接在 `node-1` 上的磁盘要过大约 6 分钟才会被强制解除挂接，在此之前，新的 Pod 会带着 Multi-Attach 错误一直等待。
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
           kubectl: kubectl delete node node-1
           steps:
             - at: removed Node node-1
               say:
-                en: The Node is gone, but it was not the Pod's owner, so the garbage collector does not react.
-                zh: Node 消失了，但它并不是 Pod 的属主，所以垃圾收集器没有任何反应。
+                en: The Node object is gone, but the machine still runs. The Node was not the Pod's owner, so the garbage collector does not react.
+                zh: Node 对象消失了，但机器还在运行。Node 并不是 Pod 的属主，所以垃圾收集器没有任何反应。
               options:
                 - label: { en: Wait a minute, zh: 等待一分钟 }
-            - at: 485s
+            - at: secondCopy Pod shop/db-0
               say:
-                en: Another controller, PodGC, force-deletes the Pods of a missing Node after about a minute. This suits a machine that will never return.
-                zh: 另一个控制器 PodGC 会在大约一分钟后，强制删除已不存在的 Node 上的 Pod。这适用于再也不会回来的机器。
+                en: Another controller, PodGC, force-deletes the Pods of a missing Node after about a minute. The old container has not stopped, so **two databases now run**.
+                zh: 另一个控制器 PodGC 会在大约一分钟后，强制删除已不存在的 Node 上的 Pod。旧的容器并没有停止，于是**现在有两个数据库在运行**。
+        - label: { en: Power it off, zh: 切断它的电源 }
+          on: Node node-1
+          actions: [{ fault: { nodeOutage: { node: node-1, cause: power } } }]
+    - at: poweredOff Node node-1
+      say:
+        en: Now the container has stopped. To Kubernetes, the node looks the same as before, so `db-0` stays Terminating. You have to report that the machine is off.
+        zh: 现在容器停止了。但在 Kubernetes 看来，节点和之前没有区别，所以 `db-0` 仍处于 Terminating 状态。你必须告诉它机器已经关机。
+      options:
         - label: &outOfService { en: Mark it as out of service, zh: 标记为停止服务 }
           on: Node node-1
+          after: 1s
           command: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
           actions:
             - patch:
@@ -127,11 +139,11 @@ lesson:
         zh: 对于未就绪且带有这个污点的节点，PodGC 控制器会强制删除其上所有 Terminating 的 Pod。在真实集群中，它每 20 秒检查一次。
     - at: 425s
       say:
-        en: The name is free, so a new `db-0` starts on `node-2`. The taint keeps new Pods away from `node-1`.
-        zh: 名称空了出来，新的 `db-0` 在 `node-2` 上启动。污点会阻止新的 Pod 调度到 `node-1`。
+        en: The name is free, so a new `db-0` starts on `node-2`. It is the only copy that runs. The taint keeps new Pods away from `node-1`.
+        zh: 名称空了出来，新的 `db-0` 在 `node-2` 上启动，它是唯一在运行的副本。污点会阻止新的 Pod 调度到 `node-1`。
     - say:
-        en: None of the three ways stops a container. **Power the machine off first**, then add the taint, and remove it when the node is repaired.
-        zh: 三种方法都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。
+        en: Forced deletion, deleting the Node and this taint all free the name, but none of them stops a container. **Power the machine off first**, then add the taint, and remove it after the repair.
+        zh: 强制删除、删除 Node 和这个污点都能空出名称，但都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。
   challenge:
     task:
       en: Two nodes are unreachable. `node-1` is powered off for repair. `node-2` has only lost its network. Bring both Pods back by minute 4, without risking a second copy.
@@ -149,8 +161,8 @@ lesson:
         - *node2
         - { apiVersion: v1, kind: Node, metadata: { name: node-3 }, status: *ready }
       actions:
-        - { at: 1s, fault: { nodeOutage: { node: node-1 } } }
-        - { at: 1s, fault: { nodeOutage: { node: node-2 } } }
+        - { at: 1s, fault: { nodeOutage: { node: node-1, cause: power } } }
+        - { at: 1s, fault: { nodeOutage: { node: node-2, cause: network } } }
     moves:
       - name: taint
         label: *outOfService
@@ -179,8 +191,8 @@ lesson:
           en: Both machines will return, and a deleted Node loses the labels and taints that you gave it.
           zh: 两台机器都会回来，而 Node 一旦删除，你给它设置的标签和污点就丢失了。
     hint:
-      en: The two nodes look the same, but you know that only one of them is off. Make a promise only about that one.
-      zh: 两个节点看起来一样，但你知道其中只有一个关机了。只对那一个做出保证。
+      en: To Kubernetes, the two nodes look the same, but you know that only one of them is off. Make a promise only about that one.
+      zh: 在 Kubernetes 看来两个节点是一样的，但你知道其中只有一个关机了。只对那一个做出保证。
     why:
       en: You freed only the Pod that you knew had stopped. The other one kept running, and needed only its network.
       zh: 你只放行了确知已经停止的那个 Pod。另一个一直在运行，需要的只是恢复网络。

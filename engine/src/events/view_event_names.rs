@@ -6,6 +6,8 @@ pub(super) const NAMES: &[&str] = &[
     "heartbeat", "nodeDown", "nodeUp", "heartbeatMissed", "nodeNotReady", "nodeReady", "podNotReady", "zoneState",
     "allZonesDown", "tainted", "untainted", "evictionScheduled", "evictionCancelled", "evicted", "cacheStalled",
     "cacheBehind", "cacheResumed", "breakerOpened", "breakerClosed",
+    // Nodes in the deletion view
+    "poweredOff", "secondCopy",
     // Expectations
     "scaled", "expectsCreations", "expectsDeletions", "batch", "batchFailed", "observed", "fulfilled", "syncWaits",
     "expired", "eventLost", "adopted", "released",

@@ -26,7 +26,7 @@ pub use frame_file::{Frame, FrameFile, Sheet};
 pub use hash::{HashPipeline, scenario_objects};
 pub(crate) use moment::Moment;
 pub use nodes::{ZoneControl, ZonePicture};
-pub(crate) use options::Appearance;
+pub(crate) use options::{Appearance, Outage, OutageCause};
 pub use options::{StoryOptions, Viewport, Width};
 pub use still::Theme;
 pub use story::Story;

@@ -1,6 +1,8 @@
 use super::Detail;
 use crate::events::matches_wildcard;
 use crate::lens::Lens;
+use kubeloupe_core::object::Time;
+use serde::Deserialize;
 
 /// The two widths of a figure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -83,9 +85,29 @@ pub(crate) struct Appearance {
     pub hidden_patterns: Vec<String>,
     /// The optional details that the deletion view adds.
     pub extra_details: Vec<Detail>,
+    pub outages: Vec<Outage>,
+}
+
+/// A `nodeOutage` fault that has a `cause`.
+#[derive(Clone)]
+pub(crate) struct Outage {
+    pub time: Time,
+    pub node: String,
+    pub cause: OutageCause,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum OutageCause {
+    /// The node's containers keep running.
+    Network,
+    Power,
 }
 
 impl Appearance {
+    /// The entry of `hidden_patterns` for the nodes view's threshold, taint queue and rate limiter.
+    pub(crate) const RATE_LIMITER: &str = "rateLimiter";
+
     pub(crate) fn hides(&self, subject: &str) -> bool {
         self.hidden_patterns
             .iter()

@@ -4,9 +4,10 @@ use super::LessonError;
 use super::action::short_name;
 use super::format::Overrides;
 use crate::ScenarioFile;
-use crate::figure::{Appearance, Story, StoryOptions};
-use kubeloupe_core::object::Time;
+use crate::figure::{Appearance, Outage, OutageCause, Story, StoryOptions};
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::{Scenario, parse_duration};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 /// An editable scenario as JSON. It records where each override is in the lesson file, so that errors point there.
@@ -54,10 +55,7 @@ impl ScenarioDraft {
     pub(super) fn add_user_action(&mut self, origin: String, mut action: Value, at: Time) {
         action["at"] = at.to_string().into();
         self.add_action(origin, action);
-        let until = match &self.tree["until"] {
-            Value::String(text) => parse_duration(text),
-            seconds => parse_duration(&format!("{seconds}s")),
-        };
+        let until = read_duration(&self.tree["until"]);
         if let Some(until) = until.filter(|&until| Time::START + until < at) {
             self.set_until(at + until);
         }
@@ -164,13 +162,26 @@ impl ScenarioDraft {
 
     /// Simulates the scenario to its end. The returned `Story` holds the run's events and draws its pictures.
     pub(super) fn simulate(&self) -> Result<Story, LessonError> {
-        Story::with_appearance(
-            self.file(),
-            self.to_scenario()?.into(),
-            self.options,
-            &self.appearance,
-        )
-        .map_err(|error| LessonError::new(self.path_in_file(""), |lang| error.describe(lang)))
+        let appearance = Appearance {
+            outages: self.outages(),
+            ..self.appearance.clone()
+        };
+        Story::with_appearance(self.file(), self.to_scenario()?.into(), self.options, &appearance)
+            .map_err(|error| LessonError::new(self.path_in_file(""), |lang| error.describe(lang)))
+    }
+
+    /// The causes of outages affect only pictures, so a parsed [`Scenario`] does not have them.
+    fn outages(&self) -> Vec<Outage> {
+        let actions = self.tree["actions"].as_array().into_iter().flatten();
+        let outages = actions.filter_map(|action| {
+            let fault = &action["fault"]["nodeOutage"];
+            Some(Outage {
+                time: Time::START + read_duration(&action["at"]).unwrap_or(Duration(0)),
+                node: fault["node"].as_str()?.to_owned(),
+                cause: OutageCause::deserialize(&fault["cause"]).ok()?,
+            })
+        });
+        outages.collect()
     }
 
     fn file(&self) -> ScenarioFile {
@@ -184,6 +195,14 @@ impl ScenarioDraft {
             (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{origin}{rest}"))
         });
         mapped_path.unwrap_or_else(|| field.to_owned())
+    }
+}
+
+/// Reads a duration such as `1m`, or a number of seconds.
+fn read_duration(value: &Value) -> Option<Duration> {
+    match value {
+        Value::String(text) => parse_duration(text),
+        seconds => parse_duration(&format!("{seconds}s")),
     }
 }
 

@@ -6,6 +6,7 @@ use super::pattern::Pattern;
 use super::run_warnings::run_warnings;
 use super::scenario_draft::ScenarioDraft;
 use super::{LessonError, Script};
+use crate::Lens;
 use crate::events::{matches_wildcard, subject_of};
 use crate::figure::{Appearance, Story, Width};
 use kubeloupe_formats::Source;
@@ -125,10 +126,12 @@ impl KnownNames {
             );
         }
         for (index, entry) in script.base_scenario.appearance.hidden_patterns.iter().enumerate() {
-            if !self
-                .subjects
-                .iter()
-                .any(|subject| Appearance::matches(entry, subject))
+            let hides_limiter = script.view == Lens::Nodes && entry == Appearance::RATE_LIMITER;
+            if !hides_limiter
+                && !self
+                    .subjects
+                    .iter()
+                    .any(|subject| Appearance::matches(entry, subject))
             {
                 let kinds = self
                     .subjects

@@ -44,6 +44,9 @@ pub(super) struct DraftNodeFault {
     /// For a fault that names a zone: the maximum number of its nodes that are affected.
     #[serde(with = "PositiveCount")]
     pub(super) count: Option<u32>,
+    /// For `nodeOutage`: why the node is down. The control plane cannot tell, so only a lesson's pictures use it.
+    #[serde(with = "OutageCause")]
+    pub(super) cause: Option<Keyword>,
 }
 
 impl Record for DraftNodeFault {}
@@ -62,7 +65,17 @@ impl DraftNodeFault {
     /// Sets the fault's key and checks that its required fields are present.
     pub(super) fn set_key_and_validate(&mut self, key: &'static str) -> Result<(), ReadError> {
         self.key = key;
+        if self.cause.is_some() && key != "nodeOutage" {
+            return Err(fail(Problem::UnknownField {
+                name: "cause".to_owned(),
+                nearest: None,
+                known: &[
+                    "zone", "node", "by", "kind", "ready", "verb", "name", "times", "reason", "count",
+                ],
+            }));
+        }
         let missing_field = match key {
+            "nodeOutage" if self.cause.is_some() && self.node == Name::EMPTY => Some("node"),
             "zoneOutage" | "zoneRecovers" => self.zone.is_none().then_some("zone"),
             "apiErrors" if self.verb.is_none() => Some("verb"),
             "apiErrors" | "cacheStalls" | "cacheResumes" => self.kind.is_none().then_some("kind"),
@@ -97,6 +110,7 @@ enum ReasonDef {
 
 readers! {
     KindName(input) -> Keyword { read_one_of(input, Vocabulary::Fault, &["Node", "Lease", "Pod"]) }
+    OutageCause(input) -> Keyword { read_one_of(input, Vocabulary::Fault, &["network", "power"]) }
     Readiness(input) -> ConditionStatus {
         read_one_of(input, Vocabulary::Fault, &["True", "False"]).map(ConditionStatus::parse)
     }

@@ -25,10 +25,16 @@ deletion_countdown =
         [namespace] next pass { $seconds } s
        *[other] { $seconds } s
     }
+deletion_container = { $pod } is running
+deletion_event_powered_off = { $node } is powered off, which stops its containers. The control plane cannot see that.
+deletion_event_second_copy = A new Pod { $name } starts, while the containers of the old one still run on { $node }.
 deletion_warning =
     { $warning ->
         [silent] no heartbeats
         [unconfirmed] stop not confirmed
+        [network] no network
+        [power] powered off
+        [running] still running
         [watch] watch is broken
         [stale] still in the graph
         [event] warning Event

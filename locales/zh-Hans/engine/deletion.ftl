@@ -24,10 +24,16 @@ deletion_countdown =
         [namespace] 下一轮 { $seconds } 秒
        *[other] { $seconds } 秒
     }
+deletion_container = { $pod } 正在运行
+deletion_event_powered_off = { $node } 已断电，其上的容器随之停止。控制平面看不到这一点。
+deletion_event_second_copy = 新的 Pod { $name } 启动了，而旧 Pod 的容器仍在 { $node } 上运行。
 deletion_warning =
     { $warning ->
         [silent] 没有心跳
         [unconfirmed] 未确认已停止
+        [network] 网络中断
+        [power] 已断电
+        [running] 仍在运行
         [watch] 监视已中断
         [stale] 仍在图中
         [event] 警告事件

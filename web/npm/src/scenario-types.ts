@@ -156,7 +156,7 @@ export interface PatchRequest {
 export interface FaultRequest {
   readonly zoneOutage?: { readonly zone: string; readonly count?: number } | undefined;
   readonly zoneRecovers?: { readonly zone: string; readonly count?: number } | undefined;
-  readonly nodeOutage?: { readonly node: string } | undefined;
+  readonly nodeOutage?: { readonly node: string; readonly cause?: "network" | "power" } | undefined;
   readonly nodeRecovers?: { readonly node: string } | undefined;
   readonly leaseStops?: { readonly node: string } | undefined;
   readonly leaseResumes?: { readonly node: string } | undefined;

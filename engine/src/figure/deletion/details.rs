@@ -23,6 +23,8 @@ pub(crate) enum Detail {
     Controller,
     /// A Pod's phase and a Namespace's conditions.
     Status,
+    /// The Pods whose containers run on each Node.
+    Containers,
 }
 
 /// Adds text rows to each [`State`] of one run. The states must be passed to [`Self::annotate`] in step order.

@@ -6,6 +6,7 @@
 //! lessons show.
 
 mod activity;
+mod containers;
 mod details;
 mod draw;
 mod layout;

@@ -28,6 +28,12 @@ pub(super) enum Row {
     Condition(String),
     Finalizer(String),
     Countdown(Countdown),
+    /// The containers of a Pod run on this Node.
+    Container {
+        pod: String,
+        /// Whether the API server still has the Pod.
+        has_object: bool,
+    },
     /// The data of a volume is destroyed, or will be.
     DataLoss,
     /// The volume's claim was deleted, but its `Retain` reclaim policy keeps the data.

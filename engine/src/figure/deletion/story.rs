@@ -2,6 +2,7 @@
 //! states of the run once, and draws from them.
 
 use super::activity::Lane;
+use super::containers::Containers;
 use super::details::{Annotator, Detail};
 use super::draw::Scene;
 use super::layout::{CollectorParts, LayoutCache};
@@ -40,15 +41,23 @@ pub(in crate::figure) fn new_painter(
     let mut model = read_model(&mut finished_run)?;
     let mut states: Vec<State> = Vec::new();
     let (run, mut annotator) = (&mut *finished_run.run, Annotator::new(details));
+    let outages = &finished_run.appearance.outages;
+    let lists_containers = details.contains(&Detail::Containers);
+    let mut containers = Containers::new(outages);
     for position in 0..=run.length() {
         run.seek(position)?;
         let step = Step::from_run(run, run.recorder.key_steps(), Time::START);
         let mut state = State::read(&model, step, false);
         annotator.annotate(&model, step, &mut state);
+        if lists_containers || !outages.is_empty() {
+            containers.update(step);
+            containers.annotate(&model, step.world, lists_containers, &mut state);
+        }
         if states.last().is_none_or(|last| !state.is_idle_since(last)) {
             states.push(state);
         }
     }
+    merge_events(finished_run.events, containers.events);
     reserve_rows(&mut model, &states);
     let parts = used_parts(&states, finished_run.options);
     states
@@ -102,6 +111,7 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
         entity.text_row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
         let widths = rows.flatten().map(|row| match row {
             Row::Note(text) | Row::Condition(text) | Row::Finalizer(text) => text_width(text, 1.0),
+            Row::Container { pod, .. } => text_width(&tr!(Lang::En, deletion_container, pod = pod), 1.0),
             Row::DataLoss | Row::DataKept => text_width(tr!(Lang::En, deletion_data_at_risk), 1.0),
             Row::Warning(warning) => text_width(&tr!(Lang::En, deletion_warning, warning = *warning), 1.0),
             Row::Countdown(countdown) => text_width(
@@ -137,7 +147,7 @@ fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
     }
 }
 
-/// Adds the events that explain an eviction. They replace the generic `fault` event of the same step.
+/// Adds the events that explain an eviction.
 fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError> {
     const NODE_EVENT_NAMES: [&str; 8] = [
         "nodeDown",
@@ -156,18 +166,16 @@ fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError
         .events()
         .filter(|event| NODE_EVENT_NAMES.contains(&event.name))
         .collect();
-    let is_replaced = |event: &KeyEvent| {
-        event.name == "fault"
-            && node_events
-                .iter()
-                .any(|node_event| node_event.position == event.position)
-    };
-    finished_run.events.retain(|event| !is_replaced(event));
-    finished_run.events.extend(node_events);
-    finished_run
-        .events
-        .sort_by_key(|event| (event.position, event.name == "end"));
+    merge_events(finished_run.events, node_events);
     Ok(())
+}
+
+/// Each of `new_events` replaces the generic `fault` event of its step.
+fn merge_events(events: &mut Vec<KeyEvent>, new_events: Vec<KeyEvent>) {
+    events
+        .retain(|event| event.name != "fault" || new_events.iter().all(|new| new.position != event.position));
+    events.extend(new_events);
+    events.sort_by_key(|event| (event.position, event.name == "end"));
 }
 
 impl StoryPainter {

@@ -31,6 +31,8 @@ pub(super) struct Layout {
     pub is_interactive: bool,
     /// Whether the viewport has no fixed height, as in a static figure.
     pub is_figure: bool,
+    /// Whether zones have their threshold, taint queue and rate limiter.
+    pub has_limiter: bool,
     pub density: Density,
     pub margin: f64,
     /// The space between a zone's border and its content.
@@ -49,7 +51,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub(super) fn new(history: &NodeHistory, viewport: Viewport, lang: Lang) -> Self {
+    pub(super) fn new(history: &NodeHistory, viewport: Viewport, lang: Lang, has_limiter: bool) -> Self {
         // Try the levels of detail from high to low, each with its own legend. Less detail needs a longer legend, which
         // leaves less space for the tiles.
         let has_enough_detail = |&(detail, ref layout): &(Detail, Layout)| {
@@ -57,10 +59,15 @@ impl Layout {
         };
         let layouts = [Detail::Labelled, Detail::Card].into_iter();
         layouts
-            .map(|detail| (detail, Layout::with_legend(history, viewport, lang, detail)))
+            .map(|detail| {
+                (
+                    detail,
+                    Layout::with_legend(history, viewport, lang, detail, has_limiter),
+                )
+            })
             .find(has_enough_detail)
             .map_or_else(
-                || Layout::with_legend(history, viewport, lang, Detail::Small),
+                || Layout::with_legend(history, viewport, lang, Detail::Small, has_limiter),
                 |found| found.1,
             )
     }
@@ -82,7 +89,13 @@ impl Layout {
         self.body.width
     }
 
-    fn with_legend(history: &NodeHistory, viewport: Viewport, lang: Lang, detail: Detail) -> Self {
+    fn with_legend(
+        history: &NodeHistory,
+        viewport: Viewport,
+        lang: Lang,
+        detail: Detail,
+        has_limiter: bool,
+    ) -> Self {
         let (width, is_interactive, roster) = (viewport.width, viewport.interactive, &history.roster);
         let font_size = if viewport.height.is_some() { 13.0 } else { 12.0 };
         let (margin, gap, min_width) = match (is_interactive, viewport.is_narrow()) {
@@ -122,6 +135,8 @@ impl Layout {
 
         let arrange = |density: Density| {
             let (padding, header_height, footer_height) = match density {
+                Density::Spacious if !has_limiter => (14.0, 48.0, 14.0),
+                _ if !has_limiter => (8.0, 36.0, 8.0),
                 Density::Tight => (8.0, 47.0, 49.0),
                 Density::Compact => (8.0, 54.0, 64.0),
                 Density::Spacious => (14.0, 88.0, 146.0),
@@ -169,6 +184,7 @@ impl Layout {
             font_size,
             is_interactive,
             is_figure: viewport.height.is_none(),
+            has_limiter,
             density,
             margin,
             padding: body.x,

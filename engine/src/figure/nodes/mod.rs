@@ -13,7 +13,7 @@ mod tile_layout;
 mod zone;
 
 use super::painter::{FinishedRun, Painter};
-use super::{FigureError, Viewport};
+use super::{Appearance, FigureError, Viewport};
 use crate::events::KeyEvent;
 use crate::nodes::history::Moment;
 use crate::nodes::{NodeEvents, NodeHistory, NodeRecorder, Roster};
@@ -65,7 +65,11 @@ impl ZoneControl {
 
 impl<'a> ZonePicture<'a> {
     pub fn new(history: &'a NodeHistory, viewport: Viewport, lang: Lang) -> Self {
-        let layout = Layout::new(history, viewport, lang);
+        Self::with_limiter(history, viewport, lang, true)
+    }
+
+    fn with_limiter(history: &'a NodeHistory, viewport: Viewport, lang: Lang, has_limiter: bool) -> Self {
+        let layout = Layout::new(history, viewport, lang, has_limiter);
         ZonePicture {
             history,
             layout,
@@ -109,7 +113,7 @@ impl<'a> ZonePicture<'a> {
             tile::draw_all(&scene, tiles, &mut drawing);
         }
         // Draw queued nodes last, because they move across the other parts.
-        for index in 0..history.zones.len() {
+        for index in (0..history.zones.len()).filter(|_| layout.has_limiter) {
             limiter::draw_queued_nodes(&scene, &mut drawing, index);
         }
         layout.legend.draw(&mut drawing);
@@ -118,7 +122,16 @@ impl<'a> ZonePicture<'a> {
 }
 
 /// Draws the nodes view in figures and lessons.
-struct NodePainter(NodeHistory);
+struct NodePainter {
+    history: NodeHistory,
+    has_limiter: bool,
+}
+
+impl NodePainter {
+    fn picture(&self, viewport: Viewport, lang: Lang) -> ZonePicture<'_> {
+        ZonePicture::with_limiter(&self.history, viewport, lang, self.has_limiter)
+    }
+}
 
 pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
     let mut recorder = NodeRecorder::new(
@@ -142,7 +155,11 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
         timeline.events(),
         |lang| recorder.history.end_caption(tainted_count, evicted_count, lang),
     );
-    Ok(NodePainter(recorder.history))
+    let mut hidden_patterns = finished_run.appearance.hidden_patterns.iter();
+    Ok(NodePainter {
+        history: recorder.history,
+        has_limiter: !hidden_patterns.any(|entry| entry == Appearance::RATE_LIMITER),
+    })
 }
 
 fn moment_of(&KeyEvent { position, time, .. }: &KeyEvent) -> Moment {
@@ -151,7 +168,8 @@ fn moment_of(&KeyEvent { position, time, .. }: &KeyEvent) -> Moment {
 
 impl Painter for NodePainter {
     fn draw(&self, _: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
-        ZonePicture::new(&self.0, viewport, lang).draw_frame(Frame::at(moment_of(event)))
+        self.picture(viewport, lang)
+            .draw_frame(Frame::at(moment_of(event)))
     }
 
     fn animate(
@@ -163,7 +181,7 @@ impl Painter for NodePainter {
         lang: Lang,
     ) {
         let (picture, moments) = (
-            ZonePicture::new(&self.0, viewport, lang),
+            self.picture(viewport, lang),
             [from, to].map(|index| moment_of(&events[index])),
         );
         motion::animate(&picture, clip, moments, &|moment| moment.position);

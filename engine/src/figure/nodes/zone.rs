@@ -53,11 +53,15 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         _ => label,
     };
     draw_heading(scene, drawing, zone, [label, short_label], colours);
-    draw_unhealthy_fraction(scene, drawing, zone, colours);
+    if layout.has_limiter {
+        draw_unhealthy_fraction(scene, drawing, zone, colours);
+    }
     if layout.tiles.is_none() {
         draw_counts(scene, drawing, zone);
     }
-    limiter::draw(scene, drawing, zone);
+    if layout.has_limiter {
+        limiter::draw(scene, drawing, zone);
+    }
 }
 
 /// The key of the row that counts a zone's nodes in one state. If nodes have no boxes, queued nodes move between

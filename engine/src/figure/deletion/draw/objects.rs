@@ -49,7 +49,7 @@ pub(super) fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
             .iter()
             .position(|row| matches!(row, Row::Countdown(_)));
         let least_important = (0..retained_rows.len()).max_by_key(|&index| match retained_rows[index] {
-            Row::DataLoss | Row::DataKept | Row::Warning(_) | Row::Condition(_) => 0,
+            Row::DataLoss | Row::DataKept | Row::Warning(_) | Row::Condition(_) | Row::Container { .. } => 0,
             Row::Countdown(_) if first_countdown == Some(index) => 1,
             Row::Finalizer(_) if first_finalizer == Some(index) => 2,
             Row::Note(_) => 3,
@@ -170,6 +170,7 @@ impl Scene<'_> {
             Row::DataLoss => Some(self.data_loss_label(object).to_owned()),
             Row::DataKept => Some(tr!(self.lang, deletion_data_kept).to_owned()),
             Row::Warning(warning) => Some(tr!(self.lang, deletion_warning, warning = *warning)),
+            Row::Container { pod, .. } => Some(tr!(self.lang, deletion_container, pod = pod)),
             Row::Countdown(_) => None,
         });
         labels.chain(rows).collect::<Vec<_>>().join(self.lang.comma())
@@ -287,8 +288,21 @@ impl Scene<'_> {
                     &fit(&text, font_size, rect.width),
                     font_size,
                     Ink::OnAccent,
-                    Ink::Stuck,
+                    if *warning == "running" {
+                        Ink::Deleted
+                    } else {
+                        Ink::Stuck
+                    },
                 );
+            }
+            Row::Container { pod, has_object } => {
+                let text = fit(
+                    &tr!(self.lang, deletion_container, pod = pod),
+                    font_size,
+                    rect.width,
+                );
+                let fill = if *has_object { Ink::Kept } else { Ink::Deleted };
+                draw_badge(group, rect, &text, font_size, Ink::OnAccent, fill);
             }
             Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, group),
         }
