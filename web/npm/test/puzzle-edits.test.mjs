@@ -78,13 +78,13 @@ test("changing an argument keeps the indentation", () => {
   assert.deepEqual(rewrite(draft("if: >a b*"), "x"), draft("if: >a x*"));
 });
 
-test("an edit clears the moves, and undoing it restores them", () => {
-  const attempt = new Attempt(["a", "b"], ["run"]);
+test("an edit clears the moves but keeps the breaking order, and undoing it restores the moves", () => {
+  const attempt = new Attempt(["a", "b"], ["run"], ["act"]);
   assert.equal(attempt.edit(draft("a b*")), false);
   assert.deepEqual([attempt.moves, attempt.canUndoEdit], [["run"], false]);
   assert.equal(attempt.edit(draft("b a*")), true);
-  assert.deepEqual({ ...attempt }, { ...draft("b a*"), moves: [] });
+  assert.deepEqual({ ...attempt }, { ...draft("b a*"), moves: [], order: ["act"] });
   attempt.undoEdit();
-  assert.deepEqual({ ...attempt }, { ...draft("a* b"), moves: ["run"] });
+  assert.deepEqual({ ...attempt }, { ...draft("a* b"), moves: ["run"], order: ["act"] });
   assert.equal(attempt.canUndoEdit, false);
 });
