@@ -172,6 +172,8 @@ pub(crate) enum Hazard {
     LostResponse,
     /// A user deletes the child.
     DeleteChild,
+    /// The `delete` action is a foreground deletion.
+    DeleteForeground,
     /// A user creates the object again after it is gone.
     Recreate,
     /// Another controller adds its finalizer, and removes it during the deletion.

@@ -75,6 +75,7 @@ impl Game<'_> {
             Move::PerformAction => self.level.spec.actions.get(state.actions_done).copied(),
             Move::TakeName => Some(Action::ReuseName),
             Move::DeleteChild => Some(Action::DeleteChild),
+            Move::DeleteForeground => Some(Action::DeleteForeground),
             Move::Recreate => Some(Action::Recreate),
             Move::AddFinalizer => Some(Action::AddFinalizer),
             Move::RemoveFinalizer => Some(Action::RemoveFinalizer),
@@ -113,10 +114,14 @@ impl Game<'_> {
         let Level { cluster, spec, .. } = self.level;
         let statement = self.next_line(state).map(|line| self.program.0[line].statement);
         let object = || state.api.get(&cluster.object_key).map(|object| &object.meta);
+        let remaining_actions = &spec.actions[state.actions_done..];
+        // The backup controller first finishes the level's own actions.
         let has_backup_finalizer = |is_deleting, expected| {
-            object().is_some_and(|meta| {
-                meta.is_deleting() == is_deleting && meta.has_finalizer(cluster.backup_finalizer) == expected
-            })
+            !remaining_actions.contains(&Action::RemoveFinalizer)
+                && object().is_some_and(|meta| {
+                    meta.is_deleting() == is_deleting
+                        && meta.has_finalizer(cluster.backup_finalizer) == expected
+                })
         };
         match next_move {
             Move::Run => statement.is_some(),
@@ -136,9 +141,9 @@ impl Game<'_> {
             Move::StartEmpty => !state.has_moved,
             Move::TakeName => cluster.child_key.is_some_and(|key| state.api.get(&key).is_none()),
             Move::DeleteChild => object().is_some() && state.stored_child(cluster).is_some(),
+            Move::DeleteForeground => remaining_actions.first() == Some(&Action::Delete),
             // The level's remaining actions are meant for the old object.
             Move::Recreate => {
-                let remaining_actions = &spec.actions[state.actions_done..];
                 object().is_none()
                     && remaining_actions
                         .iter()
@@ -193,12 +198,14 @@ impl Game<'_> {
             Move::TakeName
             | Move::PerformAction
             | Move::DeleteChild
+            | Move::DeleteForeground
             | Move::Recreate
             | Move::AddFinalizer
             | Move::RemoveFinalizer => {
                 let action = self.action(state, next_move)?;
                 request = Some((Actor::Client, actions::request(self.level, state, action)?));
-                state.actions_done += usize::from(next_move == Move::PerformAction);
+                state.actions_done +=
+                    usize::from(matches!(next_move, Move::PerformAction | Move::DeleteForeground));
                 if action == Action::Recreate {
                     (state.status_bucket, state.children_created_while_terminating) = (None, 0);
                 }

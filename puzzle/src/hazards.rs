@@ -7,18 +7,19 @@ use crate::state::State;
 use kubeloupe_core::object::Object;
 use kubeloupe_engine::lesson::LessonError;
 
-/// The number of hazards in one order, in addition to the level's own fault. An empty start, a taken name and separate
-/// watches do not count.
+/// The number of hazards in one order, in addition to the level's own fault. An empty start, a taken name, a
+/// re-created object and separate watches do not count.
 pub(crate) const MAX_HAZARDS: u8 = 1;
 
 /// Each hazard with its moves.
-const MOVES: [(Hazard, Move); 10] = [
+const MOVES: [(Hazard, Move); 11] = [
     (Hazard::EmptyStart, Move::StartEmpty),
     (Hazard::NameTaken, Move::TakeName),
     (Hazard::Crash, Move::Crash),
     (Hazard::CloudError, Move::FailCloudCall),
     (Hazard::LostResponse, Move::LoseResponse),
     (Hazard::DeleteChild, Move::DeleteChild),
+    (Hazard::DeleteForeground, Move::DeleteForeground),
     (Hazard::Recreate, Move::Recreate),
     (Hazard::SecondFinalizer, Move::AddFinalizer),
     (Hazard::SecondFinalizer, Move::RemoveFinalizer),
@@ -41,13 +42,9 @@ impl Hazards {
                 }));
             }
         }
-        let has_backup_actions =
-            spec.actions.contains(&Action::AddFinalizer) || spec.actions.contains(&Action::RemoveFinalizer);
         let is_enabled = |hazard| {
             (spec.check.contains(&hazard) || spec.check.contains(&Hazard::All))
                 && missing_field(spec, hazard).is_none()
-                // The level's own actions already cover these.
-                && !(hazard == Hazard::SecondFinalizer && has_backup_actions)
                 && !(hazard == Hazard::SeparateWatches && spec.separate_watches)
         };
         let mut object = object.clone();
@@ -78,10 +75,15 @@ impl Hazards {
 /// The field that a puzzle lacks for the hazard to apply.
 fn missing_field(spec: &Spec, hazard: Hazard) -> Option<&'static str> {
     match hazard {
-        Hazard::NameTaken | Hazard::DeleteChild | Hazard::SeparateWatches if spec.child.is_none() => {
+        Hazard::NameTaken | Hazard::DeleteChild | Hazard::DeleteForeground | Hazard::SeparateWatches
+            if spec.child.is_none() =>
+        {
             Some("puzzle.child")
         }
         Hazard::CloudError if spec.bucket.is_none() => Some("puzzle.bucket"),
+        Hazard::DeleteForeground if !spec.actions.contains(&Action::Delete) => {
+            Some("puzzle.actions: [delete]")
+        }
         Hazard::Recreate if !spec.actions.iter().any(|action| action.is_deletion()) => {
             Some("puzzle.actions: [delete]")
         }
@@ -99,7 +101,11 @@ impl Move {
     pub(crate) fn is_limited_hazard(self) -> bool {
         !matches!(
             self,
-            Move::StartEmpty | Move::TakeName | Move::DeliverOutOfOrder | Move::RemoveFinalizer
+            Move::StartEmpty
+                | Move::TakeName
+                | Move::Recreate
+                | Move::DeliverOutOfOrder
+                | Move::RemoveFinalizer
         )
     }
 }

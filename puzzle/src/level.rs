@@ -7,7 +7,7 @@ use crate::hazards::Hazards;
 use crate::program::{Program, Statement};
 use crate::state::State;
 use crate::syntax::Vocabulary;
-use kubeloupe_core::object::Object;
+use kubeloupe_core::object::{Object, ObjectMeta};
 use kubeloupe_engine::lesson::{LessonError, parse_at};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
@@ -86,8 +86,14 @@ impl Level {
         let initial_state = State::initial(&cluster, object, child, has_bucket)?;
         check_deletion_can_finish(&spec, &cluster, object)?;
         let hazards = Hazards::new(&spec, &cluster, object)?;
-        let mut new_object = Object::clone(object);
-        new_object.meta.finalizers = Default::default();
+        let new_object = Object {
+            meta: ObjectMeta {
+                name: object.meta.name,
+                namespace: object.meta.namespace,
+                ..ObjectMeta::default()
+            },
+            ..Object::clone(object)
+        };
         let vocabulary = Vocabulary {
             variable: spec.variable.clone().unwrap_or_else(|| "obj".to_owned()),
             object_name: cluster.text(cluster.object_key.name),

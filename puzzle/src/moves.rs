@@ -46,6 +46,9 @@ pub enum Move {
     /// A user deletes the child.
     #[serde(rename = "deleteChild")]
     DeleteChild,
+    /// The level's `delete` action happens in the foreground.
+    #[serde(rename = "deleteForeground")]
+    DeleteForeground,
     /// A user creates the object again.
     Recreate,
     /// The backup controller adds its finalizer.

@@ -25,7 +25,7 @@ const FIXES = [
     [5, "change", "byName", "byUID"],
   ],
   [[2, "add", "if app is Terminating: return"]],
-  [[5, "change", "generateName", "fixedName"]],
+  [[6, "change", "generateName", "fixedName"]],
   [[9, "change", "Create", "Ensure"]],
   [
     [2, "add", "if app is Terminating:"],
@@ -191,7 +191,7 @@ test("the puzzle player", async (t) => {
     await storeWork(page, `puzzles/${level.id}`, fixing("return"));
     await visit(level);
     await button("Check").click();
-    assert.match(await feedback(page, "wrong"), /bug is gone, but.*never gets its Pod.*empty start/s);
+    assert.match(await feedback(page, "wrong"), /no longer happens in Break it, but.*never gets its Pod.*a new App/s);
     await page.keyboard.press("ArrowRight");
     assert.match(await caption(), /starts with a new App/);
   });

@@ -25,13 +25,13 @@ puzzle:
   program: |
     app = cache.Get(web)
     if app is missing: return
+    if app is Terminating: return
     child = cache.Find(Pod)
     if child is missing:
       api.Create(Pod, generateName, owned)
   palette:
     - requeue
     - expectations.Add()
-    - 'if app is Terminating: return'
     - app = api.Get(web)
     - 'if expectations are pending: return'
   hint:
@@ -45,6 +45,7 @@ puzzle:
     - |
       app = cache.Get(web)
       if app is missing: return
+      if app is Terminating: return
       child = cache.Find(Pod)
       if child is missing:
         api.Create(Pod, fixedName, owned)
@@ -52,6 +53,7 @@ puzzle:
     - |
       app = cache.Get(web)
       if app is missing: return
+      if app is Terminating: return
       if expectations are pending: return
       child = cache.Find(Pod)
       if child is missing:
@@ -61,6 +63,7 @@ puzzle:
     - |
       app = cache.Get(web)
       if app is missing: return
+      if app is Terminating: return
       child = api.Find(Pod)
       if child is missing:
         api.Create(Pod, generateName, owned)
@@ -70,6 +73,7 @@ puzzle:
       program: |
         app = cache.Get(web)
         if app is missing: return
+        if app is Terminating: return
         child = cache.Find(Pod)
         if expectations are pending: return
         if child is missing:
@@ -80,6 +84,7 @@ puzzle:
       program: |
         app = api.Get(web)
         if app is missing: return
+        if app is Terminating: return
         child = cache.Find(Pod)
         if child is missing:
           api.Create(Pod, generateName, owned)
@@ -88,8 +93,15 @@ puzzle:
       program: |
         app = cache.Get(web)
         if app is missing: return
+        if app is Terminating: return
         if expectations are pending: return
         child = cache.Find(Pod)
         if child is missing:
           api.Create(Pod, generateName, owned)
           expectations.Add()
+    # One Pod at a time, but it keeps coming back during a foreground deletion.
+    - failure: recreatedChild
+      program: |
+        app = cache.Get(web)
+        if app is missing: return
+        api.Create(Pod, fixedName, owned)

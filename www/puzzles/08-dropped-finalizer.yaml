@@ -96,3 +96,14 @@ puzzle:
         if db has the finalizer: return
         api.Update(db, add finalizer)
         cloud.Ensure(bucket)
+    # A late patch hits a new Database with the same name.
+    - failure: droppedFinalizer
+      program: |
+        db = cache.Get(orders)
+        if db is missing: return
+        if db is Terminating:
+          cloud.Delete(bucket)
+          api.Patch(db, remove finalizer)
+          return
+        api.PatchWithLock(db, add finalizer)
+        cloud.Ensure(bucket)

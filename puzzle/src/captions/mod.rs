@@ -150,12 +150,13 @@ pub(crate) fn hazard_list(level: &Level, hazards: &[Hazard], lang: Lang) -> Stri
     let name = |hazard: &Hazard| {
         Some(match hazard {
             Hazard::All => return None,
-            Hazard::EmptyStart => tr!(lang, hazard_empty_start).to_owned(),
+            Hazard::EmptyStart => tr!(lang, hazard_empty_start, kind = kind),
             Hazard::NameTaken => tr!(lang, hazard_name_taken, child = child_kind),
             Hazard::Crash => tr!(lang, hazard_crash).to_owned(),
             Hazard::CloudError => tr!(lang, hazard_cloud_error).to_owned(),
             Hazard::LostResponse => tr!(lang, hazard_lost_response).to_owned(),
             Hazard::DeleteChild => tr!(lang, hazard_delete_child, child = child_kind),
+            Hazard::DeleteForeground => tr!(lang, hazard_delete_foreground).to_owned(),
             Hazard::Recreate => tr!(lang, hazard_recreate, kind = kind),
             Hazard::SecondFinalizer => tr!(lang, hazard_second_finalizer).to_owned(),
             Hazard::SeparateWatches => tr!(lang, hazard_separate_watches).to_owned(),
@@ -219,6 +220,7 @@ pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: L
         Move::TakeName
         | Move::PerformAction
         | Move::DeleteChild
+        | Move::DeleteForeground
         | Move::Recreate
         | Move::AddFinalizer
         | Move::RemoveFinalizer => {

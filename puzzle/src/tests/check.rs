@@ -61,7 +61,8 @@ fn the_verdict_says_whether_the_bug_of_the_puzzle_is_gone() {
     );
     assert_eq!(
         verdict(1),
-        "The puzzle's bug is gone, but this program has another. The deletion of the Database never finishes."
+        "The puzzle's failure no longer happens in Break it, but this program has another bug. \
+         The deletion of the Database never finishes."
     );
     assert_eq!(
         verdict(2),
@@ -138,7 +139,7 @@ fn an_object_that_is_created_again_needs_a_child_of_its_own() {
         )
     };
     for next_move in [
-        [Move::Run; 5].as_slice(),
+        [Move::Run; 6].as_slice(),
         &[
             Move::Deliver,
             Move::PerformAction,

@@ -96,9 +96,9 @@ fn another_failure_ends_the_run_without_reaching_the_goal() {
 fn object_event_can_be_delivered_before_an_older_child_event() {
     let (puzzle, program) = open_puzzle(&puzzle_text(5), "en");
     let moves = [
-        &[Move::Run; 5][..],
+        &[Move::Run; 6][..],
         &[Move::PerformAction, Move::DeliverOutOfOrder],
-        &[Move::Run; 5],
+        &[Move::Run; 6],
     ]
     .concat();
     assert_eq!(

@@ -39,7 +39,7 @@ export interface Line {
 }
 
 /** One step of one actor. */
-export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail" | "take" | "call" | "lose" | "startEmpty" | "takeName" | "deleteChild" | "recreate" | "addFinalizer" | "removeFinalizer";
+export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail" | "take" | "call" | "lose" | "startEmpty" | "takeName" | "deleteChild" | "deleteForeground" | "recreate" | "addFinalizer" | "removeFinalizer";
 
 /**
  * `open`: play continues. `broken`: the goal failure happened. `other`: another failure ended the run. `ended`: no
