@@ -1,5 +1,4 @@
-//! Writes a program as a controller-runtime reconciler. `cargo xtask conformance puzzles` compiles the result, and runs
-//! it for the fixes of the built-in levels.
+//! Writes a program as a controller-runtime reconciler. `cargo xtask conformance puzzles` compiles the result.
 
 mod reconcile;
 mod snippets;
