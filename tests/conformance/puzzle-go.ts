@@ -1,13 +1,11 @@
 // Compiles the Go that puzzles show against the controller-runtime version in go/go.mod.
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import { parse } from "yaml";
 import type { Level, Line } from "../../web/npm/src/puzzle-types.ts";
 import type { Checks } from "./live.ts";
 import { run } from "./processes.ts";
-import type { Run } from "./puzzle-replay.ts";
+import type { BuiltInLevel, OpenPuzzle, PuzzleHandle } from "./puzzle-levels.ts";
 import { Random } from "./random.ts";
 
 /** The first run compiles controller-runtime and its dependencies. */
@@ -20,12 +18,6 @@ const AWKWARD_NAMES = [
   { kind: "List", variable: "nil", child: "Secret" },
 ];
 
-interface PuzzleHandle {
-  level(): string;
-  describe(program: string): string;
-  go(program: string): string;
-}
-
 /** Returns the folder of `go` and `gofmt`. */
 export async function findGo(): Promise<string> {
   const root = await run("go", ["env", "GOROOT"]).catch(() => {
@@ -34,21 +26,45 @@ export async function findGo(): Promise<string> {
   return join(root.trim(), "bin");
 }
 
-/** Writes each distinct source as a package in `folder`, and returns the checks of all packages. */
-export async function goChecks(
-  npmPackage: string,
-  levels: string,
-  runs: Map<string, Run>,
-  folder: string,
-): Promise<Checks> {
-  const sources = new Map([...runs].map(([name, { go }]) => [go, name]));
-  const open = await loadPuzzles(npmPackage);
-  const sandboxFile = readdirSync(levels).find((file) => file.endsWith("-sandbox.yaml"));
-  assert.ok(sandboxFile, `${levels} has no sandbox.`);
-  const sandbox = parse(readFileSync(join(levels, sandboxFile), "utf8"));
+/** A copy of the module in `go`, with a package for each generated file. */
+export class GoModule {
+  /** The import path of each source. */
+  readonly packages = new Map<string, string>();
+
+  constructor(
+    npmPackage: string,
+    readonly folder: string,
+  ) {
+    rmSync(folder, { recursive: true, force: true });
+    cpSync(join(npmPackage, "../../tests/conformance/go"), folder, { recursive: true });
+  }
+
+  /** Writes the source unless a package has it already. Returns its import path. */
+  add(name: string, source: string): string {
+    const known = this.packages.get(source);
+    if (known) return known;
+    const directory = `${name.replace(/\W+/g, "_")}`;
+    mkdirSync(join(this.folder, directory));
+    writeFileSync(join(this.folder, directory, "controller.go"), source);
+    this.packages.set(source, `example.com/operator/${directory}`);
+    return `example.com/operator/${directory}`;
+  }
+
+  async run(tool: "go" | "gofmt", ...args: string[]): Promise<string> {
+    return run(join(await findGo(), tool), args, { cwd: this.folder, timeout: GO_TIMEOUT_MS });
+  }
+}
+
+/** Adds the Go of many programs to the module, and returns the checks of all its packages. */
+export function compileChecks(module: GoModule, levels: BuiltInLevel[], open: OpenPuzzle): Checks {
+  for (const { fileName, runs } of levels) {
+    for (const [index, { go }] of runs.entries()) module.add(`${fileName} run ${index}`, go);
+  }
+  const sandbox = levels.find(({ fileName }) => fileName.endsWith("-sandbox.yaml"))?.file;
+  assert.ok(sandbox, "No level is the sandbox.");
   const handle = open(sandbox);
   const lines = allLines(handle);
-  for (const [index, line] of lines.entries()) sources.set(handle.go(JSON.stringify([line])), `line ${index}`);
+  for (const [index, line] of lines.entries()) module.add(`line ${index}`, handle.go(JSON.stringify([line])));
 
   const random = new Random("go");
   for (const { kind, variable, child } of AWKWARD_NAMES) {
@@ -62,31 +78,16 @@ export async function goChecks(
     const choices = allLines(renamed);
     const { maxLines }: Level = JSON.parse(renamed.level());
     for (let length = 0; length <= maxLines; length++) {
-      sources.set(renamed.go(JSON.stringify(randomProgram(random, choices, length))), `random ${kind} ${length}`);
+      module.add(`random ${kind} ${length}`, renamed.go(JSON.stringify(randomProgram(random, choices, length))));
     }
   }
 
-  cpSync(join(npmPackage, "../../tests/conformance/go"), folder, { recursive: true });
-  for (const [source, name] of sources) {
-    const directory = join(folder, name.replace(/\W+/g, "_"));
-    mkdirSync(directory);
-    writeFileSync(join(directory, "controller.go"), source);
-  }
-  const bin = await findGo();
-  const tool = (name: string, ...args: string[]) => run(join(bin, name), args, { cwd: folder, timeout: GO_TIMEOUT_MS });
-  const files = `${sources.size} files, for ${runs.size} runs, ${lines.length} lines and random programs`;
+  const files = `${module.packages.size} files, for all runs, ${lines.length} lines and random programs`;
   return {
-    [`gofmt changes nothing (${files})`]: async () => assert.equal(await tool("gofmt", "-l", "."), ""),
-    "go build": async () => void (await tool("go", "build", "./...")),
-    "go vet": async () => void (await tool("go", "vet", "./...")),
+    [`gofmt changes nothing (${files})`]: async () => assert.equal(await module.run("gofmt", "-l", "."), ""),
+    "go build": async () => void (await module.run("go", "build", "./...")),
+    "go vet": async () => void (await module.run("go", "vet", "./...")),
   };
-}
-
-/** The CLI has no command for the Go of any program, so this uses the player's module. */
-async function loadPuzzles(npmPackage: string): Promise<(file: object) => PuzzleHandle> {
-  const player = await import(pathToFileURL(join(npmPackage, "dist/wasm/player.js")).href);
-  player.initSync({ module: readFileSync(join(npmPackage, "dist/wasm/player_bg.wasm")) });
-  return (file) => new player.PuzzleHandle("puzzle.json", JSON.stringify(file), "en");
 }
 
 /** The lines of the palette, with every combination of arguments. */

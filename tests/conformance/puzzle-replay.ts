@@ -38,8 +38,9 @@ interface Request {
 /** An entry of `puzzle.runs` in the output of `kubeloupe run --json --trace`. */
 export interface Run {
   field: string;
+  program: string[];
   go: string;
-  objects: [PuzzleObject, ...PuzzleObject[]];
+  objects: PuzzleObject[];
   requests: Request[];
   final: PuzzleObject[];
 }
@@ -100,6 +101,7 @@ export class Replay {
   constructor(
     private readonly cluster: PuzzleCluster,
     private readonly run: Run,
+    private readonly owner: { namespace: string; name: string },
   ) {}
 
   /** Throws at the first difference. Removes the run's objects afterwards. */
@@ -158,8 +160,7 @@ export class Replay {
     const name = ["create", "list"].includes(verb) ? undefined : this.#translate({ name: request.name }).name;
     const path = pathOf(request, namespace, name);
     if (by === "collector") return this.cluster.gate.admit(METHODS[verb], path);
-    const owner = this.run.objects[0].metadata;
-    const selector = encodeURIComponent(`example.com/owner=${owner.namespace}.${owner.name}`);
+    const selector = encodeURIComponent(`example.com/owner=${this.owner.namespace}.${this.owner.name}`);
     if (verb === "list") return this.cluster.api.request("GET", `${path}?labelSelector=${selector}`);
     const sent = body ? this.#translate(verb === "create" ? withSpec(body, request.kind) : body) : undefined;
     const target = verb === "updateStatus" ? `${path}/status` : path;
