@@ -1,4 +1,4 @@
-// Runs the commands of tests/kubectl/transcript.txt with real kubectl, and rewrites their output.
+// Runs the commands of the transcripts in tests/kubectl with real kubectl, and rewrites their output.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInfrastructure, registerNodes } from "./cluster.ts";
@@ -10,6 +10,8 @@ import { GROUP, INDEX_CRD, Sandbox } from "./sandbox.ts";
 const KINDS = "ns,nodes,crd,pv,pvc,pods,deploy,rs,sts,controllerrevisions,cm,indices";
 /** Longer than the 2 s that a pod takes to stop. */
 const QUIET_SECONDS = 3;
+/** Ten and a half days, which kubectl prints as `10d` however long the recording takes. */
+const LAST_RESTART_AGE_MS = 10.5 * 86_400_000;
 
 async function populate(plane: ControlPlane): Promise<void> {
   await createInfrastructure(plane, [INDEX_CRD], ["shop"]);
@@ -33,12 +35,23 @@ async function populate(plane: ControlPlane): Promise<void> {
   await plane.settle(QUIET_SECONDS);
 }
 
-export async function recordKubectl(plane: ControlPlane, folder: string): Promise<void> {
-  await populate(plane);
-  const { items } = JSON.parse(await plane.kubectl(["get", KINDS, "-A", "-o", "json"]));
-  for (const item of items) delete item.data;
-  writeFileSync(join(folder, "cluster.json"), listJson(items));
-  const path = join(folder, "transcript.txt");
+/** Creates a pod with each status in the file. No scheduler binds these pods, so no kubelet changes them. */
+async function createPodsWithStatus(plane: ControlPlane, path: string): Promise<void> {
+  await plane.kubectl(["create", "namespace", "status"]);
+  await plane.settle(QUIET_SECONDS);
+  const sandbox = new Sandbox(plane, "status");
+  const finishedAt = new Date(Date.now() - LAST_RESTART_AGE_MS).toISOString();
+  const pods: Record<string, { spec?: object; status?: object }> = JSON.parse(
+    readFileSync(path, "utf8").replaceAll("LAST_RESTART", finishedAt),
+  );
+  for (const [name, { spec, status }] of Object.entries(pods)) {
+    await sandbox.create("v1", "Pod", { name }, { spec: sandbox.podSpec({ schedulerName: "none", ...spec }) });
+    const patch = JSON.stringify({ status: { conditions: [{ type: "Ready", status: "False" }], ...status } });
+    if (status) await plane.kubectl(["patch", "pod", name, "-n", "status", "--subresource=status", "-p", patch]);
+  }
+}
+
+async function recordTranscript(plane: ControlPlane, path: string): Promise<void> {
   let transcript = `${await plane.version()}\n`;
   for (const [, command = ""] of readFileSync(path, "utf8").matchAll(/^\$ (.*)/gm)) {
     if (command.startsWith("kubectl get")) await plane.settle(QUIET_SECONDS, 0);
@@ -46,4 +59,17 @@ export async function recordKubectl(plane: ControlPlane, folder: string): Promis
     transcript += `$ ${command}\n${await plane.shell(`${line} 2>&1 || echo "[exit code $?]"`, "admin")}`;
   }
   writeFileSync(path, transcript);
+}
+
+export async function recordKubectl(plane: ControlPlane, folder: string): Promise<void> {
+  await populate(plane);
+  await createPodsWithStatus(plane, join(folder, "pod-statuses.json"));
+  const { items } = JSON.parse(await plane.kubectl(["get", KINDS, "-A", "-o", "json"]));
+  for (const item of items) delete item.data;
+  writeFileSync(join(folder, "cluster.json"), listJson(items));
+  await recordTranscript(plane, join(folder, "transcript.txt"));
+
+  await plane.kubectl(["create", "-f", join(folder, "rollouts.json")]);
+  await plane.kubectl(["config", "set-context", "--current", "--namespace=rollouts"]);
+  await recordTranscript(plane, join(folder, "rollouts.txt"));
 }

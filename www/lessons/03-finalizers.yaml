@@ -43,7 +43,7 @@ lesson:
         - label: { en: Wait 5 seconds, zh: 等待 5 秒 }
         - label: { en: Add a finalizer to save it, zh: 添加 Finalizer 来留住它 }
           on: Database shop/orders
-          command: kubectl edit database orders
+          command: kubectl patch database orders --type=json -p '[{"op":"add","path":"/metadata/finalizers/-","value":"example.com/keep"}]'
           after: 1s
           actions:
             - patch:

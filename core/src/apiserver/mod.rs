@@ -16,6 +16,7 @@ mod quota;
 mod references;
 mod server;
 mod store;
+mod template_patch;
 mod tolerations;
 mod update;
 mod validation;

@@ -7,6 +7,7 @@ use crate::object::{KindId, Name, Names, Object, ObjectKey, Reason, Time};
 use crate::sorted::SortedMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde_json::Value;
 
 /// The API server and its storage. Send requests to it with [`ApiServer::handle`].
 #[derive(Clone, Debug, Default)]
@@ -48,6 +49,20 @@ impl ApiServer {
         request: &Request,
         effects: &mut Effects,
     ) -> Response {
+        self.handle_with_template_patch(cluster, now, actor, request, None, effects)
+    }
+
+    /// Like [`Self::handle`]. If the request is a PATCH, `template_patch` is its `spec.template`, which [`Request`]
+    /// cannot hold.
+    pub(crate) fn handle_with_template_patch(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Time,
+        actor: Actor,
+        request: &Request,
+        template_patch: Option<&Value>,
+        effects: &mut Effects,
+    ) -> Response {
         if self.has_injected_failure(cluster, actor, request) {
             return Response::failure(Reason::InternalError);
         }
@@ -57,11 +72,17 @@ impl ApiServer {
             actor,
             effects,
         };
-        let result = check_route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request));
+        let result =
+            check_route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request, template_patch));
         result.unwrap_or_else(|error| error)
     }
 
-    fn dispatch(&mut self, cx: &mut Context<'_>, request: &Request) -> ApiResult<Response> {
+    fn dispatch(
+        &mut self,
+        cx: &mut Context<'_>,
+        request: &Request,
+        template_patch: Option<&Value>,
+    ) -> ApiResult<Response> {
         let target = &request.target;
         match &request.verb {
             Verb::Get => Ok(Response::object(
@@ -74,7 +95,7 @@ impl ApiServer {
                 target.namespace,
             ))),
             Verb::Create(create) => self.create(cx, target, create),
-            Verb::Patch(patch) => self.patch(cx, target, patch),
+            Verb::Patch(patch) => self.patch(cx, target, patch, template_patch),
             Verb::Update(object) => self.put(cx, target, object, false),
             Verb::UpdateStatus(object) => self.put(cx, target, object, true),
             Verb::UpdateNamespaceStatus(status) => self.update_namespace_status(cx, target, status),

@@ -1,12 +1,13 @@
 //! Handles PATCH, and performs the final write for both PATCH and PUT.
 
 use super::server::{ApiResult, Context};
-use super::{ApiServer, labels, namespace, node_facts, references, validation};
+use super::{ApiServer, labels, namespace, node_facts, references, template_patch, validation};
 use crate::model::{Patch, PatchForm, Response, Rule, Target};
 use crate::object::{Facts, List, Name, Object, Reason};
 use crate::versions::Switch;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde_json::Value;
 
 impl ApiServer {
     /// Handles a PATCH of an object or its status.
@@ -15,6 +16,7 @@ impl ApiServer {
         cx: &mut Context<'_>,
         target: &Target,
         patch: &Patch,
+        template_changes: Option<&Value>,
     ) -> ApiResult<Response> {
         if patch.form == PatchForm::Strategic && cx.cluster.kinds.get(target.kind).custom {
             // This is checked before the object is looked up (API-18).
@@ -37,7 +39,11 @@ impl ApiServer {
         {
             return Err(Response::failure(Reason::Conflict));
         }
-        let patched = apply_patch(cx, &stored, patch);
+        let mut patched = apply_patch(cx, &stored, patch);
+        if let Some(changes) = template_changes {
+            template_patch::apply(cx.cluster, &mut patched, changes)
+                .ok_or_else(|| Response::failure(Reason::Invalid))?;
+        }
         let causes = validation::validate_update(cx.cluster, &stored, &patched);
         if !causes.is_empty() {
             return Err(Response::failure_with_causes(Reason::Invalid, causes));

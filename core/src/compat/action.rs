@@ -45,6 +45,8 @@ pub enum ActionKind {
 pub enum ExtendedAction {
     /// Sets a workload's `spec.replicas`.
     Scale(i32),
+    /// Gives a Deployment the template of this revision, or of the previous one if it is 0.
+    Rollback(i64),
 }
 
 impl ExtendedAction {
@@ -52,6 +54,7 @@ impl ExtendedAction {
     pub fn to_action(self, target: Target, names: &mut Names) -> Action {
         let (verb, generation) = match self {
             Self::Scale(replicas) => ("scale", replicas.into()),
+            Self::Rollback(revision) => ("rollback", revision),
         };
         let name = names.intern(&format!("{}/{verb}", names.text(target.name)));
         let body = Object {
@@ -75,6 +78,7 @@ impl ExtendedAction {
         let (name, verb) = names.text(request.target.name).rsplit_once('/')?;
         let action = match verb {
             "scale" => Self::Scale(body.meta.generation.try_into().ok()?),
+            "rollback" => Self::Rollback(body.meta.generation),
             _ => return None,
         };
         let target = Target {

@@ -72,14 +72,12 @@ impl SharedState {
             });
             return node;
         }
-        if cx.fx.is_on() {
-            for dependent in self.graph.dependents(node) {
-                let dependent = &self.graph[dependent];
-                if match_owner(dependent, &observed_identity).has_mismatch
-                    && is_cross_namespace(dependent, &observed_identity)
-                {
-                    warn_invalid_namespace(dependent, observed_identity.uid, cx);
-                }
+        for dependent in self.graph.dependents(node) {
+            let dependent = &self.graph[dependent];
+            if match_owner(dependent, &observed_identity).has_mismatch
+                && is_cross_namespace(dependent, &observed_identity)
+            {
+                warn_invalid_namespace(dependent, observed_identity.uid, cx);
             }
         }
         // Queue the dependents whose references disagree with the observed identity. Upstream calls a reference's
@@ -425,15 +423,14 @@ fn is_cross_namespace(dependent: &Node, owner: &Identity) -> bool {
 
 /// Records the `OwnerRefInvalidNamespace` warning for the dependent's first reference with this UID (GC-60).
 fn warn_invalid_namespace(dependent: &Node, uid: Name, cx: &mut GcContext) {
-    cx.fx.push(|| {
-        let regarding = dependent.identity();
-        let reference = dependent.owners().iter().find(|reference| reference.uid == uid);
-        let owner = reference.map(|reference| Identity::of_reference(reference, regarding.namespace));
-        let reason = EventReason::OwnerRefInvalidNamespace {
-            owner: owner.unwrap_or_default(),
-        };
-        Effect::EventRecorded(EventRecord { regarding, reason })
-    });
+    let regarding = dependent.identity();
+    let reference = dependent.owners().iter().find(|reference| reference.uid == uid);
+    let owner = reference.map(|reference| Identity::of_reference(reference, regarding.namespace));
+    let reason = EventReason::OwnerRefInvalidNamespace {
+        owner: owner.unwrap_or_default(),
+    };
+    cx.fx
+        .push_event(Effect::EventRecorded(EventRecord { regarding, reason }));
 }
 
 /// Picks the next identity to try for a UID, from the references that disagree with `absent_identity`. The result is

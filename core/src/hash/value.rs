@@ -39,6 +39,30 @@ impl Value {
         Value::Text(text.into())
     }
 
+    /// Converts JSON. `format_float` gives the text of a number that is not an integer.
+    #[doc(hidden)]
+    pub fn from_json(json: &serde_json::Value, format_float: fn(f64) -> alloc::string::String) -> Value {
+        use serde_json::Value as Json;
+        let convert = |json| Value::from_json(json, format_float);
+        match json {
+            Json::Null => Value::Null,
+            Json::Bool(value) => Value::Bool(*value),
+            Json::Number(number) => match number.as_i64() {
+                Some(int) => Value::Int(int),
+                None if number.is_u64() => Value::Number(alloc::format!("{number}").into()),
+                None => Value::Number(format_float(number.as_f64().unwrap_or_default()).into()),
+            },
+            Json::String(text) => Value::text(text),
+            Json::Array(elements) => Value::List(elements.iter().map(convert).collect()),
+            Json::Object(entries) => {
+                let entries = entries
+                    .iter()
+                    .map(|(name, value)| (name.as_str().into(), convert(value)));
+                Value::from(entries.collect::<Vec<_>>())
+            }
+        }
+    }
+
     pub fn shape(&self) -> Shape {
         match self {
             Value::Null => Shape::Null,

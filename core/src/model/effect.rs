@@ -258,6 +258,8 @@ pub struct Effects {
     list: Vec<Effect>,
     /// Additional information about the current step's effects, each with the index of its effect in `list`.
     pub(crate) details: Vec<(usize, super::EffectDetail)>,
+    /// The Events that the current step recorded. They are collected even if other effects are not.
+    pub(crate) events: Vec<Effect>,
     disabled: bool,
 }
 
@@ -281,6 +283,12 @@ impl Effects {
         if !self.disabled {
             self.list.push(build_effect());
         }
+    }
+
+    /// Adds an effect that is a recorded Event, which the world also keeps in its log.
+    pub(crate) fn push_event(&mut self, event: Effect) {
+        self.push(|| event.clone());
+        self.events.push(event);
     }
 
     /// Attaches `detail` to the effect that is pushed next.

@@ -143,7 +143,7 @@ pub(super) fn record_event(cx: &mut NodeContext<'_>, key: ObjectKey, uid: Name, 
         uid,
     };
     cx.fx
-        .push(|| Effect::EventRecorded(EventRecord { regarding, reason }));
+        .push_event(Effect::EventRecorded(EventRecord { regarding, reason }));
 }
 
 pub(super) fn is_not_found(response: &Response) -> bool {

@@ -33,6 +33,9 @@ pub struct Names {
     table: Index,
     /// Maps a UID to the interned JSON that [`Names::fields`] returns.
     fields_json_by_uid: crate::Map<Name, Name>,
+    /// See [`Names::sample_pod_fields`].
+    pod_fields_by_controller: crate::Map<Name, Name>,
+    pub(super) templates: super::pod_template::TemplateTexts,
 }
 
 macro_rules! well_known {
@@ -172,6 +175,8 @@ impl Default for Names {
             hashes: Vec::new(),
             table: Index::new(),
             fields_json_by_uid: crate::Map::new(),
+            pod_fields_by_controller: crate::Map::new(),
+            templates: Default::default(),
         };
         for text in WELL_KNOWN {
             names.intern(text);
@@ -232,6 +237,23 @@ impl Names {
     /// Records the interned JSON that [`Names::fields`] returns for this uid.
     pub fn set_fields(&mut self, uid: Name, fields_json: Name) {
         self.fields_json_by_uid.insert(uid, fields_json);
+    }
+
+    /// The [`Names::fields`] of one pod that the workload with this uid had in a snapshot. Unlike the workload's own
+    /// fields, they show how many containers its pods have.
+    #[doc(hidden)]
+    pub fn sample_pod_fields(&self, controller_uid: Name) -> Option<&str> {
+        self.pod_fields_by_controller
+            .get(&controller_uid)
+            .map(|name| self.text(*name))
+    }
+
+    /// Makes a pod the one that [`Names::sample_pod_fields`] describes.
+    #[doc(hidden)]
+    pub fn set_sample_pod(&mut self, controller_uid: Name, pod_uid: Name) {
+        if let Some(fields_json) = self.interned_fields(pod_uid) {
+            self.pod_fields_by_controller.insert(controller_uid, fields_json);
+        }
     }
 
     /// The FNV-1a hash of the name's text. Unlike the name's index, it does not depend on the order of interning.

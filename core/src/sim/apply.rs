@@ -9,6 +9,7 @@ use crate::model::{GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
+use serde_json::Value;
 
 impl World {
     /// Applies an action as one simulation step, and returns that step with its [`Effect`]s: the records of what
@@ -47,6 +48,9 @@ impl World {
         self.update_discovery(effects);
         self.schedule_reconcilers(effects);
         self.steps += 1;
+        for event in effects.events.drain(..) {
+            self.event_log.push(self.now, event);
+        }
         let details = effects.details.drain(..);
         self.last_effect_details = details
             .map(|(index, detail)| (index - first_effect_index, detail))
@@ -108,10 +112,27 @@ impl World {
 
     /// Sends a request to the API server and publishes the resulting watch events.
     pub(super) fn call(&mut self, actor: Actor, request: Request, effects: &mut Effects) -> Response {
+        self.call_with_template_patch(actor, request, None, effects)
+    }
+
+    /// Like [`Self::call`]. If the request is a PATCH, `template_patch` is its `spec.template`.
+    pub(super) fn call_with_template_patch(
+        &mut self,
+        actor: Actor,
+        request: Request,
+        template_patch: Option<&Value>,
+        effects: &mut Effects,
+    ) -> Response {
         let rejection = self.admission_rejection(actor, &request, effects);
         let response = rejection.unwrap_or_else(|| {
-            self.api
-                .handle(&mut self.cluster, self.now, actor, &request, effects)
+            self.api.handle_with_template_patch(
+                &mut self.cluster,
+                self.now,
+                actor,
+                &request,
+                template_patch,
+                effects,
+            )
         });
         self.publish_writes();
         effects.push(|| {

@@ -3,6 +3,7 @@
 mod apply;
 mod discovery;
 mod discovery_state;
+mod event_log;
 mod history;
 mod injected_failures;
 mod metrics;

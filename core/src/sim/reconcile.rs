@@ -72,12 +72,17 @@ impl World {
     pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
         let mut fields_json = detach_fields(&self.cluster.names, &mut request);
         if let (Verb::Patch(_) | Verb::Update(_), Some(request_json)) = (&request.verb, fields_json) {
+            let request_fields = self.parse_fields(request_json);
+            let is_patch = matches!(request.verb, Verb::Patch(_));
+            // The controllers read a Deployment's template from its `Facts`, which only the API server can change.
+            if is_patch && let Some(template_patch) = request_fields.pointer("/spec/template") {
+                self.call_with_template_patch(Actor::Client, request, Some(template_patch), effects);
+                return;
+            }
             let stored_object = self.api().get(&request.target.key());
             let stored_fields = stored_object
                 .map(|object| self.fields(object))
                 .unwrap_or_default();
-            let request_fields = self.parse_fields(request_json);
-            let is_patch = matches!(request.verb, Verb::Patch(_));
             let mut new_fields = if is_patch {
                 stored_fields.clone()
             } else {

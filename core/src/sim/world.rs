@@ -1,3 +1,4 @@
+use super::event_log::EventLog;
 use super::{Config, Digester, DiscoveryState, Effects, Item, QueueName, Throttle, Watcher, WorkerId};
 use crate::Set;
 use crate::agents::Agents;
@@ -49,6 +50,7 @@ pub struct World {
     pub(super) last_write: Time,
     /// See [`World::last_effect_details`].
     pub(super) last_effect_details: Vec<(usize, crate::model::EffectDetail)>,
+    pub(super) event_log: EventLog,
 }
 
 /// Identifies the subject of an attempt, to recognize a repeated one.
@@ -95,6 +97,7 @@ impl World {
             seed,
             steps: 0,
             last_effect_details: Vec::new(),
+            event_log: EventLog::default(),
             busy_until: SortedMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,

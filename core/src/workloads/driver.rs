@@ -48,7 +48,8 @@ impl DriverContext<'_> {
     /// Reports an effect of the controller's work on `key`. `rule` is the id of the documented rule that describes it.
     pub(super) fn report(&mut self, key: Name, kind: WorkloadEffectKind, rule: Rule) {
         let (actor, queue) = (actor_of(self.queue), self.queue);
-        self.effects.push(|| {
+        let is_event = matches!(kind, WorkloadEffectKind::Event(_));
+        let build_effect = || {
             Effect::Workload(Box::new(WorkloadEffect {
                 by: actor,
                 queue,
@@ -56,7 +57,12 @@ impl DriverContext<'_> {
                 what: kind,
                 rule,
             }))
-        });
+        };
+        if is_event {
+            self.effects.push_event(build_effect());
+        } else {
+            self.effects.push(build_effect);
+        }
     }
 
     pub(super) fn report_add(&mut self, key: Name, rule: Rule) {

@@ -5,7 +5,6 @@ use crate::events::{EventLog, KeyEvent};
 use crate::picture::{Clip, Drawing, Transition};
 use crate::recorder::RecordedStep;
 use crate::run::Run;
-use crate::scenario_file::ScenarioFile;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
@@ -43,7 +42,6 @@ pub(super) trait Painter {
 
 /// A finished run, from which a view builds its painter.
 pub(super) struct FinishedRun<'a> {
-    pub file: &'a ScenarioFile,
     pub scenario: &'a Scenario,
     pub options: StoryOptions,
     pub appearance: &'a Appearance,

@@ -70,7 +70,6 @@ impl Story {
         let mut events = run.recorder.events().to_vec();
         events.push(run.recorder.end_event(run.world(), run.length()));
         let finished_run = FinishedRun {
-            file: &file,
             scenario: &scenario,
             options,
             appearance,

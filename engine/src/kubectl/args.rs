@@ -13,12 +13,20 @@ pub(super) enum Verb {
     Patch,
     Scale,
     Label,
+    Taint,
+    SetImage,
+    Restart,
+    Undo,
+    History,
+    Create,
 }
 
-use Verb::{Delete, Get, Label, Patch, Scale};
+use Verb::{Create, Delete, Get, History, Label, Patch, Restart, Scale, SetImage, Taint, Undo};
 
 impl Verb {
-    pub(super) const ALL: [Verb; 5] = [Get, Delete, Patch, Scale, Label];
+    pub(super) const ALL: [Verb; 11] = [
+        Get, Delete, Patch, Scale, Label, Taint, SetImage, Restart, Undo, History, Create,
+    ];
 
     fn synopsis(self) -> &'static str {
         match self {
@@ -29,11 +37,29 @@ impl Verb {
             Patch => "patch TYPE NAME [--type=strategic|merge|json] -p 'JSON'",
             Scale => "scale TYPE NAME --replicas=N",
             Label => "label TYPE NAME KEY=VALUE|KEY- [--overwrite]",
+            Taint => "taint node NAME KEY=VALUE:EFFECT|KEY- [--overwrite]",
+            SetImage => "set image deployment/NAME CONTAINER=IMAGE",
+            Restart => "rollout restart deployment/NAME",
+            Undo => "rollout undo deployment/NAME [--to-revision=N]",
+            History => "rollout history deployment/NAME",
+            Create => "create -f FILE",
         }
     }
 
     pub(super) fn name(self) -> &'static str {
-        self.synopsis().split(' ').next().unwrap_or_default()
+        let word_count = if matches!(self, SetImage | Restart | Undo | History) {
+            2
+        } else {
+            1
+        };
+        let synopsis = self.synopsis();
+        let end = synopsis.match_indices(' ').nth(word_count - 1);
+        &synopsis[..end.map_or(0, |(offset, _)| offset)]
+    }
+
+    /// Whether a type without a name selects all objects of that type.
+    pub(super) fn selects_all_by_default(self) -> bool {
+        matches!(self, Get | Restart | Undo | History)
     }
 
     pub(super) fn flags(self) -> impl Iterator<Item = &'static Flag> {
@@ -75,15 +101,24 @@ const FLAGS: &[Flag] = &[
     flag("patch", Some('p'), FlagType::Text, &[Patch]),
     flag("type", None, FlagType::Text, &[Patch]),
     flag("replicas", None, FlagType::Integer, &[Scale]),
-    flag("overwrite", None, FlagType::Bool, &[Label]),
+    flag("overwrite", None, FlagType::Bool, &[Label, Taint]),
+    flag("to-revision", None, FlagType::Integer, &[Undo]),
+    flag("filename", Some('f'), FlagType::Text, &[Create]),
     flag("namespace", Some('n'), FlagType::Text, &Verb::ALL),
     flag(
         "selector",
         Some('l'),
         FlagType::Text,
-        &[Get, Delete, Scale, Label],
+        &[Get, Delete, Scale, Label, Taint, SetImage, Restart, Undo, History],
     ),
-    flag("all", None, FlagType::Bool, &[Delete, Scale, Label]),
+    flag("field-selector", None, FlagType::Text, &[Get]),
+    flag("sort-by", None, FlagType::Text, &[Get]),
+    flag(
+        "all",
+        None,
+        FlagType::Bool,
+        &[Delete, Scale, Label, Taint, SetImage],
+    ),
     flag("all-namespaces", Some('A'), FlagType::Bool, &[Get, Delete, Label]),
     flag("no-headers", None, FlagType::Bool, &[Get]),
     flag("now", None, FlagType::Bool, &[Delete]),
@@ -102,6 +137,8 @@ impl Args {
     pub(super) fn parse(line: &str, lang: Lang) -> Result<Args> {
         let mut parser = Parser::from_args(split_words(line, lang)?);
         let (mut verb, mut positionals, mut flags) = (None, Vec::new(), Vec::new());
+        // The words of the command so far, such as `rollout `.
+        let mut command = String::new();
         while let Some(arg) = parser.next().or_else(|error| usage_error(&error.to_string()))? {
             let (flag, flag_text) = match arg {
                 Arg::Short(short) => (
@@ -114,8 +151,12 @@ impl Args {
                     if verb.is_some() {
                         positionals.push(word);
                     } else if word != "kubectl" && word != "k" {
-                        let matching_verb = Verb::ALL.into_iter().find(|verb| verb.name() == word);
-                        verb = Some(matching_verb.ok_or_else(|| unsupported_error(&word, lang))?);
+                        command += &word;
+                        verb = Verb::ALL.into_iter().find(|verb| verb.name() == command);
+                        command.push(' ');
+                        if verb.is_none() && !Verb::ALL.iter().any(|verb| verb.name().starts_with(&command)) {
+                            return Err(unsupported_error(command.trim_end(), lang));
+                        }
                     }
                     continue;
                 }

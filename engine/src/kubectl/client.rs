@@ -1,9 +1,11 @@
 //! Sends a command's requests to a copy of the world (the simulated cluster), and collects the command's output.
 
 use super::{Context, Error, Outcome, Result};
+use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status, Verb};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
+use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::forecast::sanitize;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::reference::qualified_name;
@@ -12,11 +14,14 @@ use kubeloupe_formats::text::{describe_error, status_message};
 use kubeloupe_formats::{Source, wire};
 use serde_json::{Value, json};
 use std::borrow::Cow;
+use std::cell::OnceCell;
 
 pub(super) struct Client<'a> {
     pub(super) context: Context<'a>,
     /// The world after the requests so far.
     pub(super) updated_world: Cow<'a, World>,
+    /// The objects that each controller owns, by its uid. Built on first use.
+    controlled_objects: OnceCell<Map<Name, Vec<&'a Object>>>,
     outcome: Outcome,
     output: Vec<String>,
     /// Error messages, which kubectl prints after all other output.
@@ -28,6 +33,7 @@ impl<'a> Client<'a> {
         Client {
             context,
             updated_world: Cow::Borrowed(context.world),
+            controlled_objects: OnceCell::new(),
             outcome: Outcome::default(),
             output: Vec::new(),
             errors: Vec::new(),
@@ -50,6 +56,36 @@ impl<'a> Client<'a> {
             type_name(self.cluster(), object.kind),
             self.text(object.meta.name)
         )
+    }
+
+    /// The plural type of an object, such as `deployments.apps`.
+    pub(super) fn resource_name(&self, object: &Object) -> String {
+        let kind = self.cluster().kinds.get(object.kind);
+        qualified_name(self.cluster(), kind.resource, kind.group)
+    }
+
+    pub(super) fn group_kind(&self, kind: KindId) -> (&'a str, &'a str) {
+        let kind = self.cluster().kinds.get(kind);
+        (self.text(kind.group), self.text(kind.kind))
+    }
+
+    /// The objects of a kind whose controller is `owner`.
+    pub(super) fn controlled_by(&self, owner: &Object, kind: (&str, &str)) -> Vec<&'a Object> {
+        let index = self.controlled_objects.get_or_init(|| {
+            let mut index: Map<Name, Vec<&Object>> = Map::default();
+            for object in self.context.world.api().objects() {
+                if let Some(controller) = controller_of(object) {
+                    index.entry(controller.uid).or_default().push(object);
+                }
+            }
+            index
+        });
+        let objects = index.get(&owner.meta.uid).into_iter().flatten().copied();
+        objects
+            .filter(|object| {
+                object.meta.namespace == owner.meta.namespace && self.group_kind(object.kind) == kind
+            })
+            .collect()
     }
 
     pub(super) fn print(&mut self, text: impl Into<String>) {
@@ -79,7 +115,6 @@ impl<'a> Client<'a> {
 
     /// Performs the scenario action `verb` with these fields on an object.
     pub(super) fn send(&mut self, verb: &str, object: &Object, mut fields: Value) -> Result {
-        let Context { epoch, lang, .. } = self.context;
         let kind = self.cluster().kinds.get(object.kind);
         let target_fields = [
             ("apiVersion", kind.preferred_api_version()),
@@ -90,7 +125,12 @@ impl<'a> Client<'a> {
         for (field, name) in target_fields.into_iter().filter(|(_, name)| *name != Name::EMPTY) {
             fields[field] = self.text(name).into();
         }
-        let action_json = json!({ verb: fields });
+        self.send_action(json!({ verb: fields }), &object.meta.finalizers)
+    }
+
+    /// Performs a scenario action. `finalizers` are those of its target, for error messages.
+    pub(super) fn send_action(&mut self, action_json: Value, finalizers: &[Name]) -> Result {
+        let Context { epoch, lang, .. } = self.context;
         let action_text = action_json.to_string();
         let source = Source {
             name: "kubectl",
@@ -108,7 +148,7 @@ impl<'a> Client<'a> {
             {
                 return Err(Error::Kubectl(format_api_error(
                     world.cluster(),
-                    object,
+                    finalizers,
                     &call.request,
                     status,
                 )));
@@ -116,6 +156,11 @@ impl<'a> Client<'a> {
         }
         self.outcome.actions.push(action_json);
         Ok(())
+    }
+
+    /// Leaves the last accepted request out of the outcome, because it changed nothing.
+    pub(super) fn discard_last_action(&mut self) {
+        self.outcome.actions.pop();
     }
 
     pub(super) fn finish(mut self, result: Result) -> Outcome {
@@ -134,19 +179,22 @@ pub(super) fn type_name(cluster: &Cluster, kind: KindId) -> String {
 }
 
 fn sanitize_lines(text: &str) -> String {
-    text.lines().map(sanitize).collect::<Vec<_>>().join("\n")
+    text.split('\n').map(sanitize).collect::<Vec<_>>().join("\n")
 }
 
 /// Formats an API error as kubectl prints it.
-fn format_api_error(cluster: &Cluster, object: &Object, request: &Request, status: &Status) -> String {
+fn format_api_error(
+    cluster: &Cluster,
+    stored_finalizers: &[Name],
+    request: &Request,
+    status: &Status,
+) -> String {
     let mut message = status_message(cluster, request, status);
     if let Verb::Patch(patch) = &request.verb
         && let Some(finalizers) = &patch.finalizers
         && message.ends_with("if the object is being deleted")
     {
-        let new_finalizers = finalizers
-            .iter()
-            .filter(|name| !object.meta.has_finalizer(**name));
+        let new_finalizers = finalizers.iter().filter(|name| !stored_finalizers.contains(name));
         let quoted_names =
             Vec::from_iter(new_finalizers.map(|name| format!("{:?}", cluster.names.text(*name))));
         message += &format!(", found new finalizers []string{{{}}}", quoted_names.join(", "));

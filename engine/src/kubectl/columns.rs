@@ -1,40 +1,57 @@
 //! The columns of `kubectl get` that the simulation can fill (upstream: `pkg/printers/internalversion`).
 
-use super::Context;
+use super::client::Client;
 use super::manifest::{array_items, manifest};
-use kubeloupe_core::controllers::kinds::{CLAIM, CRD, DEPLOYMENT, NAMESPACE, NODE, POD, REPLICA_SET, VOLUME};
-use kubeloupe_core::object::{Duration, Object};
+use super::pod_status;
+use kubeloupe_core::controllers::kinds::{
+    CLAIM, CRD, DAEMON_SET, DEPLOYMENT, NAMESPACE, NODE, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
+    VOLUME,
+};
+use kubeloupe_core::object::{Duration, Facts, Object};
+use kubeloupe_formats::dump::Epoch;
 use serde_json::Value;
 
 /// A heading, and the value if it is known.
 pub(super) type Cell = (&'static str, Option<String>);
 
 /// The cells after `NAME`.
-pub(super) fn cells(context: Context<'_>, object: &Object, wide: bool) -> Vec<Cell> {
-    let manifest = manifest(context, object);
+pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cell> {
+    let manifest = manifest(client, object);
     let (spec, status) = (&manifest["spec"], &manifest["status"]);
     let created_at = object.meta.creation_timestamp;
     let age = (
         "AGE",
-        created_at.map(|created_at| human_duration(context.world.now() - created_at)),
+        created_at.map(|created_at| human_duration(client.context.world.now() - created_at)),
     );
-    let phase = match status["phase"].as_str() {
-        Some("Succeeded") => Some("Completed"),
-        Some("Failed") if manifest["kind"] == "Pod" => Some("Failed"),
-        _ if object.meta.is_deleting() => Some("Terminating"),
-        phase => phase,
+    if let Facts::Pod(facts) = &object.facts {
+        let node = ("NODE", wide.then(|| comma_list(scalar_text(&spec["nodeName"]))));
+        return pod_status::cells(client, object, facts)
+            .into_iter()
+            .chain([age, node])
+            .collect();
+    }
+    let phase = if object.meta.is_deleting() {
+        Some("Terminating")
+    } else {
+        status["phase"].as_str()
     };
     let phase = ("STATUS", phase.map(str::to_owned));
     let join_with_slash = |left, right| Some(format!("{}/{}", scalar_text(left)?, scalar_text(right)?));
-    let cluster = context.world.cluster();
-    let kind = cluster.kinds.get(object.kind);
-    match (cluster.names.text(kind.group), cluster.names.text(kind.kind)) {
-        POD if wide => vec![
-            phase,
+    let kind = client.group_kind(object.kind);
+    let mut cells = match kind {
+        NAMESPACE => vec![phase, age],
+        STATEFUL_SET => vec![
+            (
+                "READY",
+                join_with_slash(&status["readyReplicas"], &spec["replicas"]),
+            ),
             age,
-            ("NODE", Some(comma_list(scalar_text(&spec["nodeName"])))),
         ],
-        POD | NAMESPACE => vec![phase, age],
+        DAEMON_SET => vec![
+            ("CURRENT", scalar_text(&status["currentNumberScheduled"])),
+            ("READY", scalar_text(&status["numberReady"])),
+            age,
+        ],
         DEPLOYMENT => vec![
             (
                 "READY",
@@ -44,7 +61,7 @@ pub(super) fn cells(context: Context<'_>, object: &Object, wide: bool) -> Vec<Ce
             ("AVAILABLE", scalar_text(&status["availableReplicas"])),
             age,
         ],
-        REPLICA_SET => vec![
+        REPLICA_SET | REPLICATION_CONTROLLER => vec![
             ("DESIRED", scalar_text(&spec["replicas"])),
             ("CURRENT", scalar_text(&status["replicas"])),
             ("READY", scalar_text(&status["readyReplicas"])),
@@ -80,7 +97,48 @@ pub(super) fn cells(context: Context<'_>, object: &Object, wide: bool) -> Vec<Ce
             scalar_text(&manifest["metadata"]["creationTimestamp"]),
         )],
         _ => vec![age],
+    };
+    if wide && matches!(kind, DEPLOYMENT | REPLICA_SET) {
+        cells.extend(template_cells(spec));
     }
+    cells
+}
+
+/// The time since an API timestamp.
+pub(super) fn age_since(client: &Client<'_>, timestamp: &Value) -> Option<String> {
+    let unix_ns = Epoch::parse(timestamp.as_str()?)?
+        .unix_s
+        .saturating_mul(1_000_000_000);
+    Some(human_duration(
+        client.context.world.now() - client.context.epoch.time(unix_ns),
+    ))
+}
+
+fn template_cells(spec: &Value) -> [Cell; 3] {
+    let containers = array_items(&spec["template"]["spec"]["containers"]);
+    let column = |field: &str| {
+        let values: Option<Vec<_>> = containers
+            .iter()
+            .map(|container| scalar_text(&container[field]))
+            .collect();
+        values.filter(|values| !values.is_empty()).map(comma_list)
+    };
+    let selector = &spec["selector"];
+    let labels = selector["matchLabels"]
+        .as_object()
+        .filter(|_| selector["matchExpressions"].is_null());
+    let labels = labels.map(|labels| {
+        comma_list(
+            labels
+                .iter()
+                .map(|(key, value)| format!("{key}={}", value.as_str().unwrap_or_default())),
+        )
+    });
+    [
+        ("CONTAINERS", column("name")),
+        ("IMAGES", column("image")),
+        ("SELECTOR", labels),
+    ]
 }
 
 fn scalar_text(value: &Value) -> Option<String> {

@@ -1,11 +1,14 @@
 //! Completion of commands, types, names, flags and their values.
 
 use super::args::{Args, Flag, FlagType, MAX_LINE_BYTES, Verb};
-use super::{Context, get, patch, select};
+use super::client::Client;
+use super::manifest::{array_items, manifest};
+use super::{Context, field_selector, get, patch, select, taint, template};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::SortedSet;
 use kubeloupe_formats::diagnosis::shell_word;
+use kubeloupe_formats::scenario::revisions;
 
 /// The resource types that are listed first among the completions.
 const COMMON_TYPES: [&str; 5] = ["deployment", "namespace", "node", "pod", "replicaset"];
@@ -52,22 +55,26 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
             let flag_text = head.split_whitespace().next_back()?;
             return Some(flag_values(context, &args, find_flag(&args, flag_text)?));
         }
-        parse("get")?;
+        let is_next = |rest: &&str| parse(rest).is_some();
+        let names = Verb::ALL.map(Verb::name).into_iter();
+        let subcommands = names.clone().filter_map(|name| Some(name.split_once(' ')?.1));
+        let next_words = names
+            .chain(subcommands)
+            .filter(is_next)
+            .filter_map(|rest| rest.split(' ').next());
         let program = (head.is_empty() && !partial_word.is_empty()).then_some("kubectl");
-        return Some(
-            Verb::ALL
-                .map(Verb::name)
-                .into_iter()
-                .chain(program)
-                .map(str::to_owned)
-                .collect(),
-        );
+        let mut words = Vec::from_iter(next_words.chain(program).map(str::to_owned));
+        words.dedup();
+        return Some(words);
     };
     let with_prefix =
         |prefix: String, words: Vec<String>| words.iter().map(|word| format!("{prefix}{word}")).collect();
     let has_object_name =
         args.positionals.len() > 1 || args.positionals.iter().any(|word| word.contains('/'));
-    Some(if let Some((flag_text, _)) = partial_word.split_once('=') {
+    let takes_changes = has_object_name && matches!(args.verb, Verb::Taint | Verb::SetImage);
+    Some(if takes_changes && !partial_word.starts_with('-') {
+        changes(context, &args, partial_word)?
+    } else if let Some((flag_text, _)) = partial_word.split_once('=') {
         with_prefix(
             format!("{flag_text}="),
             flag_values(context, &args, find_flag(&args, flag_text)?),
@@ -94,16 +101,65 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
         with_prefix(format!("{kind}/"), object_names(context, &args, kind))
     } else if let Some(kind) = args.positionals.first() {
         object_names(context, &args, kind)
+    } else if args.verb == Verb::Taint {
+        vec!["node".into()]
+    } else if matches!(
+        args.verb,
+        Verb::SetImage | Verb::Restart | Verb::Undo | Verb::History
+    ) {
+        vec!["deployment".into()]
+    } else if args.verb == Verb::Create {
+        vec!["-f".into()]
     } else {
         let (cluster, api) = (context.world.cluster(), context.world.api());
         let kinds = cluster
             .kinds
             .ids()
             .filter(|kind| api.of_kind(*kind).next().is_some());
-        let types = sorted_shell_words(kinds.map(|kind| select::short_type_name(cluster, kind))).into_iter();
+        let events = (args.verb == Verb::Get).then(|| "event".to_owned());
+        let types = sorted_shell_words(
+            kinds
+                .map(|kind| select::short_type_name(cluster, kind))
+                .chain(events),
+        )
+        .into_iter();
         let (common, other): (Vec<_>, _) = types.partition(|word| COMMON_TYPES.contains(&word.as_str()));
         [common, other].concat()
     })
+}
+
+/// The containers for `set image`. For `taint`, the effects after a colon, and otherwise the node's taints to remove.
+fn changes(context: Context<'_>, args: &Args, partial_word: &str) -> Option<Vec<String>> {
+    if let Some((taint, _)) = partial_word.split_once(':').filter(|_| args.verb == Verb::Taint) {
+        return Some(taint::EFFECTS.map(|effect| format!("{taint}:{effect}")).into());
+    }
+    let (client, object) = (Client::new(context), named_object(context, args)?);
+    if args.verb == Verb::Taint {
+        let node = manifest(&client, object);
+        let keys = array_items(&node["spec"]["taints"])
+            .iter()
+            .filter_map(|taint| taint["key"].as_str());
+        return Some(sorted_shell_words(keys.map(|key| format!("{key}-"))));
+    }
+    let spec = template::containers(&client, object)?;
+    let containers = template::CONTAINER_LISTS
+        .iter()
+        .flat_map(|list| array_items(&spec[list]));
+    Some(sorted_shell_words(containers.filter_map(|container| {
+        Some(format!("{}=", container["name"].as_str()?))
+    })))
+}
+
+/// The first object that the command names.
+fn named_object<'a>(context: Context<'a>, args: &Args) -> Option<&'a Object> {
+    let first = args.positionals.first()?;
+    let (kind, name) = first
+        .split_once('/')
+        .or_else(|| Some((first, args.positionals.get(1)?)))?;
+    let names = &context.world.cluster().names;
+    objects(context, args, kind)
+        .into_iter()
+        .find(|object| names.text(object.meta.name) == name)
 }
 
 fn find_flag(args: &Args, flag_text: &str) -> Option<&'static Flag> {
@@ -139,6 +195,24 @@ fn flag_values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
         "cascade" => sorted_shell_words(["background", "foreground", "orphan"]),
         "output" => sorted_shell_words(get::FORMATS),
         "type" => sorted_shell_words(patch::TYPES),
+        "to-revision" => {
+            let revisions = named_object(context, args).map(|object| revisions(context.world, object));
+            revisions
+                .into_iter()
+                .flatten()
+                .map(|(revision, _)| revision.to_string())
+                .collect()
+        }
+        "field-selector" => {
+            let kind = select::resolve_kind(context.world.cluster(), kind).ok();
+            let fields =
+                kind.map(|kind| field_selector::selectable_fields(Client::new(context).group_kind(kind)));
+            fields
+                .into_iter()
+                .flatten()
+                .map(|field| format!("{field}="))
+                .collect()
+        }
         "patch" => {
             let object = objects(context, args, kind).pop();
             sorted_shell_words(

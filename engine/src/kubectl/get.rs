@@ -5,8 +5,9 @@ use super::client::Client;
 use super::columns::{Cell, cells, comma_list};
 use super::manifest::manifest;
 use super::select::{Selection, namespace, select};
-use super::{Error, Result, usage_error};
+use super::{Error, Result, events, usage_error};
 use kubeloupe_core::object::{Name, Object};
+use kubeloupe_core::sorted::{sort_by, sort_by_key};
 use kubeloupe_formats::wire::to_hashable_value;
 use serde_json::{Value, json};
 
@@ -28,6 +29,14 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         _ => {}
     }
     let mut selection = select(client, args, &args.positionals)?;
+    if args.positionals[0] == "ev" {
+        client.print(
+            r#"Warning: short name "ev" could also match lower priority resource events.events.k8s.io"#,
+        );
+    }
+    if let Some(path) = args.string_flag("sort-by") {
+        sort(client, &mut selection, path)?;
+    }
     if selection.objects.len() > MAX_LISTED_OBJECTS {
         client.add_note(&tr!(
             lang,
@@ -38,11 +47,18 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         selection.objects.truncate(MAX_LISTED_OBJECTS);
     }
     match format {
-        _ if selection.objects.is_empty() && client.has_failed() => {}
-        Some("name") => selection
-            .objects
-            .iter()
-            .for_each(|object| client.print(client.qualified_name(object))),
+        _ if selection.objects.is_empty() && selection.events.is_empty() && client.has_failed() => {}
+        Some("name") => {
+            for object in &selection.objects {
+                client.print(client.qualified_name(object));
+            }
+            for event in &selection.events {
+                client.print(format!(
+                    "event/{}",
+                    event["metadata"]["name"].as_str().unwrap_or_default()
+                ));
+            }
+        }
         Some("json") => {
             // kubectl indents by four spaces, and serde_json by two.
             for line in format!("{:#}", output_document(client, &selection)).lines() {
@@ -55,7 +71,51 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         }
         _ => client.print(format_tables(client, args, &selection)),
     }
+    if selection.named_count == 0
+        && selection
+            .objects
+            .iter()
+            .any(|object| client.group_kind(object.kind).1 == "Event")
+    {
+        client.add_note(tr!(lang, kubectl_input_events));
+    }
     Ok(())
+}
+
+/// Sorts the objects of each kind by a dotted path, such as `.metadata.name` or `{.lastTimestamp}`.
+fn sort(client: &Client<'_>, selection: &mut Selection<'_>, path: &str) -> Result {
+    let keys = path.trim_matches(['{', '}']).trim_start_matches('.');
+    let sort_key = |manifest: &Value| {
+        let value = keys.split('.').fold(manifest, |value, key| &value[key]);
+        (value.as_i64(), value.as_str().map(str::to_owned))
+    };
+    let mut has_field = false;
+    for objects in selection
+        .objects
+        .chunk_by_mut(|left, right| left.kind == right.kind)
+    {
+        let mut keyed = Vec::from_iter(
+            objects
+                .iter()
+                .map(|object| (sort_key(&manifest(client, object)), *object)),
+        );
+        has_field |= keyed.iter().any(|(key, _)| *key != (None, None));
+        sort_by(&mut keyed, |left, right| left.0.cmp(&right.0));
+        objects.copy_from_slice(&Vec::from_iter(keyed.into_iter().map(|(_, object)| object)));
+    }
+    sort_by_key(&mut selection.events, sort_key);
+    has_field |= selection
+        .events
+        .iter()
+        .any(|event| sort_key(event) != (None, None));
+    if has_field || selection.objects.is_empty() && selection.events.is_empty() {
+        return Ok(());
+    }
+    Err(Error::Simulator(tr!(
+        client.context.lang,
+        kubectl_sort_field_missing,
+        path = path
+    )))
 }
 
 const MISSING_TYPE_ERROR: &str = "\
@@ -71,7 +131,8 @@ fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value 
     let mut items: Vec<Value> = selection
         .objects
         .iter()
-        .map(|object| manifest(client.context, object))
+        .map(|object| manifest(client, object))
+        .chain(selection.events.iter().cloned())
         .collect();
     items.pop_if(|_| selection.named_count == 1).unwrap_or_else(|| {
         json!({ "apiVersion": "v1", "items": items, "kind": "List", "metadata": { "resourceVersion": "" } })
@@ -81,10 +142,15 @@ fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value 
 fn format_tables(
     client: &Client<'_>,
     args: &Args,
-    Selection { objects, kinds, .. }: &Selection<'_>,
+    Selection {
+        objects,
+        events,
+        kinds,
+        ..
+    }: &Selection<'_>,
 ) -> String {
     let namespace = namespace(client.context, args);
-    if objects.is_empty() {
+    if objects.is_empty() && events.is_empty() {
         let namespaced = kinds
             .iter()
             .all(|kind| client.cluster().kinds.get(*kind).is_namespaced());
@@ -93,6 +159,7 @@ fn format_tables(
             None => "No resources found".into(),
         };
     }
+    let wide = args.string_flag("output").is_some();
     let build_row = |object: &&Object| {
         let mut row = Vec::new();
         if namespace.is_none() {
@@ -109,11 +176,7 @@ fn format_tables(
             client.text(object.meta.name).into()
         };
         row.push(("NAME", Some(name)));
-        row.extend(cells(
-            client.context,
-            object,
-            args.string_flag("output").is_some(),
-        ));
+        row.extend(cells(client, object, wide));
         if args.is_enabled("show-labels") {
             let labels = object.meta.labels.iter();
             row.push((
@@ -127,9 +190,19 @@ fn format_tables(
     };
     let show_headers = !args.is_enabled("no-headers");
     let groups = objects.chunk_by(|left, right| left.kind == right.kind);
-    let tables: Vec<String> = groups
+    let mut tables: Vec<String> = groups
         .map(|group| format_table(&Vec::from_iter(group.iter().map(build_row)), show_headers))
         .collect();
+    let event_rows = Vec::from_iter(events.iter().map(|event| {
+        let event_namespace = event["metadata"]["namespace"]
+            .as_str()
+            .filter(|_| namespace.is_none());
+        let mut row = vec![("NAMESPACE", event_namespace.map(str::to_owned))];
+        row.extend(events::cells(client, event, wide));
+        row.push(("LABELS", args.is_enabled("show-labels").then(|| comma_list([]))));
+        row
+    }));
+    tables.extend((!events.is_empty()).then(|| format_table(&event_rows, show_headers)));
     tables.join(if show_headers { "\n\n" } else { "\n" })
 }
 
@@ -140,7 +213,10 @@ fn format_table(rows: &[Vec<Cell>], show_headers: bool) -> String {
         if rows.iter().all(|row| row[column].1.is_none()) {
             continue;
         }
-        let placeholder = if *heading == "AGE" { "<unknown>" } else { "" };
+        let placeholder = match *heading {
+            "VOLUME" | "STORAGECLASS" | "CLAIM" | "STATUS" => "",
+            _ => "<unknown>",
+        };
         let values = rows
             .iter()
             .map(|row| row[column].1.as_deref().unwrap_or(placeholder));

@@ -1,12 +1,14 @@
 //! The current state of an object as API JSON.
 
-use super::{Context, replicas};
+use super::client::Client;
+use super::{Context, pod_status, replicas, template};
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, Names, Object, Taint, merge_fields};
 use kubeloupe_formats::wire::{object_json, selector};
 use serde_json::{Value, json};
 
 /// Returns an object as API JSON, with only the fields that the simulation stores.
-pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Object) -> Value {
+pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
+    let Context { world, epoch, .. } = client.context;
     let names = &world.cluster().names;
     let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
     let condition_json = |condition_type, status: ConditionStatus| json!({ "type": text(condition_type), "status": status.text() });
@@ -25,6 +27,11 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
     // `facts` holds the parsed fields that the simulated controllers read and update.
     let simulated_fields = match &object.facts {
         Facts::Pod(pod) => {
+            // Only the number of containers is kept.
+            manifest["spec"]["containers"] = Value::Null;
+            if pod_status::current_fields(client, object, pod)["status"].is_null() {
+                manifest["status"] = json!({ "phase": manifest["status"]["phase"] });
+            }
             let conditions = pod.detail.iter().flat_map(|detail| detail.conditions.iter());
             let conditions: Value = conditions
                 .map(|condition| condition_json(condition.kind, condition.status))
@@ -47,32 +54,31 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
         Facts::Lease(lease) => {
             json!({ "spec": { "renewTime": lease.renew_time.map(|time| epoch.timestamp(time)) } })
         }
-        Facts::ReplicaSet(replica_set) => {
-            let counts = replicas::of_replica_set(world, object, replica_set);
-            json!({
-                "spec": {
-                    "replicas": replica_set.spec.replicas,
-                    "selector": replica_set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
-                },
-                "status": { "replicas": counts.current, "readyReplicas": counts.ready, "availableReplicas": counts.available },
-            })
-        }
-        Facts::Deployment(deployment) => {
-            let counts = replicas::of_deployment(world, object, deployment);
-            json!({
-                "spec": { "replicas": deployment.spec.replicas, "selector": selector(names, &deployment.spec.selector) },
-                "status": {
-                    "replicas": counts.current,
-                    "readyReplicas": counts.ready,
-                    "availableReplicas": counts.available,
-                    "updatedReplicas": counts.updated,
-                    "collisionCount": deployment.status.collision_count,
-                },
-            })
-        }
+        Facts::ReplicaSet(replica_set) => json!({
+            "spec": {
+                "replicas": replica_set.spec.replicas,
+                "selector": replica_set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
+            },
+        }),
+        Facts::Deployment(deployment) => json!({
+            "spec": { "replicas": deployment.spec.replicas, "selector": selector(names, &deployment.spec.selector) },
+            "status": { "collisionCount": deployment.status.collision_count },
+        }),
         _ => json!({}),
     };
     merge_fields(&mut manifest, &simulated_fields);
+    if let Some(status) = replicas::status(client, object) {
+        merge_fields(&mut manifest["status"], &status);
+    }
+    if let Some(stored) = template::stored(object) {
+        let labels = stored
+            .labels
+            .iter()
+            .map(|&(key, value)| (names.text(key), names.text(value)));
+        let changes = json!({ "spec": template::containers(client, object).unwrap_or_else(|| json!({})) });
+        merge_fields(&mut manifest["spec"]["template"], &changes);
+        manifest["spec"]["template"]["metadata"]["labels"] = labels.collect();
+    }
     omit_empty(&mut manifest);
     manifest
 }

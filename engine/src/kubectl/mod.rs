@@ -1,4 +1,5 @@
-//! `kubectl get`, `delete`, `patch`, `scale` and `label` for a simulated cluster.
+//! A subset of kubectl for a simulated cluster: `get`, `delete`, `patch`, `scale`, `label`, `taint`, `set image`,
+//! `rollout` and `create`.
 //!
 //! [`run`] never changes the world (the simulated cluster) that it is given. It sends the command's requests to a copy,
 //! and returns the accepted ones as scenario actions, which the caller can play, share and export.
@@ -9,20 +10,30 @@ mod args;
 mod client;
 mod columns;
 mod complete;
+mod create;
 mod delete;
 mod equivalent;
+mod events;
+mod field_selector;
 mod get;
 mod label;
 mod manifest;
 mod patch;
+mod pod_status;
 mod replicas;
+mod rollout;
 mod scale;
 mod select;
+mod set_image;
 mod strategic;
+mod taint;
+mod template;
 
 pub use crate::compat::renamed::kubectl::*;
 
 pub use complete::{Completion, complete};
+#[doc(hidden)]
+pub use create::ManifestFile;
 pub(crate) use equivalent::patch_command;
 pub use equivalent::{delete_command, equivalent_command, patch_body, remove_finalizer_command};
 
@@ -76,6 +87,12 @@ fn usage_error<T>(message: &str) -> Result<T> {
 
 /// Runs a command line. A leading `kubectl` or `k` is optional.
 pub fn run(context: Context<'_>, line: &str) -> Outcome {
+    run_with_files(context, line, &[])
+}
+
+/// Like [`run`], with the files that `create -f` can read.
+#[doc(hidden)]
+pub fn run_with_files(context: Context<'_>, line: &str, files: &[ManifestFile]) -> Outcome {
     let mut client = Client::new(context);
     let result = Args::parse(line, context.lang).and_then(|args| match args.verb {
         Verb::Get => get::run(&mut client, &args),
@@ -83,6 +100,12 @@ pub fn run(context: Context<'_>, line: &str) -> Outcome {
         Verb::Patch => patch::run(&mut client, &args),
         Verb::Scale => scale::run(&mut client, &args),
         Verb::Label => label::run(&mut client, &args),
+        Verb::Taint => taint::run(&mut client, &args),
+        Verb::SetImage => set_image::run(&mut client, &args),
+        Verb::Restart => rollout::run(&mut client, &args, rollout::restart),
+        Verb::Undo => rollout::run(&mut client, &args, rollout::undo),
+        Verb::History => rollout::run(&mut client, &args, rollout::history),
+        Verb::Create => create::run(&mut client, &args, files),
     });
     client.finish(result)
 }

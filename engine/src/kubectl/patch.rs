@@ -1,16 +1,18 @@
 //! `kubectl patch`.
 //!
 //! A patch of any type is applied to the object's JSON. The difference becomes a merge `patch` action, and a `scale`
-//! action for `spec.replicas`.
+//! action for `spec.replicas`. A Deployment's `spec.template` is passed on as it is, because its JSON is incomplete.
 
 use super::args::Args;
 use super::client::Client;
 use super::manifest::{array_items, manifest, omit_empty};
 use super::select::select;
-use super::{Error, Result, scale, strategic, usage_error};
+use super::{Error, Result, scale, strategic, template, usage_error};
+use kubeloupe_core::apiserver::PatchForm;
 use kubeloupe_core::controllers::kinds::VOLUME;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::is_template_patch_applied;
 use serde_json::{Map, Value, json};
 
 pub(super) const TYPES: [&str; 3] = ["strategic", "merge", "json"];
@@ -56,7 +58,8 @@ fn apply(client: &mut Client<'_>, object: &Object, patch_type: &str, mut patch: 
         return client.send("patch", object, json!({ "type": patch_type }));
     }
     check_body_type(client, patch_type, &patch)?;
-    let before = manifest(client.context, object);
+    let template_changes = take_template_changes(client, object, patch_type, &mut patch)?;
+    let before = manifest(client, object);
     if patch_type == "strategic"
         && let Some(metadata) = patch.get_mut("metadata")
     {
@@ -81,13 +84,40 @@ fn apply(client: &mut Client<'_>, object: &Object, patch_type: &str, mut patch: 
         json_patch::merge(&mut after, &patch);
     }
     omit_empty(&mut after);
-    let suffix = if send_diff(client, object, &before, &after)? {
-        ""
-    } else {
-        " (no change)"
-    };
+    let mut changed = send_diff(client, object, &before, &after)?;
+    if let Some(changes) = template_changes {
+        changed |= template::patch(client, object, changes)?;
+    }
+    let suffix = if changed { "" } else { " (no change)" };
     client.print(format!("{} patched{suffix}", client.qualified_name(object)));
     Ok(())
+}
+
+/// Removes `spec.template` from a patch of a Deployment, and returns it.
+fn take_template_changes(
+    client: &Client<'_>,
+    object: &Object,
+    patch_type: &str,
+    patch: &mut Value,
+) -> Result<Option<Value>> {
+    let spec = patch
+        .get_mut("spec")
+        .and_then(Value::as_object_mut)
+        .filter(|_| matches!(object.facts, Facts::Deployment(_)));
+    let Some(changes) = spec.and_then(|spec| spec.remove("template")) else {
+        return Ok(None);
+    };
+    let form = if patch_type == "merge" {
+        PatchForm::Merge
+    } else {
+        PatchForm::Strategic
+    };
+    if !is_template_patch_applied(form, &changes) {
+        return Err(Error::Simulator(
+            tr!(client.context.lang, kubectl_patch_unsupported_template).into(),
+        ));
+    }
+    Ok(Some(changes))
 }
 
 fn check_body_type(client: &Client<'_>, patch_type: &str, patch: &Value) -> Result {

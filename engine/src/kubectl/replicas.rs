@@ -1,94 +1,119 @@
-//! The replica counts that `kubectl get` shows. An input can omit a workload's status, and in a snapshot no controller
-//! writes one until something changes. The missing counts are then taken from the workload's Pods.
+//! The replica counts that `kubectl get` shows.
+//!
+//! They are counted from a workload's pods, so that they agree with the picture at every step. The stored status can
+//! lag behind, and an input can omit it. It is used only if the input has no pods for a workload that no controller
+//! manages.
 
-use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
-use kubeloupe_core::object::{DeploymentFacts, Facts, Object, PodPhase, ReplicaSetFacts};
-use kubeloupe_core::sim::World;
-use kubeloupe_core::workloads::{controller_of, is_active, ready_since};
+use super::client::Client;
+use super::pod_status::counts_as_ready;
+use kubeloupe_core::controllers::kinds::{
+    DAEMON_SET, DEPLOYMENT, POD, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
+};
+use kubeloupe_core::hash::HASH_LABEL;
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::workloads::is_active;
+use serde_json::{Value, json};
 
 #[derive(Clone, Copy, Default)]
-pub(super) struct ReplicaCounts {
-    pub(super) current: i32,
-    pub(super) ready: i32,
-    pub(super) available: i32,
-    pub(super) updated: i32,
+struct Counts {
+    current: i64,
+    ready: i64,
+    available: i64,
 }
 
-pub(super) fn of_replica_set(world: &World, object: &Object, facts: &ReplicaSetFacts) -> ReplicaCounts {
-    let status = &facts.status;
-    let mut counts = ReplicaCounts {
-        current: status.replicas,
-        ready: status.ready_replicas,
-        available: status.available_replicas,
-        updated: 0,
+/// The counts of a workload, as fields of its `status`. `None` for other kinds.
+pub(super) fn status(client: &Client<'_>, object: &Object) -> Option<Value> {
+    let (counts, updated) = match client.group_kind(object.kind) {
+        DEPLOYMENT => of_deployment(client, object),
+        REPLICA_SET | REPLICATION_CONTROLLER | STATEFUL_SET => (of_pod_owner(client, object), None),
+        DAEMON_SET => {
+            let Counts { current, ready, .. } = of_pod_owner(client, object);
+            return Some(json!({ "currentNumberScheduled": current, "numberReady": ready }));
+        }
+        _ => return None,
     };
-    let has_status = status.replicas > 0 || status.observed_generation > 0;
-    let is_written_by_controller = world.config().replica_set_controller && !world.config().is_snapshot();
-    if is_written_by_controller || has_status && counts.ready >= counts.current {
-        return counts;
+    Some(json!({
+        "replicas": counts.current, "readyReplicas": counts.ready, "availableReplicas": counts.available,
+        "updatedReplicas": updated,
+    }))
+}
+
+fn of_pod_owner(client: &Client<'_>, owner: &Object) -> Counts {
+    let pods = client.controlled_by(owner, POD);
+    if pods.is_empty() && !is_managed(client, owner) {
+        return stored_counts(client, owner);
     }
-    let ready_type = world.cluster().names.find("Ready");
-    let (mut current, mut ready, mut presumed_ready) = (0, 0, 0);
-    for pod in controlled_by(world, POD, object).filter(|pod| is_active(pod)) {
-        let Facts::Pod(pod_facts) = &pod.facts else {
-            continue;
-        };
-        let has_conditions = (pod_facts.detail.as_ref()).is_some_and(|detail| !detail.conditions.is_empty());
-        current += 1;
-        ready += i32::from(ready_type.and_then(|name| ready_since(pod, name)).is_some());
-        // Conditions are not read unless a controller needs them, and then the input's own status is better evidence.
-        let is_unstated = !has_conditions && (!has_status || world.config().replica_set_controller);
-        presumed_ready += i32::from(is_unstated && pod_facts.phase == PodPhase::Running);
+    // The StatefulSet and DaemonSet controllers also count terminating pods.
+    let counts_all = matches!(client.group_kind(owner.kind), STATEFUL_SET | DAEMON_SET);
+    let mut counts = Counts::default();
+    for pod in pods.into_iter().filter(|pod| counts_all || is_active(pod)) {
+        counts.current += 1;
+        counts.ready +=
+            i64::from(matches!(&pod.facts, Facts::Pod(facts) if counts_as_ready(client, pod, facts)));
     }
-    if !has_status {
-        counts.current = current;
-    }
-    if !has_status || presumed_ready > 0 {
-        counts.ready = (ready + presumed_ready).min(counts.current);
-        counts.available = counts.ready;
-    }
+    counts.available = match &owner.facts {
+        Facts::ReplicaSet(facts) if facts.spec.min_ready_seconds > 0 => {
+            counts.ready.min(facts.status.available_replicas.into())
+        }
+        _ => counts.ready,
+    };
     counts
 }
 
-/// A Deployment that was read from a snapshot has no replica counts in its status, so they are summed from its
-/// ReplicaSets.
-pub(super) fn of_deployment(world: &World, object: &Object, facts: &DeploymentFacts) -> ReplicaCounts {
-    let status = &facts.status;
-    let stored = ReplicaCounts {
-        current: status.replicas,
-        ready: status.ready_replicas,
-        available: status.available_replicas,
-        updated: status.updated_replicas,
-    };
-    let has_status = [stored.ready, stored.available, stored.updated] != [0; 3];
-    if !world.config().is_snapshot() && (has_status || world.config().deployment_controller) {
-        return stored;
+/// The sums over the Deployment's ReplicaSets, and the number of pods with its template if that is known.
+fn of_deployment(client: &Client<'_>, deployment: &Object) -> (Counts, Option<i64>) {
+    let replica_sets = client.controlled_by(deployment, REPLICA_SET);
+    if replica_sets.is_empty() && !is_managed(client, deployment) {
+        return (stored_counts(client, deployment), None);
     }
-    let mut sum = None;
-    for replica_set in controlled_by(world, REPLICA_SET, object) {
-        if let Facts::ReplicaSet(set_facts) = &replica_set.facts {
-            let counts = of_replica_set(world, replica_set, set_facts);
-            let is_updated = set_facts.spec.template.content == facts.spec.template.content;
-            let sum: &mut ReplicaCounts = sum.get_or_insert_default();
-            sum.current = sum.current.saturating_add(counts.current);
-            sum.ready = sum.ready.saturating_add(counts.ready);
-            sum.available = sum.available.saturating_add(counts.available);
-            sum.updated = sum.updated.saturating_add(counts.current * i32::from(is_updated));
-        }
+    let hash_label = client.cluster().names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
+    let (mut sum, mut updated) = (Counts::default(), Some(0_i64));
+    for replica_set in replica_sets {
+        let counts = of_pod_owner(client, replica_set);
+        sum.current = sum.current.saturating_add(counts.current);
+        sum.ready = sum.ready.saturating_add(counts.ready);
+        sum.available = sum.available.saturating_add(counts.available);
+        updated = match (&deployment.facts, &replica_set.facts) {
+            (Facts::Deployment(facts), Facts::ReplicaSet(set_facts)) => {
+                let is_updated = set_facts
+                    .spec
+                    .template
+                    .equals_ignoring(&facts.spec.template, hash_label);
+                updated.map(|updated| updated + counts.current * i64::from(is_updated))
+            }
+            _ => None,
+        };
     }
-    sum.filter(|sum| !has_status || sum.ready > stored.ready)
-        .unwrap_or(stored)
+    (sum, updated)
 }
 
-fn controlled_by<'a>(
-    world: &'a World,
-    kind: (&str, &str),
-    owner: &'a Object,
-) -> impl Iterator<Item = &'a Object> + use<'a> {
-    let kind = world.cluster().kind_named(kind);
-    let objects = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
-    objects.map(|object| &**object).filter(|object| {
-        object.meta.namespace == owner.meta.namespace
-            && controller_of(object).is_some_and(|controller| controller.uid == owner.meta.uid)
-    })
+/// Whether a simulated controller keeps the workload's status up to date.
+fn is_managed(client: &Client<'_>, workload: &Object) -> bool {
+    let (world, config) = (client.context.world, client.context.world.config());
+    let runs = |controller| {
+        config
+            .selected()
+            .is_some_and(|controllers| controllers.contains(controller))
+    };
+    let has_controller = match client.group_kind(workload.kind) {
+        DEPLOYMENT => config.deployment_controller,
+        REPLICA_SET => config.replica_set_controller,
+        STATEFUL_SET => runs("statefulset"),
+        DAEMON_SET => runs("daemonset"),
+        _ => runs("replicationcontroller"),
+    };
+    has_controller
+        && !world
+            .gaps()
+            .is_some_and(|gaps| gaps.incomplete.contains(&workload.meta.uid))
+}
+
+fn stored_counts(client: &Client<'_>, workload: &Object) -> Counts {
+    let fields = client.context.world.fields(workload);
+    let count = |key: &str| fields["status"][key].as_i64();
+    Counts {
+        current: count("replicas").or(count("currentNumberScheduled")).unwrap_or(0),
+        ready: count("readyReplicas").unwrap_or(0),
+        available: count("availableReplicas").unwrap_or(0),
+    }
 }

@@ -2,7 +2,8 @@
 
 use super::args::{Args, Verb};
 use super::client::{Client, type_name};
-use super::{Context, Error, Result, usage_error};
+use super::field_selector::FieldSelector;
+use super::{Context, Error, Result, events, usage_error};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
@@ -10,6 +11,7 @@ use kubeloupe_core::sim::World;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::forecast::{Selector, kinds_named};
 use kubeloupe_formats::reference::qualified_name;
+use serde_json::Value;
 
 /// The most objects that one command changes. Each change becomes a scenario action, which must fit in the URL that
 /// shares the scenario.
@@ -21,6 +23,8 @@ const ALL_CATEGORY: [&str; 10] = [
 
 pub(super) struct Selection<'a> {
     pub(super) objects: Vec<&'a Object>,
+    /// The Events that the simulated controllers recorded, which are not stored as objects. Only `get` selects them.
+    pub(super) events: Vec<Value>,
     pub(super) kinds: Vec<KindId>,
     /// The number of objects that were requested by name.
     pub(super) named_count: usize,
@@ -38,12 +42,14 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
     let selector = args.string_flag("selector").map(Selector::parse).transpose();
     let selector =
         selector.map_err(|column| Error::Simulator(tr!(lang, kubectl_invalid_selector, column = column)))?;
-    let has_selector_or_all = selector.is_some() || args.is_enabled("all");
+    let has_selector_or_all =
+        selector.is_some() || args.string_flag("field-selector").is_some() || args.is_enabled("all");
     if selector.is_some() && args.is_enabled("all") {
         return usage_error("setting 'all' parameter but found a non empty selector. ");
     }
     let mut selection = Selection {
         objects: Vec::new(),
+        events: Vec::new(),
         kinds: Vec::new(),
         named_count: 0,
     };
@@ -51,14 +57,25 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
         if !selection.kinds.contains(&kind) {
             selection.kinds.push(kind);
         }
+        let mut events = match client.group_kind(kind) {
+            ("" | "events.k8s.io", "Event") if args.verb == Verb::Get => events::list(client, namespace),
+            _ => Vec::new(),
+        };
         let Some(name) = name else {
-            if !has_selector_or_all && args.verb != Verb::Get {
+            if !has_selector_or_all && !args.verb.selects_all_by_default() {
                 return usage_error("resource(s) were provided, but no name was specified");
             }
+            let field_selector = FieldSelector::parse(client, args, kind)?;
+            let matches_no_labels = selector
+                .as_ref()
+                .is_none_or(|selector| selector.matches(|_| None));
+            events.retain(|event| matches_no_labels && field_selector.matches_event(event));
+            selection.events.extend(events);
             let matches = |object: &&Object| {
-                selector
-                    .as_ref()
-                    .is_none_or(|selector| selector.matches(|key| label_value(world.cluster(), object, key)))
+                field_selector.matches(client, object)
+                    && selector.as_ref().is_none_or(|selector| {
+                        selector.matches(|key| label_value(world.cluster(), object, key))
+                    })
             };
             selection
                 .objects
@@ -74,6 +91,10 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
             None => return usage_error("a resource cannot be retrieved by name across all namespaces"),
         };
         selection.named_count += 1;
+        if let Some(event) = events.into_iter().find(|event| event["metadata"]["name"] == name) {
+            selection.events.push(event);
+            continue;
+        }
         match find(world, kind, namespace, name) {
             Some(object) => selection.objects.push(object),
             None if args.is_enabled("ignore-not-found") => {}
@@ -81,7 +102,7 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
         }
     }
     let count = selection.objects.len();
-    if args.verb != Verb::Get && count > MAX_CHANGED_OBJECTS {
+    if !matches!(args.verb, Verb::Get | Verb::History) && count > MAX_CHANGED_OBJECTS {
         return Err(Error::Simulator(tr!(
             lang,
             kubectl_too_many_objects,
@@ -190,7 +211,7 @@ pub(super) fn label_value<'a>(cluster: &'a Cluster, object: &Object, key: &str) 
     Some(cluster.names.text(*value))
 }
 
-fn find<'a>(world: &'a World, kind: KindId, namespace: &str, name: &str) -> Option<&'a Object> {
+pub(super) fn find<'a>(world: &'a World, kind: KindId, namespace: &str, name: &str) -> Option<&'a Object> {
     let names = &world.cluster().names;
     let (namespace, name) = (names.find(namespace)?, names.find(name)?);
     Some(world.api().get(&ObjectKey {

@@ -6,7 +6,7 @@ use crate::json::write_text;
 use kubeloupe_core::controllers::{annotations_read, fields_read};
 use std::sync::LazyLock;
 
-/// The keys of large collections. Controllers read only a few fields in them, and only within a pod template.
+/// The keys of large collections. Only a few fields in them are read, in a pod or a pod template.
 pub(super) const PRUNABLE_KEYS: &[&str] = &[
     "containers",
     "containerStatuses",
@@ -106,14 +106,17 @@ impl Filter {
     /// Allows one of the dotted paths that [`fields_read`] returns. The suffix `!` sets `presence_only`, and `?` sets
     /// `incidental`.
     fn allow(&mut self, path: &'static str) {
-        let mut node = self;
+        let (mut node, mut is_prunable) = (self, false);
         for key in path.trim_end_matches(['!', '?']).split('.') {
-            let omit_if_empty = node.omit_if_empty || PRUNABLE_KEYS.contains(&key);
+            is_prunable |= PRUNABLE_KEYS.contains(&key);
             node = node.get_or_insert(key);
             if node.allows_whole_value {
                 return;
             }
-            node.omit_if_empty = omit_if_empty;
+            // Even if they are empty, a pod's lists show that its spec is known, or that a kubelet has written its status.
+            let is_pod_list =
+                matches!(key, "containers" | "containerStatuses") && !path.contains(".template.");
+            node.omit_if_empty = is_prunable && !is_pod_list;
         }
         (node.presence_only, node.incidental) = (path.ends_with('!'), path.ends_with('?'));
         node.allows_whole_value = !node.presence_only;
@@ -273,18 +276,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn allowed_paths_under_prunable_keys_contain_a_template_marker() {
+    fn allowed_paths_under_prunable_keys_survive_pruning() {
         for (_, path) in fields_read() {
             // A key that ends with `!` is only tested for presence.
-            let mut keys = path.split('.').map(|key| key.trim_end_matches('?'));
-            let has_template_marker = crate::input::TEMPLATE_MARKERS
-                .iter()
-                .any(|marker| path.contains(marker));
-            assert!(
-                !keys.any(|key| PRUNABLE_KEYS.contains(&key))
-                    || has_template_marker && path.contains(".template."),
-                "{path}"
-            );
+            let keys = path.split('.').map(|key| key.trim_end_matches('?'));
+            let mut keys = keys.skip_while(|key| !PRUNABLE_KEYS.contains(key));
+            let Some(collection) = keys.next() else { continue };
+            let survives = if path.contains(".template.") {
+                crate::input::TEMPLATE_MARKERS
+                    .iter()
+                    .any(|marker| path.contains(marker))
+            } else {
+                let kept_keys = crate::input::kept_pod_keys(collection);
+                kept_keys
+                    .is_some_and(|kept_keys| keys.all(|key| kept_keys.contains(&key.trim_end_matches('!'))))
+            };
+            assert!(survives, "{path}");
         }
     }
 }

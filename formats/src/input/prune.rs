@@ -4,8 +4,34 @@
 /// contains one of these strings is not pruned.
 pub(crate) const TEMPLATE_MARKERS: [&str; 4] = ["configMap", "secret", "hostPort", "privileged"];
 
+/// The keys that are read, at any depth, in one of a pod's lists of containers.
+pub(crate) fn kept_pod_keys(list: &str) -> Option<&'static [&'static str]> {
+    const STATUS_KEYS: [&str; 12] = [
+        "name",
+        "started",
+        "ready",
+        "restartCount",
+        "state",
+        "lastState",
+        "waiting",
+        "terminated",
+        "reason",
+        "exitCode",
+        "signal",
+        "finishedAt",
+    ];
+    match list {
+        "containers" => Some(&["name"]),
+        "initContainers" => Some(&["name", "restartPolicy"]),
+        // Only an init container's status needs `name` and `started`.
+        "containerStatuses" => Some(&STATUS_KEYS[2..]),
+        "initContainerStatuses" => Some(&STATUS_KEYS),
+        _ => None,
+    }
+}
+
 /// Replaces the block collection under each of `keys` with `[]` or `{}`, unless it is in a pod template and contains
-/// one of [`TEMPLATE_MARKERS`]. Line numbers stay the same.
+/// one of [`TEMPLATE_MARKERS`]. Outside a template, lists keep their [`kept_pod_keys`]. Line numbers stay the same.
 pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     let mut pruned = String::with_capacity(text.len());
     let mut lines = Lines::new(text);
@@ -15,6 +41,7 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     let mut parent_column = 0;
     // The column of the enclosing `template` key.
     let mut template_column = None;
+    let mut children = Vec::new();
     while let Some(line) = lines.next_if(|_| true) {
         let (column, content) = line.after_dashes();
         let Some(key) = content.strip_suffix(':').filter(|key| is_plain_key(key)) else {
@@ -38,9 +65,12 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
         if !first_child.is_item() && !has_key(first_child.content) {
             continue;
         }
+        let kept_keys = kept_pod_keys(key).filter(|_| template_column.is_none() && first_child.is_item());
         let mut last_line = line;
+        children.clear();
         while let Some(child) = lines.next_if(is_child) {
             last_line = child;
+            children.extend(kept_keys.map(|_| child));
         }
         // Stop pruning if a quote is still open. kubectl lets a quoted string continue at any indentation, so the
         // collection may not have ended.
@@ -52,12 +82,63 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
             continue;
         }
         pruned.push_str(&text[processed_end..line.end]);
-        pruned.push_str(if first_child.is_item() { " []" } else { " {}" });
-        pruned.extend(std::iter::repeat_n('\n', last_line.number - line.number));
+        let line_number = match kept_keys {
+            Some(kept_keys) => copy_kept_lines(&mut pruned, line.number, &children, kept_keys),
+            None => {
+                pruned.push_str(if first_child.is_item() { " []" } else { " {}" });
+                line.number
+            }
+        };
+        pruned.extend(std::iter::repeat_n('\n', last_line.number - line_number));
         processed_end = last_line.end;
     }
     pruned.push_str(&text[processed_end..]);
     pruned
+}
+
+/// Appends the lines of a block list, without the fields whose keys are not in `kept_keys`. `pruned` ends on line
+/// `line_number`. Returns the line on which it then ends.
+fn copy_kept_lines(
+    pruned: &mut String,
+    mut line_number: usize,
+    lines: &[Line<'_>],
+    kept_keys: &[&str],
+) -> usize {
+    // The column of the key whose value may continue, and whether that value is copied.
+    let mut open_value: Option<(usize, bool)> = None;
+    for line in lines {
+        let continues =
+            |&(column, _): &(usize, bool)| line.indent > column || line.indent == column && line.is_item();
+        let copied = match open_value.filter(continues) {
+            Some((_, true)) => line.content,
+            Some((_, false)) => continue,
+            None => {
+                let (column, content) = line.after_dashes();
+                match content.split_once(':').filter(|(key, _)| is_plain_key(key)) {
+                    Some((key, value)) if kept_keys.contains(&key) && value != " {}" => {
+                        open_value = (!value.is_empty()).then_some((column, true));
+                        line.content
+                    }
+                    Some(_) => {
+                        open_value = Some((column, false));
+                        line.content[..column - line.indent].trim_ascii_end()
+                    }
+                    // Any other syntax, such as a flow mapping, is copied whole.
+                    None => {
+                        open_value = Some((line.indent, true));
+                        line.content
+                    }
+                }
+            }
+        };
+        if !copied.is_empty() {
+            pruned.extend(std::iter::repeat_n('\n', line.number - line_number));
+            pruned.extend(std::iter::repeat_n(' ', line.indent));
+            pruned.push_str(copied);
+            line_number = line.number;
+        }
+    }
+    line_number
 }
 
 /// A line that is neither blank nor a comment.
@@ -170,6 +251,30 @@ mod tests {
             ("- a: 1\n  x:\n    - b\n- c", "- a: 1\n  x: []\n\n- c"),
         ] {
             assert_eq!(prune(text, &["x"]), expected);
+        }
+    }
+
+    #[test]
+    fn container_lists_of_a_pod_keep_the_fields_that_are_read() {
+        for (text, expected) in [
+            (
+                "containers:\n- env:\n  - name: A\n  name: a\n- name: b\n  image: c\nd: 1",
+                "containers:\n-\n\n  name: a\n- name: b\n\nd: 1",
+            ),
+            (
+                "containerStatuses:\n- state:\n    waiting:\n      message: |\n        reason: a\n      reason: b\n",
+                "containerStatuses:\n- state:\n    waiting:\n\n\n      reason: b\n",
+            ),
+            (
+                "containers:\n- {image: a,\n  name: b}\n",
+                "containers:\n- {image: a,\n  name: b}\n",
+            ),
+            (
+                "template:\n  containers:\n  - name: a\n",
+                "template:\n  containers: []\n\n",
+            ),
+        ] {
+            assert_eq!(prune(text, &["containers", "containerStatuses"]), expected);
         }
     }
 

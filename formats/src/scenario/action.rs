@@ -30,6 +30,7 @@ pub(super) enum DraftVerb {
     Delete(DraftTarget, DeleteOptions),
     Patch(DraftTarget, DraftPatch),
     Scale(DraftTarget, i32),
+    Rollback(DraftTarget, i64),
     Finalize(DraftTarget, Vec<Name>),
     Fault(DraftFault),
 }
@@ -63,6 +64,7 @@ enum ActionField {
     Delete(#[serde(deserialize_with = "deserialize_record")] Delete),
     Patch(#[serde(deserialize_with = "deserialize_record")] Patch),
     Scale(#[serde(deserialize_with = "deserialize_record")] Scale),
+    Rollback(#[serde(deserialize_with = "deserialize_record")] Rollback),
     Finalize(#[serde(deserialize_with = "deserialize_record")] Finalize),
     Fault(#[serde(with = "OneFault")] DraftFault),
 }
@@ -86,6 +88,7 @@ readers! {
                 ActionField::Delete(delete) => verbs.push(delete.into_verb()),
                 ActionField::Patch(patch) => verbs.push(patch.into_verb()),
                 ActionField::Scale(scale) => verbs.push(scale.into_verb()),
+                ActionField::Rollback(rollback) => verbs.push(rollback.into_verb()),
                 ActionField::Finalize(finalize) => verbs.push(finalize.into_verb()),
                 ActionField::Fault(fault) => verbs.push(DraftVerb::Fault(fault)),
             }
@@ -111,6 +114,7 @@ readers! {
         let kind = read_one_of(input, Vocabulary::SCALABLE_KIND, &["ReplicaSet", "Deployment", "StatefulSet"])?;
         with_context(|context| Ok(context.names.intern(kind)))
     }
+    Revision(input) -> i64 { Ok(read_bounded_integer(input, 0, i64::MAX as u64)?.unwrap_or(0) as i64) }
     Metadata(input) -> Value { PatchMetadataSeed.read(input) }
     /// Unlike `Option<Value>`, this distinguishes `null` from an absent field.
     AnyValue(input) -> Value { Value::deserialize(input).map_err(ReadError::custom) }
@@ -224,6 +228,41 @@ impl Scale {
             name: self.name,
         };
         DraftVerb::Scale(target, self.replicas.unwrap_or(0))
+    }
+}
+
+/// What `kubectl rollout undo` does.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+struct Rollback {
+    #[serde(with = "Interned")]
+    api_version: Name,
+    #[serde(with = "Interned")]
+    kind: Name,
+    #[serde(with = "Interned")]
+    namespace: Name,
+    #[serde(with = "Interned")]
+    name: Name,
+    /// 0 selects the previous revision.
+    #[serde(with = "Revision")]
+    to_revision: i64,
+}
+
+impl Record for Rollback {
+    fn missing_field(&self) -> Option<&'static str> {
+        first_empty_field(&[("kind", self.kind), ("name", self.name)])
+    }
+}
+
+impl Rollback {
+    fn into_verb(self) -> DraftVerb {
+        let target = DraftTarget {
+            api_version: self.api_version,
+            kind: self.kind,
+            namespace: self.namespace,
+            name: self.name,
+        };
+        DraftVerb::Rollback(target, self.to_revision)
     }
 }
 

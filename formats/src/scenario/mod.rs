@@ -19,6 +19,7 @@ mod resolve;
 mod schema;
 mod settle;
 mod step;
+mod template_patch;
 mod tree;
 
 pub use crate::compat::as_scale;
@@ -29,8 +30,9 @@ pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use generate::Topology;
 pub use keywords::keywords;
-pub use late_binding::{active_pods, resolve_action};
+pub use late_binding::{active_pods, resolve_action, revision_to_restore, revisions};
 pub use step::{NextStep, ScenarioProgress, next_step};
+pub use template_patch::is_template_patch_applied;
 pub use tree::{locate, read_tree};
 
 use crate::dump::Note;

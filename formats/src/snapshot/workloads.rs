@@ -153,9 +153,12 @@ async fn prepare_pods(
         .iter_mut()
         .filter(|object| matches!(object.facts, Facts::Pod(_)))
     {
-        *counts
-            .entry(controller_of(pod).map_or(Name::EMPTY, |owner| owner.uid))
-            .or_default() += 1;
+        let controller_uid = controller_of(pod).map_or(Name::EMPTY, |owner| owner.uid);
+        let count = counts.entry(controller_uid).or_default();
+        *count += 1;
+        if *count == 1 {
+            names.set_sample_pod(controller_uid, pod.meta.uid);
+        }
         let cached_count = details.len();
         let detail = details
             .entry(names.interned_fields(pod.meta.uid))

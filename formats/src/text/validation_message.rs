@@ -30,7 +30,8 @@ pub(super) fn subdomain_error() -> String {
 }
 
 /// All errors in a label key, in the order in which the API server checks for them.
-pub(super) fn label_key_errors(key: &str) -> Vec<String> {
+#[doc(hidden)]
+pub fn label_key_errors(key: &str) -> Vec<String> {
     let syntax_error = regex_error(
         "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
         &["MyName", "my.name", "123-abc"],
@@ -69,7 +70,9 @@ pub(super) fn label_key_errors(key: &str) -> Vec<String> {
     errors
 }
 
-pub(super) fn label_value_errors(value: &str) -> Vec<String> {
+/// All errors in a label value.
+#[doc(hidden)]
+pub fn label_value_errors(value: &str) -> Vec<String> {
     let mut errors = Vec::new();
     if value.len() > 63 {
         errors.push(too_long_error(63, "bytes"));

@@ -28,6 +28,7 @@ pub use object_json::{kind_declaration, object_json, object_metadata_json};
 pub use patch::read_patch;
 pub use request::{read_delete_options, read_request, resolve_kind};
 pub use status::status;
+pub(crate) use template::POD_DELETION_COST;
 pub use template::{HashedTemplate, TemplateHasher, hash_template, read_template, to_hashable_value};
 pub(crate) use workload::{MINOR_KEY, selector_matches, with_deployment_defaults};
 pub use workload::{

@@ -13,7 +13,7 @@ use std::sync::Arc;
 const DEFAULT_GRACE_S: i64 = 30;
 
 /// A ReplicaSet that scales down prefers to delete pods with a lower value of this annotation.
-pub(super) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
+pub(crate) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
 /// The hashes that are stored in place of a whole pod template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -50,23 +50,7 @@ pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option
 
 /// Converts a JSON value to the representation that the hashing code uses.
 pub fn to_hashable_value(value: &Value) -> hash::Value {
-    match value {
-        Value::Null => hash::Value::Null,
-        Value::Bool(value) => hash::Value::Bool(*value),
-        Value::Number(number) => match number.as_i64() {
-            Some(int) => hash::Value::Int(int),
-            None if number.is_u64() => hash::Value::Number(number.to_string().into()),
-            None => hash::Value::Number(go_float(number.as_f64().unwrap_or_default()).into()),
-        },
-        Value::String(text) => hash::Value::text(text),
-        Value::Array(elements) => hash::Value::List(elements.iter().map(to_hashable_value).collect()),
-        Value::Object(entries) => {
-            let entries = entries
-                .iter()
-                .map(|(name, value)| (name.as_str().into(), to_hashable_value(value)));
-            hash::Value::from(entries.collect::<Vec<_>>())
-        }
-    }
+    hash::Value::from_json(value, go_float)
 }
 
 /// Reads a pod template. `path` is its field path, for errors.
@@ -107,7 +91,7 @@ pub fn read_template(
     })
 }
 
-fn without_hash_label(template: &Value) -> Value {
+pub(super) fn without_hash_label(template: &Value) -> Value {
     let mut template = template.clone();
     let labels = template
         .get_mut("metadata")

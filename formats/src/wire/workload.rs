@@ -6,6 +6,7 @@ use super::metadata::string_array;
 use super::revision_history::{read_revision, read_revision_owner};
 use super::template::{
     POD_DELETION_COST, TemplateHasher, parse_deletion_cost, read_annotations, read_template,
+    without_hash_label,
 };
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
@@ -320,9 +321,17 @@ pub fn workload_facts(
     let kind_info = kinds.get(kind);
     let kind_name = names.text(kind_info.kind).to_owned();
     let group = names.text(kind_info.group).to_owned();
-    read_facts(names, epoch, &group, &kind_name, object)
-        .ok()
-        .flatten()
+    let facts = read_facts(names, epoch, &group, &kind_name, object).ok()??;
+    let template = match &facts {
+        Facts::Deployment(deployment) => Some(&deployment.spec.template),
+        Facts::ReplicaSet(replica_set) => Some(&replica_set.spec.template),
+        _ => None,
+    };
+    // Only a scenario sets `MINOR_KEY`. Its templates are kept so that a patch can change them.
+    if let Some(template) = template.filter(|_| object.get(MINOR_KEY).is_some()) {
+        names.set_template_json(template, &without_hash_label(&object["spec"]["template"]));
+    }
+    Some(facts)
 }
 
 /// Checks that the fields of `object` have the right types. It is read as a pod if `is_pod` is true, as a Deployment if

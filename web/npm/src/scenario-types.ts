@@ -104,6 +104,7 @@ export interface TimedRequest {
   readonly delete?: DeleteRequest | undefined;
   readonly patch?: PatchRequest | undefined;
   readonly scale?: ScaleRequest | undefined;
+  readonly rollback?: RollbackRequest | undefined;
   readonly finalize?: { readonly name: string; readonly finalizers?: readonly string[] } | undefined;
   readonly fault?: FaultRequest | undefined;
 }
@@ -115,6 +116,16 @@ export interface ScaleRequest {
   readonly namespace: string;
   readonly name: string;
   readonly replicas: number;
+}
+
+/** Gives a Deployment the template of an earlier revision. */
+export interface RollbackRequest {
+  readonly apiVersion?: string | undefined;
+  readonly kind: "Deployment";
+  readonly namespace: string;
+  readonly name: string;
+  /** The default, 0, selects the previous revision. */
+  readonly toRevision?: number | undefined;
 }
 
 /** A DELETE request. */

@@ -15,6 +15,7 @@ pub(crate) mod operators;
 pub(crate) mod placement;
 mod pod_gc;
 pub(crate) mod pods;
+mod printed_fields;
 pub(crate) mod references;
 mod replication_controller;
 pub(crate) mod startup;
@@ -69,6 +70,7 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
         .flat_map(|reconciler| reconciler.reads)
         .chain(pods::READS)
         .chain(diagnosis_fields::READS)
+        .chain(printed_fields::READS)
         .chain(references::READS)
         .chain(startup::READS)
         .chain(super::limits::READS);

@@ -11,7 +11,10 @@ use serde_json::Value;
 
 /// The fields that the startup checks need. See [`fields_read`](crate::controllers::fields_read) for the path syntax.
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
-    (POD, &["status.conditions.reason", "status.containerStatuses!"]),
+    (
+        POD,
+        &["status.conditions.reason", "status.containerStatuses.ready"],
+    ),
     (VOLUME, &["spec.hostPath!"]),
 ];
 

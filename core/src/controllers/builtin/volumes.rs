@@ -20,7 +20,7 @@ pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
     reads: &[(
         POD,
         &[
-            "spec.containers!",
+            "spec.containers.name!",
             "spec.volumes.name?",
             "spec.volumes.persistentVolumeClaim.claimName",
             "spec.volumes.ephemeral.volumeClaimTemplate.spec",

@@ -61,12 +61,13 @@ impl Driver for ReplicaSetController {
 
 fn report_events(
     controller: &ReplicaSetController,
-    events: Vec<ControllerEvent>,
+    mut events: Vec<ControllerEvent>,
     cx: &mut DriverContext<'_>,
 ) {
     use WorkloadEffectKind as EffectKind;
     if !cx.effects.is_on() {
-        return;
+        // Kubernetes Events are logged even if other effects are discarded.
+        events.retain(|event| matches!(event, ControllerEvent::Did(_, SyncAction::Records(_))));
     }
     let remaining_expectations = |key| controller.expectations.counters().get(key).copied();
     for event in events {

@@ -15,10 +15,10 @@ use super::FigureError;
 use super::painter::{FinishedRun, Painter};
 use crate::lens::Lens;
 use events::{HashEvents, KnownTemplate};
-use kubeloupe_core::hash::{form_of, prepare};
+use kubeloupe_core::hash::{Template, form_of, prepare};
+use kubeloupe_formats::Source;
 use kubeloupe_formats::scenario::with_actions;
-use kubeloupe_formats::template::read_templates;
-use kubeloupe_formats::{Source, limits::Limits};
+use kubeloupe_formats::wire::to_hashable_value;
 use painter::HashPainter;
 
 /// The objects that a scenario file lists, creates or updates, as a JSON list.
@@ -33,28 +33,20 @@ pub fn scenario_objects(source: Source<'_>) -> Option<String> {
 
 /// Replaces the run's events with those of the hash computation, and returns the [`Painter`] that draws them.
 pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
-    let (file, mut hash_events) = (finished_run.file, HashEvents::default());
-    let source = |text| Source {
-        name: &file.name,
-        bytes: String::as_bytes(text),
-    };
-    let inline_objects = scenario_objects(source(&file.text));
-    let objects = inline_objects
-        .iter()
-        .chain(file.files.values())
-        .flat_map(|text| read_templates(&[source(text)], Limits::default()));
-    hash_events
-        .templates
-        .extend(objects.flatten().filter_map(|object| {
-            let template = object.template.ok()?.without_hash_label();
-            // Decode the template as the API server would. `form_of` guesses whether it is a manifest or a stored object.
-            let prepared = prepare(&template, form_of(&template), finished_run.scenario.config.minor).ok()?;
-            Some(KnownTemplate {
-                digest: prepared.content_digest(),
-                template,
-                prepared,
-            })
-        }));
+    let mut hash_events = HashEvents::default();
+    // Patches add templates while the scenario runs, so read them at its end.
+    finished_run.run.seek(finished_run.run.length())?;
+    let texts = finished_run.run.world().cluster().names.template_texts();
+    hash_events.templates.extend(texts.filter_map(|text| {
+        let template = Template::new(to_hashable_value(&serde_json::from_str(text).ok()?)).ok()?;
+        // Decode the template as the API server would. `form_of` guesses whether it is a manifest or a stored object.
+        let prepared = prepare(&template, form_of(&template), finished_run.scenario.config.minor).ok()?;
+        Some(KnownTemplate {
+            digest: prepared.content_digest(),
+            template,
+            prepared,
+        })
+    }));
     finished_run.run.seek(0)?;
     hash_events.observe((0, finished_run.run.world()));
     finished_run.replay(|step| hash_events.record(step))?;

@@ -7,6 +7,7 @@ use crate::dump::{
 };
 use crate::error::{LoadError, Problem};
 use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
+use crate::scenario::is_template_patch_applied;
 use crate::wire::read_patch;
 use kubeloupe_core::apiserver::{Create, Finalize, Patch, PatchForm, Request, Target, Verb};
 use kubeloupe_core::controllers::{attach_patch_fields, kinds};
@@ -89,6 +90,10 @@ impl Resolver<'_> {
                     target,
                     Verb::Patch(Box::new(self.resolve_patch(&action_path, target.kind, patch)?)),
                 )
+            }
+            DraftVerb::Rollback(target, revision) => {
+                let target = self.resolve_target(&format!("{path_prefix}rollback"), target)?;
+                return Ok(ExtendedAction::Rollback(revision).to_action(target, self.names));
             }
             DraftVerb::Finalize(target, finalizers) => {
                 let finalize = Finalize {
@@ -234,6 +239,11 @@ impl Resolver<'_> {
                         );
                     }
                     self.attach_spec_field(&mut patch, key, value);
+                }
+                ("Deployment", "template")
+                    if self.runs_workloads && !is_status && is_template_patch_applied(form, value) =>
+                {
+                    self.attach_spec_field(&mut patch, key, value)
                 }
                 ("StatefulSet", "replicas") if self.runs_reconcilers && !is_status => {
                     if value

@@ -106,6 +106,7 @@ pub(super) fn resolve(
         place,
         known_nodes: simulates_nodes.then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
         runs_reconcilers: config.runs_reconcilers(),
+        runs_workloads: config.runs_workloads(),
         notes: file.version_choice.notes(),
     };
     let draft_actions = file.actions;
@@ -201,6 +202,7 @@ pub(super) fn resolve_draft_action(
         known_nodes
     });
     let runs_reconcilers = world.config().runs_reconcilers();
+    let runs_workloads = world.config().runs_workloads();
     let cluster = world.cluster_mut();
     let mut resolver = Resolver {
         names: Arc::make_mut(&mut cluster.names),
@@ -209,6 +211,7 @@ pub(super) fn resolve_draft_action(
         place,
         notes: Vec::new(),
         runs_reconcilers,
+        runs_workloads,
         known_nodes,
     };
     resolver.resolve_verb("", draft.verb, None)
@@ -301,6 +304,8 @@ struct Resolver<'a> {
     /// kubelet, and the namespace, node, ReplicaSet and Deployment controllers. Request bodies then keep the JSON fields
     /// that reconcilers read.
     runs_reconcilers: bool,
+    /// Whether the ReplicaSet or Deployment controller runs.
+    runs_workloads: bool,
     /// `None` if no node controller runs.
     known_nodes: Option<KnownNodes>,
 }

@@ -1,0 +1,197 @@
+//! The Event objects that client-go's recorder makes of what the simulated controllers record (upstream:
+//! `EventCorrelator` in `tools/record`).
+
+use super::client::Client;
+use super::columns::{Cell, age_since};
+use super::manifest::omit_empty;
+use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::sim::{Effect, EventReason, QueueName};
+use kubeloupe_formats::result::EventResult;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// The API server's default `--event-ttl`.
+const TIME_TO_LIVE: Duration = Duration::from_secs(3_600);
+/// Events that differ only in their messages are combined from this many messages on, until there is a pause of
+/// [`COMBINING_INTERVAL`].
+const MAX_SIMILAR_EVENTS: usize = 10;
+const COMBINING_INTERVAL: Duration = Duration::from_secs(600);
+/// The rate limit for the Events about one object: a burst, and then one in each interval.
+const BURST: i64 = 25;
+const REFILL_INTERVAL: Duration = Duration::from_secs(300);
+
+/// The Events in `namespace`, or in all namespaces, as API JSON. They are sorted by namespace and name.
+pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Value> {
+    let (world, mut correlator) = (client.context.world, Correlator::default());
+    if world.dropped_event_count() > 0 {
+        let count = world.dropped_event_count();
+        client.add_note(&tr!(client.context.lang, kubectl_events_dropped, count = count));
+    }
+    for (time, effect) in world.recorded_events() {
+        if let Some(event) = describe(client, effect, *time) {
+            correlator.record(client, *time, event);
+        }
+    }
+    let is_listed = |(time, event): &(Time, Value)| {
+        world.now() - *time < TIME_TO_LIVE
+            && namespace.is_none_or(|namespace| event["metadata"]["namespace"] == namespace)
+    };
+    let events = correlator.stored.into_values().filter(is_listed);
+    events.map(|(_, event)| event).collect()
+}
+
+/// The cells of an Event's row (upstream: `printEvent`).
+pub(super) fn cells(client: &Client<'_>, event: &Value, wide: bool) -> Vec<Cell> {
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+    let object = &event["involvedObject"];
+    let mut cells = vec![
+        ("LAST SEEN", age_since(client, &event["lastTimestamp"])),
+        ("TYPE", Some(text(&event["type"]))),
+        ("REASON", Some(text(&event["reason"]))),
+        (
+            "OBJECT",
+            Some(format!(
+                "{}/{}",
+                text(&object["kind"]).to_lowercase(),
+                text(&object["name"])
+            )),
+        ),
+        ("SUBOBJECT", wide.then(String::new)),
+        ("SOURCE", wide.then(|| text(&event["source"]["component"]))),
+        ("MESSAGE", Some(text(&event["message"]))),
+    ];
+    if wide {
+        cells.extend([
+            ("FIRST SEEN", age_since(client, &event["firstTimestamp"])),
+            ("COUNT", Some(event["count"].to_string())),
+            ("NAME", Some(text(&event["metadata"]["name"]))),
+        ]);
+    }
+    cells
+}
+
+/// An Event without its metadata, times and count.
+fn describe(client: &Client<'_>, effect: &Effect, time: Time) -> Option<Value> {
+    let text = |name: Name| (name != Name::EMPTY).then(|| client.text(name));
+    let (result, source, object) = match effect {
+        Effect::EventRecorded(record) => {
+            let source = match record.reason {
+                EventReason::OwnerRefInvalidNamespace { .. } => "garbage-collector-controller",
+                EventReason::MarkingForDeletion | EventReason::CancellingDeletion => {
+                    "taint-eviction-controller"
+                }
+                EventReason::RegisteredNode
+                | EventReason::RemovingNode
+                | EventReason::NodeNotReady
+                | EventReason::PodNodeNotReady => "node-controller",
+            };
+            let object = &record.regarding;
+            let object = json!({
+                "apiVersion": text(object.api_version), "kind": text(object.kind),
+                "namespace": text(object.namespace), "name": text(object.name), "uid": text(object.uid),
+            });
+            (EventResult::of(client.cluster(), record, time), source, object)
+        }
+        Effect::Workload(effect) => {
+            let (source, kind) = match effect.queue {
+                QueueName::Deployment => ("deployment-controller", "Deployment"),
+                _ => ("replicaset-controller", "ReplicaSet"),
+            };
+            let (namespace, name) = client.text(effect.key).split_once('/')?;
+            let stored = super::select::find(
+                client.context.world,
+                client.cluster().kind_named(("apps", kind))?,
+                namespace,
+                name,
+            );
+            let uid = stored.and_then(|object| text(object.meta.uid));
+            let object = json!({ "apiVersion": "apps/v1", "kind": kind, "namespace": namespace, "name": name, "uid": uid });
+            (
+                EventResult::of_workload(client.cluster(), effect, time)?,
+                source,
+                object,
+            )
+        }
+        _ => return None,
+    };
+    let mut event = json!({
+        "apiVersion": "v1", "kind": "Event", "involvedObject": object, "type": result.event_type, "reason": result.reason,
+        "message": result.message, "source": { "component": source }, "reportingComponent": source,
+    });
+    omit_empty(&mut event);
+    Some(event)
+}
+
+#[derive(Default)]
+struct Correlator {
+    /// The time of the last Event of each group of similar ones, and their distinct messages.
+    similar: BTreeMap<String, (Time, Vec<Value>)>,
+    /// The name, first time and count of each Event.
+    observed: BTreeMap<String, (String, Time, u64)>,
+    /// The time at which each rate limiter will have its whole burst again.
+    refilled_at: BTreeMap<String, Time>,
+    /// The Events that reached the API server and the times of their last updates, by `namespace/name`.
+    stored: BTreeMap<String, (Time, Value)>,
+    /// The time in the newest name. Simultaneous Events get consecutive nanoseconds, so that their names differ.
+    last_name_ns: i64,
+}
+
+impl Correlator {
+    fn record(&mut self, client: &Client<'_>, time: Time, mut event: Value) {
+        let epoch = client.context.epoch;
+        let limiter_key = format!("{}{}{}", event["source"], event["involvedObject"], event["type"]);
+        let mut key = format!("{limiter_key}{}", event["reason"]);
+        if self.is_combined(&key, time, &event["message"]) {
+            event["message"] = format!(
+                "(combined from similar events): {}",
+                event["message"].as_str().unwrap_or_default()
+            )
+            .into();
+        } else {
+            key += &event["message"].to_string();
+        }
+        let object = &event["involvedObject"];
+        let (name, first_time, count) = self.observed.entry(key).or_insert_with(|| {
+            let unix_ns = time.0.saturating_sub(epoch.time(0).0);
+            self.last_name_ns = unix_ns.max(self.last_name_ns.saturating_add(1));
+            (
+                format!(
+                    "{}.{:x}",
+                    object["name"].as_str().unwrap_or_default(),
+                    self.last_name_ns
+                ),
+                time,
+                0,
+            )
+        });
+        *count += 1;
+        let refilled_at = self.refilled_at.entry(limiter_key).or_insert(time);
+        if (*refilled_at - time).0 > (BURST - 1) * REFILL_INTERVAL.0 {
+            return;
+        }
+        *refilled_at = time.max(*refilled_at) + REFILL_INTERVAL;
+        // An Event about a cluster-scoped object is stored in `default`.
+        let namespace = object["namespace"].as_str().unwrap_or("default").to_owned();
+        let first_timestamp = epoch.timestamp(*first_time);
+        event["metadata"] =
+            json!({ "namespace": namespace, "name": name, "creationTimestamp": first_timestamp });
+        event["firstTimestamp"] = first_timestamp.into();
+        event["lastTimestamp"] = epoch.timestamp(time).into();
+        event["count"] = (*count).into();
+        self.stored.insert(format!("{namespace}/{name}"), (time, event));
+    }
+
+    fn is_combined(&mut self, key: &str, time: Time, message: &Value) -> bool {
+        let (last_time, messages) = self.similar.entry(key.to_owned()).or_insert((time, Vec::new()));
+        if time - std::mem::replace(last_time, time) > COMBINING_INTERVAL {
+            messages.clear();
+        }
+        if !messages.contains(message) {
+            messages.push(message.clone());
+        }
+        // Upstream forgets an arbitrary message.
+        (messages.len() >= MAX_SIMILAR_EVENTS)
+            .then(|| messages.remove(0))
+            .is_some()
+    }
+}

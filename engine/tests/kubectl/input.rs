@@ -1,0 +1,171 @@
+//! Unsupported and malformed commands, and completion.
+
+use super::{ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands};
+use kubeloupe_engine::kubectl::{complete, run};
+use serde_json::json;
+
+#[test]
+fn unsupported_commands_are_reported_and_change_nothing() {
+    let mut shell = Shell::new();
+    let copy_operations = json!(vec![
+        json!({ "op": "copy", "from": "", "path": "/metadata/labels/a" });
+        9
+    ]);
+    for (line, expected_note) in [
+        ("apply -f a.yaml", "kubectl scale TYPE NAME"),
+        ("delete cm a --dry-run=client", "--dry-run is not supported"),
+        ("get cm --force", "get --force is not supported"),
+        ("get cm -o jsonpath={.items}", "-o jsonpath"),
+        ("delete cm a && delete cm b", "not a shell"),
+        ("delete cm 'a", "unclosed quote"),
+        ("delete cm -l a=(", "column 3"),
+        ("scale index books --replicas=2", "books is not simulated"),
+        ("scale deploy web --replicas=1001", "at most 1,000"),
+        (r#"patch cm a -p {"metadata":{}}"#, "single quotes"),
+        (
+            r#"patch cm a -p '{"data":{"key":null}}'"#,
+            "data.key is not simulated",
+        ),
+        (r#"patch cm a -p '{"metadata":{"finalizers":"a"}}'"#, "wrong type"),
+        (
+            r#"patch deploy web -p '{"spec":{"replicas":1,"template":{"spec":{"hostNetwork":true}}}}'"#,
+            "In spec.template, you can patch",
+        ),
+        ("rollout status deploy/web", "rollout status is not supported"),
+        ("rollout restart sts/db", "not simulated for statefulset.apps/db"),
+        ("set image pod/held main=a", "not simulated for pod/held"),
+        ("create configmap a", "create configmap is not supported"),
+        ("create -f a.yaml", "has no files"),
+        (
+            "get pods --field-selector status.podIP=a",
+            "status.podIP is not supported",
+        ),
+        ("get pods --sort-by=.status.startTime", "at .status.startTime"),
+        (
+            r#"patch po held --type=json -p '[{"op":"remove","path":"/spec/tolerations/0"}]'"#,
+            "spec.tolerations",
+        ),
+        (
+            &format!("patch cm a --type=json -p '{copy_operations}'"),
+            "at most 8",
+        ),
+        (&format!("delete cm{}", " a".repeat(201)), "at most 200"),
+        (&"a".repeat(10_001), "at most 10,000"),
+    ] {
+        let outcome = shell.run(line);
+        assert!(
+            outcome.failed && outcome.actions.is_empty() && outcome.notes.concat().contains(expected_note),
+            "{line}: {outcome:?}"
+        );
+    }
+}
+
+#[test]
+fn completes_the_last_word() {
+    let shell = Shell::new();
+    for (line, expected) in [
+        ("", "get delete patch scale label taint set rollout create"),
+        ("rollout ", "restart undo history"),
+        ("kubectl set i", "image"),
+        ("rollout undo ", "deployment"),
+        ("rollout undo deploy/web --to-revision=", "--to-revision=1"),
+        ("taint ", "node"),
+        ("taint node sp", "spare"),
+        ("taint node spare a=b:No", "a=b:NoExecute a=b:NoSchedule"),
+        ("get ev", "event"),
+        ("get events --field-selector re", "reason= reportingComponent="),
+        ("ku", "kubectl"),
+        ("k -n shop d", "delete"),
+        ("kubectl -n sh", "shop"),
+        ("get p", "pod persistentvolume persistentvolumeclaim"),
+        ("get dep", "deployment"),
+        ("get deploy ", "api web"),
+        ("get -n default deploy ", ""),
+        ("delete deploy/w", "deploy/web"),
+        ("delete deploy web --c", "--cascade="),
+        ("delete deploy web --cascade=f", "--cascade=foreground"),
+        ("get pods -o y", "yaml"),
+        (
+            r#"patch cm a -p '{"metadata":{"f"#,
+            r#"'{"metadata":{"finalizers":null}}'"#,
+        ),
+        ("apply ", ""),
+    ] {
+        let words = Vec::from_iter(
+            complete(shell.context(), line)
+                .into_iter()
+                .map(|completion| completion.word),
+        );
+        assert_eq!(words.join(" "), expected, "{line}");
+    }
+}
+
+#[test]
+fn mutated_commands_never_panic_or_fail_silently() {
+    let shell = Shell::new();
+    let commands = Vec::from_iter(
+        recorded_commands(TRANSCRIPT)
+            .chain(recorded_commands(ROLLOUT_TRANSCRIPT))
+            .map(|(command, _)| Vec::from_iter(command.split_inclusive([' ', ':', ',', '=', '/']))),
+    );
+    let edge_cases = [
+        "",
+        "-",
+        "-- ",
+        "-é ",
+        "删 ",
+        "\0",
+        "\u{202e}",
+        "\\",
+        "null}}'",
+        "[1]}}'",
+        "{}}}'",
+        "7}'",
+        "9223372036854775807 ",
+    ];
+    let (all_words, mut random_state) = (commands.concat(), 1_u64);
+    let mut random_below = |bound: usize| {
+        random_state = random_state * 48_271 % 0x7fff_ffff;
+        random_state as usize % bound
+    };
+    for _ in 0..3_000 {
+        let mut words = commands[random_below(commands.len())].clone();
+        for _ in 0..=random_below(2) {
+            let replacement_words = [&edge_cases[..], &all_words][random_below(2)];
+            let index = random_below(words.len()).max(random_below(words.len()));
+            words[index] = replacement_words[random_below(replacement_words.len())];
+        }
+        let line = words.concat();
+        let outcome = run(shell.context(), &line);
+        let text = outcome.output + &outcome.notes.concat();
+        assert!(
+            !(outcome.failed && text.is_empty() || text.contains(['\0', '\u{202e}'])),
+            "{line}"
+        );
+        let prefix = &line[..line.floor_char_boundary(random_below(line.len() + 1))];
+        assert!(
+            complete(shell.context(), prefix)
+                .iter()
+                .all(|completion| completion.line.starts_with(prefix)),
+            "{prefix}"
+        );
+    }
+}
+
+#[test]
+fn completes_containers_and_existing_taints() {
+    let words = |shell: &Shell, line| {
+        Vec::from_iter(
+            complete(shell.context(), line)
+                .into_iter()
+                .map(|completion| completion.word),
+        )
+    };
+    assert_eq!(
+        words(&Shell::with_templates(), "set image deploy/web "),
+        ["proxy=", "setup=", "web="]
+    );
+    let mut shell = Shell::new();
+    shell.run("taint node spare gpu=a:NoSchedule");
+    assert_eq!(words(&shell, "taint node spare g"), ["gpu-"]);
+}

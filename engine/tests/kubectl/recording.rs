@@ -1,0 +1,105 @@
+//! Compares the simulated kubectl with recordings of the real one. `tests/kubectl/README.md` describes the method.
+
+use super::{ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, headings, recorded_commands};
+use kubeloupe_engine::kubectl::{Outcome, default_namespace};
+use serde_json::Value;
+
+/// Keeps only the `selected` columns of a table, with their padding. Those that depend on the time of recording are
+/// always removed.
+fn select_columns(table: &str, selected: &[&str]) -> Vec<String> {
+    let time_columns: &[&str] = match table.contains("LAST SEEN") {
+        true => &["LAST SEEN", "FIRST SEEN", "NAME"],
+        false => &["AGE"],
+    };
+    let (mut keep_mask, mut rest) = (Vec::new(), table.lines().next().unwrap());
+    for heading in headings(table) {
+        let next = rest[heading.len()..].trim_start();
+        keep_mask.resize(
+            keep_mask.len() + rest.len() - next.len(),
+            !time_columns.contains(&heading) && selected.contains(&heading),
+        );
+        rest = next;
+    }
+    let filter_line = |line: &str| {
+        let characters = line
+            .char_indices()
+            .filter(|(index, _)| line.starts_with("Error") || keep_mask[(keep_mask.len() - 1).min(*index)]);
+        String::from_iter(characters.map(|(_, character)| character))
+            .trim_end()
+            .to_owned()
+    };
+    table.lines().map(filter_line).collect()
+}
+
+fn is_json_subset(simulated: &Value, real: &Value) -> bool {
+    match (simulated, real) {
+        (Value::Object(fields), _) => {
+            ["name", "finalizers", "ownerReferences", "labels"]
+                .iter()
+                .all(|key| simulated["metadata"][key] == real["metadata"][key])
+                && fields
+                    .iter()
+                    .all(|(key, value)| key == "resourceVersion" || is_json_subset(value, &real[key]))
+        }
+        (Value::Array(simulated), Value::Array(real)) => simulated
+            .iter()
+            .all(|item| real.iter().any(|other| is_json_subset(item, other))),
+        _ => simulated == real,
+    }
+}
+
+fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
+    if let Some((warning, simulated)) = simulated
+        .split_once('\n')
+        .filter(|_| simulated.starts_with("Warning: short name"))
+    {
+        real.strip_prefix(warning)
+            .is_some_and(|real| outputs_match(command, simulated, real.trim_start()))
+    } else if simulated.starts_with("NAME") || simulated.starts_with("LAST SEEN") {
+        let [simulated, real] = [simulated, real].map(|text| Vec::from_iter(text.split("\n\n")));
+        simulated.len() == real.len()
+            && simulated.iter().zip(real).all(|(simulated, real)| {
+                select_columns(simulated, &headings(simulated)) == select_columns(real, &headings(simulated))
+            })
+    } else if simulated.starts_with('{') && !command.contains("jobs") {
+        is_json_subset(&simulated.parse().unwrap(), &real.parse().unwrap())
+    } else {
+        simulated == real
+    }
+}
+
+#[test]
+fn output_and_exit_codes_match_real_kubectl() {
+    assert_matches(Shell::new(), TRANSCRIPT);
+}
+
+/// The names of the ReplicaSets show that each patched template has the real hash.
+#[test]
+fn rollouts_and_their_events_match_real_kubectl() {
+    assert_matches(Shell::with_templates(), ROLLOUT_TRANSCRIPT);
+}
+
+fn assert_matches(mut shell: Shell, transcript: &'static str) {
+    assert_eq!(default_namespace(&shell.world), shell.namespace);
+    let mut differences = Vec::new();
+    for (command, real) in recorded_commands(transcript) {
+        if command.starts_with("kubectl rollout restart") {
+            // A second restart within a second is refused, and the recorded commands were further apart.
+            shell.sleep_until(shell.world.now().0 / 1_000_000_000 + 1);
+        }
+        let error_output = real.strip_suffix("\n[exit code 1]");
+        let Outcome {
+            output,
+            notes,
+            failed,
+            ..
+        } = shell.run(command);
+        if failed != error_output.is_some() || !outputs_match(command, &output, error_output.unwrap_or(real))
+        {
+            differences.push(format!(
+                "$ {command}\n{real}\n-- simulated (failed: {failed}, {notes:?}):\n{output}"
+            ));
+        }
+    }
+    assert!(differences.is_empty(), "{}", differences.join("\n\n"));
+}
