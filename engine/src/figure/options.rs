@@ -85,6 +85,8 @@ pub(crate) struct Appearance {
     pub hidden_patterns: Vec<String>,
     /// The optional details that the deletion view adds.
     pub extra_details: Vec<Detail>,
+    /// Whether the deletion view draws the garbage collector even in a run that gives it no work.
+    pub always_shows_collector: bool,
     pub outages: Vec<Outage>,
 }
 

@@ -1,5 +1,6 @@
 //! The interface between a [`Story`](super::Story), which simulates a scenario, and the view that draws it.
 
+use super::deletion::SharedLayout;
 use super::{Appearance, FigureError, StoryOptions, Viewport};
 use crate::events::{EventLog, KeyEvent};
 use crate::picture::{Clip, Drawing, Transition};
@@ -30,6 +31,11 @@ pub(super) trait Painter {
             event.position,
             event.time,
         );
+    }
+
+    /// The layout, if the view can share it with other runs.
+    fn shared_layout(&self) -> Option<&SharedLayout> {
+        None
     }
 
     /// The indexes of the events that a figure shows.

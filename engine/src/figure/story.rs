@@ -141,6 +141,13 @@ impl Story {
         self.options.lens
     }
 
+    /// Draws the objects where `leader` does, if that run has all of them.
+    pub(crate) fn follow_layout_of(&self, leader: &Story) {
+        if let (Some(layout), Some(leader)) = (self.painter.shared_layout(), leader.painter.shared_layout()) {
+            layout.follow(leader);
+        }
+    }
+
     /// The checks of the scenario that fail, each with its index in `expect.objects`.
     pub(super) fn failed_expectations(&self) -> Vec<(usize, ExpectationResult)> {
         if self.scenario.expectations.is_empty() {

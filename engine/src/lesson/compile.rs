@@ -7,12 +7,15 @@ use super::steps::Scene;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Prediction, Script};
 use crate::figure::{Frame, FrameFile, Sheet, Viewport, Width, to_json};
-use crate::picture::Clip;
+use crate::picture::{Clip, synchronize};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 /// The gap in pixels between variants, the runs that a lesson shows side by side.
 const VARIANT_GAP: f64 = 16.0;
+/// The heights in pixels that the player takes from the picture for the labels of variants, and for the prompt.
+const VARIANT_LABEL_HEIGHT: f64 = 44.0;
+const PROMPT_HEIGHT: f64 = 96.0;
 const MAX_PIXELS: f64 = 4_000.0;
 /// If the compiled JSON exceeds this size, the lesson is compiled again without animations.
 const MAX_ANIMATED_BYTES: usize = 4_000_000;
@@ -28,9 +31,12 @@ impl Layout {
         } else {
             (width, 1)
         };
+        let label_height = if count > 1 { VARIANT_LABEL_HEIGHT } else { 0.0 };
         let viewport = Viewport {
             width,
-            height: self.height.map(|height| height.clamp(0.0, MAX_PIXELS)),
+            height: self
+                .height
+                .map(|height| (height - label_height).clamp(0.0, MAX_PIXELS)),
             interactive: false,
         };
         (viewport, columns)
@@ -169,7 +175,10 @@ impl Script {
             scenes: Vec::new(),
         };
         for (index, scene) in scenes.iter().enumerate() {
-            let viewport = layout.variant_viewport(scene.cursors.len()).0;
+            let (mut viewport, columns) = layout.variant_viewport(scene.cursors.len());
+            if index == self.scenes.len() && self.challenge.iter().any(|challenge| challenge.has_kubectl) {
+                viewport.height = viewport.height.map(|height| (height - PROMPT_HEIGHT).max(0.0));
+            }
             let clips = scene.cursors.iter().map(|cursor| {
                 match is_animated && index > 0 {
                     true => cursor.animate(&mut clip, viewport, lang),
@@ -177,7 +186,13 @@ impl Script {
                 }
                 clip.take_keyframes()
             });
-            let clips: Vec<_> = clips.collect();
+            let mut clips: Vec<_> = clips.collect();
+            if is_animated && index > 0 && columns > 1 {
+                for cursor in &scene.cursors {
+                    cursor.append_start_drawing(&mut clip, viewport, lang);
+                }
+                synchronize(&mut clips, &clip.take_keyframes());
+            }
             for (variant, last_keyframe) in clips.iter().filter_map(|keyframes| keyframes.last()).enumerate()
             {
                 sheet.height = sheet.height.max(last_keyframe.height);

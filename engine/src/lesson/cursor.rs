@@ -93,6 +93,16 @@ impl Cursor {
         (self.animation_start, self.starts_with_jump) = (self.moment, false);
     }
 
+    /// Returns a copy that shows `moment`, and makes the next animation start there.
+    pub(super) fn show(&mut self, moment: Moment) -> Self {
+        let shown = Cursor {
+            moment,
+            ..self.clone()
+        };
+        (self.animation_start, self.starts_with_jump) = (moment, false);
+        shown
+    }
+
     /// Moves the picture to a time, and extends the run if the run ends before that time.
     pub(super) fn wait_until(&mut self, time: Time) -> Result<(), LessonError> {
         if self.story.world().now() < time {
@@ -128,13 +138,12 @@ impl Cursor {
         let mut cursor = Cursor::start(draft).map_err(|error| error.with_default_field(&action.field))?;
         cursor.restart_count = self.restart_count + usize::from(!action.overrides.is_empty());
         if action.overrides.is_empty() {
-            let moment = self.stable_moment(self.moment);
-            cursor.moment = match moment.time {
+            let moments = [self.animation_start, self.moment].map(|moment| self.stable_moment(moment));
+            [cursor.animation_start, cursor.moment] = moments.map(|moment| match moment.time {
                 Some(time) => cursor.story.moment_at(time),
                 // With a random schedule, the earlier events of the two runs can differ.
                 None => Moment::at_event(moment.event.min(cursor.story.last_moment().event)),
-            };
-            cursor.reset_animation();
+            });
         } else {
             cursor.starts_with_jump = self.moment != Moment::default();
         }
@@ -174,6 +183,12 @@ impl Cursor {
     pub(super) fn append_static_drawing(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [_, to]) = self.story_and_moments();
         story.append_drawing(clip, to, viewport, lang);
+    }
+
+    /// Appends the drawing from which the animation starts to `clip`.
+    pub(super) fn append_start_drawing(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
+        let (story, [from, _]) = self.story_and_moments();
+        story.append_drawing(clip, from, viewport, lang);
     }
 
     /// Appends the animation from `animation_start` to `moment` to `clip`.

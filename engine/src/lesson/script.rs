@@ -111,6 +111,7 @@ impl Script {
         draft.appearance = Appearance {
             hidden_patterns: spec.hidden_patterns,
             extra_details: spec.extra_details,
+            always_shows_collector: spec.queues,
             ..Appearance::default()
         };
         if let Some(title) = &spec.title {

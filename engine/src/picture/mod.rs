@@ -17,6 +17,7 @@ mod pen;
 mod route;
 mod status;
 mod svg;
+mod synchronize;
 mod tidy;
 mod tone;
 
@@ -38,6 +39,7 @@ pub use route::route;
 pub use status::{ReferenceStatus, grace_percent};
 pub(crate) use svg::escape_xml;
 pub use svg::svg_file;
+pub(crate) use synchronize::synchronize;
 pub use tidy::Tidy;
 pub use tone::Tone;
 

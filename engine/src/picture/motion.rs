@@ -26,18 +26,18 @@ pub struct Clip {
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Keyframe {
-    width: f64,
+    pub(super) width: f64,
     pub(crate) height: f64,
     /// Indexes into the clip's groups, from back to front.
     pub(crate) groups: Vec<usize>,
     /// The real time that the transition takes, in milliseconds.
-    millis: u32,
+    pub(super) millis: u32,
     /// Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last.
-    elapses: bool,
+    pub(super) elapses: bool,
     /// The position on the timeline.
-    position: usize,
+    pub(super) position: usize,
     /// The virtual time, in seconds.
-    seconds: f64,
+    pub(super) seconds: f64,
 }
 
 /// The transition to a drawing from the previous one. Both variants hold its duration in real milliseconds.

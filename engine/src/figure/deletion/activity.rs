@@ -4,7 +4,7 @@ use super::Step;
 use super::model::Model;
 use crate::events::{Operation, http_method, is_visible_write};
 use crate::text::short_kind;
-use kubeloupe_core::apiserver::Verb;
+use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::gc::{GraphChangeKind, Identity};
 use kubeloupe_core::object::{Name, ObjectKey, Time};
 use kubeloupe_core::sim::{ActionKind, Actor, Call, Effect, Item, QueueName, World};
@@ -204,12 +204,13 @@ impl Activity {
         }
         let path_key = call.request.target.key();
         // Also match without the name, because the path of a POST or of a collection's DELETE has none.
-        let matches_path = |key: ObjectKey| {
-            key == path_key
-                || ObjectKey {
-                    name: Name::EMPTY,
-                    ..key
-                } == path_key
+        let matches_path = |key: ObjectKey, change: Change| {
+            let collection_key = ObjectKey {
+                name: Name::EMPTY,
+                ..key
+            };
+            let is_create = matches!(call.request.verb, Verb::Create(_));
+            key == path_key || collection_key == path_key && is_create == (change == Change::Added)
         };
         let written_entities = step.effects.iter().filter_map(|effect| match effect {
             Effect::Written {
@@ -217,7 +218,9 @@ impl Activity {
                 before,
                 after,
                 ..
-            } if matches_path(after.key()) && is_visible_write(*change, before.as_deref(), after) => {
+            } if matches_path(after.key(), *change)
+                && is_visible_write(*change, before.as_deref(), after) =>
+            {
                 model.entity_index(after.meta.uid)
             }
             _ => None,

@@ -14,11 +14,13 @@ mod model;
 mod motion;
 mod positions;
 mod select;
+mod shared_layout;
 mod state;
 mod story;
 
 pub(crate) use details::Detail;
 pub use positions::Positions;
+pub(super) use shared_layout::SharedLayout;
 pub(super) use story::{MAX_BOXES, new_painter};
 
 use super::Viewport;

@@ -195,8 +195,10 @@ impl<'a> KeyframePlan<'a> {
             state.queues[0].clone_from(&step.queues[0]);
             state.activity.graph_change = Some(event.clone());
             self.add_keyframe(state, MOVE_MS);
-        } else if !requests.is_empty() {
-            self.add_requests(&mut state, step, requests);
+        } else {
+            for batch in requests.chunk_by(|earlier, later| earlier.verb == later.verb) {
+                self.add_requests(&mut state, step, batch);
+            }
         }
         let has_new_event = step.queues[0].len() > self.current.queues[0].len();
         self.add_keyframe(step.clone(), if has_new_event { TRAVEL_MS } else { MOVE_MS });

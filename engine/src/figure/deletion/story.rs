@@ -5,10 +5,10 @@ use super::activity::Lane;
 use super::containers::Containers;
 use super::details::{Annotator, Detail};
 use super::draw::Scene;
-use super::layout::{CollectorParts, LayoutCache};
+use super::layout::CollectorParts;
 use super::model::Model;
 use super::state::{Row, State};
-use super::{Arrangement, Overlays, Scope, Step, motion, select};
+use super::{Overlays, Scope, SharedLayout, Step, motion, select};
 use crate::events::KeyEvent;
 use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{FigureError, StoryOptions, Viewport};
@@ -27,7 +27,7 @@ struct StoryPainter {
     /// The state at the start, and after each step that changes the picture.
     states: Vec<State>,
     parts: CollectorParts,
-    layout: LayoutCache,
+    layout: SharedLayout,
 }
 
 /// Reads the run's states and returns the [`Painter`] that draws its events. `details` selects extra text rows.
@@ -59,15 +59,19 @@ pub(in crate::figure) fn new_painter(
     }
     merge_events(finished_run.events, containers.events);
     reserve_rows(&mut model, &states);
-    let parts = used_parts(&states, finished_run.options);
+    let mut parts = used_parts(&states, finished_run.options);
+    // A challenge can start with an idle collector, which must not appear only after the reader's first move.
+    if finished_run.appearance.always_shows_collector && !parts.shows_queues() {
+        parts.lanes = [true, true, false, true];
+    }
     states
         .iter_mut()
         .for_each(|state| parts.clear_hidden_parts(state));
     Ok(StoryPainter {
         parts,
+        layout: SharedLayout::new(&model),
         model,
         states,
-        layout: LayoutCache::default(),
     })
 }
 
@@ -182,9 +186,7 @@ impl StoryPainter {
     fn scene(&self, viewport: Viewport, lang: Lang) -> Scene<'_> {
         Scene {
             model: &self.model,
-            layout: self
-                .layout
-                .get(&self.model, self.parts, viewport, &Arrangement::default()),
+            layout: self.layout.get(&self.model, self.parts, viewport),
             overlays: Overlays::default(),
             lang,
         }
@@ -220,6 +222,10 @@ impl StoryPainter {
 }
 
 impl Painter for StoryPainter {
+    fn shared_layout(&self) -> Option<&SharedLayout> {
+        Some(&self.layout)
+    }
+
     fn key_frames(&self, events: &[KeyEvent]) -> Vec<usize> {
         let is_visible = |event: &KeyEvent| event.name != "queued" || self.parts.shows_queues();
         (0..events.len())

@@ -125,7 +125,7 @@ impl Layout {
 
         let count = replica_set_count.unwrap_or(0);
         let columns = match is_wide {
-            true => ((panel.width / MIN_REPLICA_SET_WIDTH) as usize).min(count.max(2)),
+            true => ((panel.width / MIN_REPLICA_SET_WIDTH) as usize).min(count.max(3)),
             false => 1,
         };
         let (spacing, lines) = if is_wide { (12.0, 3.0) } else { (4.0, 2.0) };

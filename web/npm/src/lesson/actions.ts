@@ -1,7 +1,7 @@
 // What the reader can do to the things in a picture: cards that stay open, and menus that open on a click.
 import { button, create, showBeside } from "../dom.js";
 import type { Pictures } from "./pictures.js";
-import { type Box, place } from "./placement.js";
+import { type Box, badgeCorner, place } from "./placement.js";
 import { plain } from "./script.js";
 import { richText } from "./text.js";
 import type { RichText } from "./types.js";
@@ -10,6 +10,7 @@ import type { RichText } from "./types.js";
 const MAX_BADGES = 40;
 /** In square pixels. A larger rectangle is taken to be a frame around other things. */
 const MIN_FRAME_AREA = 30_000;
+const MENU_GAP = 12;
 
 /** An option of a choice, or a move in a challenge. */
 export interface Action {
@@ -58,12 +59,13 @@ export class Actions {
     if (this.#crowded.width !== overlay.clientWidth)
       this.#crowded = { width: overlay.clientWidth, subjects: new Set() };
     const subjects = [...new Set(this.#actions.map(({ on }) => on))];
+    const texts = [...this.#pictures.element.querySelectorAll("text")].map((text) => this.#boxOf(text));
     const placed = subjects.filter((subject) => {
       const control = this.#pictures.control(subject);
       if (!control) return false;
       if (this.#asCards && this.#placeCard(control, subject)) return true;
       if (subjects.length <= MAX_BADGES) {
-        const { x, y } = this.#boxOf(control);
+        const { x, y } = badgeCorner(this.#boxOf(control), texts);
         const badge = create("span", { class: "badge", "aria-hidden": "true" });
         badge.style.inset = `${y}px auto auto ${x}px`;
         overlay.append(badge);
@@ -157,6 +159,12 @@ export class Actions {
     this.#menu = menu;
     this.#pictures.element.after(menu);
     showBeside(menu, control, true);
+    // The goals are to the right of the picture, and must stay visible.
+    const { left, right, width } = menu.getBoundingClientRect();
+    const limit = this.#pictures.element.getBoundingClientRect().right;
+    const leftOfControl = control.getBoundingClientRect().left - width - MENU_GAP;
+    const target = leftOfControl >= 0 ? leftOfControl : limit - width;
+    if (right > limit && target >= 0) menu.style.translate = `${target - left}px`;
     buttons[0]?.focus({ preventScroll: true });
   }
 }

@@ -10,6 +10,7 @@ export interface Box {
 export type Side = "right" | "left" | "below" | "above" | "inside";
 
 const GAP = 14;
+const BADGE = { width: 22, height: 14 };
 
 const overlap = (a: Box, b: Box) =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
@@ -48,4 +49,14 @@ export function place(
   return candidates
     .filter((box) => overlap(box, space) > width * height - 1 && cost(box) < 0.02 * width * height)
     .sort((a, b) => cost(a) - cost(b))[0];
+}
+
+/** The position for a badge on the corner of `anchor` at which it covers the least of `texts`. */
+export function badgeCorner(anchor: Box, texts: readonly Box[]): Box {
+  const [left, right] = [anchor.x - 5, anchor.x + anchor.width + 5 - BADGE.width];
+  const rows = [anchor.y - 6, anchor.y + anchor.height + 6 - BADGE.height];
+  const corners = rows.flatMap((y) => [left, right].map((x) => ({ x, y, ...BADGE })));
+  // The box of a text is taller than its letters, so a slight overlap does not count.
+  const cost = (box: Box) => Math.floor(texts.reduce((sum, text) => sum + overlap(box, text), 0) / 20);
+  return corners.reduce((best, corner) => (cost(corner) < cost(best) ? corner : best));
 }

@@ -99,11 +99,9 @@ impl Scene<'_> {
             builder.bottom(),
             is_builder_active,
         );
-        for lane_layout in layout
-            .lane_layouts
-            .iter()
-            .filter(|lane_layout| matches!(lane_layout.lane, Lane::AttemptToDelete | Lane::AttemptToOrphan))
-        {
+        for lane_layout in layout.lane_layouts.iter().filter(|lane_layout| {
+            layout.is_column && matches!(lane_layout.lane, Lane::AttemptToDelete | Lane::AttemptToOrphan)
+        }) {
             draw_arrow(
                 lane_layout.rect.x + 18.0,
                 lane_layout.rect.bottom(),

@@ -32,6 +32,12 @@ pub(super) struct RoutedEdge {
     route: Route,
 }
 
+impl RoutedEdge {
+    pub(super) fn is_arrowhead_hidden_by(&self, rect: Rect) -> bool {
+        !self.style.is_removed && self.route.is_arrowhead_hidden_by(rect)
+    }
+}
+
 pub(super) fn reference_stroke(ink: Ink, blocks_owner_deletion: bool) -> Stroke {
     Stroke::new(ink, if blocks_owner_deletion { 2.8 } else { 1.3 })
 }

@@ -49,7 +49,7 @@ impl Scene<'_> {
         self.draw_frames(drawing);
         let boxes = self.object_boxes(state);
         let edges = self.route_edges(state, &boxes);
-        let mut occupied_rects = self.draw_requests(state, &boxes, drawing, foreground);
+        let mut occupied_rects = self.draw_requests(state, &boxes, &edges, drawing, foreground);
         self.draw_edges(&edges, drawing);
         self.draw_objects(state, &boxes, drawing);
         occupied_rects.extend(boxes.iter().flatten().map(objects::ObjectBox::outline));

@@ -1,5 +1,6 @@
 //! Draws requests as pills (rounded labels) that travel from their sender to their object.
 
+use super::edges::RoutedEdge;
 use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
@@ -22,6 +23,7 @@ impl Scene<'_> {
         &self,
         state: &State,
         boxes: &[Option<ObjectBox>],
+        edges: &[RoutedEdge],
         drawing: &mut Drawing,
         foreground: &mut Drawing,
     ) -> Vec<Rect> {
@@ -45,16 +47,17 @@ impl Scene<'_> {
                     self.clamp_to_area(centre.x - width / 2.0, centre.y - height / 2.0, width, height);
                 (
                     rect_on_target,
-                    self.find_free_rect(request.target, rect_on_target, boxes, &pills),
+                    self.find_free_rect(request.target, rect_on_target, boxes, edges, &pills),
                 )
             };
             let name_width = (text_width(&sender_name, font_size) + 14.0).ceil();
             // Omit the sender's name from a request drawn above its object, where it would cover the edges
-            // and their labels.
-            let is_above = candidate_rects(name_width + verb_width)
-                .1
-                .is_some_and(|free_rect| free_rect.y < target.y);
-            let (sender_label, sender_width) = if is_from_worker || is_above || !pills.is_empty() {
+            // and their labels, and from one that only fits without it.
+            let lacks_room = match candidate_rects(name_width + verb_width).1 {
+                Some(free_rect) => free_rect.y < target.y,
+                None => candidate_rects(verb_width).1.is_some(),
+            };
+            let (sender_label, sender_width) = if is_from_worker || lacks_room || !pills.is_empty() {
                 ("", 0.0)
             } else {
                 (sender_name.as_str(), name_width)
@@ -136,13 +139,14 @@ impl Scene<'_> {
         Rect::new(x.min(area.right() - width).max(area.x), y, width, height)
     }
 
-    /// A free place next to an object's box. The place is outside the largest area that each box ever covers, so that
+    /// A place next to an object's box that hides no box or arrowhead. The place is outside the largest area that each box ever covers, so that
     /// the pill does not move when an object changes.
     fn find_free_rect(
         &self,
         entity: usize,
         pill: Rect,
         boxes: &[Option<ObjectBox>],
+        edges: &[RoutedEdge],
         pills: &[Rect],
     ) -> Option<Rect> {
         let (graph, Rect { width, height, .. }) = (&self.layout.graph, pill);
@@ -205,7 +209,9 @@ impl Scene<'_> {
                 rect.y
             };
             let path = rect.union(&Rect { y: lowest_y, ..rect });
-            bounds.covers(&path) && occupied_rects.iter().all(|other| !other.intersects(&path))
+            bounds.covers(&path)
+                && occupied_rects.iter().all(|other| !other.intersects(&path))
+                && !edges.iter().any(|edge| edge.is_arrowhead_hidden_by(rect))
         })
     }
 

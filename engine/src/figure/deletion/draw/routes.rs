@@ -122,11 +122,15 @@ impl Route {
                 covered += step;
             }
         }
+        5.0 * covered > length || self.is_arrowhead_hidden_by(rect)
+    }
+
+    pub(super) fn is_arrowhead_hidden_by(&self, rect: Rect) -> bool {
         let tip = self.sample_points().last().unwrap_or_default();
         let mut head = self
             .sample_points()
             .filter(|point| (point.x - tip.x).hypot(point.y - tip.y) <= STEM_LENGTH);
-        5.0 * covered > length || head.any(|point| rect.expanded(3.0).contains(point))
+        head.any(|point| rect.expanded(3.0).contains(point))
     }
 
     /// If `at_start` is set, the point at the fraction `t` of the first curve, measured from its start. Otherwise, the

@@ -89,6 +89,14 @@ impl Scene<'_> {
             group.text(idle_label.size(font_size).right());
         }
 
+        // A decision says least once the request that follows from it is listed, so it is the first line to go.
+        let mut lines = lines;
+        if lines.len() > self.max_visible_lines() {
+            let is_decision = |line: &OperationLine| line.verb.is_empty() && line.result.is_empty();
+            if let Some(index) = lines[..lines.len() - 1].iter().position(is_decision) {
+                lines.remove(index);
+            }
+        }
         let first_visible = lines.len().saturating_sub(self.max_visible_lines());
         for (index, line) in lines.iter().enumerate().skip(first_visible) {
             let top = header.bottom() - 1.0 + (index - first_visible) as f64 * layout.line_height;

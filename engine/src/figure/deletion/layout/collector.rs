@@ -79,7 +79,7 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     /// The position of the title, if it fits.
     pub title_position: Option<Point>,
     pub lane_layouts: Vec<LaneLayout>,
-    /// The graph builder's place, between `graphChanges` and the other queues. Only the column layout has it.
+    /// The graph builder's place, between `graphChanges` and the other queues. The workbench's rows omit it.
     pub graph_builder: Option<Rect>,
     pub worker: Option<Rect>,
 }
@@ -109,7 +109,7 @@ impl CollectorLayout {
             let width = (0.35 * viewport.width).clamp(SHORT_PANEL_WIDTH, 400.0).floor();
             area.width -= width + 6.0;
             let x = content.right() - width;
-            layout.place_rows(Rect { x, width, ..content }, 3.0);
+            layout.place_rows(Rect { x, width, ..content }, 3.0, false);
             layout.panel.y += ((content.height - layout.panel.height) / 2.0).max(0.0).floor();
         } else if is_wide && parts.shows_queues() && !parts.collector_only {
             let width = (0.3 * viewport.width)
@@ -122,7 +122,11 @@ impl CollectorLayout {
                 ..content
             });
         } else {
-            layout.place_rows(content, if content.height > 0.0 { 7.0 } else { 4.0 });
+            layout.place_rows(
+                content,
+                if content.height > 0.0 { 7.0 } else { 4.0 },
+                has_height && !viewport.interactive,
+            );
             layout.is_below_graph = true;
             area.height = (area.height - layout.panel.height - 6.0).max(0.0);
         }
@@ -136,7 +140,8 @@ impl CollectorLayout {
         }
     }
 
-    fn place_rows(&mut self, content: Rect, padding: f64) {
+    /// With `is_lesson`, the rows include the graph builder and more of the worker's lines, which captions refer to.
+    fn place_rows(&mut self, content: Rect, padding: f64, is_lesson: bool) {
         let is_spacious = content.height >= 560.0 || self.parts.collector_only;
         (self.item_height, self.line_height) = (self.font_size + 6.0, self.font_size + 5.0);
         let (width, indent) = (
@@ -151,7 +156,13 @@ impl CollectorLayout {
             Lane::AbsentOwnerCache,
         ] {
             if lane == Lane::AbsentOwnerCache && self.parts.shows_queues() {
-                let line_count = if is_spacious { 4.0 } else { 2.0 };
+                let line_count = if is_spacious {
+                    4.0
+                } else if is_lesson {
+                    3.0
+                } else {
+                    2.0
+                };
                 let worker = Rect::new(
                     padding,
                     y,
@@ -170,6 +181,10 @@ impl CollectorLayout {
                     rect,
                 });
                 y = rect.bottom() + 2.0;
+                if lane == Lane::GraphChanges && is_lesson {
+                    self.graph_builder = Some(Rect::new(rect.x, y - 3.0, rect.width, self.line_height));
+                    y += self.line_height - 3.0;
+                }
             }
         }
         self.panel = Rect {

@@ -4,16 +4,19 @@
 //! choice. The option without steps is the *main option*, and continues with the next step. The top-level steps are
 //! the *main line*.
 
+mod seek;
+
 use super::action::{UserAction, parse_duration_field};
 use super::cursor::Cursor;
 use super::error::{check_length, not_allowed_error, one_of_error, requires_error, unknown_name_error};
 use super::format::{OptionSpec, StepSpec, VariantSpec};
 use super::goal::{Goal, read_expectations};
-use super::pattern::{EventOrTime, Pattern};
+use super::pattern::EventOrTime;
 use super::{LessonError, Prediction, Text};
 use crate::figure::{FigureError, Moment};
-use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Expectation;
+use seek::{moments_following, seek_to_event};
 use std::rc::Rc;
 
 /// The limit on the steps of all branches together.
@@ -110,7 +113,18 @@ pub(super) fn resolve(
     if has_challenge {
         resolver.link_exits(&exits);
     }
+    share_layouts(&resolver.result.scenes);
     Ok(resolver.result)
+}
+
+/// Gives the variants and side branches of each step of the main line the layout of its first variant.
+fn share_layouts(scenes: &[Scene]) {
+    for scenes in scenes.chunk_by(|_, later| later.step.is_none()) {
+        let leader = scenes[0].cursors[0].story_and_moments().0;
+        for cursor in scenes.iter().flat_map(|scene| &scene.cursors) {
+            cursor.story_and_moments().0.follow_layout_of(leader);
+        }
+    }
 }
 
 impl Resolver<'_> {
@@ -127,7 +141,7 @@ impl Resolver<'_> {
             let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
             let text = (spec.caption.clone().xor(spec.question.clone()))
                 .ok_or_else(|| one_of_error(&field, "say, ask"))?;
-            let mut variant = self.advance_cursors(&field, spec, &mut state.cursors)?;
+            let (mut variant, mut moments) = self.advance_cursors(&field, spec, &mut state.cursors)?;
             let question_variant = variant.unwrap_or(0);
             if let Some(goals) = &spec.goals {
                 state.goals =
@@ -143,9 +157,13 @@ impl Resolver<'_> {
                 Prediction::from_step(&field, spec, &question_cursor, &mut self.result.warnings)?;
             if prediction.is_some() {
                 variant = Some(question_variant);
+                // The picture must not show events that the question is about.
+                if moments[question_variant] != state.cursors[question_variant].moment {
+                    moments = moments_following(question_variant, &state.cursors);
+                }
             }
             self.link_exits(&exits);
-            let scene = self.push_scene(field, text, index, &mut state)?;
+            let scene = self.push_scene(field, text, index, &moments, &mut state)?;
             (
                 self.result.scenes[scene].variant,
                 self.result.scenes[scene].prediction,
@@ -192,12 +210,10 @@ impl Resolver<'_> {
         for (step, index) in event_indexes.into_iter().enumerate() {
             let event = &story.events()[index];
             state.cursors[0].moment = Moment::at_event(index);
-            state.cursors[1..]
-                .iter_mut()
-                .for_each(|cursor| advance_to_just_before(cursor, event.time));
+            let moments = moments_following(0, &state.cursors);
             self.link_exits(&exits);
             let text = Text::literal(|lang| event.caption(lang).to_owned());
-            exits = vec![self.push_scene("lesson".to_owned(), text, step, &mut state)?];
+            exits = vec![self.push_scene("lesson".to_owned(), text, step, &moments, &mut state)?];
         }
         Ok(exits)
     }
@@ -207,6 +223,7 @@ impl Resolver<'_> {
         field: String,
         text: Text,
         step: usize,
+        moments: &[Moment],
         state: &mut StepState,
     ) -> Result<usize, LessonError> {
         if self.result.scenes.len() == MAX_STEPS {
@@ -214,10 +231,12 @@ impl Resolver<'_> {
                 tr!(lang, lesson_too_many_steps, max = MAX_STEPS)
             }));
         }
+        let cursors = state.cursors.iter_mut().zip(moments);
+        let cursors = cursors.map(|(cursor, &moment)| cursor.show(moment)).collect();
         self.result.scenes.push(Scene {
             text,
             step: (state.depth == 0).then_some(step),
-            cursors: state.cursors.clone(),
+            cursors,
             variant: None,
             goals: state.goals.clone(),
             prediction: None,
@@ -226,7 +245,6 @@ impl Resolver<'_> {
             return_scene: None,
             field,
         });
-        state.cursors.iter_mut().for_each(Cursor::reset_animation);
         Ok(self.result.scenes.len() - 1)
     }
 
@@ -330,27 +348,27 @@ impl Resolver<'_> {
         Ok(cursor)
     }
 
-    /// Moves the cursors to a step's `at`. Returns the variant that the step names.
+    /// Moves the cursors to a step's `at`. Returns the variant that the step names, and the moment that each shows.
     fn advance_cursors(
         &self,
         field: &str,
         spec: &StepSpec,
         cursors: &mut [Cursor],
-    ) -> Result<Option<usize>, LessonError> {
+    ) -> Result<(Option<usize>, Vec<Moment>), LessonError> {
         let lookup = spec
             .variant
             .as_ref()
             .map(|name| self.find_variant(format!("{field}.in"), name));
         let variant = lookup.transpose()?;
-        match (&spec.at, spec.nth) {
+        let moments = match (&spec.at, spec.nth) {
             (Some(EventOrTime::Event(pattern)), nth) => {
-                seek_to_event(field, pattern, nth.map_or(1, usize::from), variant, cursors)?;
+                seek_to_event(field, pattern, nth.map_or(1, usize::from), variant, cursors)?
             }
             (_, Some(_)) => return Err(requires_error(format!("{field}.nth"), "at: EVENT")),
             (Some(EventOrTime::Time(text)), None) => {
                 let field = format!("{field}.at");
                 let time = Time::START + parse_duration_field(field.clone(), text)?;
-                for cursor in cursors {
+                for cursor in cursors.iter_mut() {
                     let now = cursor.event().time;
                     if now > time {
                         return Err(LessonError::new(field, |lang| {
@@ -361,10 +379,11 @@ impl Resolver<'_> {
                         .wait_until(time)
                         .map_err(|error| error.with_default_field(&field))?;
                 }
+                cursors.iter().map(|cursor| cursor.moment).collect()
             }
-            (None, None) => {}
-        }
-        Ok(variant)
+            (None, None) => cursors.iter().map(|cursor| cursor.animation_start).collect(),
+        };
+        Ok((variant, moments))
     }
 
     fn find_variant(&self, field: String, name: &str) -> Result<usize, LessonError> {
@@ -373,61 +392,5 @@ impl Resolver<'_> {
         }
         let names = || self.variants.iter().map(|variant| variant.name.as_str());
         (names().position(|known| known == name)).ok_or_else(|| unknown_name_error(&field, name, names()))
-    }
-}
-
-/// Moves each variant, or just `only_variant`, to its `nth` next matching event. Variants that are excluded or have
-/// no such event advance to just before the latest of those events.
-fn seek_to_event(
-    field: &str,
-    pattern: &Pattern,
-    nth: usize,
-    only_variant: Option<usize>,
-    cursors: &mut [Cursor],
-) -> Result<(), LessonError> {
-    let (mut latest_time, mut unmatched_variants) = (None, Vec::new());
-    for (index, cursor) in cursors.iter_mut().enumerate() {
-        let events = cursor.story.events();
-        // Search after the shown event, but include that event if it is `start` or `end`, because several steps can
-        // match those.
-        let start_index = match cursor.moment == Moment::default() {
-            true => 0,
-            false => (cursor.moment.event + 1).min(events.len() - 1),
-        };
-        let found = (start_index..events.len())
-            .filter(|&event_index| pattern.matches(&events[event_index]))
-            .nth(nth - 1);
-        match found.filter(|_| only_variant.is_none_or(|only_variant| only_variant == index)) {
-            Some(event_index) => {
-                (cursor.moment, latest_time) = (
-                    Moment::at_event(event_index),
-                    latest_time.max(Some(events[event_index].time)),
-                )
-            }
-            None => unmatched_variants.push(index),
-        }
-    }
-    let Some(latest_time) = latest_time else {
-        let cursor = &cursors[only_variant.unwrap_or(0)];
-        let (earlier_events, later_events) = cursor.story.events().split_at(cursor.moment.event + 1);
-        return Err(cursor.not_found_error(pattern, format!("{field}.at"), earlier_events, later_events));
-    };
-    unmatched_variants
-        .into_iter()
-        .for_each(|index| advance_to_just_before(&mut cursors[index], latest_time));
-    Ok(())
-}
-
-/// Stops just before `time`, so that later steps can still match the events at that time.
-fn advance_to_just_before(cursor: &mut Cursor, time: Time) {
-    let preceding_index = cursor.story.events().iter().rposition(|event| event.time < time);
-    if let Some(preceding_index) =
-        preceding_index.filter(|&preceding_index| preceding_index > cursor.moment.event)
-    {
-        cursor.moment = Moment::at_event(preceding_index);
-    }
-    // Also advance this variant's clock, so that its countdowns and Lease ages keep pace with the other variants.
-    if cursor.moment != cursor.story.last_moment() && time - cursor.event().time > Duration::from_secs(1) {
-        cursor.moment = cursor.story.moment_at(Time(time.0 - 1));
     }
 }

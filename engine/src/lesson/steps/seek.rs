@@ -1,0 +1,79 @@
+//! Moves the variants of a lesson to a step's event, and finds the moment that each one shows.
+//!
+//! A cursor marks where the search for the next event starts. It can be earlier than the picture, because all variants
+//! show the same time although a later step can still refer to any event at that time.
+
+use crate::figure::Moment;
+use crate::lesson::LessonError;
+use crate::lesson::cursor::Cursor;
+use crate::lesson::pattern::Pattern;
+use kubeloupe_core::object::{Duration, Time};
+
+/// Moves each variant, or just `only_variant`, to its `nth` next matching event, and returns the moments to show.
+/// Variants that are excluded or have no such event advance to just before the latest of those events.
+pub(super) fn seek_to_event(
+    field: &str,
+    pattern: &Pattern,
+    nth: usize,
+    only_variant: Option<usize>,
+    cursors: &mut [Cursor],
+) -> Result<Vec<Moment>, LessonError> {
+    let matches = Vec::from_iter(cursors.iter().map(|cursor| find_event(cursor, pattern, nth)));
+    let target = |index: usize| matches[index].filter(|_| only_variant.is_none_or(|only| only == index));
+    let times =
+        (0..cursors.len()).filter_map(|index| Some(cursors[index].story.event_at(target(index)?).time));
+    let Some(time) = times.max() else {
+        let cursor = &cursors[only_variant.unwrap_or(0)];
+        let (earlier_events, later_events) = cursor.story.events().split_at(cursor.moment.event + 1);
+        return Err(cursor.not_found_error(pattern, format!("{field}.at"), earlier_events, later_events));
+    };
+    let shown_moments = cursors.iter_mut().enumerate().map(|(index, cursor)| {
+        match target(index) {
+            Some(moment) => cursor.moment = moment,
+            None => advance_to_just_before(cursor, time),
+        }
+        let simultaneous_match = matches[index].filter(|&moment| cursor.story.event_at(moment).time == time);
+        simultaneous_match.unwrap_or_else(|| moment_at_time(cursor, time))
+    });
+    Ok(shown_moments.collect())
+}
+
+/// The moments that show every variant at the time of the cursor of `leader`.
+pub(super) fn moments_following(leader: usize, cursors: &[Cursor]) -> Vec<Moment> {
+    let time = cursors[leader].event().time;
+    let mut moments = Vec::from_iter(cursors.iter().map(|cursor| moment_at_time(cursor, time)));
+    moments[leader] = cursors[leader].moment;
+    moments
+}
+
+/// The state after all steps up to `time`. A variant that is shown at its end stays there.
+fn moment_at_time(cursor: &Cursor, time: Time) -> Moment {
+    match cursor.moment == cursor.story.last_moment() && cursor.event().time <= time {
+        true => cursor.moment,
+        false => cursor.story.moment_at(time),
+    }
+}
+
+fn find_event(cursor: &Cursor, pattern: &Pattern, nth: usize) -> Option<Moment> {
+    let events = cursor.story.events();
+    // Search after the cursor's event, but include that event if it is `start` or `end`, because several steps can
+    // match those.
+    let start_index = match cursor.moment == Moment::default() {
+        true => 0,
+        false => (cursor.moment.event + 1).min(events.len() - 1),
+    };
+    let mut matches = (start_index..events.len()).filter(|&index| pattern.matches(&events[index]));
+    matches.nth(nth - 1).map(Moment::at_event)
+}
+
+/// Stops just before `time`, so that later steps can still match the events at that time.
+fn advance_to_just_before(cursor: &mut Cursor, time: Time) {
+    let preceding_index = cursor.story.events().iter().rposition(|event| event.time < time);
+    if let Some(preceding_index) = preceding_index.filter(|&index| index > cursor.moment.event) {
+        cursor.moment = Moment::at_event(preceding_index);
+    }
+    // Also advance this variant's clock, from which an option's actions are timed.
+    if cursor.moment != cursor.story.last_moment() && time - cursor.event().time > Duration::from_secs(1) {
+        cursor.moment = cursor.story.moment_at(Time(time.0 - 1));
+    }
+}
