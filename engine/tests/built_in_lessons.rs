@@ -1,6 +1,9 @@
 //! The lessons in `www/lessons`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
 
+use crate::common::source;
 use crate::lesson_scenes::{array_items, plain_text, read_script};
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::read_tree;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::fs;
@@ -34,7 +37,16 @@ fn built_in_lessons_agree_with_the_simulation() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap();
         let mut report = |problem: String| problems.push(format!("{name}: {problem}"));
-        let script = read_script(&fs::read_to_string(&path).unwrap());
+        let text = fs::read_to_string(&path).unwrap();
+        let (script, tree) = (
+            read_script(&text),
+            read_tree(source(&text), Limits::default()).unwrap(),
+        );
+        check_assertions(
+            &tree["lesson"]["steps"],
+            tree["lesson"]["variants"].is_array(),
+            &mut report,
+        );
         let review = script.review(En).unwrap();
         for check in review.checks.iter().filter(|check| !check.ok) {
             report(format!("{}: {}", check.field, check.message));
@@ -104,6 +116,25 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
     for line in array_items(&lesson["challenge"]["solution"]).map(plain_text) {
         if line.contains('{') {
             report(format!("the solution needs typed JSON: {line}"));
+        }
+    }
+}
+
+/// Checks that each step has an assertion if it is beside several runs, or if it states a number.
+fn check_assertions(steps: &Value, has_variants: bool, report: &mut dyn FnMut(String)) {
+    const NUMBERS: [&str; 10] = [
+        "twice", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
+    ];
+    for step in array_items(steps) {
+        let text = step.get("say").unwrap_or(&step["ask"])["en"].as_str().unwrap();
+        let prose = text.split('`').step_by(2).collect::<String>().to_lowercase();
+        let mut words = prose.split(|character: char| !character.is_alphabetic());
+        let has_number = prose.contains(char::is_numeric) || words.any(|word| NUMBERS.contains(&word));
+        if (has_variants || has_number) && step["assert"][0].is_null() {
+            report(format!("needs an assertion: {text}"));
+        }
+        for option in array_items(&step["options"]) {
+            check_assertions(&option["steps"], has_variants, report);
         }
     }
 }

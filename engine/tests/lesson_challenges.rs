@@ -30,7 +30,7 @@ lesson:
 const REMOVE_FINALIZERS: &str = r#"kubectl patch cm db --type=merge -p '{"metadata":{"finalizers":null}}'"#;
 
 /// Starts the challenge of a lesson. An [`Exercise`] is a challenge in progress.
-fn start_exercise(lesson_yaml: &str) -> Exercise {
+pub(crate) fn start_exercise(lesson_yaml: &str) -> Exercise {
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
     read_script(lesson_yaml).exercise("en", layout).unwrap().unwrap()
 }
@@ -40,7 +40,7 @@ fn parse_turn(json: String) -> Value {
 }
 
 /// Submits each input, and returns the last turn.
-fn play(exercise: &mut Exercise, inputs: &[&str]) -> Value {
+pub(crate) fn play(exercise: &mut Exercise, inputs: &[&str]) -> Value {
     parse_turn(
         inputs
             .iter()
@@ -50,7 +50,7 @@ fn play(exercise: &mut Exercise, inputs: &[&str]) -> Value {
     )
 }
 
-fn tone_and_message(turn: &Value) -> String {
+pub(crate) fn tone_and_message(turn: &Value) -> String {
     format!(
         "{}: {}",
         turn["message"]["tone"].as_str().unwrap(),

@@ -11,6 +11,7 @@ mod kubectl;
 mod lesson_challenges;
 mod lesson_mistakes;
 mod lesson_scenes;
+mod lesson_search;
 mod lessons;
 mod nodes_picture;
 mod session;

@@ -43,6 +43,7 @@ lesson:
     - say:
         en: This is a small web app. The two arrows that point up are *owner references*, from a *dependent* to its *owner*. Delete the Deployment.
         zh: 这是一个小型 Web 应用。两个向上的箭头是*属主引用*，从*依赖对象*指向它的*属主*。请删除 Deployment。
+      assert: [{ has: [{ ref: "* *", count: 2, without: { metadata: { ownerReferences: [] } } }] }]
       options:
         - label: { en: Delete it, zh: 删除它 }
           on: Deployment shop/web
@@ -80,6 +81,7 @@ lesson:
       say:
         en: Now the Pod's owner is gone, so the collector deletes the Pod. It is Terminating while its containers stop, for up to 30 seconds.
         zh: 现在 Pod 的属主也消失了，垃圾收集器接着删除 Pod。容器停止期间，它处于 Terminating 状态，最长 30 秒。
+      assert: [{ happens: removed Pod shop/web-1-a, at: 30s..31s }]
       options:
         - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
     - at: removed Pod shop/web-1-a
@@ -175,11 +177,17 @@ lesson:
         why:
           en: Leave that to the garbage collector.
           zh: 这件事应该交给垃圾收集器。
+      - say: { en: You leave the Service alone after that, zh: 此后你不再改动 Service }
+        never: request Service shop/web
+        after: request Deployment shop/web (delete)
+        why:
+          en: Deleting the Deployment has to be enough. Give the Service its owner first.
+          zh: 只删除 Deployment 就必须足够。请先给 Service 添加属主。
       - say: { en: The claim is kept, zh: PVC 得以保留 }
         keeps: [PersistentVolumeClaim shop/data]
         why:
-          en: A claim is deleted with its owner, like any other dependent.
-          zh: PVC 和其他依赖对象一样，会随属主一起被删除。
+          en: The claim is gone. It survives the Deployment only if it no longer has that owner.
+          zh: PVC 已经消失。只有不再以这个 Deployment 为属主，它才能在 Deployment 删除后保留下来。
     hint:
       en: Select an object to see what you can do with it. One object needs an owner, and another must lose one.
       zh: 选择一个对象，查看可以对它做什么。一个对象需要添加属主，另一个则需要移除属主。

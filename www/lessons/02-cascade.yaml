@@ -59,18 +59,24 @@ lesson:
     - say:
         en: Here are three copies of one app, whose Pod takes 30 seconds to stop. Delete each Deployment with a different `--cascade` option.
         zh: 这是同一个应用的三份副本，其中的 Pod 需要 30 秒才能停止。请分别用不同的 `--cascade` 选项删除各个 Deployment。
+      assert: [{ in: background, happens: removed Pod shop/web-1-a, at: 30s..31s }]
       options:
         # Each variant's own action is the deletion.
         - label: { en: Delete all three, zh: 三个都删除 }
           command: kubectl delete deployment web --cascade=POLICY
     - at: request Deployment shop/web
+      in: background
       say:
         en: Background is kubectl's default. That Deployment is gone at once, while its Pod still runs.
         zh: 后台删除是 kubectl 的默认方式。Deployment 立即消失，而它的 Pod 还在运行。
+      assert:
+        - { happens: removed Deployment shop/web }
+        - { keeps: [Pod shop/web-1-a] }
     - in: foreground
       ask:
         en: The marker `foregroundDeletion`, a *finalizer*, keeps an owner until its dependents are gone. They are deleted in the same way. Which object disappears first?
         zh: '`foregroundDeletion` 这个标记是一个 *Finalizer*，它把属主保留到依赖对象消失为止。依赖对象也以同样的方式删除。哪个对象最先消失？'
+      assert: [{ happens: removed Deployment shop/web, at: ">= 0s", after: removed ReplicaSet shop/web-1 }]
       next: removed
       choices:
         - value: Deployment shop/web
@@ -89,6 +95,7 @@ lesson:
       ask:
         en: The `orphan` finalizer keeps an owner until no object refers to it any more. Which objects will lose an owner reference?
         zh: '`orphan` Finalizer 把属主保留到不再有对象引用它为止。哪些对象会失去属主引用？'
+      assert: [{ happens: removed Deployment shop/web, at: ">= 0s", after: referenceRemoved }]
       all: referenceRemoved
       choices:
         - value: ReplicaSet shop/web-1
@@ -107,30 +114,53 @@ lesson:
       say:
         en: "Orphan: the garbage collector removes the ReplicaSet's reference, and then the finalizer. The Deployment disappears alone."
         zh: 孤立：垃圾收集器先移除 ReplicaSet 的引用，再移除 Finalizer。只有 Deployment 消失了。
+      assert:
+        - { happens: finalizerRemoved Deployment shop/web, after: referenceRemoved }
+        - { keeps: [ReplicaSet shop/web-1, Pod shop/web-1-a] }
     - at: terminating Pod shop/web-1-a
       say:
         en: With background and with foreground deletion, the Pod starts to stop within a second. Neither policy stops it faster.
         zh: 无论后台还是前台删除，Pod 都在一秒内开始停止。哪种策略都不会让它停得更快。
+      assert:
+        - { in: background, happens: terminating Pod shop/web-1-a, at: "< 1s" }
+        - { in: foreground, happens: terminating Pod shop/web-1-a, at: "< 1s" }
     - at: 1s
       in: foreground
       say:
         en: "But the foreground owners are still there. Each waits for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
         zh: "但前台删除的属主都还在。它们各自等待下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
+      assert: [{ never: removed }]
       options:
         - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
     - at: removed Pod shop/web-1-a
       say:
         en: Both Pods stop at the same time. In the background, the Pod outlived its Deployment by 30 seconds.
         zh: 两个 Pod 同时停止。在后台删除中，Pod 比它的 Deployment 多存在了 30 秒。
+      assert:
+        - { in: background, happens: removed Pod shop/web-1-a, at: 30060ms }
+        - { in: foreground, happens: removed Pod shop/web-1-a, at: 30060ms }
+        - { in: background, happens: removed Deployment shop/web, at: 0s }
     - at: removed ReplicaSet shop/web-1
       in: foreground
       say:
         en: "Foreground: nothing blocks the ReplicaSet now, so the collector removes its finalizer. The Deployment is next."
         zh: 前台：ReplicaSet 不再被阻塞，垃圾收集器移除了它的 Finalizer。接下来轮到 Deployment。
+      assert:
+        - { happens: finalizerRemoved ReplicaSet shop/web-1 }
+        - { never: removed Deployment shop/web }
     - at: end
+      in: foreground
       say:
-        en: Only foreground deletion keeps the Deployment until its Pods are gone. Background cleans up afterwards, and orphan leaves them running.
-        zh: 只有前台删除会把 Deployment 保留到 Pod 消失之后。后台删除是事后清理，孤立删除则让 Pod 继续运行。
+        en: Only foreground deletion kept the Deployment until its Pod was gone. Background deletion removed it first, and cleaned up afterwards.
+        zh: 只有前台删除会把 Deployment 保留到它的 Pod 消失为止。后台删除先移除 Deployment，事后再清理。
+      assert:
+        - { happens: removed Deployment shop/web, after: removed Pod shop/web-1-a }
+        - { in: background, happens: removed Deployment shop/web, before: removed Pod shop/web-1-a }
+    - in: orphan
+      say:
+        en: Orphaning deleted nothing but the Deployment. The ReplicaSet and its Pod keep running.
+        zh: 孤立删除只删除了 Deployment，ReplicaSet 和它的 Pod 继续运行。
+      assert: [{ keeps: [ReplicaSet shop/web-1, Pod shop/web-1-a] }]
   challenge:
     task:
       en: You want to debug this Pod with no controller managing it. Remove the Deployment *and* the ReplicaSet, but keep the Pod. Their controllers are running.

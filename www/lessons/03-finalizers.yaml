@@ -31,6 +31,8 @@ lesson:
     - say:
         en: This object stands for a real database. Two controllers have each added a *finalizer* to it, because they must take a backup and remove a DNS record before it goes.
         zh: 这个对象代表一个真实的数据库。两个控制器各给它添加了一个 *Finalizer*，因为在它消失之前，需要先做备份、删除 DNS 记录。
+      assert:
+        - { has: [{ ref: Database *, with: { metadata: { finalizers: [example.com/backup, example.com/dns] } } }] }
       options:
         - label: { en: Delete it, zh: 删除它 }
           on: Database shop/orders
@@ -98,6 +100,9 @@ lesson:
               say:
                 en: The Database is gone at once, 14 seconds before **the backup would have ended**. A finalizer is only a name in a list, and nothing checks its work.
                 zh: Database 立即消失，而**备份还差 14 秒才能完成**。Finalizer 只是列表中的一个名称，没有谁会检查它的工作是否完成。
+              assert:
+                - { happens: removed Database *, at: 6s..7s }
+                - { never: cleanedUp (example.com/backup), at: ">= 0s" }
     - at: request Database shop/orders (delete)
       ask:
         en: The forced request succeeds and changes nothing. The backup needs the password in the Secret, which has no finalizer. Which object disappears first?
@@ -125,6 +130,7 @@ lesson:
       say:
         en: "Only now is the Secret collected. Deletion has three stages: mark, clean up, remove. There is no timeout, so a finalizer without a controller stays forever."
         zh: 直到这时，Secret 才被回收。删除分三个阶段：标记、清理、移除。整个过程没有超时，所以没有控制器处理的 Finalizer 会一直留着。
+      assert: [{ happens: removed Secret *, after: removed Database * }]
   challenge:
     task:
       en: The DNS controller was uninstalled, and you have already removed the record yourself. Get rid of the Database without skipping its backup.

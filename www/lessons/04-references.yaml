@@ -37,6 +37,8 @@ lesson:
     - say:
         en: Two custom resources of kind App own the ConfigMap together. The Secret belongs to `green` alone. Delete `green`.
         zh: 两个 App（一种自定义资源）共同拥有这个 ConfigMap，Secret 则只属于 `green`。请删除 `green`。
+      assert:
+        - { has: [{ ref: ConfigMap *, with: { metadata: { ownerReferences: [{ name: blue }, { name: green }] } } }] }
       options:
         - label: { en: Delete it, zh: 删除它 }
           on: App shop/green
@@ -161,8 +163,8 @@ lesson:
       - say: { en: The Secret still exists, zh: Secret 仍然存在 }
         keeps: [Secret shop/token]
         why:
-          en: The Secret still referred to `green` when you deleted that App.
-          zh: 你删除 `green` 时，Secret 还引用着它。
+          en: The Secret is gone. It survives `green` only if its reference is removed first.
+          zh: Secret 已经消失。只有先移除它的引用，它才能在 `green` 删除后保留下来。
       - say: { en: You do not patch or delete the ConfigMap, zh: 没有直接修改或删除 ConfigMap }
         never: request ConfigMap *
         why: &onlyApps

@@ -92,6 +92,9 @@ lesson:
       ask:
         en: "`green` itself goes into `attemptToOrphan`. Its worker has two things to remove. Which must go first, if `theme` is to survive?"
         zh: 这次是 `green` 自己进入 `attemptToOrphan`。工作线程要移除两样东西。要让 `theme` 保留下来，必须先移除哪一个？
+      assert:
+        - { happens: referenceRemoved ConfigMap shop/theme, at: ">= 0s" }
+        - { happens: finalizerRemoved App shop/green, at: ">= 0s" }
       count: referenceRemoved ConfigMap shop/theme
       before: finalizerRemoved App shop/green
       choices:
@@ -129,6 +132,7 @@ lesson:
       say:
         en: The worker's GET for `red` returns 404. Only the builder may change the graph, so the worker sends it an event that says `red` is absent.
         zh: 工作线程对 `red` 的 GET 返回了 404。只有图构建器才能修改图，所以工作线程给它发送一个事件，说明 `red` 不存在。
+      assert: [{ happens: virtualNode App shop/red (removed), at: ">= 0s" }]
     - at: removed ConfigMap shop/stray
       say:
         en: The usual loop deletes `stray`. The collector never scans for garbage. Events update the graph, the graph suggests candidates, and workers verify them.
@@ -160,22 +164,29 @@ lesson:
         expect:
           - { ref: ConfigMap shop/page, fate: deleted }
           - { ref: Secret shop/token, fate: deleted }
-      - say: { en: "You do not delete `page` yourself", zh: "没有亲手删除 `page`" }
-        never: request ConfigMap shop/page (delete)
+      - say: { en: You delete nothing yourself, zh: 你不亲自删除任何对象 }
+        never: request (delete)
+        at: "> 2s"
         why:
           en: A real cluster could have thousands of such leftovers. Make the collector find them.
           zh: 真实集群中这样的遗留对象可能成千上万。请让垃圾收集器自己找到它们。
       - say: { en: "`theme` still exists", zh: "`theme` 仍然存在" }
         keeps: [ConfigMap shop/theme]
         why:
-          en: "`theme` also referred to a deleted App. Only the stale graph was keeping it."
-          zh: "`theme` 引用的 App 也已被删除，之前留住它的只是那张过时的图。"
+          en: "`theme` is gone. It also refers to a deleted App, so it is safe only without that reference."
+          zh: "`theme` 已经消失。它同样引用了一个已删除的 App，所以只有去掉那个引用才安全。"
     hint:
       en: A worker asks the API server about an owner whose node is virtual. When would both Apps be virtual? Protect `theme` before that, and be patient afterwards.
       zh: 属主的节点是虚拟节点时，工作线程会向 API 服务器核实。什么时候两个 App 都会变成虚拟节点？在那之前先保护好 `theme`，之后还要耐心等待。
     why:
-      en: In the rebuilt graph, `blue` is virtual. The workers give the broken watch 30 seconds, and then look it up. Before Kubernetes 1.32, they would wait indefinitely.
-      zh: 在重建的图中，`blue` 是虚拟节点。工作线程等待中断的监视 30 秒，然后开始查询。在 Kubernetes 1.32 之前，它们会无限等待下去。
+      en: The collector checks an object when an event gives it a reason to, and then asks the API server about the owners. It never scans for garbage.
+      zh: 只有事件给出了理由，垃圾收集器才会检查一个对象，并向 API 服务器查询它的属主。它从不扫描垃圾。
+    endings:
+      - happens: virtualNode App shop/blue (removed)
+        after: fault (restartControllers)
+        say:
+          en: In the rebuilt graph, `blue` is virtual. The workers give the broken watch 30 seconds, and then look it up. Before Kubernetes 1.32, they would wait indefinitely.
+          zh: 在重建的图中，`blue` 是虚拟节点。工作线程等待中断的监视 30 秒，然后开始查询。在 Kubernetes 1.32 之前，它们会无限等待下去。
     right:
       - - kubectl patch configmap theme -n shop --type=merge -p '{"metadata":{"ownerReferences":[]}}'
         - restart

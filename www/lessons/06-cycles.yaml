@@ -170,10 +170,13 @@ lesson:
       - say: { en: The ClusterRole still exists, zh: ClusterRole 仍然存在 }
         keeps: [ClusterRole reader]
         why:
-          en: That unblocks the App, but the other teams have lost their permissions.
-          zh: App 确实不再被阻塞，但其他团队也失去了权限。
-      - say: { en: The cause is removed, zh: 根源已消除 }
-        happens: referenceRemoved ClusterRole reader
+          en: The other teams have lost their permissions. Only the reference had to go.
+          zh: 其他团队失去了权限。需要去掉的只是那个引用。
+      - say: { en: The ClusterRole has no invalid reference, zh: ClusterRole 没有无效的引用 }
+        has: [{ ref: ClusterRole reader, with: { metadata: { ownerReferences: [] } } }]
+        hint:
+          en: The App is gone, but the ClusterRole still refers to a namespaced owner. The collector reports that reference as invalid on every check.
+          zh: App 已经消失，但 ClusterRole 仍然引用着一个属于命名空间的属主。垃圾收集器每次检查都会报告这个引用无效。
     hint:
       en: The App waits for a dependent that the collector will never delete. What makes that object a dependent?
       zh: App 在等待一个垃圾收集器永远不会删除的依赖对象。是什么让那个对象成了依赖对象？

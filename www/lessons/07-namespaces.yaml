@@ -51,6 +51,9 @@ lesson:
       ask:
         en: After 5 seconds, the namespace controller starts with the Pods. Since Kubernetes 1.33, it deletes nothing else while one remains. When does it delete the Secret?
         zh: 5 秒后，命名空间控制器先从 Pod 开始删除。从 Kubernetes 1.33 起，只要还有 Pod，它就不删除其他对象。它何时删除 Secret？
+      assert:
+        - { happens: terminating Pod team/db, at: 5s..6s }
+        - { never: terminating, at: ">= 0s", after: terminating Pod team/db, before: removed Pod team/db }
       time: terminating Secret team/token
       choices:
         - value: 5s
@@ -71,6 +74,7 @@ lesson:
     - say:
         en: The namespace's `status.conditions` say `ContentHasNoFinalizers`, although two objects in it have one. While a Pod remains, the conditions report nothing.
         zh: 命名空间的 `status.conditions` 显示 `ContentHasNoFinalizers`，可里面明明有两个对象带着 Finalizer。只要还有 Pod，这些状况就不会报告任何内容。
+      assert: [{ has: [{ ref: "* team/*", count: 2, without: { metadata: { finalizers: [] } } }] }]
       options:
         - label: { en: Wait for the Pod, zh: 等待 Pod 停止 }
     - at: removed Pod team/db
@@ -143,8 +147,8 @@ lesson:
       - say: { en: The volume is kept, zh: 卷得以保留 }
         keeps: [PersistentVolume disk]
         why:
-          en: Only the stuck Pod was keeping the claim, and the volume's reclaim policy was still `Delete`.
-          zh: 之前留住 PVC 的只是那个卡住的 Pod，而卷的回收策略仍然是 `Delete`。
+          en: The volume is being deleted. With the reclaim policy `Delete`, it cannot outlast its claim.
+          zh: 卷正在被删除。回收策略为 `Delete` 时，它无法在 PVC 删除后保留下来。
     hint:
       en: The Pod blocks everything else, including the loss of the data. Change the volume before you free the Pod, and then wait for the controller's next pass.
       zh: Pod 挡住了其余的一切，包括数据丢失。先修改卷，再放行 Pod，然后等待控制器的下一轮处理。

@@ -49,14 +49,19 @@ lesson:
     en: A node loses power. How long until its Pods are evicted?
     zh: 节点断电后，多久才会驱逐它上面的 Pod？
   view: nodes
+  hide: [rateLimiter]
   steps:
     - say:
         en: Two nodes run four Pods. The node controller never contacts a node to check it. It only watches for heartbeats.
         zh: 两个节点上运行着四个 Pod。节点控制器从不主动探测节点，只观察心跳。
+      assert:
+        - { has: [{ ref: Node *, count: 2 }] }
+        - { has: [{ ref: Pod *, count: 4 }] }
     - at: 10s
       say:
         en: As its heartbeat, each kubelet renews a Lease every 10 seconds. The bar shows the time since the last renewal.
         zh: 每个 kubelet 每 10 秒续约一次 Lease，作为心跳。进度条显示距上次续约的时间。
+      assert: [{ has: [{ ref: Lease *, count: 2, with: { spec: { renewTime: "*:00:0*" } } }] }]
       options:
         - label:
             en: Cut the power of `node-1`
@@ -90,12 +95,17 @@ lesson:
         zh: 控制器每 5 秒检查一次，并从看到的最后一次心跳起等待 50 秒。
     - at: podNotReady Pod shop/web
       say:
-        en: The controller cannot tell a dead node from an unreachable one, so it sets Ready to **Unknown**. It also marks the Pods not ready.
-        zh: 控制器无法区分节点是宕机还是失联，因此把 Ready 设为 **Unknown**，并把 Pod 标记为未就绪。
+        en: The controller cannot tell a dead node from an unreachable one, so it sets Ready to **Unknown**, which kubectl prints as NotReady. It also marks the Pods not ready.
+        zh: 控制器分不清节点是宕机还是失联，所以把 Ready 设为 **Unknown**，kubectl 把它显示为 NotReady。它还会把 Pod 标记为未就绪。
     - at: evictionScheduled Pod shop/web
       say:
         en: "The node gets a NoExecute taint. Each ring counts down a Pod's toleration of it: the default 300 seconds for `web`, and 60 for `api`. The toleration of `agent` sets no time."
         zh: 节点被添加 NoExecute 污点。圆环是各 Pod 对它的容忍度倒计时：`web` 是默认的 300 秒，`api` 是 60 秒。`agent` 的容忍度没有设置时间。
+      assert:
+        - { happens: tainted Node node-1, at: 60s..61s }
+        - { happens: evicted Pod shop/api, at: 120s..121s }
+        - { happens: evicted Pod shop/web, at: 360s..361s }
+        - { never: evicted Pod shop/agent, at: ">= 0s" }
     - ask:
         en: If the power stays off, which Pods are evicted?
         zh: 如果一直不恢复供电，哪些 Pod 会被驱逐？
@@ -124,6 +134,7 @@ lesson:
       say:
         en: "`api` has 30 seconds left. The power could still return in time."
         zh: "`api` 还剩 30 秒。现在恢复供电还来得及。"
+      assert: [{ happens: evicted Pod shop/api, at: 120s..121s }]
       options:
         - label:
             en: Restore the power
@@ -146,6 +157,10 @@ lesson:
       ask:
         en: "`web` follows almost **6 minutes** after the failure, while `api` is still there. `web` has 30 seconds to shut down. If the power stays off, when is it removed?"
         zh: 故障发生将近 **6 分钟**后，`web` 才被驱逐，而 `api` 还在那里。`web` 有 30 秒的时间来终止。如果一直断电，它何时被移除？
+      assert:
+        - { happens: nodeDown Node node-1, at: 10s..11s }
+        - { happens: evicted Pod shop/web, at: 360s..361s }
+        - { never: removed Pod shop/api }
       time: removed Pod shop/web
       choices:
         - value: 6m
@@ -164,6 +179,9 @@ lesson:
       say:
         en: After 10 minutes, both Pods are still Terminating. Someone has to confirm that they no longer run.
         zh: 10 分钟后，两个 Pod 仍处于 Terminating。必须有人确认它们已不再运行。
+      assert:
+        - { happens: evicted, times: 2 }
+        - { never: removed }
       options:
         - label:
             en: Restore the power

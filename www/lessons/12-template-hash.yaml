@@ -65,14 +65,20 @@ lesson:
       say:
         en: FNV-1a, a simple and fast hash function, reduces the text to a 32-bit sum. One changed character gives a completely different sum.
         zh: FNV-1a 是一种简单快速的哈希函数，它把文本算成 32 位校验和。仅改动一个字符，校验和就完全不同。
+      assert: [{ happens: hashed (4235143802) }]
     - at: named
       say:
-        en: Each digit of the sum maps to a character that is not a vowel, so the result cannot spell a word. It becomes the end of the name.
-        zh: 校验和的每一位数字映射为一个非元音字符，这样结果就不会拼成单词。它成为名称的后缀。
+        en: Each digit of the sum maps to a character that is not a vowel, so the result cannot spell a word. It becomes the end of the name, and the value of the label `pod-template-hash`.
+        zh: 校验和的每一位数字都映射为一个非元音字符，因此结果不会拼成单词。它成为名称的后缀，也是标签 `pod-template-hash` 的值。
+    - at: rolledOut
+      say:
+        en: The new ReplicaSet has created its own Pods, and the first has deleted its Pods. Each has its `pod-template-hash` in its selector and on its Pods, so neither counts the Pods of the other.
+        zh: 新的 ReplicaSet 创建了自己的 Pod，第一个 ReplicaSet 则删除了它的 Pod。两者的选择器和 Pod 上都带有各自的 `pod-template-hash`，所以不会把对方的 Pod 算作自己的。
     - at: 30s
       say:
-        en: The Pods have moved to the new ReplicaSet, and the first stays at 0 for rollbacks. With only 32 bits, two templates can have the same sum. This `web:v3` has an annotation that was chosen to collide with `web:v1`.
-        zh: Pod 已迁到新的 ReplicaSet，第一个保持 0 副本，留作回滚之用。校验和只有 32 位，不同的模板可能得到相同的值。这个 `web:v3` 带有一个特意挑选的注解，会与 `web:v1` 冲突。
+        en: The first ReplicaSet stays at 0 for rollbacks. With only 32 bits, two templates can have the same sum. This `web:v3` has an annotation that was chosen to collide with `web:v1`.
+        zh: 第一个 ReplicaSet 保持 0 个副本，以备回滚。校验和只有 32 位，两个模板可能得到相同的值。这个 `web:v3` 带有一个特意挑选的注解，会与 `web:v1` 冲突。
+      assert: [{ has: [{ ref: ReplicaSet shop/web-5669f7dd7f, count: 1, with: { spec: { replicas: 0 } } }] }]
       options:
         - label:
             en: Apply the colliding `web:v3`
@@ -113,13 +119,15 @@ lesson:
       say:
         en: The request fails, because the name is taken by a ReplicaSet with another template. The controller sets `collisionCount` to 1 and retries.
         zh: 请求失败，因为名称已被另一个模板的 ReplicaSet 占用。控制器把 `collisionCount` 设为 1 并重试。
+      assert: [{ happens: collision (1) }]
     - at: 1m
       say:
-        en: "The count is hashed after the text, which gives a new sum and a free name. The hash only supplies names: to find a template's ReplicaSet, the controller compares the templates."
-        zh: 计数接在文本之后参与哈希，得到新的校验和与未被占用的名称。哈希只负责提供名称：查找模板对应的 ReplicaSet 时，控制器比较的是模板本身。
+        en: "The count is hashed after the text, which gives a new sum, and so a free name and a new label. The hash is not how the controller finds a template's ReplicaSet: for that, it compares the templates."
+        zh: 计数接在文本之后参与哈希，得到新的校验和，也就有了未被占用的名称和新的标签。控制器并不靠哈希来查找模板对应的 ReplicaSet，而是直接比较模板。
     - ask:
         en: The count stays at 1, so `web:v1` would now get another hash than before. If you roll back to it, how many ReplicaSets are created?
         zh: 计数保持为 1，因此 `web:v1` 现在的哈希会与原来不同。如果回滚到它，会创建几个 ReplicaSet？
+      assert: [{ happens: collision, times: 1 }]
       count: created
       choices:
         - 0
@@ -142,8 +150,8 @@ lesson:
           actions: [{ update: *original }]
     - at: rolledOut
       say:
-        en: Nothing is hashed, and the first ReplicaSet gets the Pods under its old name. For the same reason, an upgrade that changes the hash does not replace your Pods.
-        zh: 没有计算任何哈希，第一个 ReplicaSet 沿用原名接回了 Pod。同理，即使升级改变了哈希，你的 Pod 也不会被替换。
+        en: Nothing is hashed. The first ReplicaSet is scaled up under its old name, and creates new Pods. For the same reason, an upgrade that changes the hash does not replace your Pods.
+        zh: 这次没有计算哈希。第一个 ReplicaSet 以原来的名称扩容，并创建新的 Pod。同理，即使升级改变了哈希结果，也不会替换你的 Pod。
   challenge:
     task:
       en: The Pods read their configuration only at startup, and it has changed. Make the Deployment replace them without running another image. Then return to the first ReplicaSet.
@@ -219,21 +227,27 @@ lesson:
         kubectl: kubectl scale deployment web --replicas=4
     goals:
       - say:
-          en: A second ReplicaSet takes over all Pods
-          zh: 第二个 ReplicaSet 接管所有 Pod
-        happens: rolledOut ReplicaSet shop/web-745c5656d4
-        before: reused
-        why:
-          en: You went back before the rollout had finished, so some old Pods kept running.
-          zh: 上线还没完成你就回退了，因此一些旧 Pod 仍在运行。
+          en: A second ReplicaSet takes over
+          zh: 第二个 ReplicaSet 完成接管
+        happens: rolledOut
+        except: rolledOut ReplicaSet shop/web-5669f7dd7f
       - say:
-          en: The first ReplicaSet is used again
-          zh: 第一个 ReplicaSet 被重新使用
-        happens: reused ReplicaSet shop/web-5669f7dd7f
+          en: The first ReplicaSet runs new Pods, and no others remain
+          zh: 第一个 ReplicaSet 运行着新的 Pod，且没有其他 Pod
+        has:
+          - { ref: Pod shop/web-5669f7dd7f-*, with: { status: { phase: Running } }, count: ">= 2" }
+          - ref: Pod *
+            with: &live { metadata: { deletionTimestamp: null } }
+            without: { metadata: { labels: { pod-template-hash: 5669f7dd7f } } }
+            count: 0
+          - { ref: Pod shop/web-5669f7dd7f-769nl, with: *live, count: 0 }
+          - { ref: Pod shop/web-5669f7dd7f-p7wr2, with: *live, count: 0 }
+          - { ref: Deployment shop/web, with: *live }
       - say:
           en: The image stays `web:v1`
           zh: 镜像保持为 `web:v1`
-        never: named (web-8679587d46)
+        never: template
+        except: template (web:v1)
         why:
           en: That replaces the Pods, but with another image. Other parts of the template can change without any effect on them.
           zh: 这样确实替换了 Pod，但用的是另一个镜像。模板中还有其他部分，改动后不会影响它们。
@@ -244,7 +258,8 @@ lesson:
       en: Any change of the template starts a rollout. `kubectl rollout restart` adds an annotation for this reason. An equal template then finds its old ReplicaSet.
       zh: 模板的任何变化都会触发上线，`kubectl rollout restart` 正是因此而添加注解。之后，相等的模板会找回它原来的 ReplicaSet。
     right:
-      - [annotate, wait, reapply]
+      - [annotate, wait, reapply, wait]
+      - [kubectl rollout restart deployment/web, wait, kubectl rollout undo deployment/web, wait]
     wrong:
       - do: [reapply]
         why:
@@ -262,3 +277,8 @@ lesson:
         why:
           en: Scaling adds Pods to the same ReplicaSet, and the old Pods keep running.
           zh: 扩容只是向同一个 ReplicaSet 添加 Pod，旧 Pod 仍在运行。
+      - do: [kubectl delete pods --all, wait]
+        why:
+          en: The ReplicaSet replaced the Pods, but all at once, with an outage. A rollout keeps the app available.
+          zh: ReplicaSet 替换了这些 Pod，但它们是同时被替换的，服务因此中断。滚动更新则能保持应用可用。
+      - [kubectl set image deployment/web web=web:v9, wait, kubectl rollout undo deployment/web, wait]

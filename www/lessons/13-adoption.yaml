@@ -57,10 +57,14 @@ lesson:
       why:
         en: It wants one Pod and has none.
         zh: 它需要一个 Pod，却一个也没有。
+    - at: created Pod *
+      say:
+        en: The ReplicaSet releases `web-a` with a PATCH. That leaves it a Pod short, so it creates another with a POST.
+        zh: ReplicaSet 用一个 PATCH 请求释放 `web-a`。这样它就少了一个 Pod，于是再用 POST 创建一个。
     - at: 30s
       say:
-        en: The ReplicaSet has a new Pod. `web-a` has no owner, so you can debug it undisturbed. Now give it its old label back.
-        zh: ReplicaSet 有了新的 Pod。`web-a` 没有属主，你可以不受干扰地调试它。现在把原来的标签还给它。
+        en: "`web-a` has no owner, so you can debug it undisturbed. Now give it its old label back."
+        zh: "`web-a` 没有属主，你可以不受打扰地调试它。现在把它的标签改回去。"
       options:
         - label: { en: "Label it `app=web`", zh: "把标签改回 `app=web`" }
           on: Pod shop/web-a
@@ -93,6 +97,7 @@ lesson:
       say:
         en: Labels alone would be ambiguous if two selectors overlapped. Create a second ReplicaSet with the same selector.
         zh: 如果两个选择算符有重叠，光靠标签就分不清归属了。请再创建一个选择算符相同的 ReplicaSet。
+      assert: [{ has: [{ ref: ReplicaSet *, count: 1 }] }]
       options:
         - label: { en: "Create `copy`", zh: "创建 `copy`" }
           command: kubectl create -f copy.yaml
@@ -170,7 +175,9 @@ lesson:
       - say: { en: "`web` is gone", zh: "`web` 已消失" }
         expect: [{ ref: ReplicaSet shop/web, fate: deleted }]
       - say: { en: "`next` adopts `web-a`", zh: "`next` 收养了 `web-a`" }
-        happens: referenceAdded Pod shop/web-a (ReplicaSet next)
+        has:
+          - { ref: Pod shop/web-a, with: { metadata: { ownerReferences: [{ name: next, controller: true }] } } }
+          - { ref: ReplicaSet shop/next, with: { spec: { replicas: 1 } } }
       - say: { en: No Pod is created, zh: 没有创建 Pod }
         never: created Pod *
         why:

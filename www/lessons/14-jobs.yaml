@@ -53,10 +53,10 @@ lesson:
                 en: "The Job is gone, and the collector deletes both Pods. kubectl asked for that: it always sends a `propagationPolicy`, by default `Background`."
                 zh: Job 消失了，垃圾收集器删除了两个 Pod。这是 kubectl 要求的：它总会发送 `propagationPolicy`，默认值为 `Background`。
     - say:
-        en: Here is the same Job again. A client library sends no policy unless you set one, so the API server uses the default for the kind. Delete it that way.
-        zh: 再来一次，还是这个 Job。除非你自己设置，否则客户端库不会发送删除策略，API 服务器于是采用该类别的默认值。请用这种方式删除它。
+        en: Here is the same Job again. The Go library client-go sends no policy unless you set one, so the API server uses the default for the kind. Delete it that way.
+        zh: 还是同一个 Job。Go 语言的 client-go 库只有在你设置了策略时才会发送它，否则 API 服务器使用该类别的默认策略。请用这种方式删除它。
       options:
-        - label: &library { en: Delete it with a client library, zh: 用客户端库删除 }
+        - label: &library { en: Delete it with client-go, zh: 用 client-go 删除 }
           on: Job shop/report
           after: 1s
           command: &call jobs.Delete(ctx, "report", metav1.DeleteOptions{})
@@ -154,6 +154,12 @@ lesson:
         why:
           en: The Job is gone while `upload` still exists.
           zh: Job 已经消失，而 `upload` 还在。
+      - say: { en: "The Job outlasts `report-a`", zh: "Job 比 `report-a` 更晚消失" }
+        never: removed Job shop/report
+        before: removed Pod shop/report-a
+        why:
+          en: The Job is gone while `report-a` still exists.
+          zh: Job 已经消失，而 `report-a` 仍然存在。
       - say: { en: You delete no Pod yourself, zh: 没有亲手删除 Pod }
         never: request Pod * (delete)
         why:
@@ -163,8 +169,8 @@ lesson:
       en: It takes both the right policy and the right kind of reference.
       zh: 删除策略和引用的类型都要选对。
     why:
-      en: With foreground deletion and a blocking reference on every dependent, the owner's absence proves that they are all gone.
-      zh: 使用前台删除，并且每个依赖对象的引用都会造成阻塞时，属主消失就说明它们全都消失了。
+      en: With foreground deletion, the owner outlasts every blocking dependent that the collector has seen. It can miss one that was created just before the deletion.
+      zh: 使用前台删除时，属主会比垃圾收集器已经看到的每个阻塞性依赖对象更晚消失。删除之前刚刚创建的依赖对象可能会被漏掉。
     right:
       - [block Pod shop/upload, kubectl delete job report --cascade=foreground --wait=false, wait, wait]
     wrong:

@@ -33,6 +33,7 @@ lesson:
     - say:
         en: A StatefulSet never has two Pods with the same name, so that two copies of `db-0` never run at once. Disconnect the node that runs `db-0`.
         zh: StatefulSet 绝不会同时有两个同名的 Pod，以免两个 `db-0` 同时运行。请断开运行 `db-0` 的节点。
+      assert: [{ has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-1 } } }] }]
       options:
         - label: { en: Cut its network, zh: 切断它的网络 }
           on: Node node-1
@@ -42,6 +43,9 @@ lesson:
       say:
         en: After 50 seconds without heartbeats, the node's Ready condition is Unknown, which kubectl prints as NotReady. The node is tainted as unreachable, and the Pod tolerates that for 300 seconds.
         zh: 50 秒没有心跳之后，节点的 Ready 状况变为 Unknown，kubectl 把它显示为 NotReady。节点被打上 unreachable 污点，Pod 可以容忍它 300 秒。
+      assert:
+        - { happens: nodeNotReady Node node-1 (Unknown), at: 50s..51s }
+        - { happens: terminating Pod shop/db-0, at: 350s..351s }
       options:
         - label: { en: Wait 5 minutes, zh: 等待 5 分钟 }
     - at: terminating Pod shop/db-0
@@ -78,9 +82,15 @@ lesson:
               say:
                 en: The object is removed at once, and a new `db-0` starts on `node-2`. Nothing has stopped the old container, so **two databases now run**.
                 zh: 对象立即被移除，新的 `db-0` 在 `node-2` 上启动。旧的容器并没有被停止，于是**现在有两个数据库在运行**。
+              assert:
+                - { has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-2 } } }] }
+                - { never: poweredOff }
             - say:
                 en: It was this fast only because `db-0` has no volume. A disk that is attached to `node-1` is detached by force after about 6 minutes, and the new Pod waits for that with a Multi-Attach error.
                 zh: 之所以这么快，只是因为 `db-0` 没有卷。挂接在 `node-1` 上的磁盘要过大约 6 分钟才会被强制解除挂接，在此之前，新的 Pod 会带着 Multi-Attach 错误一直等待。
+              assert:
+                - { happens: secondCopy, at: 420s..425s }
+                - { has: [{ ref: Pod *, count: 1, with: { spec: { volumes: [] } } }] }
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
           kubectl: kubectl delete node node-1
@@ -95,6 +105,9 @@ lesson:
               say:
                 en: Another controller, PodGC, force-deletes the Pods of a missing Node after about a minute. The old container has not stopped, so **two databases now run**.
                 zh: 另一个控制器 PodGC 会在大约一分钟后，强制删除已不存在的 Node 上的 Pod。旧的容器并没有停止，于是**现在有两个数据库在运行**。
+              assert:
+                - { happens: removed Node node-1, at: 420s..421s }
+                - { happens: removed Pod shop/db-0, at: 475s..485s }
         - label: { en: Power it off, zh: 切断它的电源 }
           on: Node node-1
           actions: [{ fault: { nodeOutage: { node: node-1, cause: power } } }]
@@ -106,16 +119,7 @@ lesson:
         - label: &outOfService { en: Mark it as out of service, zh: 标记为停止服务 }
           on: Node node-1
           after: 1s
-          command: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
-          actions:
-            - patch:
-                kind: Node
-                name: node-1
-                spec:
-                  taints: &taints
-                    - { key: node.kubernetes.io/unreachable, effect: NoSchedule }
-                    - { key: node.kubernetes.io/unreachable, effect: NoExecute }
-                    - { key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }
+          kubectl: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
     - at: request Node node-1
       ask:
         en: The `out-of-service` taint is your promise that the machine is shut down, so Kubernetes stops waiting for its kubelet. Which objects will be removed?
@@ -137,10 +141,14 @@ lesson:
       say:
         en: The PodGC controller force-deletes every Terminating Pod of a node that is not ready and has this taint. On a real cluster, it checks every 20 seconds.
         zh: 对于未就绪且带有这个污点的节点，PodGC 控制器会强制删除其上所有 Terminating 的 Pod。在真实集群中，它每 20 秒检查一次。
+      assert: [{ happens: removed Pod shop/db-0, at: 421s..441s }]
     - at: 425s
       say:
         en: The name is free, so a new `db-0` starts on `node-2`. It is the only copy that runs. The taint keeps new Pods away from `node-1`.
         zh: 名称空了出来，新的 `db-0` 在 `node-2` 上启动，它是唯一在运行的副本。污点会阻止新的 Pod 调度到 `node-1`。
+      assert:
+        - { has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-2 } } }] }
+        - { never: secondCopy, at: ">= 0s" }
     - say:
         en: Forced deletion, deleting the Node and this taint all free the name, but none of them stops a container. **Power the machine off first**, then add the taint, and remove it after the repair.
         zh: 强制删除、删除 Node 和这个污点都能空出名称，但都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。
@@ -167,8 +175,7 @@ lesson:
       - name: taint
         label: *outOfService
         on: Node *
-        command: kubectl taint node $name node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
-        actions: [{ patch: { kind: Node, name: $name, spec: { taints: *taints } } }]
+        kubectl: kubectl taint node $name node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
       - name: reconnect
         label: { en: Repair its network, zh: 修复它的网络 }
         on: Node node-2
@@ -183,8 +190,14 @@ lesson:
       - say: { en: "`db-1` is never replaced", zh: "`db-1` 始终没有被替换" }
         keeps: [Pod shop/db-1]
         why:
-          en: "`db-1` is still running on `node-2`. A replacement would be a second copy."
-          zh: "`db-1` 仍在 `node-2` 上运行，替换它就会出现第二个副本。"
+          en: "`db-1` was running on `node-2`, and needed only its network. While that node is unreachable, a replacement would be a second copy."
+          zh: "`db-1` 一直在 `node-2` 上运行，只是需要恢复网络。在该节点失联期间，替换它就会产生第二个副本。"
+      - say: { en: The StatefulSet runs both Pods, zh: StatefulSet 运行着两个 Pod }
+        has:
+          - { ref: StatefulSet shop/db, with: { metadata: { deletionTimestamp: null } } }
+          - ref: Pod *
+            with: { metadata: { deletionTimestamp: null, ownerReferences: [{ name: db }] }, status: { phase: Running } }
+            count: 2
       - say: { en: Both Nodes are kept, zh: 两个 Node 都得以保留 }
         keeps: [Node node-1, Node node-2]
         why:
@@ -198,6 +211,7 @@ lesson:
       zh: 你只放行了确知已经停止的那个 Pod。另一个一直在运行，需要的只是恢复网络。
     right:
       - [taint Node node-1, reconnect, wait]
+      - [kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, reconnect, wait]
       - [kubectl delete pod db-0 --force --grace-period=0, reconnect, wait]
     wrong:
       - do: [taint Node node-1, taint Node node-2, wait]

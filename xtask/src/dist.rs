@@ -21,8 +21,8 @@ const SINGLE_FILE_APP: &str = "dist/kubeloupe.html";
 //
 // The engine is the npm package's simulator without a UI. The package's custom HTML element shows the player (the web
 // app's UI), or a precomputed figure (an animated diagram) or lesson.
-const ENGINE_CEILING_KB: u64 = 1_325;
-const PLAYER_CEILING_KB: u64 = 2_800;
+const ENGINE_CEILING_KB: u64 = 1_450;
+const PLAYER_CEILING_KB: u64 = 3_000;
 const YAML_CEILING_KB: u64 = 140;
 const WORKER_CEILING_KB: u64 = 21;
 const FIGURE_CEILING_KB: u64 = 100;

@@ -22,8 +22,10 @@ const PACKAGE_COMPAT_TESTS: [&str; 2] = ["tests/compat/package.test.mjs", "tests
 const APP_COMPAT_TEST: &str = "tests/compat/app.test.mjs";
 
 /// The tests that also run on the optimised build. Together they load each module and entry point, and compare
-/// digests (hashes of the simulation state) with the native build and with earlier releases.
-const SMOKE_TESTS: [&str; 7] = [
+/// digests (hashes of the simulation state) with the native build and with earlier releases. The search of the
+/// challenges runs only here, because it is too slow in the quick build.
+const SMOKE_TESTS: [&str; 8] = [
+    "tests/challenges/wins.test.mjs",
     "tests/compat/package.test.mjs",
     "tests/e2e/offline.test.mjs",
     "tests/e2e/robust.test.mjs",

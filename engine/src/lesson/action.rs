@@ -5,7 +5,7 @@ use super::LessonError;
 use super::error::{check_length, invalid_value_error};
 use super::format::{OptionSpec, Overrides};
 use super::scenario_draft::ScenarioDraft;
-use crate::kubectl::{self, Context, Outcome};
+use crate::kubectl::{self, Context, ManifestFile, Outcome};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, Until, parse_duration};
@@ -52,9 +52,19 @@ impl UserAction {
         self.kubectl.is_empty() && self.actions.is_empty() && self.overrides.is_empty()
     }
 
+    /// Whether the action can change the run in a way that no object shows.
+    pub(super) fn has_hidden_effect(&self) -> bool {
+        !self.overrides.is_empty() || self.actions.iter().any(|action| !action["fault"].is_null())
+    }
+
     /// The text to display: `command`, or else the kubectl commands, one per line.
     pub(super) fn command(&self) -> Option<String> {
         (self.command.clone()).or_else(|| (!self.kubectl.is_empty()).then(|| self.kubectl.join("\n")))
+    }
+
+    /// The file in the displayed command, so that the reader can type that command too.
+    pub(super) fn file(&self) -> Option<ManifestFile> {
+        ManifestFile::of_command(self.command.as_ref()?, &self.actions)
     }
 
     /// Replaces `$name` with the object's name in `subject`, which has the form `Kind namespace/name`.

@@ -3,6 +3,7 @@
 use super::action::{ACTION_DELAY, parse_duration_field, world_at};
 use super::compiled::GoalState;
 use super::cursor::Cursor;
+use super::goal::{Progress, Verdict};
 use super::scenario_draft::ScenarioDraft;
 use super::text::ReaderLanguage;
 use super::{Challenge, GoalStatus, LessonError};
@@ -30,6 +31,10 @@ pub struct Attempt {
     pub(super) cursor: Cursor,
     /// The virtual time since the reader last changed something.
     pub(super) time_waited: Duration,
+    /// The reader's moves whose effect need not show in any object, such as faults. A repeated move is listed once, at
+    /// its last position.
+    pub(super) hidden_changes: Vec<String>,
+    pub(super) goal_progress: Vec<Progress>,
     /// The index of the chosen option of each setting.
     chosen_options: Vec<usize>,
     /// The cluster state that kubectl commands read.
@@ -38,6 +43,25 @@ pub struct Attempt {
     goals: Vec<GoalStatus>,
     /// Whether every goal is met at the end of the run.
     meets_goals_at_end: bool,
+}
+
+/// What is needed to simulate an [`Attempt`] again.
+pub(super) struct Checkpoint {
+    challenge: Rc<Challenge>,
+    chosen_options: Vec<usize>,
+    hidden_changes: Vec<String>,
+    draft: Rc<ScenarioDraft>,
+    displayed_time: Option<Time>,
+}
+
+impl Checkpoint {
+    pub(super) fn restore(self) -> Result<Attempt, LessonError> {
+        let cursor = Cursor::start(Rc::unwrap_or_clone(self.draft))?;
+        Ok(Attempt {
+            hidden_changes: self.hidden_changes,
+            ..Attempt::evaluate(self.challenge, self.chosen_options, cursor, self.displayed_time)?
+        })
+    }
 }
 
 impl Attempt {
@@ -70,9 +94,16 @@ impl Attempt {
             Some(time) => world_at(scenario, time.min(story.world().now())),
             None => story.world().clone(),
         };
-        let goals = challenge.goals.iter().map(|goal| GoalStatus {
+        let known_world = Some(&world).filter(|_| challenge.commands_at.is_none());
+        let goals = challenge.goals.iter();
+        let goal_progress = Vec::from_iter(
+            goals
+                .clone()
+                .map(|goal| goal.progress(story, cursor.moment, known_world)),
+        );
+        let goals = goals.zip(&goal_progress).map(|(goal, progress)| GoalStatus {
             text: goal.text.clone(),
-            met: goal.is_met(story, cursor.moment),
+            met: progress.verdict == Verdict::Met,
         });
         let goals: Vec<_> = goals.collect();
         let all_met_at_end = || {
@@ -87,6 +118,8 @@ impl Attempt {
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             world: world.into(),
             time_waited: Duration(0),
+            hidden_changes: Vec::new(),
+            goal_progress,
             goals,
             challenge,
             chosen_options,
@@ -94,12 +127,43 @@ impl Attempt {
         })
     }
 
+    /// Replaces the run and the displayed time.
+    fn advance(&mut self, cursor: Cursor, displayed_time: Option<Time>) -> Result<(), LessonError> {
+        let next = Self::evaluate(
+            self.challenge.clone(),
+            self.chosen_options.clone(),
+            cursor,
+            displayed_time,
+        )?;
+        *self = Attempt {
+            hidden_changes: std::mem::take(&mut self.hidden_changes),
+            ..next
+        };
+        Ok(())
+    }
+
+    pub(super) fn checkpoint(&self) -> Checkpoint {
+        Checkpoint {
+            challenge: self.challenge.clone(),
+            chosen_options: self.chosen_options.clone(),
+            hidden_changes: self.hidden_changes.clone(),
+            draft: self.cursor.draft.clone(),
+            displayed_time: self.challenge.wait.map(|_| self.now()),
+        }
+    }
+
     /// Runs a kubectl command, and then advances the simulation: by a second if the challenge has `wait`, and otherwise
     /// until nothing changes.
     ///
     /// If the run then has too many objects or steps to draw, the command fails and the attempt is unchanged.
     pub fn run(&mut self, line: &str, lang: Lang) -> Outcome {
-        let outcome = kubectl::run(self.context(lang), line);
+        let files = Vec::from_iter(
+            self.challenge
+                .moves
+                .iter()
+                .filter_map(|offered| offered.action.file()),
+        );
+        let outcome = kubectl::run_with_files(self.context(lang), line, &files);
         if outcome.actions.is_empty() {
             return outcome;
         }
@@ -135,6 +199,10 @@ impl Attempt {
                 .and_then(|outcome| {
                     if !outcome.failed {
                         self.resimulate(draft, !authored_move.action.overrides.is_empty())?;
+                        if authored_move.action.has_hidden_effect() {
+                            self.hidden_changes.retain(|name| name != input);
+                            self.hidden_changes.push(input.to_owned());
+                        }
                     }
                     Ok(authored_move.action.command().map(|command| (command, outcome)))
                 })
@@ -160,13 +228,7 @@ impl Attempt {
     fn wait(&mut self, duration: Duration) -> Result<(), LessonError> {
         let (mut cursor, time_waited) = (self.cursor.clone(), Duration(self.time_waited.0 + duration.0));
         cursor.reset_animation();
-        let displayed_time = self.now() + duration;
-        *self = Self::evaluate(
-            self.challenge.clone(),
-            self.chosen_options.clone(),
-            cursor,
-            Some(displayed_time),
-        )?;
+        self.advance(cursor, Some(self.now() + duration))?;
         self.time_waited = time_waited;
         Ok(())
     }
@@ -194,14 +256,7 @@ impl Attempt {
         if !cursor.starts_with_jump {
             cursor.animation_start = cursor.story.moment_at(now);
         }
-        let displayed_time = self.challenge.wait.map(|_| now + MOVE_TIME);
-        *self = Self::evaluate(
-            self.challenge.clone(),
-            self.chosen_options.clone(),
-            cursor,
-            displayed_time,
-        )?;
-        Ok(())
+        self.advance(cursor, self.challenge.wait.map(|_| now + MOVE_TIME))
     }
 
     /// Completes the last word of a command.
@@ -294,6 +349,13 @@ impl Attempt {
             ..state
         });
         states.collect()
+    }
+
+    /// The index of the first goal that can no longer be met.
+    pub(super) fn lost_goal(&self) -> Option<usize> {
+        let mut goals = self.goal_progress.iter();
+        let index = goals.position(|progress| progress.verdict == Verdict::Failed);
+        index.filter(|_| !self.challenge.can_change_past())
     }
 
     pub(super) fn now(&self) -> Time {

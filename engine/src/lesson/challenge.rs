@@ -34,6 +34,8 @@ pub struct Challenge {
     /// Wrong solutions. Each must leave at least one goal unmet.
     pub wrong: Vec<Vec<String>>,
     pub(super) goals: Vec<Goal>,
+    /// Explanations of particular solutions, each with the check that selects it.
+    pub(super) endings: Vec<Goal>,
     /// If set, all commands run at this time, instead of after the scenario's actions.
     pub(super) commands_at: Option<Time>,
     /// The virtual time that the Wait button skips. If `None`, the cluster runs until it is idle after each move.
@@ -120,6 +122,7 @@ impl Challenge {
             right: spec.correct_solutions,
             wrong: Vec::new(),
             goals: Vec::new(),
+            endings: Vec::new(),
             commands_at: commands_at.map(|time| Time::START + time),
             wait,
             start_at: start_at.map(|time| Time::START + time),
@@ -148,12 +151,10 @@ impl Challenge {
         )?;
         challenge.validate_settings()?;
         challenge.validate_solutions()?;
-        challenge.goals = Goal::read_list(
-            CHALLENGE_FIELD,
-            &spec.goals,
-            1,
-            &challenge.draft(&challenge.default_options())?.to_scenario()?,
-        )?;
+        let scenario = challenge.draft(&challenge.default_options())?.to_scenario()?;
+        challenge.goals = Goal::read_list(CHALLENGE_FIELD, &spec.goals, 1, &scenario)?;
+        challenge.endings =
+            Goal::read_at(&format!("{CHALLENGE_FIELD}.endings"), &spec.endings, 0, &scenario)?;
         Ok(challenge)
     }
 

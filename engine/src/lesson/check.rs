@@ -3,7 +3,7 @@
 use super::challenge::CHALLENGE_FIELD;
 use super::cursor::Cursor;
 use super::format::{Outline, Overrides, parse};
-use super::goal::check_expectations;
+use super::goal::{check_expectations, describe_mismatch};
 use super::pattern::Pattern;
 use super::run_warnings::run_warnings;
 use super::script::{simulate_variants, split_lesson_section};
@@ -125,7 +125,24 @@ impl Script {
             );
             runs.push((field.clone(), branch.cursor.clone()));
         }
-        for failure in self.option_expectation_failures() {
+        let assertions = self
+            .scenes
+            .iter()
+            .flat_map(|scene| scene.assertions.iter().map(move |assertion| (scene, assertion)));
+        let mut failures = Vec::from_iter(
+            assertions
+                .clone()
+                .flat_map(|(scene, assertion)| assertion.failures(&scene.cursors, &self.variant_names)),
+        );
+        if let (count @ 1.., true) = (assertions.count(), failures.is_empty()) {
+            add_check(
+                "lesson.steps",
+                true,
+                tr!(lang, lesson_check_assertions, count = count),
+            );
+        }
+        failures.extend(self.option_expectation_failures());
+        for failure in failures {
             add_check(&failure.field, false, failure.message(lang).to_owned());
         }
         if let Some(challenge) = &self.challenge {
@@ -206,14 +223,7 @@ fn expectation_failures(field: &str, scenario: &Scenario, expectations: &[Expect
         .enumerate();
     let failures = results.filter(|(_, result)| !result.ok).map(|(index, result)| {
         LessonError::new(format!("{field}[{index}]"), |lang| {
-            let (object, expected, actual) = (&result.reference, &result.expected, &result.actual);
-            tr!(
-                lang,
-                lesson_check_expectation,
-                object = object,
-                expected = expected,
-                actual = actual
-            )
+            describe_mismatch(&result, lang)
         })
     });
     failures.collect()

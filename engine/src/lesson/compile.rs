@@ -150,6 +150,7 @@ impl Script {
         let mut cursor = attempt.cursor.clone();
         cursor.reset_animation();
         Scene {
+            assertions: Vec::new(),
             text: attempt.challenge.task.clone(),
             step: Some(self.top_level_scenes().count()),
             cursors: vec![cursor],

@@ -257,6 +257,23 @@ pub(crate) struct Turn {
     pub(super) message: Option<Message>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) output: Option<Output>,
+    /// Absent until the search from this state has ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) outlook: Option<Outlook>,
+}
+
+/// Whether the reader can still solve a challenge. If that is unknown, `lost` is false and `solution` is absent.
+#[derive(Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Outlook {
+    /// Whether a goal can no longer be met, or no offered move leads to a solution.
+    pub lost: bool,
+    /// Reports a dead end in which no goal has failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message: Option<RichText>,
+    /// The remaining steps of a solution.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub solution: Option<Vec<RichText>>,
 }
 
 #[derive(Serialize)]

@@ -1,6 +1,8 @@
 //! Runs a challenge for the npm package's lesson player. Each input returns the new state, a `Turn`, as JSON.
 
-use super::compiled::{Layout, Message, Output, RichText, Turn};
+use super::compiled::{Layout, Outlook, Output, Turn};
+use super::feedback::feedback;
+use super::prospect::{Prospect, ProspectSearch};
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Script, Text};
 use crate::picture::Clip;
@@ -13,8 +15,11 @@ const MAX_UNDO: usize = 100;
 /// A challenge in progress.
 pub struct Exercise {
     attempt: Attempt,
-    /// The undo history: the earlier states of `attempt`, beginning with the initial state.
-    history: Vec<Attempt>,
+    /// Whether `attempt` can be solved, once `search` has found out.
+    prospect: Option<Prospect>,
+    search: Option<ProspectSearch>,
+    /// The undo history: the earlier values of `attempt` and `prospect`, beginning with the initial state.
+    history: Vec<(Attempt, Option<Prospect>)>,
     /// The wrong solutions that the author explained, each simulated to its end, with that explanation.
     wrong_solutions: Vec<(Attempt, Text)>,
     language: ReaderLanguage,
@@ -44,6 +49,8 @@ impl Script {
                 });
         Ok(Some(Exercise {
             attempt: challenge.start().map_err(|error| error.locate(self.source()))?,
+            prospect: None,
+            search: None,
             history: Vec::new(),
             wrong_solutions: wrong_solutions.collect(),
             language,
@@ -86,15 +93,16 @@ impl Exercise {
             if self.history.len() == MAX_UNDO {
                 self.history.remove(1);
             }
-            self.history.push(before);
+            self.history.push((before, self.prospect.take()));
+            self.search = None;
         }
         self.turn_json(clip, has_changed, output)
     }
 
     /// Undoes the latest move or wait.
     pub fn undo(&mut self) -> String {
-        if let Some(attempt) = self.history.pop() {
-            self.attempt = attempt;
+        if let Some((attempt, prospect)) = self.history.pop() {
+            (self.attempt, self.prospect, self.search) = (attempt, prospect, None);
         }
         self.view(None)
     }
@@ -103,6 +111,41 @@ impl Exercise {
     pub fn reset(&mut self) -> String {
         self.history.truncate(1);
         self.undo()
+    }
+
+    /// Continues the search for a solution from the current state by one simulation. Once the search has ended, returns
+    /// an `Outlook` as JSON.
+    pub fn search(&mut self) -> Option<String> {
+        if let Some(outlook) = self.outlook() {
+            self.search = None;
+            return serde_json::to_string(&outlook).ok();
+        }
+        let search = self
+            .search
+            .get_or_insert_with(|| ProspectSearch::new(&self.attempt));
+        self.prospect = search.step(&self.attempt);
+        None
+    }
+
+    /// `None` if it takes a search that has not ended.
+    fn outlook(&self) -> Option<Outlook> {
+        let (attempt, language, mut outlook) = (&self.attempt, &self.language, Outlook::default());
+        if self.history.is_empty() || attempt.is_solved() || !attempt.challenge.settings.is_empty() {
+            return Some(outlook);
+        } else if attempt.lost_goal().is_some() {
+            outlook.lost = true;
+            return Some(outlook);
+        }
+        match self.prospect.as_ref()? {
+            Prospect::Solvable(inputs) => outlook.solution = Some(attempt.describe_inputs(inputs, language)),
+            Prospect::DeadEnd => {
+                let text = tr!(language.generated_text_lang, lesson_feedback_dead_end);
+                outlook.message = Some(language.replaceable_text(text, Some("deadEnd"), None));
+                outlook.lost = true;
+            }
+            Prospect::Unknown => {}
+        }
+        Some(outlook)
     }
 
     /// The completions of a command's last word, as a JSON list of `{ word, line }`.
@@ -126,8 +169,7 @@ impl Exercise {
     fn turn_json(&self, clip: Clip, has_changed: bool, output: Option<Output>) -> String {
         let (attempt, language) = (&self.attempt, &self.language);
         let goals = attempt.goal_states(has_changed.then_some(attempt.cursor.animation_start), language);
-        let failed_goal = goals.iter().position(|goal| goal.failed);
-        let feedback = self.feedback(failed_goal).filter(|_| !self.history.is_empty());
+        let previous = self.history.last();
         let turn = Turn {
             clip,
             seconds: attempt.now().0 as f64 / 1e9,
@@ -135,85 +177,11 @@ impl Exercise {
             solved: attempt.is_solved(),
             can_undo: !self.history.is_empty(),
             moves: attempt.moves(language),
-            message: feedback.map(|(tone, text)| Message { tone, text }),
+            message: previous
+                .map(|(previous, _)| feedback(attempt, previous, &self.wrong_solutions, language)),
             output,
+            outlook: self.outlook(),
         };
         serde_json::to_string(&turn).unwrap_or_default()
-    }
-
-    /// The feedback on the current state, with its tone: `right`, `wrong` or `neutral`. `failed_goal` is the index of the
-    /// first goal that can no longer be met.
-    fn feedback(&self, failed_goal: Option<usize>) -> Option<(&'static str, RichText)> {
-        let (attempt, challenge, lang) = (
-            &self.attempt,
-            &self.attempt.challenge,
-            self.language.generated_text_lang,
-        );
-        let authored_or_default = |explanation: Option<&Text>, key, text: &str| match explanation {
-            Some(explanation) => self.language.rich_text(explanation),
-            None => self.language.replaceable_text(text, Some(key), None),
-        };
-        if attempt.is_solved() {
-            return Some((
-                "right",
-                authored_or_default(
-                    challenge.why.as_ref(),
-                    "allGoalsMet",
-                    tr!(lang, lesson_feedback_solved),
-                ),
-            ));
-        }
-        if let Some((_, explanation)) = self
-            .wrong_solutions
-            .iter()
-            .find(|(wrong_attempt, _)| self.matches_wrong_solution(wrong_attempt))
-        {
-            return Some(("wrong", self.language.rich_text(explanation)));
-        }
-        if let Some(goal) = failed_goal.map(|index| &challenge.goals[index]) {
-            return Some((
-                "wrong",
-                authored_or_default(
-                    goal.explanation.as_ref(),
-                    "goalLost",
-                    tr!(lang, lesson_feedback_goal_failed),
-                ),
-            ));
-        }
-        if attempt.goals().iter().all(|goal| goal.met) {
-            return Some((
-                "neutral",
-                authored_or_default(
-                    None,
-                    "goalsMetForNow",
-                    tr!(lang, lesson_feedback_goals_met_for_now),
-                ),
-            ));
-        }
-        let (cursor, story) = (&attempt.cursor, attempt.story());
-        let mut event_indexes = story
-            .key_frames()
-            .into_iter()
-            .filter(|&index| story.events()[index].name != "end");
-        let latest_index = event_indexes
-            .rfind(|index| (cursor.animation_start.event + 1..=cursor.moment.event).contains(index));
-        let caption = latest_index.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
-        Some((
-            "neutral",
-            authored_or_default(
-                caption.as_ref(),
-                "unchanged",
-                tr!(lang, lesson_feedback_unchanged),
-            ),
-        ))
-    }
-
-    /// Whether the attempt matches a wrong solution: the same changes, the same unmet goals, and a wait that
-    /// is at least as long.
-    fn matches_wrong_solution(&self, wrong_attempt: &Attempt) -> bool {
-        let attempt = &self.attempt;
-        attempt.time_waited >= wrong_attempt.time_waited
-            && attempt.goals() == wrong_attempt.goals()
-            && attempt.cursor.draft.without_times() == wrong_attempt.cursor.draft.without_times()
     }
 }

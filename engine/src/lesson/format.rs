@@ -135,6 +135,10 @@ pub(super) struct StepSpec {
     pub(super) options: Option<Vec<OptionSpec>>,
     /// Goals that are shown from this step until another step has `goals`.
     pub(super) goals: Option<Vec<GoalSpec>>,
+    /// What the text claims about the run. `kubeloupe run` fails if the run disagrees.
+    #[serde(rename = "assert", default)]
+    #[cfg_attr(test, schemars(with = "Vec<super::assertion::Assertion>"))]
+    pub(super) assertions: Vec<Map<String, Value>>,
 }
 
 #[derive(Deserialize)]
@@ -218,6 +222,9 @@ pub(super) struct ChallengeSpec {
     /// Shown when the challenge is solved.
     #[serde(rename = "why")]
     pub(super) explanation: Option<Text>,
+    /// Explanations of particular solutions. On success, the first whose check holds is shown instead of `why`.
+    #[serde(default)]
+    pub(super) endings: Vec<GoalSpec>,
     /// Solutions that must meet every goal. Each is a list of commands, names of moves or options, and `wait`.
     #[serde(rename = "right")]
     pub(super) correct_solutions: Vec<Vec<String>>,
@@ -242,7 +249,7 @@ pub(super) struct MistakeSpec {
 
 #[derive(Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(test, schemars(extend("oneOf" = schema::one_of(&["expect", "keeps", "happens", "never"]))))]
+#[cfg_attr(test, schemars(extend("oneOf" = schema::one_of(&["expect", "has", "keeps", "happens", "never"]))))]
 #[serde(deny_unknown_fields, rename = "Goal", expecting = "a mapping with `say`")]
 pub(super) struct GoalSpec {
     /// The goal as the reader sees it.
@@ -250,6 +257,9 @@ pub(super) struct GoalSpec {
     pub(super) text: Text,
     /// Entries as in the scenario's `expect.objects`.
     pub(super) expect: Option<Vec<Map<String, Value>>>,
+    /// Numbers of objects in a given state.
+    #[serde(rename = "has")]
+    pub(super) object_checks: Option<Vec<ObjectCheckSpec>>,
     /// Objects, as `Kind namespace/name`, that must not be deleted or replaced.
     #[serde(rename = "keeps")]
     pub(super) kept_objects: Option<Vec<String>>,
@@ -262,13 +272,44 @@ pub(super) struct GoalSpec {
     /// How often the event in `happens` must happen: `3`, `"<= 3"` or `">= 3"`. The default is at least once.
     #[serde(rename = "times")]
     pub(super) allowed_counts: Option<Scalar>,
-    /// Counts only events at these times, such as `"< 2m"`.
+    /// Counts only events at these times, such as `"< 2m"` or `30s..32s`.
     pub(super) at: Option<String>,
     /// Counts only events before the first match of this pattern.
     pub(super) before: Option<Pattern>,
+    /// Counts only events after the first match of this pattern.
+    pub(super) after: Option<Pattern>,
+    /// Does not count the events that match this pattern.
+    pub(super) except: Option<Pattern>,
     /// In a challenge, shown once the goal can no longer be met.
     #[serde(rename = "why")]
     pub(super) explanation: Option<Text>,
+    /// In a challenge, shown when only this goal is unmet and waiting does not meet it.
+    pub(super) hint: Option<Text>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(
+    deny_unknown_fields,
+    rename = "ObjectCheck",
+    expecting = "a mapping with `ref`"
+)]
+pub(super) struct ObjectCheckSpec {
+    /// The objects to count, as `Kind namespace/name` with `*` as a wildcard.
+    #[serde(rename = "ref")]
+    pub(super) subject_pattern: String,
+    /// Counts only objects that have these fields in `kubectl get -o json`.
+    #[serde(rename = "with")]
+    pub(super) required_fields: Option<Map<String, Value>>,
+    /// Does not count objects that have these fields.
+    #[serde(rename = "without")]
+    pub(super) excluded_fields: Option<Map<String, Value>>,
+    /// Counts only Pods whose current version is, or is not, in the workload controllers' cache.
+    #[serde(rename = "cached")]
+    pub(super) is_cached: Option<bool>,
+    /// How many objects must match: `3`, `"<= 3"` or `">= 3"`. The default is at least one.
+    #[serde(rename = "count")]
+    pub(super) allowed_counts: Option<Scalar>,
 }
 
 #[derive(Deserialize)]

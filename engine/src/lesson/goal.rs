@@ -2,23 +2,30 @@
 
 use super::compiled::GoalState;
 use super::cursor::Cursor;
-use super::error::{check_length, invalid_value_error, one_of_error, requires_error, suggestion};
-use super::format::GoalSpec;
+use super::error::{
+    check_length, invalid_value_error, one_of_error, requires_error, sentence_separator, suggestion,
+};
+use super::event_check::{EventCheck, Tally};
+use super::format::{GoalSpec, Scalar};
+use super::object_check::ObjectCheck;
 use super::pattern::Pattern;
 use super::scenario_draft::ScenarioDraft;
 use super::text::ReaderLanguage;
 use super::{LessonError, Text};
 use crate::events::subject_of;
 use crate::figure::{Moment, Story};
-use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::World;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::result::ExpectationResult;
-use kubeloupe_formats::scenario::{Comparison, Expectation, RunOptions, Scenario, ScenarioRun};
+use kubeloupe_formats::scenario::{Expectation, RunOptions, Scenario, ScenarioRun};
+use kubeloupe_formats::text::Lang;
 use serde_json::{Map, Value};
+use std::cell::OnceCell;
 use std::ops::RangeInclusive;
 
 const MAX_GOALS: usize = 12;
 const MAX_OBJECTS: usize = 100;
+const MAX_LISTED_TIMES: usize = 12;
 
 /// Whether an attempt meets a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,6 +40,8 @@ pub(super) struct Goal {
     pub text: Text,
     /// The explanation that is shown once the goal can no longer be met.
     pub explanation: Option<Text>,
+    /// Shown when only this goal is unmet, and waiting does not meet it.
+    pub hint: Option<Text>,
     /// The goal's path in the file.
     pub field: String,
     condition: Condition,
@@ -42,19 +51,24 @@ pub(super) struct Goal {
 enum Condition {
     /// Entries like those of the scenario's `expect.objects` must hold.
     Expect(Vec<Expectation>),
+    Objects(Vec<ObjectCheck>),
     /// These objects must not be deleted or replaced.
     ObjectsKept(Vec<ObjectRef>),
-    /// The number of matching events must be in `allowed_counts`. `time_filter` and `before` limit which events count.
-    Events {
-        pattern: Pattern,
-        allowed_counts: RangeInclusive<usize>,
-        time_filter: Option<Comparison>,
-        before: Option<Pattern>,
-    },
+    Events(EventCheck),
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Verdict {
+/// What a run so far means for a goal.
+#[derive(Clone, Copy, Hash)]
+pub(super) struct Progress {
+    pub verdict: Verdict,
+    /// Whether the effect of later events depends on the time at which they happen.
+    pub depends_on_time: bool,
+    /// The events that were counted, while further ones can change the verdict.
+    tally: Option<Tally>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Verdict {
     Met,
     NotYetMet,
     /// The goal can no longer be met.
@@ -69,60 +83,69 @@ impl Goal {
         min: usize,
         scenario: &Scenario,
     ) -> Result<Vec<Self>, LessonError> {
-        check_length(&format!("{field}.goals"), specs.len(), min..=MAX_GOALS)?;
+        Self::read_at(&format!("{field}.goals"), specs, min, scenario)
+    }
+
+    /// Like [`Self::read_list`], for the list at `field`.
+    pub(super) fn read_at(
+        field: &str,
+        specs: &[GoalSpec],
+        min: usize,
+        scenario: &Scenario,
+    ) -> Result<Vec<Self>, LessonError> {
+        check_length(field, specs.len(), min..=MAX_GOALS)?;
         let goals = specs.iter().enumerate();
         goals
-            .map(|(index, spec)| Goal::new(format!("{field}.goals[{index}]"), spec, scenario))
+            .map(|(index, spec)| Goal::new(format!("{field}[{index}]"), spec, scenario))
             .collect()
     }
 
-    fn new(field: String, spec: &GoalSpec, scenario: &Scenario) -> Result<Self, LessonError> {
+    pub(super) fn new(field: String, spec: &GoalSpec, scenario: &Scenario) -> Result<Self, LessonError> {
         let path = |key: &str| format!("{field}.{key}");
-        let allowed_counts = match spec.allowed_counts.as_ref().map(ToString::to_string) {
-            None => 1..=usize::MAX,
-            Some(_) if spec.required_event.is_none() => return Err(requires_error(path("times"), "happens")),
-            Some(text) => parse_count_range(&text)
-                .ok_or_else(|| invalid_value_error(path("times"), &text, r#"3, "<= 3", ">= 3""#))?,
-        };
-        for (key, is_set) in [("at", spec.at.is_some()), ("before", spec.before.is_some())] {
+        if spec.allowed_counts.is_some() && spec.required_event.is_none() {
+            return Err(requires_error(path("times"), "happens"));
+        }
+        let allowed_counts = read_count_range(path("times"), spec.allowed_counts.as_ref())?;
+        for (key, is_set) in [
+            ("at", spec.at.is_some()),
+            ("before", spec.before.is_some()),
+            ("after", spec.after.is_some()),
+            ("except", spec.except.is_some()),
+        ] {
             if is_set && spec.required_event.is_none() && spec.forbidden_event.is_none() {
                 return Err(requires_error(path(key), "happens"));
             }
         }
-        let time_filter = spec.at.as_ref().map(|text| {
-            Comparison::parse(text)
-                .ok_or_else(|| invalid_value_error(path("at"), text, r#""< 2m", ">= 30s""#))
-        });
-        let time_filter = time_filter.transpose()?;
-        let event_condition = |pattern: &Pattern, allowed_counts| Condition::Events {
-            pattern: pattern.clone(),
-            allowed_counts,
-            time_filter,
-            before: spec.before.clone(),
-        };
+        let event_condition =
+            |pattern, counts| EventCheck::new(&field, spec, pattern, counts).map(Condition::Events);
         let condition = match (
             &spec.expect,
+            &spec.object_checks,
             &spec.kept_objects,
             &spec.required_event,
             &spec.forbidden_event,
         ) {
-            (Some(objects), None, None, None) => {
+            (Some(objects), None, None, None, None) => {
                 Condition::Expect(read_expectations(path("expect"), objects)?)
             }
-            (None, Some(objects), None, None) => {
+            (None, Some(checks), None, None, None) => {
+                Condition::Objects(ObjectCheck::read_list(&path("has"), checks)?)
+            }
+            (None, None, Some(objects), None, None) => {
                 check_length(&path("keeps"), objects.len(), 1..=MAX_OBJECTS)?;
                 let references = objects
                     .iter()
                     .map(|name| find_object(path("keeps"), name, scenario));
                 Condition::ObjectsKept(references.collect::<Result<_, _>>()?)
             }
-            (None, None, Some(pattern), None) => event_condition(pattern, allowed_counts),
-            (None, None, None, Some(pattern)) => event_condition(pattern, 0..=0),
-            _ => return Err(one_of_error(&field, "expect, keeps, happens, never")),
+            (None, None, None, Some(pattern), None) => event_condition(pattern, allowed_counts)?,
+            (None, None, None, None, Some(pattern)) => event_condition(pattern, 0..=0)?,
+            _ => return Err(one_of_error(&field, "expect, has, keeps, happens, never")),
         };
         Ok(Goal {
             text: spec.text.clone(),
             explanation: spec.explanation.clone(),
+            hint: spec.hint.clone(),
             field,
             condition,
         })
@@ -130,25 +153,68 @@ impl Goal {
 
     /// The goal's event patterns, each with its key in the file.
     pub(super) fn patterns(&self) -> Vec<(&str, &Pattern)> {
-        let Condition::Events {
-            pattern,
-            allowed_counts,
-            before,
-            ..
-        } = &self.condition
-        else {
-            return Vec::new();
+        match &self.condition {
+            Condition::Events(check) => check.patterns(),
+            Condition::Expect(_) | Condition::Objects(_) | Condition::ObjectsKept(_) => Vec::new(),
+        }
+    }
+
+    /// Whether the goal counts only events at certain times.
+    pub(super) fn names_times(&self) -> bool {
+        matches!(&self.condition, Condition::Events(check) if check.times.is_some())
+    }
+
+    /// Tells an author what the run has instead of what the goal asks for.
+    pub(super) fn describe_findings(&self, story: &Story, moment: Moment, lang: Lang) -> String {
+        let (scenario, position) = (story.scenario(), story.event_at(moment).position as u64);
+        let findings = match &self.condition {
+            Condition::Events(EventCheck { pattern, .. }) => {
+                let events = story.events().iter().filter(|event| pattern.matches(event));
+                let times = Vec::from_iter(events.map(|event| event.time.to_string()));
+                let (count, times) = (
+                    times.len(),
+                    times[..times.len().min(MAX_LISTED_TIMES)].join(lang.comma()),
+                );
+                vec![tr!(
+                    lang,
+                    lesson_check_found_events,
+                    event = pattern.to_string(),
+                    count = count,
+                    times = times
+                )]
+            }
+            Condition::Objects(checks) => {
+                let run = run_steps(scenario, position);
+                Vec::from_iter(checks.iter().map(|check| {
+                    let count = check.count(run.world(), scenario.epoch);
+                    tr!(
+                        lang,
+                        lesson_check_found_objects,
+                        objects = &check.subject_pattern,
+                        count = count
+                    )
+                }))
+            }
+            Condition::Expect(expectations) => {
+                let results = check_expectations(scenario, expectations, position).into_iter();
+                Vec::from_iter(
+                    results
+                        .filter(|result| !result.ok)
+                        .map(|result| describe_mismatch(&result, lang)),
+                )
+            }
+            Condition::ObjectsKept(_) => vec![tr!(lang, lesson_check_found_deleted).to_owned()],
         };
-        let key = if *allowed_counts.end() == 0 {
-            "never"
-        } else {
-            "happens"
+        findings.join(sentence_separator(lang))
+    }
+
+    /// The `ref` of each entry of `has`.
+    pub(super) fn subject_patterns(&self) -> impl Iterator<Item = &String> {
+        let checks = match &self.condition {
+            Condition::Objects(checks) => &checks[..],
+            Condition::Expect(_) | Condition::ObjectsKept(_) | Condition::Events(_) => &[],
         };
-        before
-            .iter()
-            .map(|before| ("before", before))
-            .chain([(key, pattern)])
-            .collect()
+        checks.iter().map(|check| &check.subject_pattern)
     }
 
     pub(super) fn is_met(&self, story: &Story, moment: Moment) -> bool {
@@ -176,6 +242,11 @@ impl Goal {
     }
 
     fn verdict(&self, story: &Story, moment: Moment) -> Verdict {
+        self.progress(story, moment, None).verdict
+    }
+
+    /// `known_world` is the state at `moment`. Without it, a goal that needs that state simulates the run again.
+    pub(super) fn progress(&self, story: &Story, moment: Moment, known_world: Option<&World>) -> Progress {
         let (scenario, current_event): (&Scenario, _) = (story.scenario(), story.event_at(moment));
         let is_at_end = story.event_at(story.last_moment()).position == current_event.position;
         let max_steps = if is_at_end {
@@ -183,59 +254,75 @@ impl Goal {
         } else {
             current_event.position as u64
         };
+        let replayed_run = OnceCell::new();
+        let replay = || run_steps(scenario, max_steps);
+        let known_world = known_world.or(is_at_end.then(|| story.world()));
+        let world = || known_world.unwrap_or_else(|| replayed_run.get_or_init(replay).world());
+        let (mut depends_on_time, mut open_tally) = (false, None);
         let (is_met, is_final) = match &self.condition {
-            Condition::Expect(expectations) => (
-                check_expectations(scenario, expectations, max_steps)
-                    .iter()
-                    .all(|result| result.ok),
+            Condition::Expect(expectations) => {
+                depends_on_time = expectations.iter().any(|expectation| expectation.at.is_some());
+                let results = check_expectations(scenario, expectations, max_steps);
+                (results.iter().all(|result| result.ok), false)
+            }
+            Condition::Objects(checks) => (
+                checks.iter().all(|check| check.holds(world(), scenario.epoch)),
                 false,
             ),
             Condition::ObjectsKept(objects) => {
-                let mut run = ScenarioRun::new(scenario, RunOptions::default());
-                run.advance(max_steps);
                 let is_kept = |reference: &ObjectRef| {
                     let mut originals = scenario.objects.iter();
                     let original = originals.find(|object| reference.matches(&scenario.cluster, object));
                     let uid = original.map(|object| object.meta.uid);
-                    let mut objects = run.world().api().objects();
+                    let mut objects = world().api().objects();
                     objects.any(|object| Some(object.meta.uid) == uid && !object.meta.is_deleting())
                 };
                 (objects.iter().all(is_kept), true)
             }
-            Condition::Events {
-                pattern,
-                allowed_counts,
-                time_filter,
-                before,
-            } => {
-                let past_events = story
+            Condition::Events(check) => {
+                let past_count = story
                     .events()
-                    .iter()
-                    .take_while(|event| event.position <= current_event.position);
-                let cutoff = past_events
-                    .clone()
-                    .position(|event| before.as_ref().is_some_and(|before| before.matches(event)));
-                let matching_events = past_events
-                    .take(cutoff.unwrap_or(usize::MAX))
-                    .filter(|event| pattern.matches(event));
-                let count = matching_events
-                    .filter(|event| time_filter.is_none_or(|time_filter| time_filter.holds(event.time)))
-                    .count();
-                let is_past_deadline = time_filter.is_some_and(|time_filter| {
-                    time_filter.holds(Time::START) && !time_filter.holds(current_event.time)
-                });
-                (
-                    allowed_counts.contains(&count),
-                    count > *allowed_counts.end() || is_past_deadline || cutoff.is_some(),
-                )
+                    .partition_point(|event| event.position <= current_event.position);
+                let (tally, allowed) = (
+                    check.tally(&story.events()[..past_count], current_event.time),
+                    &check.allowed_counts,
+                );
+                let is_closed = tally.is_closed || tally.count > *allowed.end();
+                let stays_met = *allowed.end() == usize::MAX && tally.count >= *allowed.start();
+                if !is_closed && !stays_met {
+                    (depends_on_time, open_tally) = (check.depends_on_time(current_event.time), Some(tally));
+                }
+                (allowed.contains(&tally.count), is_closed)
             }
         };
-        match (is_met, is_final) {
+        let verdict = match (is_met, is_final) {
             (true, _) => Verdict::Met,
             (false, false) => Verdict::NotYetMet,
             (false, true) => Verdict::Failed,
+        };
+        Progress {
+            verdict,
+            depends_on_time,
+            tally: open_tally,
         }
     }
+}
+
+fn run_steps(scenario: &Scenario, max_steps: u64) -> ScenarioRun<'_> {
+    let mut run = ScenarioRun::new(scenario, RunOptions::default());
+    run.advance(max_steps);
+    run
+}
+
+pub(super) fn describe_mismatch(result: &ExpectationResult, lang: Lang) -> String {
+    let (object, expected, actual) = (&result.reference, &result.expected, &result.actual);
+    tr!(
+        lang,
+        lesson_check_expectation,
+        object = object,
+        expected = expected,
+        actual = actual
+    )
 }
 
 /// Reads entries in the form of a scenario's `expect.objects`.
@@ -262,9 +349,7 @@ pub(super) fn check_expectations(
         expectations: expectations.to_vec(),
         ..scenario.clone()
     };
-    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
-    run.advance(max_steps);
-    run.finish().expectations
+    run_steps(&scenario, max_steps).finish().expectations
 }
 
 fn find_object(field: String, name: &str, scenario: &Scenario) -> Result<ObjectRef, LessonError> {
@@ -276,6 +361,17 @@ fn find_object(field: String, name: &str, scenario: &Scenario) -> Result<ObjectR
             tr!(lang, lesson_no_such_object, name = name) + &suggestion(name, &known_subjects, lang)
         })
     })
+}
+
+/// Reads `3`, `"<= 3"` or `">= 3"`. The default is at least one.
+pub(super) fn read_count_range(
+    field: String,
+    value: Option<&Scalar>,
+) -> Result<RangeInclusive<usize>, LessonError> {
+    let Some(text) = value.map(ToString::to_string) else {
+        return Ok(1..=usize::MAX);
+    };
+    parse_count_range(&text).ok_or_else(|| invalid_value_error(field, &text, r#"3, "<= 3", ">= 3""#))
 }
 
 fn parse_count_range(text: &str) -> Option<RangeInclusive<usize>> {

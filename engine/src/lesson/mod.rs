@@ -9,26 +9,34 @@
 //! `Pod shop/web-1`.
 
 mod action;
+mod assertion;
 mod attempt;
 mod challenge;
+mod changes;
 mod check;
 mod compile;
 mod compiled;
 mod cursor;
 mod error;
+mod event_check;
 mod exercise;
+mod explore;
+mod feedback;
 mod format;
 mod goal;
 mod linear;
 mod moves;
+mod object_check;
 mod pattern;
 mod player;
 mod prediction;
+mod prospect;
 mod run_warnings;
 mod scenario_draft;
 #[cfg(test)]
 mod schema;
 mod script;
+mod search;
 mod steps;
 mod strings;
 mod terms;
@@ -43,6 +51,7 @@ pub use compiled::{Layout, Layouts, RichText};
 pub(crate) use compiled::{LessonFile, Turn};
 pub use error::LessonError;
 pub use exercise::Exercise;
+pub use explore::{Exploration, Route, explore};
 pub use format::parse_at;
 pub use goal::GoalStatus;
 pub use linear::{Lesson, Step, Variant};

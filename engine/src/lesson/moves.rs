@@ -66,28 +66,31 @@ impl AuthoredMove {
 
 impl Attempt {
     /// The challenge's first correct solution, as the reader would play it. `self` must be the initial state.
-    /// Consecutive waits are merged into one.
     pub(super) fn solution(&self, language: &ReaderLanguage) -> Vec<RichText> {
+        let (challenge, lang) = (&self.challenge, language.generated_text_lang);
+        if challenge.settings.is_empty() {
+            return self.describe_inputs(&challenge.right[0], language);
+        }
+        let lines = challenge.solution(lang).into_iter();
+        lines
+            .map(|line| language.rich_text(&Text::generated(lang, &line)))
+            .collect()
+    }
+
+    /// Describes inputs that start from this state, as the reader would play them. Consecutive waits are merged into one.
+    pub(super) fn describe_inputs(&self, inputs: &[String], language: &ReaderLanguage) -> Vec<RichText> {
         let (challenge, lang, mut attempt) = (&self.challenge, language.generated_text_lang, self.clone());
         let generated_text = |text: &str| language.rich_text(&Text::generated(lang, text));
-        if !challenge.settings.is_empty() {
-            return challenge
-                .solution(lang)
-                .iter()
-                .map(|line| generated_text(line))
-                .collect();
-        }
         let wait_duration = |input: &String| parse_duration(wait_argument(input)?).or(challenge.wait);
-        let input_groups = challenge.right[0]
-            .chunk_by(|first, second| wait_duration(first).and(wait_duration(second)).is_some());
+        let input_groups =
+            inputs.chunk_by(|first, second| wait_duration(first).and(wait_duration(second)).is_some());
+        let mut unplayed: &[String] = &[];
         let lines = input_groups.map(|inputs| {
-            let offered_move = attempt
-                .moves(language)
-                .into_iter()
-                .find(|offered_move| offered_move.id == inputs[0]);
-            inputs
-                .iter()
-                .for_each(|input| drop(attempt.apply_input(input, lang)));
+            for input in std::mem::replace(&mut unplayed, inputs) {
+                attempt.apply_input(input, lang);
+            }
+            let mut offered_moves = attempt.moves(language).into_iter();
+            let offered_move = offered_moves.find(|offered_move| offered_move.id == inputs[0]);
             // Show the move's label, except for a delete command, which is short enough to show as it is typed.
             match offered_move.filter(|offered_move| {
                 offered_move.group.is_some() || offered_move.command.as_ref() != Some(&offered_move.id)

@@ -1,7 +1,8 @@
 //! Generates the JSON Schema of lesson files.
 
 use super::Text;
-use super::format::LessonSpec;
+use super::assertion::{Assertion, TEXT_FIELDS};
+use super::format::{GoalSpec, LessonSpec};
 use super::pattern::{EventOrTime, Pattern};
 use super::text::MAX_CHARACTERS;
 use schemars::generate::SchemaSettings;
@@ -42,6 +43,28 @@ impl JsonSchema for EventOrTime {
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         json_schema!({ "anyOf": [generator.subschema_for::<Pattern>(), { "type": "string", "pattern": "^[0-9]" }] })
+    }
+}
+
+impl JsonSchema for Assertion {
+    fn schema_name() -> Cow<'static, str> {
+        "Assertion".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let mut schema = GoalSpec::json_schema(generator);
+        schema.remove("required");
+        let properties = schema
+            .get_mut("properties")
+            .and_then(Value::as_object_mut)
+            .unwrap();
+        properties.retain(|key, _| !TEXT_FIELDS.contains(&key.as_str()));
+        let description = "The variant to check. The default is the step's `in`, or else every variant.";
+        properties.insert(
+            "in".into(),
+            json!({ "description": description, "type": "string" }),
+        );
+        schema
     }
 }
 

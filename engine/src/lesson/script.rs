@@ -34,6 +34,7 @@ pub struct Script {
     pub(super) view: Lens,
     /// The labels of the variants, the runs that are shown side by side. Empty if the lesson declares none.
     pub(super) variant_labels: Vec<Text>,
+    pub(super) variant_names: Vec<String>,
     /// The pages of all branches. There is at least one.
     pub(super) scenes: Vec<Scene>,
     /// One for each entry in the `options` of any step.
@@ -138,6 +139,7 @@ impl Script {
             strings,
             view,
             variant_labels: spec.variants.iter().map(variant_label).collect(),
+            variant_names: spec.variants.into_iter().map(|spec| spec.name).collect(),
             scenes: resolved_steps.scenes,
             branches: resolved_steps.branches,
             warnings: resolved_steps.warnings,

@@ -82,7 +82,14 @@ impl KnownNames {
             .objects
             .iter()
             .map(|object| subject_of(&scenario.cluster, object));
+        let world = story.world();
         for subject in drawn_subjects
+            .chain(
+                world
+                    .api()
+                    .objects()
+                    .map(|object| subject_of(world.cluster(), object)),
+            )
             .chain(initial_subjects)
             .chain(story.events().iter().map(|event| event.subject.clone()))
         {
@@ -103,9 +110,18 @@ impl KnownNames {
     pub(super) fn unknown_name_warnings(&self, script: &Script) -> Vec<LessonError> {
         let mut warnings = Vec::new();
         let challenge = script.challenge.iter();
-        let goals = script.scenes.iter().flat_map(|scene| scene.goals.iter());
-        for goal @ Goal { field, .. } in goals.chain(challenge.clone().flat_map(|challenge| &challenge.goals))
-        {
+        let goals = script.scenes.iter().flat_map(|scene| {
+            let assertions = scene.assertions.iter().map(|assertion| &assertion.check);
+            scene.goals.iter().chain(assertions)
+        });
+        for goal @ Goal { field, .. } in goals.chain(
+            challenge
+                .clone()
+                .flat_map(|challenge| challenge.goals.iter().chain(&challenge.endings)),
+        ) {
+            for (index, subject) in goal.subject_patterns().enumerate() {
+                warnings.extend(self.check_subject(format!("{field}.has[{index}].ref"), subject));
+            }
             for (key, pattern) in goal.patterns() {
                 warnings.extend(self.check_pattern(format!("{field}.{key}"), pattern));
             }

@@ -5,10 +5,11 @@
 
 use super::{Shell, read};
 use crate::common::source;
+use crate::lesson_challenges::{play, start_exercise};
 use crate::lesson_scenes::{array_items, read_script};
 use kubeloupe_core::sim::Effect;
 use kubeloupe_engine::kubectl::{Context, ManifestFile, default_namespace, run, run_with_files};
-use kubeloupe_engine::lesson::{Exercise, Script};
+use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, read_tree};
 use serde_json::{Value, json};
@@ -39,15 +40,6 @@ fn descendants(value: &Value) -> Vec<&Value> {
         .into_iter()
         .chain(children.flat_map(descendants))
         .collect()
-}
-
-fn start_exercise(script: &Script) -> Exercise {
-    let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
-    script.exercise("en", layout).unwrap().unwrap()
-}
-
-fn play(exercise: &mut Exercise, input: &str) -> Value {
-    exercise.play(input).parse().unwrap()
 }
 
 /// Captions, hints and explanations can name a command without its arguments, so it only has to be supported.
@@ -192,10 +184,10 @@ fn state_before(script: &Script, action: &Value) -> Option<Shell> {
 
 #[test]
 fn events_explain_the_invalid_reference_in_the_cycles_challenge() {
-    let mut exercise = start_exercise(&read_script(&lesson_text("cycles")));
+    let mut exercise = start_exercise(&lesson_text("cycles"));
     let turn = play(
         &mut exercise,
-        "kubectl get events -A --field-selector reason=OwnerRefInvalidNamespace",
+        &["kubectl get events -A --field-selector reason=OwnerRefInvalidNamespace"],
     );
     let output = turn["output"]["text"].as_str().unwrap();
     let row = output.lines().nth(1).unwrap_or_default();

@@ -55,7 +55,19 @@ lesson_solution_wait = Wait { $time }
 lesson_feedback_solved = Every goal is met.
 lesson_feedback_goal_failed = A goal can no longer be met. Undo, and try something else.
 lesson_feedback_goals_met_for_now = The goals are met for now, but that does not last.
-lesson_feedback_unchanged = Nothing has changed.
+lesson_feedback_unchanged = No object has changed.
+lesson_feedback_in_progress = A timer is running. If you do nothing, the next change comes in { $time }.
+lesson_feedback_waited = { $time } passed, and no object changed.
+lesson_feedback_removed = Removed: { $objects }.
+lesson_feedback_terminating = Terminating: { $objects }.
+lesson_feedback_created = Created: { $objects }.
+lesson_feedback_updated = Updated: { $objects }.
+lesson_feedback_objects =
+    { $more ->
+        [0] { $names }
+       *[other] { $names } and { $more } more
+    }
+lesson_feedback_dead_end = No sequence of the offered moves solves the challenge from here. Undo, and try something else.
 
 ## Predictions and challenges
 
@@ -68,6 +80,7 @@ lesson_command_not_applied = The command was not applied. { $cause }
 
 ## kubeloupe run
 
+lesson_explore_no_challenge = This file has no challenge to explore. Add `lesson.challenge`, or run it without --explore.
 lesson_check_captions =
     { $count ->
         [one] 1 caption is attached to the run.
@@ -86,3 +99,18 @@ lesson_check_goals =
 lesson_check_already_solved = Every goal is met before the reader does anything. Add a goal that requires a change.
 lesson_check_command_failed = `{ $command }` failed: { $output }
 lesson_check_expectation = { $object }: expected { $expected }, but found { $actual }.
+lesson_check_assertions =
+    { $count ->
+        [one] 1 assertion agrees with the run.
+       *[other] { $count } assertions agree with the run.
+    }
+lesson_check_assertion = Up to { $time }, the run contradicts this assertion. { $found } Correct the text and the assertion, or the scenario.
+lesson_check_assertion_in = Up to { $time }, the run of variant `{ $variant }` contradicts this assertion. { $found } Correct the text and the assertion, or the scenario.
+lesson_check_found_events =
+    { $count ->
+        [0] `{ $event }` never happens.
+        [one] `{ $event }` happens once, at { $times }.
+       *[other] `{ $event }` happens { $count } times, of which the first are at { $times }.
+    }
+lesson_check_found_objects = The count for `{ $objects }` is { $count }.
+lesson_check_found_deleted = One of these objects is deleted, Terminating or replaced.

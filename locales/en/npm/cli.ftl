@@ -13,6 +13,8 @@ cli_example = Example: { $command }
 cli_two_formats = the output can be { $first } or { $second }, not both.
 cli_use_one_format = Use one of -o, --json and --markdown.
 cli_puzzle_option = { $name } is a puzzle, to which --{ $option } does not apply. Remove the option.
+cli_explore_conflict = --explore cannot be combined with --{ $option }.
+cli_moves_without_explore = --moves applies only to --explore. Add --explore.
 cli_events_conflict = --events cannot be combined with --{ $option }.
 cli_markdown_conflict = --markdown cannot be combined with --json or --trace.
 cli_json_needs_compare = --json requires --compare GRAPH.
@@ -71,3 +73,25 @@ progress_reading_stream = reading: { $megabytes } MB
 progress_preparing = syncing controllers: { $objects } objects, { $steps } steps
 progress_running = simulating: { $steps } steps
 progress_running_at = simulating: { $steps } steps, { $time }
+
+## run --explore
+
+explore_sequences =
+    { $waits ->
+        [0] Tried every sequence of offered moves up to length { $moves }.
+       *[other] Tried every sequence of offered moves up to length { $moves }, with up to { $waits } waits before and after each move.
+    }
+explore_settings = Tried every combination that changes up to { $moves } of the settings.
+explore_stopped = The search stopped after { $runs } simulations, before it had finished length { $moves }.
+explore_counts = Simulations: { $runs }. Distinct states: { $states }. Undecided within these bounds: { $undecided }.
+explore_typed_commands = Typed commands were tried only if a listed solution has them.
+explore_wins = Wins: { $count }
+explore_dead_ends = Dead ends: { $count }
+explore_columns = Inputs | Outcome
+explore_start = (the start)
+explore_lost = Lost goal: { $goals }.
+explore_unmet = Unmet: { $goals }.
+explore_removed = Removed: { $names }.
+explore_terminating = Terminating: { $names }.
+explore_created = Created: { $names }.
+explore_similar = Similar states: { $count }.

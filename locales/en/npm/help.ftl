@@ -86,6 +86,9 @@ run_details =
 
     For a lesson, also checks its captions, answers its predictions and runs its challenge's solutions.
 
+    With --explore, tries every short sequence of the challenge's moves and waits, or every combination of its settings,
+    and lists the distinct wins and dead ends. Exit code 1 then means that it found no win.
+
     For a puzzle, checks only that its program can be broken, that its fixes hold and that its wrong fixes fail. The
     JSON has the checks under `puzzle`, and --trace adds the API requests of each run.
 
@@ -165,6 +168,8 @@ option_fail_on = the conditions that set exit code 1
 option_diagnose_namespace = report only this namespace and what blocks its objects
 option_diagnose_all_namespaces = report all namespaces
 option_events = list the events that a lesson's steps can refer to
+option_explore = list the wins and dead ends of a lesson's challenge
+option_moves = the most moves in a sequence for --explore (default: 3, or the longest right solution)
 option_trace = include every step and its effects in the JSON
 option_seed = the seed for --schedule random
 option_schedule = run concurrent controller steps in a fixed (fair) or random order

@@ -55,7 +55,19 @@ lesson_solution_wait = 等待 { $time }
 lesson_feedback_solved = 所有目标均已达成。
 lesson_feedback_goal_failed = 有一个目标已无法达成。请撤销后换一种做法。
 lesson_feedback_goals_met_for_now = 目标暂时都已达成，但不会一直保持。
-lesson_feedback_unchanged = 没有任何变化。
+lesson_feedback_unchanged = 没有对象发生变化。
+lesson_feedback_in_progress = 有计时器正在运行。如果不做任何操作，下一个变化将在 { $time } 后发生。
+lesson_feedback_waited = 过去了 { $time }，没有对象发生变化。
+lesson_feedback_removed = 已移除：{ $objects }。
+lesson_feedback_terminating = 正在终止：{ $objects }。
+lesson_feedback_created = 已创建：{ $objects }。
+lesson_feedback_updated = 已更新：{ $objects }。
+lesson_feedback_objects =
+    { $more ->
+        [0] { $names }
+       *[other] { $names } 及另外 { $more } 个对象
+    }
+lesson_feedback_dead_end = 从这里开始，所提供的操作无论怎样组合都无法完成挑战。请撤销后换一种做法。
 
 ## Predictions and challenges
 
@@ -68,6 +80,7 @@ lesson_command_not_applied = 命令未生效。{ $cause }
 
 ## kubeloupe run
 
+lesson_explore_no_challenge = 此文件没有可供搜索的挑战。请添加 `lesson.challenge`，或去掉 --explore 再运行。
 lesson_check_captions = { $count } 条讲解已关联到模拟过程。
 lesson_check_answer =
     { $count ->
@@ -82,3 +95,13 @@ lesson_check_goals =
 lesson_check_already_solved = 读者尚未操作，所有目标就已达成。请添加一个需要操作才能达成的目标。
 lesson_check_command_failed = `{ $command }` 执行失败：{ $output }
 lesson_check_expectation = { $object }：期望 { $expected }，实际为 { $actual }。
+lesson_check_assertions = { $count } 条断言与模拟过程一致。
+lesson_check_assertion = 截至 { $time }，模拟过程与此断言不符。{ $found }请修改文字和断言，或修改场景。
+lesson_check_assertion_in = 截至 { $time }，变体 `{ $variant }` 的模拟过程与此断言不符。{ $found }请修改文字和断言，或修改场景。
+lesson_check_found_events =
+    { $count ->
+        [0] `{ $event }` 从未发生。
+       *[other] `{ $event }` 发生了 { $count } 次，时间依次为 { $times }。
+    }
+lesson_check_found_objects = `{ $objects }` 的计数为 { $count }。
+lesson_check_found_deleted = 其中有对象已被删除、正在终止或已被替换。

@@ -13,6 +13,8 @@ cli_example = 示例：{ $command }
 cli_two_formats = 不能同时输出 { $first } 和 { $second }。
 cli_use_one_format = -o、--json 和 --markdown 只能使用一个。
 cli_puzzle_option = { $name } 是谜题，--{ $option } 对它不适用。请去掉该选项。
+cli_explore_conflict = --explore 不能与 --{ $option } 同时使用。
+cli_moves_without_explore = --moves 只适用于 --explore。请加上 --explore。
 cli_events_conflict = --events 不能与 --{ $option } 同时使用。
 cli_markdown_conflict = --markdown 不能与 --json 或 --trace 同时使用。
 cli_json_needs_compare = --json 必须与 --compare GRAPH 一起使用。
@@ -71,3 +73,25 @@ progress_reading_stream = 正在读取：{ $megabytes } MB
 progress_preparing = 正在同步控制器：{ $objects } 个对象，{ $steps } 步
 progress_running = 正在模拟：{ $steps } 步
 progress_running_at = 正在模拟：{ $steps } 步，{ $time }
+
+## run --explore
+
+explore_sequences =
+    { $waits ->
+        [0] 已尝试所提供操作的每一种序列，长度最多为 { $moves }。
+       *[other] 已尝试所提供操作的每一种序列，长度最多为 { $moves }，每个操作前后最多等待 { $waits } 次。
+    }
+explore_settings = 已尝试最多更改 { $moves } 项设置的每一种组合。
+explore_stopped = 搜索在 { $runs } 次模拟后停止，长度为 { $moves } 的序列尚未试完。
+explore_counts = 模拟次数：{ $runs }。不同的状态：{ $states }。在此范围内无法判定：{ $undecided }。
+explore_typed_commands = 对于需要输入的命令，只尝试了所列解法中出现的那些。
+explore_wins = 解法：{ $count }
+explore_dead_ends = 死局：{ $count }
+explore_columns = 输入 | 结果
+explore_start = （起点）
+explore_lost = 已无法达成的目标：{ $goals }。
+explore_unmet = 未达成：{ $goals }。
+explore_removed = 已移除：{ $names }。
+explore_terminating = 正在终止：{ $names }。
+explore_created = 已创建：{ $names }。
+explore_similar = 类似的状态：{ $count }。

@@ -84,6 +84,9 @@ run_details =
 
     对于课程，还会检查讲解、给出预测题的答案，并运行挑战的各个解法。
 
+    指定 --explore 时，会尝试挑战中操作与等待的每一种短序列，或各项设置的每一种组合，并列出不同的解法和死局。
+    此时退出码 1 表示没有找到解法。
+
     对于谜题，只检查其程序能否出错、各个修复是否成立，以及错误的修复是否失败。
     JSON 中的检查结果位于 `puzzle` 下，--trace 会附上每次运行的 API 请求。
 
@@ -161,6 +164,8 @@ option_fail_on = 使退出码为 1 的条件
 option_diagnose_namespace = 只报告此命名空间及阻塞其中对象的原因
 option_diagnose_all_namespaces = 报告所有命名空间
 option_events = 列出课程步骤可以引用的事件
+option_explore = 列出课程挑战的解法和死局
+option_moves = --explore 的序列最多包含的操作数（默认为 3，或最长正确解法的长度）
 option_trace = 在 JSON 中包含每个步骤及其效果
 option_seed = --schedule random 使用的随机种子
 option_schedule = 按固定（fair）或随机顺序执行并发的控制器步骤

@@ -28,14 +28,15 @@ const fit = (wanted: number, size: number, space: number, margin = 6): number =>
 
 /**
  * Shows a popover below its anchor, or above it if there is no room. With `prefersSide`, it first tries the right and
- * the left. It is in the top layer, so nothing clips it.
+ * the left, within the width of `area`. It is in the top layer, so nothing clips it.
  */
-export function showBeside(popover: HTMLElement, anchor: Element, prefersSide = false): void {
+export function showBeside(popover: HTMLElement, anchor: Element, prefersSide = false, area?: Element): void {
   popover.showPopover();
   const [box, { width, height }] = [anchor.getBoundingClientRect(), popover.getBoundingClientRect()];
   const space = document.documentElement.clientWidth;
-  const side = [box.right + 12, box.left - width - 12].find((x) => prefersSide && x === fit(x, width, space));
+  const right = Math.min(space, area?.getBoundingClientRect().right ?? space);
+  const side = [box.right + 12, box.left - width - 12].find((x) => prefersSide && x === fit(x, width, right));
   const stacked = box.bottom + height + 16 < innerHeight ? box.bottom + 8 : box.top - height - 8;
-  const [left, top] = side ? [side, box.top] : [fit(box.left, width, space), stacked];
+  const [left, top] = side ? [side, box.top] : [fit(box.left, width, right > width ? right : space), stacked];
   popover.style.inset = `${fit(top, height, innerHeight) + scrollY}px auto auto ${left + scrollX}px`;
 }

@@ -85,6 +85,16 @@ export interface Move {
   readonly selected?: boolean,
 }
 
+/** Whether the reader can still solve a challenge. If that is unknown, `lost` is false and `solution` is absent. */
+export interface Outlook {
+  /** Whether a goal can no longer be met, or no offered move leads to a solution. */
+  readonly lost: boolean,
+  /** Reports a dead end in which no goal has failed. */
+  readonly message?: RichText,
+  /** The remaining steps of a solution. */
+  readonly solution?: ReadonlyArray<RichText>,
+}
+
 /** The result of a kubectl command. */
 export interface Output {
   readonly command: string,
@@ -211,4 +221,6 @@ export interface Turn {
   readonly moves: ReadonlyArray<Move>,
   readonly message?: Message,
   readonly output?: Output,
+  /** Absent until the search from this state has ended. */
+  readonly outlook?: Outlook,
 }

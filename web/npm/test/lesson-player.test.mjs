@@ -120,6 +120,24 @@ test("a precomputed lesson is played by keyboard, and loads the simulator only f
   await page.locator('kube-loupe[data-lesson] [data-page="0"] .card', { hasText: "Löschen" }).waitFor();
 });
 
+test("a dead end makes Undo the main button, and a hint starts from the reader's state", async (t) => {
+  const { page, player } = await open(t, 'lesson="references"');
+  await player.locator(".caption").waitFor();
+  await player.locator(".next").press("End");
+  const input = player.locator(".prompt input");
+  for (const app of ["green", "blue"]) {
+    await input.fill(`kubectl delete app ${app} --cascade=orphan`);
+    await input.press("Enter");
+    await player.locator(".prompt-log", { hasText: `"${app}" deleted` }).waitFor();
+  }
+  await player.getByText("No sequence of the offered moves solves the challenge").waitFor();
+  await assertAccessible(page);
+  await player.locator(".next.undo").press("Enter");
+  await press(player, "Hint");
+  await press(player, "Show a move");
+  await eventuallyEqual(() => player.locator(".solution li").allTextContents(), ["kubectl delete app blue"]);
+});
+
 test("on a phone, a built-in lesson keeps its caption and Next on screen, and explains its terms", async (t) => {
   const context = { width: 390, height: 500, hasTouch: true, colorScheme: "dark" };
   const { page, site, player, layoutShift } = await open(t, 'lesson="finalizers" lang="zh"', context);

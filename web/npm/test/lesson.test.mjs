@@ -50,6 +50,31 @@ test("a right solution that misses a goal gives exit code 1", async () => {
   assert.match(stdout, /✗.*31.*right.*Does not meet: The Pod still exists/);
 });
 
+test("an assertion that the run contradicts gives exit code 1", async () => {
+  const assertion = "      assert: [{ happens: removed Pod *, at: 30s..31s }]\n";
+  const { code, stdout } = await run(example.replace("  challenge:", `${assertion}$&`), "--markdown");
+  assert.equal(code, 1);
+  assert.match(stdout, /✗.*assert.*contradicts this assertion.*happens once, at 0\.02s/);
+});
+
+test("--explore lists the wins and dead ends of a challenge", async () => {
+  const { code, stdout } = await run(example, "--explore", "--moves", "1", "--markdown");
+  assert.equal(code, 0);
+  assert.match(
+    stdout,
+    /up to length 1\..*## Wins: 1.*--cascade=orphan.*## Dead ends.*Lost goal: The Pod still exists/s,
+  );
+  for (const [input, flags, message] of [
+    [operator, ["--explore"], /no challenge/],
+    [example, ["--moves", "1"], /Add --explore/],
+    [example, ["--explore", "--trace"], /cannot be combined with --trace/],
+  ]) {
+    const refused = await run(input, ...flags);
+    assert.equal(refused.code, 2);
+    assert.match(refused.stderr, message);
+  }
+});
+
 test("a missing event gives exit code 2, and --events still lists the events", async () => {
   const broken = example.replace("at: removed Pod shop/report-a", "at: removed Pod shop/other");
   const { code, stderr } = await run(broken);

@@ -197,6 +197,11 @@ impl ChallengeHandle {
         self.0.reset()
     }
 
+    /// Runs one simulation of the search for a solution. Returns an `Outlook` as JSON once the search has ended.
+    pub fn search(&mut self) -> Option<String> {
+        self.0.search()
+    }
+
     /// A JSON list of `{ word, line }`.
     pub fn complete(&self, line: &str) -> String {
         self.0.complete(line)

@@ -18,6 +18,20 @@ pub fn check_lesson(name: &str, bytes: &[u8], lang: &str) -> Result<Option<Strin
         .map_err(|error| error.to_string())
 }
 
+/// The wins and dead ends of a lesson's challenge, as JSON. Throws a string if the file is invalid or has no challenge.
+#[wasm_bindgen(js_name = exploreChallenge)]
+pub fn explore_challenge(
+    name: &str,
+    bytes: &[u8],
+    lang: &str,
+    max_moves: Option<usize>,
+) -> Result<String, String> {
+    let lang = Lang::of_tag(lang);
+    let exploration =
+        lesson::explore(Source { name, bytes }, max_moves, lang).map_err(|error| error.describe(lang))?;
+    serde_json::to_string(&exploration).map_err(|error| error.to_string())
+}
+
 /// The warnings for a scenario without a `lesson` section, as JSON. There are none if it needs other files.
 #[wasm_bindgen(js_name = scenarioWarnings)]
 pub fn scenario_warnings(name: &str, bytes: &[u8], lang: &str) -> String {

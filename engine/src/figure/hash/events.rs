@@ -1,6 +1,7 @@
 //! Follows the templates and ReplicaSets of a scenario's first Deployment.
 
 use super::HashPipeline;
+use super::pipeline::images;
 use super::steps::Progress;
 use crate::events::{KeyEvent, subject_of};
 use crate::recorder::RecordedStep;
@@ -155,7 +156,10 @@ impl HashEvents {
                 };
                 let changed = old.is_some();
                 self.is_rolling_out = changed;
-                self.add_event(world_at, "template", "", |lang| {
+                let images = self
+                    .find_template(&new.spec.template)
+                    .map(|known| images(&known.template));
+                self.add_event(world_at, "template", images.unwrap_or_default(), |lang| {
                     tr!(lang, hash_event_template, changed = changed)
                 })
                 .important = world_at.0 > 0;

@@ -86,6 +86,14 @@ impl HashPipeline {
     }
 }
 
+/// The images of a template's containers, separated by commas.
+pub(super) fn images(template: &Template) -> String {
+    let images = scalars("", template.value())
+        .into_iter()
+        .filter(|(key, _)| *key == "image");
+    Vec::from_iter(images.map(|(_, image)| image)).join(",")
+}
+
 /// Every scalar with the key of its field.
 fn scalars<'v>(key: &'v str, value: &'v Value) -> Vec<(&'v str, String)> {
     match value {

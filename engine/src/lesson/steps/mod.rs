@@ -7,6 +7,7 @@
 mod seek;
 
 use super::action::{UserAction, parse_duration_field};
+use super::assertion::Assertion;
 use super::cursor::Cursor;
 use super::error::{check_length, not_allowed_error, one_of_error, requires_error, unknown_name_error};
 use super::format::{OptionSpec, StepSpec, VariantSpec};
@@ -35,6 +36,7 @@ pub(super) struct Scene {
     /// The variant that the scene is about. A prediction always has one.
     pub variant: Option<usize>,
     pub goals: Rc<Vec<Goal>>,
+    pub assertions: Vec<Assertion>,
     pub prediction: Option<Prediction>,
     /// The options of a choice, as indexes into [`ResolvedSteps::branches`].
     pub options: Vec<usize>,
@@ -143,6 +145,7 @@ impl Resolver<'_> {
                 .ok_or_else(|| one_of_error(&field, "say, ask"))?;
             let (mut variant, mut moments) = self.advance_cursors(&field, spec, &mut state.cursors)?;
             let question_variant = variant.unwrap_or(0);
+            let assertions = self.read_assertions(&field, spec, variant, &state.cursors)?;
             if let Some(goals) = &spec.goals {
                 state.goals =
                     Goal::read_list(&field, goals, 0, state.cursors[question_variant].story.scenario())?
@@ -168,6 +171,7 @@ impl Resolver<'_> {
                 self.result.scenes[scene].variant,
                 self.result.scenes[scene].prediction,
             ) = (variant, prediction);
+            self.result.scenes[scene].assertions = assertions;
             scenes.push(scene);
             exits = match &spec.options {
                 Some(_) if spec.question.is_some() => {
@@ -239,6 +243,7 @@ impl Resolver<'_> {
             cursors,
             variant: None,
             goals: state.goals.clone(),
+            assertions: Vec::new(),
             prediction: None,
             options: Vec::new(),
             next_scene: None,
@@ -384,6 +389,27 @@ impl Resolver<'_> {
             (None, None) => cursors.iter().map(|cursor| cursor.animation_start).collect(),
         };
         Ok((variant, moments))
+    }
+
+    fn read_assertions(
+        &self,
+        field: &str,
+        spec: &StepSpec,
+        step_variant: Option<usize>,
+        cursors: &[Cursor],
+    ) -> Result<Vec<Assertion>, LessonError> {
+        Assertion::read_list(
+            &format!("{field}.assert"),
+            &spec.assertions,
+            cursors,
+            |field, name| {
+                let named = name.map(|name| self.find_variant(field, &name)).transpose()?;
+                Ok(
+                    (named.or(step_variant))
+                        .map_or_else(|| (0..cursors.len()).collect(), |index| vec![index]),
+                )
+            },
+        )
     }
 
     fn find_variant(&self, field: String, name: &str) -> Result<usize, LessonError> {

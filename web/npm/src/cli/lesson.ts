@@ -20,6 +20,29 @@ export interface LessonReport {
   readonly warnings: readonly Warning[];
 }
 
+/** `kubeloupe_engine::lesson::Exploration` */
+export interface Exploration {
+  readonly title: string;
+  readonly settings: boolean;
+  readonly bounds: Readonly<Record<"moves" | "waits" | "runs", number>>;
+  readonly completedMoves: number;
+  readonly runs: number;
+  readonly states: number;
+  readonly undecided: number;
+  readonly wins: readonly Route[];
+  readonly deadEnds: readonly Route[];
+}
+
+export interface Route extends Readonly<Record<"do" | "unmet" | "removed" | "terminating" | "created", string[]>> {
+  readonly count: number;
+  readonly lost: boolean;
+}
+
+/** Searches a lesson's challenge. */
+export function exploreChallenge({ name, bytes }: Source, maxMoves: number | undefined): Exploration {
+  return JSON.parse(withFailure(() => loadPlayer().exploreChallenge(name, bytes, lang, maxMoves)));
+}
+
 /** Checks a scenario's `lesson` section, if it has one. */
 export function checkLesson({ name, bytes }: Source): LessonReport | undefined {
   // Plain scenarios do not need the player's module.

@@ -142,13 +142,13 @@ function revisionSection({ from, to, changes }: RevisionComparison): string[] {
 
 const list = (items: readonly string[]) => items.join(lang === "zh" ? "、" : ", ");
 
-function table(columns: string, rows: readonly (readonly string[])[]): string[] {
+export function table(columns: string, rows: readonly (readonly string[])[]): string[] {
   const head = columns.split(" | ");
   const row = (cells: readonly string[]) => `| ${cells.map(plain).join(" | ")} |`;
   return [row(head), `|${" --- |".repeat(head.length)}`, ...rows.map(row)];
 }
 
 /** Escapes text so that it cannot end a table cell or become markup, an entity or a mention. */
-function plain(text: string): string {
+export function plain(text: string): string {
   return text.replace(/[\\`*_[\]<>|#~&@$]/g, "\\$&").replace(/[\r\n]+/g, " ");
 }

@@ -6,9 +6,18 @@ import type { ScenarioResult } from "../types.js";
 import { advised } from "./advice.js";
 import type { Command } from "./command.js";
 import { withEngine } from "./engine.js";
+import { explorationMarkdown, explorationSummary } from "./explore.js";
 import { complaint, describe, type ExitCode, Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
-import { checkLesson, checkPuzzle, describeWarnings, type LessonReport, listEvents, warningLines } from "./lesson.js";
+import {
+  checkLesson,
+  checkPuzzle,
+  describeWarnings,
+  exploreChallenge,
+  type LessonReport,
+  listEvents,
+  warningLines,
+} from "./lesson.js";
 import { checksMarkdown, runMarkdown } from "./markdown.js";
 import { followed } from "./progress.js";
 import { findFiles, readFile, readSource, type Source, STANDARD_INPUT, unreadable } from "./sources.js";
@@ -27,18 +36,21 @@ const SCENARIO_FILES = {
 
 /** A puzzle is searched in every order, so the options that change one run do not apply to it. */
 const PUZZLE_OPTIONS = ["json", "markdown", "trace", "any-files"];
+const EXPLORE_OPTIONS = ["explore", "moves", "json", "markdown"];
 
 /** `kubeloupe run` */
 export const run: Command = {
   name: "run",
   synopsis:
-    "SCENARIO… [--json | --markdown | --events] [--trace] [--seed N] [--schedule fair|random] [--kubernetes 1.NN] [--any-files]",
+    "SCENARIO… [--json | --markdown | --events] [--explore [--moves N]] [--trace] [--seed N] [--schedule fair|random] [--kubernetes 1.NN] [--any-files]",
   summary: tr("run_summary"),
   details: tr("run_details"),
   options: {
     json: { help: tr("option_json") },
     markdown: { help: tr("option_markdown") },
     events: { help: tr("option_events") },
+    explore: { help: tr("option_explore") },
+    moves: { value: "N", help: tr("option_moves") },
     trace: { help: tr("option_trace") },
     seed: { value: "N", help: tr("option_seed") },
     schedule: {
@@ -62,6 +74,15 @@ export const run: Command = {
     const conflict = Object.keys(run.options).find((option) => option !== "events" && given.has(option));
     if (asEvents && conflict !== undefined) {
       throw new Failure(tr("cli_events_conflict", { option: conflict }));
+    }
+    const explores = given.has("explore");
+    const unused = Object.keys(run.options).find((option) => given.has(option) && !EXPLORE_OPTIONS.includes(option));
+    if (explores && unused !== undefined) {
+      throw new Failure(tr("cli_explore_conflict", { option: unused }));
+    }
+    const maxMoves = given.integer("moves", 4n);
+    if (!explores && maxMoves !== undefined) {
+      throw new Failure(tr("cli_moves_without_explore"));
     }
     const asText = asMarkdown || asEvents || (terminal.isTerminal && !given.has("json") && !given.has("trace"));
     const settings: Settings = {
@@ -88,6 +109,9 @@ export const run: Command = {
 
     /** Prints a scenario's result. Returns whether every check passed. */
     async function report(scenario: Source): Promise<boolean> {
+      if (explores) {
+        return reportExploration(scenario);
+      }
       const puzzle = checkPuzzle(scenario, settings.trace);
       if (puzzle !== undefined) {
         return reportPuzzle(scenario.name, puzzle);
@@ -111,6 +135,16 @@ export const run: Command = {
         terminal.json(lesson === undefined ? json : JSON.stringify({ ...result, lesson }));
       }
       return [...result.expectations, ...(lesson?.checks ?? [])].every(({ ok }) => ok);
+    }
+
+    function reportExploration(scenario: Source): boolean {
+      const exploration = exploreChallenge(scenario, maxMoves === undefined ? undefined : Number(maxMoves));
+      if (asText) {
+        terminal.print((asMarkdown ? explorationMarkdown : explorationSummary)(scenario.name, exploration));
+      } else {
+        terminal.json(JSON.stringify({ kubeloupe: "v1", title: exploration.title, exploration }));
+      }
+      return exploration.wins.length > 0;
     }
 
     function reportPuzzle(name: string, puzzle: LessonReport): boolean {

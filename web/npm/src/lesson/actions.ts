@@ -10,7 +10,6 @@ import type { RichText } from "./types.js";
 const MAX_BADGES = 40;
 /** In square pixels. A larger rectangle is taken to be a frame around other things. */
 const MIN_FRAME_AREA = 30_000;
-const MENU_GAP = 12;
 
 /** An option of a choice, or a move in a challenge. */
 export interface Action {
@@ -158,13 +157,7 @@ export class Actions {
     });
     this.#menu = menu;
     this.#pictures.element.after(menu);
-    showBeside(menu, control, true);
-    // The goals are to the right of the picture, and must stay visible.
-    const { left, right, width } = menu.getBoundingClientRect();
-    const limit = this.#pictures.element.getBoundingClientRect().right;
-    const leftOfControl = control.getBoundingClientRect().left - width - MENU_GAP;
-    const target = leftOfControl >= 0 ? leftOfControl : limit - width;
-    if (right > limit && target >= 0) menu.style.translate = `${target - left}px`;
+    showBeside(menu, control, true, this.#pictures.element);
     buttons[0]?.focus({ preventScroll: true });
   }
 }

@@ -2,10 +2,14 @@
 import { button, create, setAttributes } from "../dom.js";
 import type { Action } from "./actions.js";
 import { type ChallengeHandle, type LoadEngine, withFigure } from "./engine.js";
+import { Hints } from "./hints.js";
 import { Prompt } from "./prompt.js";
 import type { Wording } from "./strings.js";
 import { feedback, richText } from "./text.js";
-import type { ChallengeIntro, FrameFile, Layout, Turn } from "./types.js";
+import type { ChallengeIntro, FrameFile, Layout, Outlook, RichText, Turn } from "./types.js";
+
+/** The search for a solution yields to the browser after the first simulation that ends later than this. */
+const SLICE_MS = 8;
 
 type Input = { play: string } | "undo" | "reset";
 
@@ -26,28 +30,32 @@ export class Challenge {
   readonly element: HTMLElement;
   readonly prompt: Prompt | undefined;
   solved = false;
+  /** Whether no solution is left. The player then offers Undo as its main button. */
+  lost = false;
   readonly #options: ChallengeOptions;
   readonly #status = create("div", { role: "status" });
-  readonly #help = create("div", { role: "status" });
-  readonly #buttons: Record<"undo" | "reset" | "hint", HTMLElement>;
+  readonly #hints: Hints;
+  readonly #buttons: Record<"undo" | "wait" | "reset", HTMLElement>;
   #handle: ChallengeHandle | undefined;
   #layout = "";
   #state: "idle" | "loading" | "closed" = "idle";
   /** The inputs that were made before the engine arrived. */
   #pending: Input[] = [];
-  /** 1 shows the hint, and 2 also a solution. */
-  #helpLevel = 0;
+  #searchTimer: number | undefined;
 
   constructor(options: ChallengeOptions) {
-    const { wording, intro } = options;
+    const { wording, intro, file } = options;
+    const waitLabel = wording.span("wait", { time: wording.duration(intro.wait ?? 0) });
     this.#options = options;
     this.#buttons = {
       undo: button("undo", wording.span("undo"), () => this.send("undo")),
+      wait: button("", waitLabel, () => this.send({ play: "wait" })),
       reset: button("reset", wording.span("reset"), () => this.send("reset")),
-      hint: button("hint", wording.span("hint"), () => this.#showHelp((this.#helpLevel + 1) % 3)),
     };
+    this.#hints = new Hints(intro, file.lesson?.terms, wording);
     this.#enable(false);
-    this.element = create("div", { class: "challenge" }, this.#status, this.#help);
+    this.#setLost(false);
+    this.element = create("div", { class: "challenge" }, this.#status, this.#hints.element);
     const complete = (line: string) => JSON.parse(this.#handle?.complete(line) ?? "[]");
     const run = (play: string) => this.send({ play });
     if (intro.kubectl) this.prompt = new Prompt(create("div", { class: "prompt" }), run, complete);
@@ -55,7 +63,7 @@ export class Challenge {
   }
 
   get tools(): HTMLElement[] {
-    return Object.values(this.#buttons);
+    return [...Object.values(this.#buttons), this.#hints.button];
   }
 
   get isRunning(): boolean {
@@ -86,6 +94,7 @@ export class Challenge {
 
   close(): void {
     this.#state = "closed";
+    clearTimeout(this.#searchTimer);
     const handle = this.#handle;
     this.#handle = undefined;
     handle?.free();
@@ -134,35 +143,68 @@ export class Challenge {
       ...(move.group && { group: wording.translate(move.group) }),
       run: () => this.send({ play: move.id }),
     }));
+    clearTimeout(this.#searchTimer);
     this.#status.replaceChildren();
+    this.#hints.update(turn.canUndo, undefined);
+    // Undo must not stay the main button while the picture returns to a state that can be solved.
+    if (this.lost && !turn.outlook?.lost) {
+      this.#setLost(false);
+      this.#options.onVerdict();
+    }
     this.#options.onTurn(turn, moves, () => this.#showVerdict(turn));
   }
 
-  #showVerdict({ solved, message, moves, canUndo }: Turn): void {
+  /** Searches in slices, which start only when the picture is at rest. */
+  #search(turn: Turn): void {
+    const deadline = performance.now() + SLICE_MS;
+    let json: string | undefined;
+    try {
+      while (this.#handle && !json && performance.now() < deadline) json = this.#handle.search();
+    } catch (error) {
+      this.#fail(error);
+    }
+    if (!json) {
+      if (this.#handle) this.#searchTimer = window.setTimeout(() => this.#search(turn));
+      return;
+    }
+    const outlook: Outlook = JSON.parse(json);
+    if (outlook.lost) this.#showVerdict({ ...turn, outlook });
+    else this.#hints.update(turn.canUndo, outlook);
+  }
+
+  #showVerdict(turn: Turn): void {
+    const { solved, message, moves, canUndo, outlook } = turn;
     const { wording, file, onVerdict } = this.#options;
-    const text = message ? [richText(wording.translate(message.text), file.lesson?.terms)] : [];
+    const show = (text: RichText | undefined) => (text ? [richText(wording.translate(text), file.lesson?.terms)] : []);
+    const text = show(message?.text);
     if (solved) {
       this.#status.replaceChildren(feedback("right", wording.span("solved"), ...text));
-      this.#showHelp(0);
+      this.#hints.close();
+    } else if (outlook?.message) {
+      const box = feedback("wrong", undefined, ...(message?.tone === "wrong" ? text : show(outlook.message)));
+      if (message?.tone === "wrong") box.append(create("p", { class: "outlook" }, ...show(outlook.message)));
+      this.#status.replaceChildren(box);
     } else if (message) {
       this.#status.replaceChildren(feedback(message.tone, undefined, ...text));
     } else if (!canUndo && moves.some(({ on }) => on)) {
       this.#status.replaceChildren(create("p", { class: "note" }, wording.span("selectObject")));
     }
     this.solved = solved;
-    this.#buttons.hint.hidden = solved;
+    this.#setLost(outlook?.lost ?? false);
+    this.#hints.button.hidden = solved;
+    this.#hints.update(canUndo, outlook);
+    clearTimeout(this.#searchTimer);
+    if (!outlook) this.#searchTimer = window.setTimeout(() => this.#search(turn));
     onVerdict();
   }
 
-  #showHelp(level: number): void {
-    const { wording, intro, file } = this.#options;
-    this.#helpLevel = level;
-    this.#buttons.hint.replaceChildren(wording.span((["hint", "solution", "hideSolution"] as const)[level] ?? "hint"));
-    const box = feedback("neutral", undefined, richText(intro.hint, file.lesson?.terms));
-    const steps = intro.solution.map((line) => create("li", {}, richText(wording.translate(line))));
-    if (level > 1) box.append(create("ol", { class: "solution" }, ...steps));
-    this.#help.replaceChildren(...(level > 0 ? [box] : []));
-    if (level > 0) box.scrollIntoView({ block: "nearest" });
+  /** While Undo is the main button, Wait takes its place among the tools. */
+  #setLost(lost: boolean): void {
+    const { undo, wait } = this.#buttons;
+    this.lost = lost;
+    // The button stays while it has the focus, so that pressing it again goes further back.
+    undo.hidden = lost && !undo.matches(":focus");
+    wait.hidden = !lost || !this.#options.intro.wait;
   }
 
   #enable(canUndo: boolean): void {

@@ -7,6 +7,8 @@ export interface ChallengeHandle {
   play(input: string): string;
   undo(): string;
   reset(): string;
+  /** Runs one simulation of the search for a solution. Returns an `Outlook` once the search has ended. */
+  search(): string | undefined;
   complete(line: string): string;
   scenario(): string;
   free(): void;

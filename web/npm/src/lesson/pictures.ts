@@ -86,7 +86,8 @@ export class Pictures {
     ];
     if (this.#fills) {
       const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
-      const down = (this.#availableHeight() - 8 - (clips.length > 1 ? LABEL_HEIGHT + (sideBySide ? 0 : 8) : 0)) / height;
+      const down =
+        (this.#availableHeight() - 8 - (clips.length > 1 ? LABEL_HEIGHT + (sideBySide ? 0 : 8) : 0)) / height;
       const scale = Math.min(across, Math.max(down, MIN_SCALE));
       this.element.style.setProperty("--scaled-width", `${Math.floor(width * scale)}px`);
     }

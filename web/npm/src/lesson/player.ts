@@ -335,6 +335,7 @@ export class LessonPlayer {
       const hasAnswered = response.selected.size > 0;
       return { label: wording.span(hasAnswered ? "check" : "reveal"), run, quiet: !hasAnswered };
     }
+    if (challenge?.lost) return { label: wording.span("undo"), className: "undo", run: () => challenge.send("undo") };
     if (challenge && wait && !challenge.solved) {
       const label = wording.span("wait", { time: wording.duration(wait) });
       return {

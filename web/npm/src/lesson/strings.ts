@@ -42,8 +42,12 @@ const DEFAULTS = {
   undo: messages.editor_undo,
   reset: messages.player_reset,
   hint: messages.player_hint,
+  nextMove: messages.player_next_move,
   solution: messages.player_solution,
   hideSolution: messages.player_hide_solution,
+  hintUndo: messages.player_hint_undo,
+  hintSolvable: messages.player_hint_solvable,
+  hintFromStart: messages.player_hint_from_start,
   solved: messages.player_solved,
   loading: messages.player_loading,
   retry: messages.player_retry,
@@ -78,6 +82,9 @@ const GENERATED = [
   "goalLost",
   "goalsMetForNow",
   "unchanged",
+  "inProgress",
+  "waited",
+  "deadEnd",
 ];
 const KEYS = [...Object.keys(DEFAULTS), ...GENERATED];
 const UNITS = ["hours", "minutes", "seconds"] as const;

@@ -1,0 +1,125 @@
+//! The message that follows each of the reader's inputs in a challenge.
+
+use super::changes::Changes;
+use super::compiled::{Message, RichText};
+use super::text::ReaderLanguage;
+use super::{Attempt, Text};
+use crate::text::format_duration;
+use kubeloupe_core::object::Duration;
+use kubeloupe_formats::text::Lang;
+
+/// The most objects that one sentence names.
+const MAX_NAMES: usize = 3;
+
+/// Describes `attempt`, which the latest input produced from `previous`. `wrong_solutions` are the ones that the author
+/// explained, each simulated to its end.
+pub(super) fn feedback(
+    attempt: &Attempt,
+    previous: &Attempt,
+    wrong_solutions: &[(Attempt, Text)],
+    language: &ReaderLanguage,
+) -> Message {
+    let (challenge, lang) = (&attempt.challenge, language.generated_text_lang);
+    let authored_or = |explanation: Option<&Text>, key, text: &str| match explanation {
+        Some(explanation) => language.rich_text(explanation),
+        None => language.replaceable_text(text, Some(key), None),
+    };
+    let mut wrong_solutions = wrong_solutions.iter();
+    let (tone, text) = if attempt.is_solved() {
+        let mut endings = challenge.endings.iter();
+        let ending = endings.find(|ending| ending.is_met(attempt.story(), attempt.cursor.moment));
+        let explanation = ending.map(|ending| &ending.text).or(challenge.why.as_ref());
+        (
+            "right",
+            authored_or(explanation, "allGoalsMet", tr!(lang, lesson_feedback_solved)),
+        )
+    } else if let Some((_, why)) = wrong_solutions.find(|(wrong, _)| matches_wrong_solution(attempt, wrong)) {
+        ("wrong", language.rich_text(why))
+    } else if let Some(index) = attempt.lost_goal() {
+        let explanation = challenge.goals[index].explanation.as_ref();
+        (
+            "wrong",
+            authored_or(explanation, "goalLost", tr!(lang, lesson_feedback_goal_failed)),
+        )
+    } else if attempt.goals().iter().all(|goal| goal.met) {
+        let text = tr!(lang, lesson_feedback_goals_met_for_now);
+        ("neutral", authored_or(None, "goalsMetForNow", text))
+    } else if let Some(hint) = last_goal_hint(attempt) {
+        ("neutral", language.rich_text(hint))
+    } else {
+        ("neutral", describe_input(attempt, previous, language))
+    };
+    Message { tone, text }
+}
+
+/// Whether the attempt has the same changes and unmet goals as a wrong solution, and a wait that is at least as long.
+fn matches_wrong_solution(attempt: &Attempt, wrong_attempt: &Attempt) -> bool {
+    attempt.time_waited >= wrong_attempt.time_waited
+        && attempt.goals() == wrong_attempt.goals()
+        && attempt.cursor.draft.without_times() == wrong_attempt.cursor.draft.without_times()
+}
+
+/// The hint of the only unmet goal, if waiting does not meet that goal.
+fn last_goal_hint(attempt: &Attempt) -> Option<&Text> {
+    let (story, goals) = (
+        attempt.story(),
+        attempt.challenge.goals.iter().zip(attempt.goals()),
+    );
+    let [(goal, _)] = Vec::from_iter(goals.filter(|(_, status)| !status.met))[..] else {
+        return None;
+    };
+    goal.hint
+        .as_ref()
+        .filter(|_| !goal.is_met(story, story.last_moment()))
+}
+
+/// The latest key event, or else the objects that changed, or else what is still in progress.
+fn describe_input(attempt: &Attempt, previous: &Attempt, language: &ReaderLanguage) -> RichText {
+    let (cursor, story, lang) = (&attempt.cursor, attempt.story(), language.generated_text_lang);
+    let new_events = cursor.animation_start.event + 1..=cursor.moment.event;
+    let mut key_frames = story.key_frames().into_iter();
+    let latest = key_frames.rfind(|index| new_events.contains(index) && story.events()[*index].name != "end");
+    let description = latest
+        .map(|index| story.events()[index].caption(lang).to_owned())
+        .or_else(|| describe_changes(&Changes::between(previous.world(), attempt.world()), lang));
+    if let Some(description) = description {
+        return language.rich_text(&Text::generated(lang, &description));
+    }
+    if let Some(event) = attempt.events_ahead().next() {
+        let seconds = (event.time - attempt.now())
+            .0
+            .unsigned_abs()
+            .div_ceil(1_000_000_000);
+        let time = Duration::from_secs(seconds as i64);
+        let text = tr!(
+            lang,
+            lesson_feedback_in_progress,
+            time = format_duration(lang, time)
+        );
+        language.replaceable_text(&text, Some("inProgress"), Some(time))
+    } else if attempt.time_waited > Duration(0) {
+        let time = attempt.now() - previous.now();
+        let text = tr!(lang, lesson_feedback_waited, time = format_duration(lang, time));
+        language.replaceable_text(&text, Some("waited"), Some(time))
+    } else {
+        language.replaceable_text(tr!(lang, lesson_feedback_unchanged), Some("unchanged"), None)
+    }
+}
+
+fn describe_changes(changes: &Changes, lang: Lang) -> Option<String> {
+    let list = |subjects: &[String]| {
+        let names = subjects[..subjects.len().min(MAX_NAMES)].join(lang.comma());
+        let more = subjects.len().saturating_sub(MAX_NAMES);
+        (!subjects.is_empty()).then(|| tr!(lang, lesson_feedback_objects, names = names, more = more))
+    };
+    let sentences = [
+        list(&changes.removed).map(|objects| tr!(lang, lesson_feedback_removed, objects = objects)),
+        list(&changes.terminating).map(|objects| tr!(lang, lesson_feedback_terminating, objects = objects)),
+        list(&changes.created).map(|objects| tr!(lang, lesson_feedback_created, objects = objects)),
+    ];
+    let sentences = Vec::from_iter(sentences.into_iter().flatten());
+    match sentences.is_empty() {
+        true => list(&changes.updated).map(|objects| tr!(lang, lesson_feedback_updated, objects = objects)),
+        false => Some(sentences.join(super::error::sentence_separator(lang))),
+    }
+}
