@@ -34,10 +34,14 @@ fn variants_follow_the_same_steps() {
     let text = format!("{}{}", example(), docs_example("variants:"));
     assert_eq!(failure_messages(&text), [""; 0]);
     let lesson = read_lesson(&text);
-    for (variant, &event_index) in lesson.variants.iter().zip(&lesson.steps[1].events) {
-        let event = &variant.story.events()[event_index];
-        assert_eq!((event.name, &*event.subject), ("removed", "Job shop/report"));
-    }
+    // The second variant removes the Job later, but a question shows all at the time of the first.
+    let variants = lesson.variants.iter().zip(&lesson.steps[1].events);
+    let events = Vec::from_iter(variants.map(|(variant, &index)| &variant.story.events()[index]));
+    assert_eq!(
+        (events[0].name, &*events[0].subject),
+        ("removed", "Job shop/report")
+    );
+    assert_eq!(events[1].time, events[0].time);
     assert_eq!(correct_answers(&text), ["Pod shop/report-a"]);
     assert_eq!(
         correct_answers(&text.replace("all: removed", "all: removed\n      in: orphan")),

@@ -72,7 +72,8 @@ lesson:
       assert:
         - { happens: removed Deployment shop/web }
         - { keeps: [Pod shop/web-1-a] }
-    - in: foreground
+    - at: finalizerAdded Deployment shop/web
+      in: foreground
       ask:
         en: The marker `foregroundDeletion`, a *finalizer*, keeps an owner until its dependents are gone. They are deleted in the same way. Which object disappears first?
         zh: '`foregroundDeletion` 这个标记是一个 *Finalizer*，它把属主保留到依赖对象消失为止。依赖对象也以同样的方式删除。哪个对象最先消失？'
@@ -91,7 +92,8 @@ lesson:
       why:
         en: The requests travel down from the owner, and the objects disappear from the bottom up.
         zh: 删除请求从属主向下传递，对象则自下而上地消失。
-    - in: orphan
+    - at: finalizerAdded Deployment shop/web
+      in: orphan
       ask:
         en: The `orphan` finalizer keeps an owner until no object refers to it any more. Which objects will lose an owner reference?
         zh: '`orphan` Finalizer 把属主保留到不再有对象引用它为止。哪些对象会失去属主引用？'

@@ -1,4 +1,4 @@
-//! Writes a program as a controller-runtime reconciler. `cargo xtask conformance puzzles` compiles the result.
+//! Writes a program as a controller-runtime reconciler. `cargo xtask conformance puzzles` compiles and runs the result.
 
 mod reconcile;
 mod snippets;

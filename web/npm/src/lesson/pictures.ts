@@ -13,9 +13,6 @@ const COLUMN_GAP = 16;
 const LABEL_HEIGHT = 36;
 /** A picture that would have to be smaller than this scrolls instead. */
 const MIN_SCALE = 0.7;
-/** If the text is below the picture, the picture gets all but this height, and at least this share of the player. */
-const STACKED_TEXT_HEIGHT = 310;
-const STACKED_MIN_SHARE = 0.58;
 
 export interface Showing {
   /** One clip for each variant. */
@@ -87,7 +84,7 @@ export class Pictures {
     if (this.#fills) {
       const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
       const down =
-        (this.#availableHeight() - 8 - (clips.length > 1 ? LABEL_HEIGHT + (sideBySide ? 0 : 8) : 0)) / height;
+        (this.element.clientHeight - 8 - (clips.length > 1 ? LABEL_HEIGHT + (sideBySide ? 0 : 8) : 0)) / height;
       const scale = Math.min(across, Math.max(down, MIN_SCALE));
       this.element.style.setProperty("--scaled-width", `${Math.floor(width * scale)}px`);
     }
@@ -98,13 +95,6 @@ export class Pictures {
 
   close(): void {
     for (const { stage } of this.#columns) stage.close();
-  }
-
-  /** A long question below the picture must not shrink it, so there the height depends only on the player's size. */
-  #availableHeight(): number {
-    const { clientWidth, clientHeight, parentElement: player } = this.element;
-    if (!player || clientWidth < 0.9 * player.clientWidth) return clientHeight;
-    return Math.max(player.clientHeight - STACKED_TEXT_HEIGHT, player.clientHeight * STACKED_MIN_SHARE);
   }
 
   #showTab(tab: number): void {

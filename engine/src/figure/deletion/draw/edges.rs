@@ -349,12 +349,9 @@ impl Scene<'_> {
                 Form::Boxes | Form::List => candidates.min_by_key(cost).unwrap_or_default(),
             };
             let is_optional = self.layout.viewport.interactive || graph.form != Form::Boxes;
-            if hides_arrow(&rect)
-                || is_optional
-                    && occupied_rects
-                        .iter()
-                        .any(|other| other.intersects(&rect.expanded(-1.0)))
-            {
+            // Any other label is omitted only if it would be unreadable.
+            let inner_rect = rect.expanded(if is_optional { -1.0 } else { -5.0 });
+            if hides_arrow(&rect) || occupied_rects.iter().any(|other| other.intersects(&inner_rect)) {
                 continue;
             }
             occupied_rects.push(rect);
