@@ -122,7 +122,7 @@ fn feedback_describes_the_readers_run() {
     assert!(message(COLLECTOR, &[&patch("theme", "[]"), "restart", "wait"]).contains("rebuilt"));
 
     let unblock = r#"kubectl patch clusterrole reader --type=json -p '[{"op":"replace","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":false}]'"#;
-    assert!(message(CYCLES, &[unblock]).contains("still refers to a namespaced owner"));
+    assert!(message(CYCLES, &[unblock]).contains("still has an owner reference"));
 }
 
 #[test]

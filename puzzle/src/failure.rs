@@ -25,7 +25,8 @@ pub(crate) enum Failure {
     DroppedFinalizer,
     /// The operator deletes the bucket or the child of an object that is not being deleted.
     EarlyCleanup,
-    /// The API server refuses a write of the operator as invalid. It counts only if it is the puzzle's goal.
+    /// The API server refuses a write of the operator as invalid. It counts if it is the puzzle's goal, or if the
+    /// puzzle has hazards and the operator adds a finalizer to a copy that is Terminating.
     InvalidWrite,
     /// A line uses the object, although it is missing or has not been read.
     MissingObject,

@@ -85,8 +85,12 @@ fn run_line(
     let is_invalid =
         (operator.call.as_ref()).is_some_and(|call| call.response.reason() == Some(Reason::Invalid));
     operator.fail_if(result == LineResult::NoObject, Failure::MissingObject);
+    // A retry cures a refusal that comes from a stale copy, but not one that the operator's own copy predicts.
+    let is_foreseeable = matches!(statement, Statement::AddFinalizer(_))
+        && operator.evaluate(Condition::Terminating(true)) == Some(true)
+        && !level.spec.check.is_empty();
     operator.fail_if(
-        is_invalid && level.spec.goal == Some(Failure::InvalidWrite),
+        is_invalid && (is_foreseeable || level.spec.goal == Some(Failure::InvalidWrite)),
         Failure::InvalidWrite,
     );
     let Operator {

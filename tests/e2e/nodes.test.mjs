@@ -89,7 +89,7 @@ test("faults and commands apply at the shown time, and survive a link and a relo
   await stepThrough(lens, "10 nodes go down", "tainting stops");
   await button(lens, "Recover: zone-b").click();
   await outcomeIs(lens, "no Pods evicted");
-  await lens.locator(".dock-caption", { hasText: "6 nodes are running again" }).waitFor();
+  await lens.locator(".dock-caption", { hasText: "6 nodes are reachable again" }).waitFor();
 
   await lens.locator('[data-control="node:0"]').focus();
   await page.keyboard.press("Enter");

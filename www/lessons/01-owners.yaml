@@ -170,8 +170,8 @@ lesson:
         never: removed Service shop/web
         before: request Deployment shop/web (delete)
         why:
-          en: The Service went too early. Only a reference with this Deployment's UID, `f58b`, ties the two together.
-          zh: Service 消失得太早了。只有带着这个 Deployment 的 UID `f58b` 的引用，才能把两者关联起来。
+          en: The Service is gone before you have deleted the Deployment. It stays only as long as the owner with the UID in its reference exists.
+          zh: 你还没有删除 Deployment，Service 就消失了。只有其引用中的 UID 所指的属主还存在，它才会保留。
       - say: { en: You do not delete the Service yourself, zh: 没有亲手删除 Service }
         never: request Service shop/web (delete)
         why:
@@ -181,8 +181,8 @@ lesson:
         never: request Service shop/web
         after: request Deployment shop/web (delete)
         why:
-          en: Deleting the Deployment has to be enough. Give the Service its owner first.
-          zh: 只删除 Deployment 就必须足够。请先给 Service 添加属主。
+          en: Deleting the Deployment has to be enough. Make all changes to the Service before that.
+          zh: 只删除 Deployment 就必须足够。对 Service 的所有修改都要在此之前完成。
       - say: { en: The claim is kept, zh: PVC 得以保留 }
         keeps: [PersistentVolumeClaim shop/data]
         why:

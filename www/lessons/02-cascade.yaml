@@ -178,8 +178,8 @@ lesson:
       - say: { en: The Pod keeps running, zh: Pod 继续运行 }
         keeps: [Pod shop/web-1-a]
         why:
-          en: The Pod is being deleted. Only an orphan deletion of its owner leaves it running.
-          zh: Pod 正在被删除。只有以孤立方式删除它的属主，它才会继续运行。
+          en: The Pod is being deleted. To keep running, it has to be released from its ReplicaSet first.
+          zh: Pod 正在被删除。要让它继续运行，必须先让它脱离 ReplicaSet。
       - say: { en: No replacement is created, zh: 没有创建任何替代对象 }
         never: created
         why:
@@ -189,8 +189,8 @@ lesson:
       en: "`--cascade=orphan` cuts one level. What does a Deployment do when its ReplicaSet disappears?"
       zh: "`--cascade=orphan` 只断开一层关系。想一想：ReplicaSet 消失后，Deployment 会做什么？"
     why:
-      en: You orphaned one level at a time, from the top. In the other order, the Deployment would have created a new ReplicaSet.
-      zh: 你自上而下逐层孤立。如果顺序相反，Deployment 会创建新的 ReplicaSet。
+      en: The Pod survived because its ReplicaSet orphaned it. The Deployment had to go too, or it would have created a new ReplicaSet.
+      zh: Pod 得以保留，是因为它的 ReplicaSet 将它孤立了。Deployment 也必须删除，否则它会创建新的 ReplicaSet。
     right:
       - [kubectl delete deployment web --cascade=orphan, kubectl delete replicaset web-1 --cascade=orphan]
     wrong:

@@ -167,8 +167,8 @@ lesson:
     wrong:
       - do: [kubectl delete database orders --wait=false, *clear]
         why:
-          en: The backup had only just started when you removed its finalizer. It needs 20 seconds.
-          zh: 你移除备份的 Finalizer 时，备份才刚刚开始。它需要 20 秒。
+          en: The backup had not finished when you removed its finalizer. It needs 20 seconds.
+          zh: 你移除备份的终结器时，备份还没有完成。它需要 20 秒。
       - [wait 30s, kubectl delete database orders --wait=false, *clear]
       - do: [*clear, kubectl delete database orders]
         why:

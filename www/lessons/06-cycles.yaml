@@ -175,8 +175,8 @@ lesson:
       - say: { en: The ClusterRole has no invalid reference, zh: ClusterRole 没有无效的引用 }
         has: [{ ref: ClusterRole reader, with: { metadata: { ownerReferences: [] } } }]
         hint:
-          en: The App is gone, but the ClusterRole still refers to a namespaced owner. The collector reports that reference as invalid on every check.
-          zh: App 已经消失，但 ClusterRole 仍然引用着一个属于命名空间的属主。垃圾收集器每次检查都会报告这个引用无效。
+          en: The App is gone, but the ClusterRole still has an owner reference. It should have none.
+          zh: App 已经消失，但 ClusterRole 仍然带有属主引用。它不应该有任何属主引用。
     hint:
       en: The App waits for a dependent that the collector will never delete. What makes that object a dependent?
       zh: App 在等待一个垃圾收集器永远不会删除的依赖对象。是什么让那个对象成了依赖对象？

@@ -147,8 +147,14 @@ lesson:
       - say: { en: The volume is kept, zh: 卷得以保留 }
         keeps: [PersistentVolume disk]
         why:
-          en: The volume is being deleted. With the reclaim policy `Delete`, it cannot outlast its claim.
-          zh: 卷正在被删除。回收策略为 `Delete` 时，它无法在 PVC 删除后保留下来。
+          en: The volume is being deleted. It survives only if it has the reclaim policy `Retain`, and nobody deletes it.
+          zh: 卷正在被删除。只有回收策略为 `Retain` 且没有人删除它，它才能保留下来。
+      - say: { en: Its data is not erased, zh: 其中的数据没有被清除 }
+        never: volume PersistentVolume disk
+        except: volume (released)
+        why:
+          en: Every reclaim policy but `Retain` destroys the data once the claim is gone.
+          zh: 除了 `Retain`，其他回收策略都会在 PVC 消失后销毁数据。
     hint:
       en: The Pod blocks everything else, including the loss of the data. Change the volume before you free the Pod, and then wait for the controller's next pass.
       zh: Pod 挡住了其余的一切，包括数据丢失。先修改卷，再放行 Pod，然后等待控制器的下一轮处理。
@@ -165,3 +171,6 @@ lesson:
         why:
           en: Forcing skips the grace period, which has already ended. The Pod's finalizer is what holds it.
           zh: 强制删除跳过的是宽限期，而宽限期早已结束。留住 Pod 的是它的 Finalizer。
+      - - kubectl patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"Recycle"}}'
+        - *free
+        - wait

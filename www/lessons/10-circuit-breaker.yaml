@@ -216,6 +216,9 @@ lesson:
           en: "`node-2` is tainted in the end"
           zh: "`node-2` 最终被添加污点"
         happens: tainted Node node-2
+        hint:
+          en: The controller taints `node-2` only when its checks have resumed, and only if another node is Ready.
+          zh: 只有恢复检查之后，并且还有别的节点处于就绪状态，控制器才会给 `node-2` 添加污点。
     hint:
       en: An open breaker pauses the checks of all nodes. It opens when an expired cached Lease has a newer copy in the API server.
       zh: 熔断器打开后会暂停对所有节点的检查。当缓存中已过期的 Lease 在 API 服务器中有更新的版本时，它就会打开。

@@ -238,8 +238,8 @@ lesson:
         happens: created
         times: "<= 5"
         why:
-          en: A sixth Pod was created. A sync creates as many Pods as its cache is short of `replicas`, whatever the API server has.
-          zh: 第六个 Pod 被创建了。缓存中的数量比 `replicas` 少多少，同步就创建多少个 Pod，而不管 API 服务器中实际有多少。
+          en: A sixth Pod was created. A sync makes up for every Pod that its cache lacks, whether that Pod was deleted or only its event was lost.
+          zh: 第六个 Pod 被创建了。缓存中每缺少一个 Pod，同步就补上一个，不管那个 Pod 是被删除了，还是只是事件丢失了。
     hint:
       en: Both the counter and the cache are wrong. Find the Pod that the cache lacks. An update of that Pod would repair both, but its deletion would not count as a creation.
       zh: 计数器和缓存都不对。请找出缓存中缺少的 Pod。更新这个 Pod 可以同时修复两者，而删除它不会被算作一次创建。

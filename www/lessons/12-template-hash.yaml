@@ -235,7 +235,7 @@ lesson:
           en: The first ReplicaSet runs new Pods, and no others remain
           zh: 第一个 ReplicaSet 运行着新的 Pod，且没有其他 Pod
         has:
-          - { ref: Pod shop/web-5669f7dd7f-*, with: { status: { phase: Running } }, count: ">= 2" }
+          - { ref: Pod shop/web-5669f7dd7f-*, with: { metadata: { deletionTimestamp: null }, status: { phase: Running } } }
           - ref: Pod *
             with: &live { metadata: { deletionTimestamp: null } }
             without: { metadata: { labels: { pod-template-hash: 5669f7dd7f } } }
@@ -243,6 +243,20 @@ lesson:
           - { ref: Pod shop/web-5669f7dd7f-769nl, with: *live, count: 0 }
           - { ref: Pod shop/web-5669f7dd7f-p7wr2, with: *live, count: 0 }
           - { ref: Deployment shop/web, with: *live }
+      - say:
+          en: You delete nothing yourself
+          zh: 你不亲自删除任何对象
+        never: request (delete)
+        why:
+          en: Deleting Pods yourself can take the app down. A rollout starts a new Pod before it stops an old one.
+          zh: 亲自删除 Pod 可能导致应用中断。滚动更新会先启动新的 Pod，再停止旧的。
+      - say:
+          en: The Deployment is never scaled to 0
+          zh: Deployment 从未被缩容到 0
+        never: scaled (0)
+        why:
+          en: That replaces the Pods with an outage in between.
+          zh: 这样虽然替换了 Pod，但中间会出现服务中断。
       - say:
           en: The image stays `web:v1`
           zh: 镜像保持为 `web:v1`
@@ -259,6 +273,7 @@ lesson:
       zh: 模板的任何变化都会触发上线，`kubectl rollout restart` 正是因此而添加注解。之后，相等的模板会找回它原来的 ReplicaSet。
     right:
       - [annotate, wait, reapply, wait]
+      - [annotate, wait, reapply, kubectl scale deploy web --replicas=1, wait]
       - [kubectl rollout restart deployment/web, wait, kubectl rollout undo deployment/web, wait]
     wrong:
       - do: [reapply]
@@ -277,8 +292,6 @@ lesson:
         why:
           en: Scaling adds Pods to the same ReplicaSet, and the old Pods keep running.
           zh: 扩容只是向同一个 ReplicaSet 添加 Pod，旧 Pod 仍在运行。
-      - do: [kubectl delete pods --all, wait]
-        why:
-          en: The ReplicaSet replaced the Pods, but all at once, with an outage. A rollout keeps the app available.
-          zh: ReplicaSet 替换了这些 Pod，但它们是同时被替换的，服务因此中断。滚动更新则能保持应用可用。
+      - [kubectl delete pods --all, wait, annotate, wait, reapply, wait]
+      - [kubectl scale deploy web --replicas=0, wait 1m, annotate, reapply, wait]
       - [kubectl set image deployment/web web=web:v9, wait, kubectl rollout undo deployment/web, wait]

@@ -181,8 +181,8 @@ lesson:
       - say: { en: No Pod is created, zh: 没有创建 Pod }
         never: created Pod *
         why:
-          en: A ReplicaSet had no Pod that it could control, so it created one.
-          zh: 有一个 ReplicaSet 找不到可以控制的 Pod，于是创建了一个。
+          en: A ReplicaSet controlled fewer Pods than it wanted, so it created one.
+          zh: 某个 ReplicaSet 控制的 Pod 少于它需要的数量，于是创建了一个。
       - say: { en: Both Pods keep running, zh: 两个 Pod 都继续运行 }
         keeps: [Pod shop/web-a, Pod shop/test]
         why:

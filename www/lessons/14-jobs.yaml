@@ -160,6 +160,17 @@ lesson:
         why:
           en: The Job is gone while `report-a` still exists.
           zh: Job 已经消失，而 `report-a` 仍然存在。
+      - say: { en: Both Pods run until you delete the Job, zh: 在你删除 Job 之前，两个 Pod 一直运行 }
+        never: terminating Pod *
+        before: request Job shop/report (delete)
+        why:
+          en: Your program knows only the Job. Its deletion has to remove the Pods.
+          zh: 你的程序只知道这个 Job，必须由它的删除来移除 Pod。
+      - say: { en: No other Pod is created, zh: 没有创建其他 Pod }
+        never: created Pod *
+        why:
+          en: The Job lost its Pod while it was still active, so it started another.
+          zh: Job 在仍然活跃时失去了自己的 Pod，于是又启动了一个。
       - say: { en: You delete no Pod yourself, zh: 没有亲手删除 Pod }
         never: request Pod * (delete)
         why:
@@ -169,8 +180,8 @@ lesson:
       en: It takes both the right policy and the right kind of reference.
       zh: 删除策略和引用的类型都要选对。
     why:
-      en: With foreground deletion, the owner outlasts every blocking dependent that the collector has seen. It can miss one that was created just before the deletion.
-      zh: 使用前台删除时，属主会比垃圾收集器已经看到的每个阻塞性依赖对象更晚消失。删除之前刚刚创建的依赖对象可能会被漏掉。
+      en: The Job outlasted both Pods. Foreground deletion ensures that for every blocking dependent that the collector has seen. It can miss one that was created just before the deletion.
+      zh: Job 比两个 Pod 都更晚消失。对于垃圾收集器已经看到的每个阻塞性依赖对象，前台删除都能保证这一点。删除之前刚刚创建的依赖对象可能会被漏掉。
     right:
       - [block Pod shop/upload, kubectl delete job report --cascade=foreground --wait=false, wait, wait]
     wrong:
@@ -186,3 +197,7 @@ lesson:
         why:
           en: Without a policy, a Job orphans its Pods.
           zh: 不指定删除策略时，Job 会孤立它的 Pod。
+      - - kubectl patch pod upload --type=merge -p '{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Pod","name":"x","uid":"x"}]}}'
+        - wait 2m
+        - kubectl delete job report --cascade=foreground
+        - wait 2m

@@ -184,25 +184,39 @@ lesson:
       - say: { en: "`db-0` is replaced by minute 4", zh: "`db-0` 在第 4 分钟之前被替换" }
         happens: created Pod shop/db-0
         at: "< 4m"
+        why:
+          en: Minute 4 has passed. Left alone, a Pod on a dead node keeps its name, so nothing replaces it.
+          zh: 第 4 分钟已经过去。如果不加干预，故障节点上的 Pod 会一直占用它的名称，因此不会被替换。
       - say: { en: "`node-2` is Ready by minute 4", zh: "`node-2` 在第 4 分钟之前恢复就绪" }
         happens: nodeReady Node node-2
         at: "< 4m"
+        why:
+          en: Minute 4 has passed without a heartbeat from `node-2`.
+          zh: 第 4 分钟已经过去，仍然没有收到 `node-2` 的心跳。
       - say: { en: "`db-1` is never replaced", zh: "`db-1` 始终没有被替换" }
         keeps: [Pod shop/db-1]
         why:
-          en: "`db-1` was running on `node-2`, and needed only its network. While that node is unreachable, a replacement would be a second copy."
-          zh: "`db-1` 一直在 `node-2` 上运行，只是需要恢复网络。在该节点失联期间，替换它就会产生第二个副本。"
+          en: "`db-1` is being deleted, although it needed only its network. Replacing a Pod of an unreachable node can start a second copy."
+          zh: "`db-1` 正在被删除，而它其实只需要恢复网络。替换失联节点上的 Pod 可能会产生第二个副本。"
       - say: { en: The StatefulSet runs both Pods, zh: StatefulSet 运行着两个 Pod }
         has:
           - { ref: StatefulSet shop/db, with: { metadata: { deletionTimestamp: null } } }
           - ref: Pod *
-            with: { metadata: { deletionTimestamp: null, ownerReferences: [{ name: db }] }, status: { phase: Running } }
+            with:
+              metadata: { deletionTimestamp: null, labels: { app: db }, ownerReferences: [{ name: db, controller: true }] }
+              status: { phase: Running }
             count: 2
-      - say: { en: Both Nodes are kept, zh: 两个 Node 都得以保留 }
-        keeps: [Node node-1, Node node-2]
+      - say: { en: No working machine is out of service, zh: 没有正常的机器被标记为停止服务 }
+        has:
+          - ref: Node *
+            with: { spec: { taints: [{ key: node.kubernetes.io/out-of-service }] } }
+            without: { metadata: { name: node-1 } }
+            count: 0
+      - say: { en: All Nodes are kept, zh: 所有 Node 都保留 }
+        keeps: [Node node-1, Node node-2, Node node-3]
         why:
-          en: Both machines will return, and a deleted Node loses the labels and taints that you gave it.
-          zh: 两台机器都会回来，而 Node 一旦删除，你给它设置的标签和污点就丢失了。
+          en: The machine still exists, and a deleted Node loses the labels and taints that you gave it.
+          zh: 机器仍然存在，而 Node 一旦被删除，你给它添加的标签和污点就会丢失。
     hint:
       en: To Kubernetes, the two nodes look the same, but you know that only one of them is off. Make a promise only about that one.
       zh: 在 Kubernetes 看来两个节点是一样的，但你知道其中只有一个关机了。只对那一个做出保证。
@@ -223,3 +237,5 @@ lesson:
           en: An ordinary deletion waits for the kubelet of `node-1`, which is off.
           zh: 普通的删除要等待 `node-1` 的 kubelet，而它已经关机了。
       - [kubectl delete node node-1, reconnect, wait, wait]
+      - [kubectl delete node node-3, taint Node node-1, reconnect, wait]
+      - [taint Node node-3, taint Node node-1, reconnect, wait]

@@ -88,6 +88,16 @@ puzzle:
           return
         api.Update(db, add finalizer)
         cloud.Ensure(bucket)
+    # Without `return`, the cleanup is followed by an attempt to add the finalizer again.
+    - failure: invalidWrite
+      program: |
+        db = cache.Get(orders)
+        if db is missing: return
+        if db is Terminating:
+          cloud.Delete(bucket)
+          api.Update(db, remove finalizer)
+        api.Update(db, add finalizer)
+        cloud.Ensure(bucket)
     # A new Database needs its bucket too.
     - failure: incomplete
       program: |

@@ -54,7 +54,7 @@ enum Condition {
     Objects(Vec<ObjectCheck>),
     /// These objects must not be deleted or replaced.
     ObjectsKept(Vec<ObjectRef>),
-    Events(EventCheck),
+    Events(Box<EventCheck>),
 }
 
 /// What a run so far means for a goal.
@@ -116,8 +116,9 @@ impl Goal {
                 return Err(requires_error(path(key), "happens"));
             }
         }
-        let event_condition =
-            |pattern, counts| EventCheck::new(&field, spec, pattern, counts).map(Condition::Events);
+        let event_condition = |pattern, counts| {
+            EventCheck::new(&field, spec, pattern, counts).map(|check| Condition::Events(check.into()))
+        };
         let condition = match (
             &spec.expect,
             &spec.object_checks,
@@ -168,7 +169,8 @@ impl Goal {
     pub(super) fn describe_findings(&self, story: &Story, moment: Moment, lang: Lang) -> String {
         let (scenario, position) = (story.scenario(), story.event_at(moment).position as u64);
         let findings = match &self.condition {
-            Condition::Events(EventCheck { pattern, .. }) => {
+            Condition::Events(check) => {
+                let pattern = &check.pattern;
                 let events = story.events().iter().filter(|event| pattern.matches(event));
                 let times = Vec::from_iter(events.map(|event| event.time.to_string()));
                 let (count, times) = (

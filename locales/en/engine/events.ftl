@@ -144,6 +144,7 @@ event_namespace =
 event_volume =
     { $detail ->
         [released] The claim of { $object } is gone, so the volume is Released.
+        [recycled] The reclaim policy of { $object } is Recycle, so its data is erased and the volume is Available again.
        *[deleted] The reclaim policy of { $object } is Delete, so the volume and its data are deleted.
     }
 event_fault =

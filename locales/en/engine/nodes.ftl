@@ -17,8 +17,8 @@ node_event_down = { $count ->
    *[other] { $count } nodes go down, and their heartbeats stop.
     } The node controller waits { $time } after the last heartbeat.
 node_event_up = { $count ->
-    [1] { $name } is running again.
-   *[other] { $count } nodes are running again.
+    [1] { $name } is reachable again.
+   *[other] { $count } nodes are reachable again.
     }
 node_name_or_count = { $count ->
     [1] { $name }

@@ -126,6 +126,7 @@ event_namespace =
 event_volume =
     { $detail ->
         [released] { $object } 的申领已不存在，因此该卷进入 Released 状态。
+        [recycled] { $object } 的回收策略是 Recycle，因此其数据被清除，该卷重新变为 Available。
        *[deleted] { $object } 的回收策略是 Delete，因此该卷及其数据被删除。
     }
 event_fault =

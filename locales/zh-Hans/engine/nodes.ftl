@@ -16,8 +16,8 @@ node_event_down = { $count ->
    *[other] { $count } 个节点宕机，心跳停止。
     }节点控制器会从最后一次心跳起等待 { $time }。
 node_event_up = { $count ->
-    [1] { $name } 恢复运行。
-   *[other] { $count } 个节点恢复运行。
+    [1] { $name } 恢复连接。
+   *[other] { $count } 个节点恢复连接。
     }
 node_name_or_count = { $count ->
     [1] 节点 { $name }

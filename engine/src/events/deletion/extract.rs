@@ -37,9 +37,10 @@ pub(super) fn step_events(step: &RecordedStep<'_>) -> Vec<Event> {
             } => {
                 let subject = identity_of(step.world.cluster(), after);
                 match rule.0 {
-                    // These rule ids belong to the PersistentVolume controller's writes that release and delete a volume.
+                    // These rule ids belong to the PersistentVolume controller's writes that release or reclaim a volume.
                     "CTL-14" => events.push(Event::new(EventKind::Volume("released"), subject)),
                     "CTL-15" => events.push(Event::new(EventKind::Volume("deleted"), subject)),
+                    "CTL-16" => events.push(Event::new(EventKind::Volume("recycled"), subject)),
                     _ => {}
                 }
                 let (before, first_index) = (before.as_deref().unwrap_or(after), events.len());

@@ -5,13 +5,13 @@ use super::pipeline::images;
 use super::steps::Progress;
 use crate::events::{KeyEvent, subject_of};
 use crate::recorder::RecordedStep;
-use kubeloupe_core::apiserver::Change;
+use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::hash::{
     Fnv1a, HASH_LABEL, PreparedTemplate, Template, replica_set_name, truncates_replica_set_names,
     with_collision_count,
 };
 use kubeloupe_core::object::{DeploymentFacts, Facts, Name, Object, ObjectKey, PodTemplate, ReplicaSetFacts};
-use kubeloupe_core::sim::{Effect, World};
+use kubeloupe_core::sim::{Action, Effect, World};
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
@@ -63,6 +63,22 @@ type WorldAt<'w> = (usize, &'w World);
 impl HashEvents {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
         let world_at = (step.position, step.world);
+        let is_delete =
+            matches!(step.action, Action::Client(request) if matches!(request.verb, Verb::Delete(_)));
+        if let Some(Effect::Written { after, .. }) =
+            (step.effects.iter()).find(|effect| is_delete && matches!(effect, Effect::Written { .. }))
+        {
+            let object = subject_of(step.world.cluster(), after);
+            self.add_event(world_at, "request", "delete", |lang| {
+                tr!(
+                    lang,
+                    expectations_event_request,
+                    verb = "delete",
+                    object = &object
+                )
+            })
+            .subject = object.clone();
+        }
         if step
             .effects
             .iter()

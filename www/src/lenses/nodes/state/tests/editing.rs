@@ -130,7 +130,7 @@ fn a_recovery_reports_only_what_it_changes() {
     let state = preset("three-zones").then(add(200, FaultKind::Recovers, FaultTarget::Zone(2)));
     assert_eq!(
         state.shown().caption(at(200), Lang::En),
-        "4 nodes are running again."
+        "4 nodes are reachable again."
     );
 }
 
