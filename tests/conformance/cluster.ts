@@ -22,8 +22,10 @@ import { provisioner } from "./provisioner.ts";
 import { Random } from "./random.ts";
 import { SHAPES } from "./shapes.ts";
 import { spareVolumes, storageManifests } from "./storage.ts";
+import { createTenants, TENANT_NAMES } from "./tenants.ts";
 import { WORKLOAD_KINDS, WorkloadGenerator } from "./workloads.ts";
 
+/** The namespaces without admission objects or devices. */
 export const NAMESPACES = ["alpha", "beta", "gamma"];
 /** Longer than the 15 s resync period of the PersistentVolume binder. */
 export const QUIET_SECONDS = 16;
@@ -53,14 +55,14 @@ export function withCluster<T>(
   binaries: Binaries,
   folder: string,
   seed: string,
-  use: (plane: ControlPlane) => Promise<T>,
+  use: (plane: ControlPlane, api: ApiClient) => Promise<T>,
 ): Promise<T> {
-  return withControlPlane(binaries, folder, async (plane) => {
+  return withControlPlane(binaries, folder, async (plane, api) => {
     const random = new Random(`cluster/${seed}`);
     await createInfrastructure(
       plane,
       CUSTOM_KINDS.map((kind) => crd(kind)),
-      NAMESPACES,
+      [...NAMESPACES, ...TENANT_NAMES],
     );
     const discovered = sleep(DISCOVERY_SECONDS * 1000);
     const nodes = await createNodes(plane, random);
@@ -70,12 +72,14 @@ export function withCluster<T>(
     ]);
     const objects: KubeObject[] = [];
     for (const namespace of NAMESPACES) objects.push(...(await populate(plane, random, namespace)));
+    const restrictTenants = await createTenants(plane, new Random(`tenants/${seed}`));
     await plane.settle(3);
     for (const object of objects) await addHistory(plane, random, object);
     await plane.settle(QUIET_SECONDS);
+    await restrictTenants();
     await addLateHistory(plane, random);
     await Promise.all([discovered, plane.settle(QUIET_SECONDS)]);
-    return use(plane);
+    return use(plane, api);
   });
 }
 

@@ -95,9 +95,9 @@ async function main(): Promise<boolean> {
   if (suites.includes("deletions")) {
     if (binaries) {
       console.log(`Building a cluster for each seed: ${seeds.join(", ")}`);
-      const recordSeed = (seed: string) =>
-        withCluster(binaries, scratch(`seed-${seed}`), seed, (plane) =>
-          record(plane, seed, options.deletions, recordings(seed)),
+      const recordSeed = (seed: string, position: number) =>
+        withCluster(binaries, scratch(`seed-${seed}`), seed, (plane, api) =>
+          record(plane, api, { seed, position, count: options.deletions, folder: recordings(seed) }),
         );
       await Promise.all(seeds.map(recordSeed));
     }

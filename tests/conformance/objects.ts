@@ -22,6 +22,11 @@ export interface Metadata {
   deletionGracePeriodSeconds?: number;
 }
 
+interface PodTemplate {
+  metadata?: object;
+  spec: object;
+}
+
 export interface KubeObject {
   apiVersion: string;
   kind: string;
@@ -38,11 +43,15 @@ export interface KubeObject {
     accessModes?: string[];
     resources?: { requests: object };
     persistentVolumeReclaimPolicy?: string;
+    replicas?: number;
+    template?: PodTemplate;
+    jobTemplate?: { spec: { template: PodTemplate } };
+    resourceClaims?: object[];
     parallelism?: number;
     ttlSecondsAfterFinished?: number;
     backoffLimitPerIndex?: number;
     podFailurePolicy?: object;
-    claimRef?: { namespace: string; name: string };
+    claimRef?: { namespace: string; name: string; uid?: string };
     volumes?: { name: string; persistentVolumeClaim?: { claimName: string } }[];
     source?: { persistentVolumeName?: string };
   };
@@ -52,6 +61,12 @@ export interface KubeObject {
     attached?: boolean;
     containerStatuses?: object[];
     startTime?: string;
+    replicas?: number;
+    currentNumberScheduled?: number;
+    desiredNumberScheduled?: number;
+    readyReplicas?: number;
+    numberReady?: number;
+    ready?: number;
     active?: number;
     failed?: number;
     conditions?: { type: string; status: string }[];

@@ -1,4 +1,5 @@
 // What a deletion did, and how a forecast differs from that.
+import type { NextPod } from "./admission.ts";
 import { type KubeObject, refOf } from "./objects.ts";
 
 export interface Outcome {
@@ -7,10 +8,16 @@ export interface Outcome {
   created: { kind: string; namespace?: string; name: string }[];
 }
 
-export interface Recording extends Outcome {
+export interface Question {
   kubernetes: string;
   delete: string;
   cascade: string;
+}
+
+export interface Recording extends Question, Outcome {
+  /** The API server's message, if it refused the deletion. */
+  refusal?: string;
+  nextPods: { before: NextPod[]; after: NextPod[] };
 }
 
 /** Forecast fates which state that an object stays as it is. */
@@ -39,21 +46,34 @@ export function outcomeOf(before: KubeObject[], after: KubeObject[]): Outcome {
   return { objects, created };
 }
 
-/** Converts the `objects` of a forecast. A `ref` is `Kind [namespace/]name[#uid]`. */
+/** A `ref` is `Kind [namespace/]name[#uid]`. */
+export function parseRef(ref: string): Outcome["created"][number] {
+  const [, kind, namespace, name] = /^(\S+) (?:([^/]+)\/)?([^#]+)/.exec(ref) ?? [];
+  if (!kind || !name) throw new Error(`The forecast has an invalid ref: ${ref}`);
+  return { kind, namespace, name };
+}
+
+/** Converts the `objects` of a forecast. */
 export function forecastOutcome(objects: Outcome["objects"]): Outcome {
-  const created = objects
-    .filter(({ fate }) => fate === "created")
-    .map(({ ref }) => {
-      const [, kind, namespace, name] = /^(\S+) (?:([^/]+)\/)?([^#]+)/.exec(ref) ?? [];
-      if (!kind || !name) throw new Error(`The forecast has an invalid ref: ${ref}`);
-      return { kind, namespace, name };
-    });
+  const created = objects.filter(({ fate }) => fate === "created").map(({ ref }) => parseRef(ref));
   return { objects: objects.filter(({ fate }) => fate !== "created" && !UNCHANGED.includes(fate)), created };
 }
 
-/** One line for each difference. Generated names vary, so created objects are only counted. */
-export function differences(expected: Outcome, forecast: Outcome): string[] {
-  const lines: string[] = [];
+export interface Difference {
+  aspect: "fate" | "created" | "admission";
+  kind: string;
+  namespace?: string;
+  realFate?: string;
+  text: string;
+}
+
+function fateDifference(ref: string, realFate: string, predicted: string): Difference {
+  return { ...parseRef(ref), aspect: "fate", realFate, text: `${ref}: expected ${realFate}, forecast ${predicted}` };
+}
+
+/** Generated names vary, so created objects are only counted. */
+export function differences(expected: Outcome, forecast: Outcome): Difference[] {
+  const found: Difference[] = [];
   const unmatched = new Map(forecast.objects.map((object) => [object.uid, object]));
   for (const { ref, uid, fate, anyway } of expected.objects) {
     const predicted = unmatched.get(uid)?.fate ?? "untouched";
@@ -61,17 +81,18 @@ export function differences(expected: Outcome, forecast: Outcome): string[] {
     const accepted = [fate];
     if (fate === "adopted" || fate === "released") accepted.push("changed");
     if (fate === "stuck" && anyway) accepted.push("untouched");
-    if (!accepted.includes(predicted)) lines.push(`${ref}: expected ${fate}, forecast ${predicted}`);
+    if (!accepted.includes(predicted)) found.push(fateDifference(ref, fate, predicted));
   }
-  for (const { ref, fate } of unmatched.values()) lines.push(`${ref}: expected untouched, forecast ${fate}`);
+  for (const { ref, fate } of unmatched.values()) found.push(fateDifference(ref, "untouched", fate));
 
-  const groups = ({ created }: Outcome) =>
-    created.map(({ kind, namespace }) => (namespace ? `${kind} in ${namespace}` : kind));
-  for (const group of new Set([...groups(expected), ...groups(forecast)])) {
+  const groupOf = ({ kind, namespace }: Outcome["created"][number]) => (namespace ? `${kind} in ${namespace}` : kind);
+  const groups = new Map([...expected.created, ...forecast.created].map((object) => [groupOf(object), object]));
+  for (const [group, { kind, namespace }] of groups) {
     const [wanted, predicted] = [expected, forecast].map(
-      (side) => groups(side).filter((each) => each === group).length,
+      ({ created }) => created.filter((object) => groupOf(object) === group).length,
     );
-    if (wanted !== predicted) lines.push(`${group}: expected ${wanted} created, forecast ${predicted}`);
+    const text = `${group}: expected ${wanted} created, forecast ${predicted}`;
+    if (wanted !== predicted) found.push({ aspect: "created", kind, namespace, text });
   }
-  return lines;
+  return found;
 }

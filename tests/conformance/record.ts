@@ -1,13 +1,16 @@
 // Deletes objects one after another, and saves each dump with the real outcome.
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { nextPods } from "./admission.ts";
+import type { ApiClient } from "./api-client.ts";
 import { attaches } from "./attacher.ts";
 import { DISCOVERY_SECONDS, QUIET_SECONDS } from "./cluster.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import { type KubeObject, listJson, targetOf } from "./objects.ts";
 import { outcomeOf, type Recording } from "./outcome.ts";
 import { Random } from "./random.ts";
-import { CASCADES, pickTarget, ROUND } from "./targets.ts";
+import { finishRefusedDeletions, retryAdmitted } from "./retries.ts";
+import { CASCADES, choicesFor, pickTarget } from "./targets.ts";
 
 /** The StatefulSet controller does not watch these kinds. It re-creates such an object at its next sync. */
 const UNWATCHED_KINDS = ["ControllerRevision", "PersistentVolumeClaim"];
@@ -75,29 +78,73 @@ async function dumpAtRest(plane: ControlPlane, previous: KubeObject[], minimumSe
   }
 }
 
-/** Triggers a sync now, so that its writes are not attributed to a later deletion. Returns the new dump. */
-async function resyncStatefulSets(plane: ControlPlane, previous: KubeObject[]): Promise<KubeObject[]> {
+/** Triggers a sync now, so that its writes are not attributed to a later deletion. */
+async function resyncStatefulSets(plane: ControlPlane): Promise<void> {
   await plane.kubectl(["label", "statefulsets", "--all", "-A", "--overwrite", `resync=${Date.now()}`]);
-  return dumpAtRest(plane, previous, QUIET_SECONDS);
 }
 
-export async function record(plane: ControlPlane, seed: string, count: number, folder: string): Promise<void> {
+/** Returns the API server's message if admission refuses the deletion. */
+async function requestDeletion(plane: ControlPlane, target: KubeObject, cascade: string): Promise<string | undefined> {
+  const { name, namespace = "default" } = target.metadata;
+  try {
+    await plane.kubectl(["delete", target.kind, name, "-n", namespace, `--cascade=${cascade}`, "--wait=false"]);
+    return undefined;
+  } catch (error) {
+    const refusal = /^.*(denied request|\(Forbidden\)).*$/m.exec(String(error))?.[0];
+    if (!refusal) throw error;
+    return refusal;
+  }
+}
+
+/** The cluster at rest, after the workloads that admission no longer holds back have created their pods. */
+async function observe(plane: ControlPlane, api: ApiClient, atRest: KubeObject[]) {
+  const pods = await nextPods(api, atRest);
+  if (!(await retryAdmitted(plane, atRest, pods))) return { objects: atRest, pods };
+  const objects = await dumpAtRest(plane, atRest, QUIET_SECONDS);
+  return { objects, pods: await nextPods(api, objects) };
+}
+
+interface Plan {
+  seed: string;
+  /** The index of the seed among those of the run. */
+  position: number;
+  count: number;
+  folder: string;
+}
+
+export async function record(
+  plane: ControlPlane,
+  api: ApiClient,
+  { seed, position, count, folder }: Plan,
+): Promise<void> {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   const random = new Random(`deletions/${seed}`);
   const kubernetes = await plane.version();
-  let before = await plane.dump();
-  for (const [index, choice] of random.shuffled(ROUND).slice(0, count).entries()) {
-    const target = pickTarget(random, before, choice);
+  let before = await observe(plane, api, await plane.dump());
+  for (const [index, choice] of choicesFor(random, position, count).entries()) {
+    const target = pickTarget(random, before.objects, choice);
     const cascade = random.pick(CASCADES);
-    const { name, namespace = "default" } = target.metadata;
-    await plane.kubectl(["delete", target.kind, name, "-n", namespace, `--cascade=${cascade}`, "--wait=false"]);
-    const after = await dumpAtRest(plane, before, PERIOD_SECONDS[target.kind] ?? QUIET_SECONDS);
-    const recording: Recording = { kubernetes, delete: targetOf(target), cascade, ...outcomeOf(before, after) };
+    const refusal = await requestDeletion(plane, target, cascade);
+    const seconds = PERIOD_SECONDS[target.kind] ?? QUIET_SECONDS;
+    const after = await observe(plane, api, await dumpAtRest(plane, before.objects, seconds));
+    const recording: Recording = {
+      kubernetes,
+      delete: targetOf(target),
+      cascade,
+      refusal,
+      ...outcomeOf(before.objects, after.objects),
+      nextPods: { before: before.pods, after: after.pods },
+    };
     const stem = join(folder, String(index + 1).padStart(2, "0"));
-    writeFileSync(`${stem}.dump.json`, listJson(before));
+    writeFileSync(`${stem}.dump.json`, listJson(before.objects));
+    writeFileSync(`${stem}.after.json`, listJson(after.objects));
     writeFileSync(`${stem}.outcome.json`, `${JSON.stringify(recording, null, 2)}\n`);
     console.log(`Recorded seed ${seed}, ${index + 1}/${count}: ${recording.delete} (${cascade})`);
-    before = UNWATCHED_KINDS.includes(target.kind) ? await resyncStatefulSets(plane, after) : after;
+
+    const unwatched = UNWATCHED_KINDS.includes(target.kind);
+    if (unwatched) await resyncStatefulSets(plane);
+    const disturbed = (await finishRefusedDeletions(plane, after.objects)) || unwatched;
+    before = disturbed ? await observe(plane, api, await dumpAtRest(plane, after.objects, QUIET_SECONDS)) : after;
   }
 }

@@ -1,0 +1,84 @@
+// Decides whether a forecast agrees with a recording, differs in a way that it announced, or fails.
+import { controllerOf, harms, newlyRefused, type Observation } from "./harm.ts";
+import { type KubeObject, refOf } from "./objects.ts";
+import { type Difference, differences, type Outcome, parseRef } from "./outcome.ts";
+
+export const VERDICTS = ["harmful", "cannot-tell", "no-harm-found"];
+
+export interface Forecast extends Outcome {
+  summary: {
+    verdict?: string;
+    outages?: { ref: string; reason: string }[];
+    notSimulated?: { limit: string }[];
+  };
+}
+
+export interface Judgement {
+  result: "agrees" | "announced" | "fails";
+  lines: string[];
+}
+
+function admissionDifferences(observation: Observation, { summary }: Forecast): Difference[] {
+  const listed = (summary.outages ?? []).filter(({ reason }) => reason === "pods-refused").map(({ ref }) => ref);
+  const isListed = (workload?: KubeObject) => workload !== undefined && listed.includes(refOf(workload));
+  const missed = newlyRefused(observation).filter(({ workload }) => {
+    const owner = controllerOf(workload, observation.after);
+    return !isListed(workload) && !(owner?.kind === "CronJob" && isListed(owner));
+  });
+  const admitted = observation.recording.nextPods.after.filter(({ ref, refusal }) => !refusal && listed.includes(ref));
+  const difference = (ref: string, text: string): Difference => ({
+    ...parseRef(ref),
+    aspect: "admission",
+    text: `${ref}: ${text}`,
+  });
+  return [
+    ...missed.map(({ workload, refusal }) =>
+      difference(refOf(workload), `expected pods-refused, forecast admitted (${refusal})`),
+    ),
+    ...admitted.map(({ ref }) => difference(ref, "expected admitted, forecast pods-refused")),
+  ];
+}
+
+/** What exists only if a pod is admitted. */
+const CREATED_WITH_PODS = ["Pod", "ResourceClaim", "PersistentVolumeClaim", "PersistentVolume", "VolumeAttachment"];
+
+function concernsNewPods({ aspect, kind }: Difference): boolean {
+  return aspect === "admission" || (aspect === "created" && CREATED_WITH_PODS.includes(kind));
+}
+
+/** Whether the difference is cluster-scoped, or in a namespace that has an object of `kind`. */
+function isNear(kind: string, { namespace }: Difference, dump: KubeObject[]): boolean {
+  return dump.some((object) => object.kind === kind && (!namespace || object.metadata.namespace === namespace));
+}
+
+/** The limits that can explain a difference, and which differences. */
+const EXPLANATIONS: Record<string, (difference: Difference, dump: KubeObject[]) => boolean> = {
+  // A policy can prevent a deletion, but cannot cause one.
+  "admission-policy": (difference) =>
+    concernsNewPods(difference) || difference.realFate === "untouched" || difference.realFate === "stuck",
+  "resource-quota": (difference, dump) => concernsNewPods(difference) && isNear("ResourceQuota", difference, dump),
+  "limit-range": (difference, dump) => concernsNewPods(difference) && isNear("LimitRange", difference, dump),
+  // Devices decide which claims are allocated, and which pods start.
+  "device-claims": (difference, dump) =>
+    difference.kind === "ResourceClaim" ||
+    (difference.kind === "Pod" &&
+      (difference.aspect === "created" || difference.realFate === "changed") &&
+      isNear("ResourceClaim", difference, dump)),
+};
+
+export function judge(observation: Observation, forecast: Forecast): Judgement {
+  const { verdict, notSimulated = [] } = forecast.summary;
+  const found = [...differences(observation.recording, forecast), ...admissionDifferences(observation, forecast)];
+  if (verdict === "no-harm-found") {
+    const lines = [...found.map(({ text }) => text), ...harms(observation).map((harm) => `${harm}, forecast no harm`)];
+    return { result: lines.length > 0 ? "fails" : "agrees", lines };
+  }
+  if (found.length === 0) return { result: "agrees", lines: [] };
+  const limits = found.map(
+    (difference) => notSimulated.find(({ limit }) => EXPLANATIONS[limit]?.(difference, observation.before))?.limit,
+  );
+  return {
+    result: limits.every(Boolean) ? "announced" : "fails",
+    lines: found.map(({ text }, index) => (limits[index] ? `${text} [${limits[index]}]` : text)),
+  };
+}
