@@ -49,6 +49,7 @@
 #[macro_use]
 #[doc(hidden)]
 pub mod catalogue;
+mod cleanup;
 mod compat;
 #[doc(hidden)]
 pub mod condition;
@@ -57,6 +58,7 @@ pub mod dot;
 pub mod dump;
 mod epoch;
 pub mod error;
+mod finalizer;
 pub mod forecast;
 pub mod input;
 mod json;

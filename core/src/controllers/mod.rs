@@ -10,6 +10,8 @@ mod reconcile;
 mod set;
 
 pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
+#[doc(hidden)]
+pub use builtin::diagnosis_fields::CUSTOM_RESOURCE_FIELDS;
 pub use builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
 #[doc(hidden)]
 pub use builtin::pods::{have_same_template, is_healthy};

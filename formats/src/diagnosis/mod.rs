@@ -10,7 +10,6 @@ mod cause;
 mod cause_report;
 mod command;
 mod data_loss;
-mod finalizer;
 mod finding_fixes;
 mod graph;
 mod grouping;
@@ -21,9 +20,9 @@ mod roots;
 mod run;
 mod vetting;
 
+pub use crate::finalizer::{KnownFinalizer, known_finalizer, known_finalizers};
 pub use cause_report::{CauseReport, EffectsReport, StepReport};
 pub use command::shell_word;
-pub use finalizer::{KnownFinalizer, known_finalizer, known_finalizers};
 pub use report::{AdvisedFix, FullReport};
 pub use report::{EditReport, FinalizerReport, FindingReport, FixReport, LinkReport, OwnerReport, Report};
 pub use run::{DiagnosisOptions, DiagnosisRun};

@@ -1,9 +1,9 @@
 //! The JSON report of a diagnosis.
 
 use super::command::{edit_command, missing_input_command};
-use super::finalizer::{KnownFinalizer, known_finalizer};
 use super::ids::{blocker_id, edit_id, fix_goal_id, outcome_id, problem_id};
 use super::{CauseReport, Findings};
+use crate::finalizer::{KnownFinalizer, known_finalizer};
 use crate::forecast::{ExplanationStepReport, explanation_step_report};
 use crate::json::serialize_sorted_map;
 use crate::json::to_json;

@@ -1,9 +1,10 @@
 //! While an object is parsed, copies some of its fields into compact JSON: those that the simulated controllers read,
-//! which [`fields_read`] and [`annotations_read`] list. Everything else is skipped.
+//! which [`fields_read`], [`annotations_read`] and [`CUSTOM_RESOURCE_FIELDS`] list.
+//! Everything else is skipped.
 
 use crate::input::{MapReader, ReadError, Seed, SeqReader, Token};
 use crate::json::write_text;
-use kubeloupe_core::controllers::{annotations_read, fields_read};
+use kubeloupe_core::controllers::{CUSTOM_RESOURCE_FIELDS, annotations_read, fields_read};
 use std::sync::LazyLock;
 
 /// The keys of large collections. Only a few fields in them are read, in a pod or a pod template.
@@ -37,8 +38,10 @@ struct Filters {
     by_kind: Vec<(&'static str, &'static str, Filter)>,
     /// Allows the fields of every kind. It is used while an object's kind is not known yet.
     union: Filter,
-    /// Allows only annotations. It is used for the kinds that are not in `by_kind`.
+    /// Allows only annotations. It is used for the built-in kinds that are not in `by_kind`.
     annotations: Filter,
+    /// The filter for the custom kinds that are not in `by_kind`.
+    custom: Filter,
 }
 
 static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
@@ -55,9 +58,15 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
         filter.get_or_insert("metadata").get_or_insert("managedFields");
         filter
     };
+    let new_custom_filter = || {
+        let mut filter = new_annotations_filter();
+        CUSTOM_RESOURCE_FIELDS.iter().for_each(|path| filter.allow(path));
+        filter
+    };
     let mut filters = Filters {
         by_kind: Vec::new(),
-        union: new_annotations_filter(),
+        union: new_custom_filter(),
+        custom: new_custom_filter(),
         annotations: new_annotations_filter(),
     };
     for ((group, kind), path) in fields_read() {
@@ -66,7 +75,12 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
             .iter()
             .position(|entry| (entry.0, entry.1) == (group, kind))
             .unwrap_or_else(|| {
-                filters.by_kind.push((group, kind, new_annotations_filter()));
+                let filter = if is_custom_group(group) {
+                    new_custom_filter()
+                } else {
+                    new_annotations_filter()
+                };
+                filters.by_kind.push((group, kind, filter));
                 filters.by_kind.len() - 1
             });
         for root in [&mut filters.by_kind[position].2, &mut filters.union] {
@@ -76,13 +90,27 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
     filters
 });
 
+/// Whether an API group is not one of Kubernetes' own. A CRD's group must contain a dot, and all but three of the
+/// built-in groups that do have the form `NAME.k8s.io`.
+pub(crate) fn is_custom_group(group: &str) -> bool {
+    match group.strip_suffix(".k8s.io") {
+        Some("flowcontrol.apiserver" | "internal.apiserver" | "rbac.authorization") => false,
+        prefix => prefix.unwrap_or(group).contains('.'),
+    }
+}
+
 impl Filter {
     pub(super) fn for_kind(group: &str, kind: &str) -> &'static Filter {
+        let fallback = if is_custom_group(group) {
+            &FILTERS.custom
+        } else {
+            &FILTERS.annotations
+        };
         FILTERS
             .by_kind
             .iter()
             .find(|entry| (entry.0, entry.1) == (group, kind))
-            .map_or(&FILTERS.annotations, |entry| &entry.2)
+            .map_or(fallback, |entry| &entry.2)
     }
 
     /// The filter for an object whose group or kind is not known yet.

@@ -1,7 +1,7 @@
 //! Reads each JSON or YAML document as an object, a list of objects or a watch event.
 
 use super::accumulator::{Accumulator, Graph};
-use super::allow_list::{Filter, PRUNABLE_KEYS};
+use super::allow_list::{Filter, PRUNABLE_KEYS, is_custom_group};
 use super::body::{KindClass, ObjectBody};
 use super::draft::{Draft, DraftFields};
 use super::metadata::Metadata;
@@ -339,6 +339,9 @@ impl PartialDocument {
                     .add(&self.metadata.meta, hash_label, &spec);
             }
             "spec" => self.body.read_spec(context, map)?,
+            "status" if self.is_terminating_custom_resource(context) => {
+                self.body.capture_status_with_conditions(&map.read_json_value()?);
+            }
             "status" => self.body.read_status(context, map)?,
             "data" | "revision" => {
                 // kubectl prints `data` before `kind`. In the apps group, only a ControllerRevision has it.
@@ -362,6 +365,16 @@ impl PartialDocument {
             self.body.filter = Some(Filter::for_kind(group, context.names.text(self.kind)));
         }
         Ok(())
+    }
+
+    fn is_terminating_custom_resource(&self, context: &Context<'_>) -> bool {
+        self.metadata.meta.is_deleting()
+            && self.body.filter.is_some()
+            && context
+                .names
+                .text(self.api_version)
+                .split_once('/')
+                .is_some_and(|(group, _)| is_custom_group(group))
     }
 
     /// Whether no apiVersion, kind or name has been read yet.

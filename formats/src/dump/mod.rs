@@ -36,6 +36,7 @@ pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress};
 
 pub(crate) use accumulator::Accumulator;
+pub(crate) use allow_list::is_custom_group;
 pub(crate) use assemble::{AssembledObjects, assemble};
 pub(crate) use bundle::resource_from_bundle_path;
 pub(crate) use convert::{allowed_fields_json, draft_to_object, intern_draft_fields};

@@ -90,6 +90,14 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name],
     {
         kubeloupe_core::object::merge_fields(&mut output, &fields);
     }
+    // An operator can write anything into a condition's message, including credentials.
+    if cluster.kinds.get(object.kind).known_from != KindSource::BuiltIn
+        && let Some(Value::Array(conditions)) = output.pointer_mut("/status/conditions")
+    {
+        for condition in conditions.iter_mut().filter_map(Value::as_object_mut) {
+            condition.remove("message");
+        }
+    }
     output
 }
 

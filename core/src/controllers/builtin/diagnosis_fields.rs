@@ -29,7 +29,19 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (("coordination.k8s.io", "Lease"), &["spec.renewTime"]),
     (
         ("snapshot.storage.k8s.io", "VolumeSnapshot"),
-        &["spec.source.persistentVolumeClaimName", "status.readyToUse"],
+        &[
+            "spec.source.persistentVolumeClaimName",
+            "status.boundVolumeSnapshotContentName",
+            "status.readyToUse",
+        ],
+    ),
+    (
+        ("snapshot.storage.k8s.io", "VolumeSnapshotContent"),
+        &[
+            "spec.volumeSnapshotRef.name",
+            "spec.volumeSnapshotRef.namespace",
+            "spec.volumeSnapshotRef.uid",
+        ],
     ),
     (
         ("admissionregistration.k8s.io", "MutatingWebhookConfiguration"),
@@ -39,4 +51,21 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
         ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration"),
         WEBHOOK_FIELDS,
     ),
+];
+
+/// The fields that are read from every custom resource, in the syntax of [`fields_read`](super::fields_read). They
+/// decide whether an operator's cleanup destroys data.
+#[doc(hidden)]
+pub const CUSTOM_RESOURCE_FIELDS: &[&str] = &[
+    "spec.databaseReclaimPolicy",
+    "spec.deletionPolicy",
+    "spec.managementPolicies",
+];
+
+/// The annotations that decide whether an operator's cleanup destroys data.
+pub(super) const ANNOTATIONS: &[&str] = &[
+    "cnrm.cloud.google.com/deletion-policy",
+    "serviceoperator.azure.com/reconcile-policy",
+    "services.k8s.aws/deletion-policy",
+    "strimzi.io/managed",
 ];

@@ -5,7 +5,7 @@ mod api_services;
 mod attachments;
 mod binder;
 mod daemon_set;
-mod diagnosis_fields;
+pub(super) mod diagnosis_fields;
 mod endpoints;
 pub(crate) mod job;
 mod job_cleanup;
@@ -82,6 +82,7 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
     all_reconcilers()
         .flat_map(|reconciler| reconciler.annotations)
         .chain(pods::ANNOTATIONS)
+        .chain(diagnosis_fields::ANNOTATIONS)
         .chain(&[super::limits::AUTO_UPDATE_ANNOTATION])
         .copied()
 }

@@ -10,12 +10,18 @@ use crate::dump::draft::{DraftCrd, DraftFacts, DraftNamespace};
 use crate::dump::node_fields::NodeControllerFields;
 use crate::input::{
     Context, FieldVisitor, LenientInteger, LenientText, ListSeed, MapReader, MappingSeed, ReadError,
-    SingleValueMap,
+    SingleValueMap, excerpt_with_length,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{Name, Names, PodFacts, PodPhase};
 use kubeloupe_core::sorted::sort_by;
 use serde_json::Value;
+
+/// The number of conditions that are kept for a terminating custom resource.
+const MAX_CUSTOM_CONDITIONS: usize = 32;
+
+/// The length at which a field of such a condition is cut off.
+const MAX_CONDITION_FIELD_LENGTH: usize = 400;
 
 /// Groups kinds by which fields of `spec` and `status` are read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -197,6 +203,35 @@ impl ObjectBody {
         let json = self.filter_for(key).map(|filter| filter.apply(value));
         self.captured_fields
             .push(key, json.filter(|json| json != "{}" && json != "null"));
+    }
+
+    /// Like [`Self::capture`] for `status`, and also keeps the conditions, in which an operator may explain why it has
+    /// not removed its finalizer.
+    pub(super) fn capture_status_with_conditions(&mut self, status: &Value) {
+        let allowed_json = self.filter_for("status").map(|filter| filter.apply(status));
+        let allowed = allowed_json.and_then(|json| serde_json::from_str(&json).ok());
+        let mut kept: serde_json::Map<String, Value> = allowed.unwrap_or_default();
+        let conditions = status["conditions"].as_array().into_iter().flatten();
+        let conditions = conditions.filter(|condition| condition["type"].is_string());
+        let conditions = conditions.take(MAX_CUSTOM_CONDITIONS).map(|condition| {
+            let fields = ["type", "status", "reason", "message"]
+                .into_iter()
+                .filter_map(|key| {
+                    Some((
+                        key,
+                        excerpt_with_length(condition[key].as_str()?, MAX_CONDITION_FIELD_LENGTH),
+                    ))
+                });
+            fields.collect::<Value>()
+        });
+        let conditions: Vec<Value> = conditions.collect();
+        if !conditions.is_empty() {
+            kept.insert("conditions".to_owned(), conditions.into());
+        }
+        self.captured_fields.push(
+            "status",
+            (!kept.is_empty()).then(|| Value::from(kept).to_string()),
+        );
     }
 
     /// Stores the next value as JSON. For a pod, this also extracts the node, grace period and phase.

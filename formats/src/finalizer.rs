@@ -4,7 +4,7 @@ use crate::text::Lang;
 use serde::Deserialize;
 use std::sync::OnceLock;
 
-const FINALIZERS_JSON: &str = include_str!("../../data/finalizers.json");
+const FINALIZERS_JSON: &str = include_str!("../data/finalizers.json");
 
 /// A description of a finalizer or a family of finalizers.
 ///
@@ -26,6 +26,43 @@ pub struct KnownFinalizer {
     obstacle: [String; 2],
     /// A URL in the project's repository. Other versions of the project may behave differently.
     pub source: String,
+    /// What the cleanup does to data. `None` if that is not known.
+    #[serde(default)]
+    pub(crate) cleanup: Option<CleanupPolicy>,
+}
+
+/// What the cleanup behind a finalizer does to data.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CleanupPolicy {
+    /// The only kind that the policy describes, if the project uses the finalizer on others too.
+    pub(crate) kind: Option<String>,
+    /// The first rule that matches decides.
+    #[serde(default)]
+    pub(crate) rules: Vec<CleanupRule>,
+    pub(crate) otherwise: Cleanup,
+    /// How to keep the data. Empty if the cleanup never destroys any.
+    #[serde(default)]
+    keep: [String; 2],
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CleanupRule {
+    /// A JSON pointer into the object.
+    pub(crate) field: String,
+    /// The value of the field, or an element of it. Without it, the rule matches if the field is set.
+    pub(crate) is: Option<String>,
+    pub(crate) then: Cleanup,
+}
+
+/// What an operator's cleanup does to the data that an object stands for, such as a cloud database.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Cleanup {
+    Destroys,
+    Keeps,
+    Unknown,
 }
 
 impl KnownFinalizer {
@@ -43,6 +80,13 @@ impl KnownFinalizer {
     /// [removal condition](Self::removal_condition).
     pub fn obstacle(&self, lang: Lang) -> &str {
         in_language(&self.obstacle, lang)
+    }
+
+    /// How to keep the data that the cleanup can destroy. Empty if it is not known to destroy any.
+    pub(crate) fn how_to_keep_data(&self, lang: Lang) -> &str {
+        self.cleanup
+            .as_ref()
+            .map_or("", |policy| in_language(&policy.keep, lang))
     }
 
     fn matches(&self, finalizer: &str) -> bool {
@@ -91,7 +135,16 @@ mod tests {
                 removal_condition,
                 obstacle,
                 source,
+                cleanup,
             } = entry;
+            let destructive_policy = cleanup.as_ref().filter(|policy| {
+                let mut outcomes = policy
+                    .rules
+                    .iter()
+                    .map(|rule| rule.then)
+                    .chain([policy.otherwise]);
+                outcomes.any(|outcome| outcome == Cleanup::Destroys)
+            });
             assert!(source.starts_with("https://"), "{pattern}: {source}");
             assert!(
                 !owner.is_empty() && pattern.matches('*').count() <= 1,
@@ -101,6 +154,7 @@ mod tests {
             for [en, zh] in [removed_by, removal_condition]
                 .into_iter()
                 .chain(has_obstacle.then_some(obstacle))
+                .chain(destructive_policy.map(|policy| &policy.keep))
             {
                 assert!(
                     en.is_ascii() && en.starts_with(char::is_uppercase),
