@@ -76,9 +76,9 @@ fn retention_reasons(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Cavea
         let remaining_keys: Vec<ObjectKey> = remaining_objects.map(|object| object.key()).collect();
         let applies = match retention_reason {
             RetentionReason::ApplicationSetPolicy => false,
-            RetentionReason::ApprovalRequired | RetentionReason::ProjectMissing => {
-                cx.get(owner.key()).is_some()
-            }
+            RetentionReason::ApprovalRequired
+            | RetentionReason::ProjectMissing
+            | RetentionReason::ResourceTerminating => cx.get(owner.key()).is_some(),
             _ => !remaining_keys.is_empty(),
         };
         if applies {

@@ -42,6 +42,7 @@ pub(crate) fn describe_caveat(cluster: &Cluster, caveat: &Caveat, lang: Lang) ->
         }
         RetentionReason::ApprovalRequired => tr!(lang, gitops_approval_required, owner = owner),
         RetentionReason::ProjectMissing => tr!(lang, gitops_project_missing, owner = owner),
+        RetentionReason::ResourceTerminating => tr!(lang, gitops_resource_terminating, owner = owner),
         RetentionReason::ProjectInUse => tr!(lang, gitops_project_in_use, owner = owner, objects = objects),
         RetentionReason::AccountMissing => tr!(
             lang,

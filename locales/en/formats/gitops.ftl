@@ -6,6 +6,7 @@ gitops_delete_false_option = Argo CD is version 3.4 or later. Older versions ign
 gitops_application_retained = { $object } remains because of its ApplicationSet's applicationsSync policy. It is deleted if the ApplicationSet controller overrides that policy with --policy.
 gitops_approval_required = { $owner } stays terminating until its deletion is approved, because a resource has the sync option Delete=confirm.
 gitops_project_missing = { $owner } stays terminating until its AppProject exists again.
+gitops_resource_terminating = { $owner } stays terminating until those of its resources that are already terminating are gone.
 gitops_deleted_once_unblocked = { $sentence } Argo CD then deletes { $objects }.
 gitops_project_in_use = { $owner } stays terminating while Applications belong to it: { $objects }.
 gitops_service_account_missing = The ServiceAccount of { $owner } does not exist, so Flux leaves { $objects } in place.

@@ -4,6 +4,7 @@ gitops_delete_false_option = Argo CD 的版本为 3.4 或更高。更早的版�
 gitops_application_retained = { $object } 因其 ApplicationSet 的 applicationsSync 策略而保留。如果 ApplicationSet 控制器用 --policy 覆盖了该策略，它会被删除。
 gitops_approval_required = 由于有资源带有同步选项 Delete=confirm，{ $owner } 在删除获得批准之前会一直处于终止中。
 gitops_project_missing = { $owner } 在其 AppProject 恢复之前会一直处于终止中。
+gitops_resource_terminating = { $owner } 会保持终止中状态，直到其已处于终止中的资源消失。
 gitops_deleted_once_unblocked = { $sentence }之后 Argo CD 会删除 { $objects }。
 gitops_project_in_use = 只要还有 Application 属于 { $owner }，它就会一直处于终止中：{ $objects }。
 gitops_service_account_missing = { $owner } 的 ServiceAccount 不存在，因此 Flux 会保留 { $objects }。

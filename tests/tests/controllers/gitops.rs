@@ -318,3 +318,69 @@ status: {inventory: {entries: [{id: _app__Namespace, v: v1}]}}",
     let report = analyse_deletion(&dump, target, &[Cascade::Background]).text(Lang::En);
     assert!(report.contains("Volumes at risk: 1 (Namespace app)"), "{report}");
 }
+
+#[test]
+fn marked_objects_show_that_a_named_destination_is_this_cluster() {
+    let annotation =
+        r#"annotations: {argocd.argoproj.io/tracking-id: "shop:/PersistentVolumeClaim:shop/data"}"#;
+    for (edits, is_destroyed) in [
+        (&[][..], true),
+        (&[("name: prod", "server: 'https://prod.example.com'")], true),
+        (
+            &[(annotation, "labels: {app.kubernetes.io/instance: shop}")],
+            true,
+        ),
+        (
+            &[(annotation, "labels: {app.kubernetes.io/instance: other}")],
+            false,
+        ),
+        (&[("shop:/", "other:/")], false),
+    ] {
+        let result = forecast(&gitops_dump("argo-named-destination", edits), "application/shop");
+        let volumes = Vec::from_iter(is_destroyed.then_some(VOLUME));
+        assert_eq!(data_loss(&result), json!([volumes, []]), "{edits:?}");
+    }
+}
+
+#[test]
+fn application_deletes_nothing_while_a_tracked_object_is_terminating() {
+    let name = "argo-terminating-resource";
+    let kept = (
+        "ConfigMap:shop/old\"",
+        "ConfigMap:shop/old\", argocd.argoproj.io/sync-options: Delete=false",
+    );
+    let hours_later = ("uid: pod", "uid: pod, creationTimestamp: '2026-01-01T05:00:00Z'");
+    for edits in [&[][..], &[hours_later], &[hours_later, kept]] {
+        let result = forecast(&gitops_dump(name, edits), "application/shop");
+        assert_eq!(data_loss(&result), json!([[], [CLAIM]]), "{edits:?}");
+        assert!(refs_with_outcome(&result["objects"], "stuck").contains(&"Application argocd/shop"));
+        assert_mentions(
+            &result["warnings"],
+            &format!("already terminating are gone. Argo CD then deletes {CLAIM}"),
+        );
+    }
+    let tracked_by_another = gitops_dump(name, &[("shop:/ConfigMap", "other:/ConfigMap")]);
+    assert_eq!(
+        data_loss(&forecast(&tracked_by_another, "application/shop")),
+        json!([[VOLUME], []])
+    );
+}
+
+#[test]
+fn flux_keeps_an_object_without_its_labels() {
+    let result = forecast(&gitops_dump("flux-unlabelled", &[]), "kustomization/shop");
+    assert_eq!(data_loss(&result), json!([[], []]));
+    assert_eq!(
+        refs_with_outcome(&result["ifFinalized"], "deleted"),
+        ["Kustomization ops/shop"]
+    );
+}
+
+#[test]
+fn application_with_disabled_automation_does_not_self_heal() {
+    for (setting, self_heals) in [("enabled: false, ", false), ("enabled: true, ", true), ("", true)] {
+        let dump = gitops_dump("argo-automation-disabled", &[("enabled: false, ", setting)]);
+        let report = analyse_deletion(&dump, "pvc/data", &[Cascade::Background]).text(Lang::En);
+        assert_eq!(report.contains("Argo CD"), self_heals, "{report}");
+    }
+}

@@ -141,7 +141,8 @@ status:
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {{name: prices, namespace: shop, annotations: {{{annotations}}}}}"
+metadata: {{name: prices, namespace: shop, annotations: {{{annotations}}}, labels: {{
+  kustomize.toolkit.fluxcd.io/name: app, kustomize.toolkit.fluxcd.io/namespace: ops}}}}"
         );
         let forecast = forecast(&load_dump(yaml.as_bytes()), &format!("{kind}/app"));
         assert_eq!(

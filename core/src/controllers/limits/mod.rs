@@ -342,7 +342,13 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
             "spec.conversion.webhook.clientConfig.service.namespace",
         ],
     ),
-    (recreation::APPLICATION, &["spec.syncPolicy.automated.selfHeal"]),
+    (
+        recreation::APPLICATION,
+        &[
+            "spec.syncPolicy.automated.enabled",
+            "spec.syncPolicy.automated.selfHeal",
+        ],
+    ),
 ];
 
 /// The id of each limit that affects the deletion, with the objects that its check found.

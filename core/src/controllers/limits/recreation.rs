@@ -79,7 +79,8 @@ pub(super) fn reapplied_targets(cx: &mut ReconcileContext<'_>, changes: &Changes
         .filter(|application| !application.meta.is_deleting())
     {
         let fields = cx.fields(application);
-        if fields["spec"]["syncPolicy"]["automated"]["selfHeal"] == true {
+        let automated = &fields["spec"]["syncPolicy"]["automated"];
+        if automated["selfHeal"] == true && automated["enabled"] != false {
             for resource in json_array(&fields["status"]["resources"]) {
                 self_healed_keys.extend(cx.referenced_key(
                     (json_str(&resource["group"]), json_str(&resource["kind"])),

@@ -8,6 +8,7 @@ use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
 use crate::model::{OwnerPatch, Patch, Policy, Rule};
 use crate::object::{List, Name, Object, ObjectKey, Time};
 use crate::workloads::controller_of;
+use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -18,6 +19,7 @@ const PROJECT: GroupKind = ("argoproj.io", "AppProject");
 pub(super) const SYNC_OPTIONS: &str = "argocd.argoproj.io/sync-options";
 pub(super) const TRACKING_ID: &str = "argocd.argoproj.io/tracking-id";
 pub(super) const DELETION_APPROVED: &str = "argocd.argoproj.io/deletion-approved";
+const TRACKING_LABEL: &str = "app.kubernetes.io/instance";
 const FINALIZER: &str = "resources-finalizer.argocd.argoproj.io";
 
 /// The fields of an Application that this module reads.
@@ -42,7 +44,7 @@ pub(super) fn blocking_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> V
             .into_iter()
             .flat_map(|(_, objects)| objects);
         retained_objects
-            .chain(inventory.objects)
+            .chain(inventory.tracked_objects)
             .map(Object::key)
             .collect()
     });
@@ -96,15 +98,22 @@ fn application_inventory<'a>(
 ) -> Inventory<'a> {
     let fields = cx.fields(application);
     let spec = &fields["spec"];
-    let targets_this_cluster = match json_str(&spec["destination"]["server"]) {
+    let has_local_address = match json_str(&spec["destination"]["server"]) {
         "" => matches!(json_str(&spec["destination"]["name"]), "" | "in-cluster"),
         server => server.starts_with("https://kubernetes.default.svc"),
     };
-    let mut inventory = if targets_this_cluster {
-        managed_objects(cx, application, &fields, policy)
-    } else {
-        Inventory::empty(policy, true)
-    };
+    let mut inventory = managed_objects(cx, application, &fields, policy);
+    // Argo CD can register the local cluster under any name or URL (`GetDestinationCluster`). An object that is marked
+    // as the Application's shows that this cluster is its destination.
+    let name = cx.text(application.meta.name).to_owned();
+    let targets_this_cluster = has_local_address
+        || inventory.objects.iter().any(|object| {
+            tracking_application(cx, object).is_some() || cx.label(object, TRACKING_LABEL) == Some(&name)
+        });
+    if !targets_this_cluster {
+        inventory = Inventory::empty(policy, true);
+    }
+    inventory.tracked_objects = inventory.objects.clone();
 
     let options = json_array(&spec["syncPolicy"]["syncOptions"])
         .iter()
@@ -149,8 +158,12 @@ fn application_inventory<'a>(
         && deleted_at.is_some_and(|at| at < Time::START);
     let blocker = if is_project_missing(cx, json_str(&spec["project"])) {
         Some(RetentionReason::ProjectMissing)
+    } else if needs_approval && !is_approved {
+        Some(RetentionReason::ApprovalRequired)
     } else {
-        (needs_approval && !is_approved).then_some(RetentionReason::ApprovalRequired)
+        let has_more_to_delete = inventory.objects.iter().any(|object| !object.meta.is_deleting());
+        (has_more_to_delete && inventory.has_terminating_object())
+            .then_some(RetentionReason::ResourceTerminating)
     };
     inventory
         .retention_reasons

@@ -56,8 +56,9 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
         }
         exempt_from_uninstall(cx, &mut inventory);
     } else {
+        // Flux deletes only the objects that have the Kustomization's labels (`Inclusions` in `deleteObjects`).
         inventory.objects.retain(|managed_object| {
-            !is_excluded(cx, managed_object) && owner_labels_match(cx, managed_object, object) != Some(false)
+            !is_excluded(cx, managed_object) && owner_labels_match(cx, managed_object, object) == Some(true)
         });
     }
     if let Some(retention_reason) = missing_account_reason(cx, object, json_str(&spec["serviceAccountName"]))

@@ -71,6 +71,8 @@ pub enum RetentionReason {
     ApprovalRequired,
     /// The Application's AppProject does not exist.
     ProjectMissing,
+    /// The Application waits for a resource that is already terminating, before it deletes the others.
+    ResourceTerminating,
     /// The AppProject waits until no Application belongs to it.
     ProjectInUse,
     /// The ServiceAccount that Flux impersonates does not exist.
@@ -86,14 +88,17 @@ impl RetentionReason {
         use RetentionReason::*;
         matches!(
             self,
-            HelmPolicyNotFromChart | ApprovalRequired | ProjectMissing | AccountDeleted
+            HelmPolicyNotFromChart | ApprovalRequired | ProjectMissing | ResourceTerminating | AccountDeleted
         )
     }
 
     /// Whether the retention reason blocks the finalization, so that the Argo CD or Flux object stays terminating.
     pub fn blocks_finalization(self) -> bool {
         use RetentionReason::*;
-        matches!(self, ApprovalRequired | ProjectMissing | ProjectInUse)
+        matches!(
+            self,
+            ApprovalRequired | ProjectMissing | ResourceTerminating | ProjectInUse
+        )
     }
 }
 
@@ -101,6 +106,8 @@ impl RetentionReason {
 pub(crate) struct Inventory<'a> {
     /// The objects that the tool deletes, once no retention reason [blocks](RetentionReason::blocks_finalization) the finalization.
     pub(crate) objects: Vec<&'a Object>,
+    /// Every object that an Application tracks, including those that it keeps. Argo CD waits while one is terminating.
+    tracked_objects: Vec<&'a Object>,
     pub(crate) policy: Policy,
     /// Whether some of the managed resources are in another cluster or missing from the snapshot.
     pub(crate) incomplete: bool,
@@ -114,6 +121,7 @@ impl<'a> Inventory<'a> {
     fn empty(policy: Policy, incomplete: bool) -> Self {
         Inventory {
             objects: Vec::new(),
+            tracked_objects: Vec::new(),
             policy,
             incomplete,
             missing: Vec::new(),
@@ -140,6 +148,12 @@ impl<'a> Inventory<'a> {
             inventory.objects.extend(cx.get(key).filter(was_applied));
         }
         inventory
+    }
+
+    fn has_terminating_object(&self) -> bool {
+        self.tracked_objects
+            .iter()
+            .any(|object| object.meta.is_deleting())
     }
 
     /// Moves the matching objects out of `objects`, and records why.
@@ -192,7 +206,9 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             );
         }
         // Argo CD keeps its finalizer until the resources are gone.
-        if cx.is_kind(key.kind, APPLICATION) && !inventory.objects.is_empty() {
+        if cx.is_kind(key.kind, APPLICATION)
+            && (!inventory.objects.is_empty() || inventory.has_terminating_object())
+        {
             return None;
         }
     }
