@@ -228,3 +228,30 @@ fn the_claims_of_a_stuck_namespace_are_at_risk() {
     );
     assert_mentions(&forecast["warnings"], "remains only while its namespace is stuck");
 }
+
+#[test]
+fn new_claim_gets_the_newest_default_class() {
+    // `a-local` provisions nothing, and `b-disk` is two seconds newer.
+    let created_at = |time| (r#"19:32:23Z","name":"b-disk"#, time);
+    let beta = (
+        "storageclass.kubernetes.io/is-default",
+        "storageclass.beta.kubernetes.io/is-default",
+    );
+    for (edits, has_outage) in [
+        (&[][..], false),
+        (&[beta], false),
+        (&[created_at(r#"19:32:21Z","name":"b-disk"#)], true),
+        (&[created_at(r#"19:32:20Z","name":"b-disk"#)], true),
+    ] {
+        let result = forecast(
+            &load_case_with("two-default-classes", edits),
+            "pvc/data-db-0 pod/db-0",
+        );
+        assert_eq!(
+            result["warnings"].to_string().contains("Pending"),
+            has_outage,
+            "{edits:?}: {}",
+            result["warnings"]
+        );
+    }
+}

@@ -48,7 +48,11 @@ pub(super) const BINDER: Reconciler = Reconciler {
         volume_matching::READS[0],
         volume_matching::READS[1],
     ],
-    annotations: &[DEFAULT_CLASS_ANNOTATION, PROVISIONED_BY],
+    annotations: &[
+        DEFAULT_CLASS_ANNOTATION,
+        volume_matching::BETA_DEFAULT_CLASS_ANNOTATION,
+        PROVISIONED_BY,
+    ],
     finalizers: FINALIZERS,
     index_keys: |cx, object| {
         // A pod matters here only because it triggers provisioning, which has already happened for the pods of a

@@ -6,6 +6,8 @@ use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kind
 use crate::hash::Quantity;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::string::ToString;
+use alloc::vec::Vec;
+use core::cmp::Reverse;
 use serde_json::Value;
 
 /// The fields that volume matching reads, by kind.
@@ -34,6 +36,7 @@ pub(super) const READS: [(GroupKind, &[&str]); 2] = [
 
 pub(super) const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
 pub(super) const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
+pub(super) const BETA_DEFAULT_CLASS_ANNOTATION: &str = "storageclass.beta.kubernetes.io/is-default-class";
 pub(super) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 /// The key under which the PersistentVolume controller indexes Available volumes that are not reserved for a claim.
@@ -41,13 +44,22 @@ pub(super) fn unreserved_volumes_key(cx: &ReconcileContext<'_>) -> Option<Object
     cx.key(CLAIM, Name::EMPTY, Name::EMPTY)
 }
 
-/// The StorageClass that the claim's `spec` names, or else the default one.
+/// The StorageClass that the claim's `spec` names, or else the default one. Of several defaults, the newest is used, and
+/// then the first by name (upstream: `GetDefaultClass`).
 pub(super) fn storage_class_of<'a>(cx: &mut ReconcileContext<'a>, spec: &Value) -> Option<&'a Object> {
-    cx.list(STORAGE_CLASS, None)
-        .find(|class| match spec["storageClassName"].as_str() {
-            Some(name) => cx.text(class.meta.name) == name,
-            None => cx.fields(class)["metadata"]["annotations"][DEFAULT_CLASS_ANNOTATION] == "true",
-        })
+    let mut classes = cx.list(STORAGE_CLASS, None);
+    if let Some(name) = spec["storageClassName"].as_str() {
+        return classes.find(|class| cx.text(class.meta.name) == name);
+    }
+    let is_default = |class: &&Object| {
+        let annotations = &cx.fields(class)["metadata"]["annotations"];
+        annotations[DEFAULT_CLASS_ANNOTATION] == "true"
+            || annotations[BETA_DEFAULT_CLASS_ANNOTATION] == "true"
+    };
+    let defaults: Vec<&Object> = classes.filter(is_default).collect();
+    defaults
+        .into_iter()
+        .min_by_key(|class| (Reverse(class.meta.creation_timestamp), cx.text(class.meta.name)))
 }
 
 fn parse_bytes(quantity: &Value) -> Option<i64> {
