@@ -58,10 +58,12 @@ impl DumpHandle {
         if let Some(minor) = options.version.minor {
             snapshot_config(options, minor)?;
         }
+        let mut reader = dumps.into_dump_reader(built_in_cluster(options.version.minor()), options.now);
+        if let Some(namespace) = &options.default_namespace {
+            reader.set_default_namespace(namespace);
+        }
         Ok(DumpHandle {
-            stage: Stage::Reading(Box::new(
-                dumps.into_dump_reader(built_in_cluster(options.version.minor()), options.now),
-            )),
+            stage: Stage::Reading(Box::new(reader)),
             options: options.clone(),
             provenance: Provenance::default(),
             bytes_read: 0,

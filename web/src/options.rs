@@ -18,6 +18,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 pub struct CommandOptions {
     pub(crate) controllers: ControllerSet,
     pub(crate) now: Option<Epoch>,
+    pub(crate) default_namespace: Option<String>,
     pub(crate) lang: Lang,
     pub(crate) version: VersionChoice,
     pub(crate) schedule: Option<Schedule>,
@@ -41,6 +42,7 @@ impl CommandOptions {
             version: parse_version_choice(kubernetes.as_deref(), switches, gates, lang)?,
             controllers: ControllerSet::all(),
             now: None,
+            default_namespace: None,
             schedule: None,
             seed: None,
         })
@@ -62,6 +64,12 @@ impl CommandOptions {
         let invalid_time_error = || js_error(&tr!(self.lang, error_invalid_time, value = time), "option");
         self.now = Some(Epoch::parse(time).ok_or_else(invalid_time_error)?);
         Ok(())
+    }
+
+    /// The namespace of a dump's objects that have none.
+    #[wasm_bindgen(js_name = defaultNamespace)]
+    pub fn set_default_namespace(&mut self, namespace: String) {
+        self.default_namespace = Some(namespace);
     }
 
     /// Overrides the scenario's random seed and its schedule, which chooses each step: `fair`, `random` or `manual`.

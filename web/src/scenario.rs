@@ -90,11 +90,11 @@ impl RunHandle {
 
     /// The report as a plain object.
     pub fn value(&self) -> Result<JsValue, JsValue> {
-        report_to_js(&self.run.finish(), &Default::default(), || Ok(self.json()))
+        report_to_js(&self.run.report(), &Default::default(), || Ok(self.json()))
     }
 
     /// The report as one line of JSON.
     pub fn json(&self) -> String {
-        self.run.finish().to_json()
+        self.run.report().to_json()
     }
 }

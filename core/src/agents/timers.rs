@@ -95,7 +95,7 @@ impl Agents {
         }
     }
 
-    fn is_suspended(&self, agent: Agent) -> bool {
+    pub(crate) fn is_suspended(&self, agent: Agent) -> bool {
         self.suspended
             .values()
             .flatten()

@@ -21,7 +21,9 @@ pub(super) fn apply_spec_update(
         || body.termination_grace_period_s != DEFAULT_GRACE_PERIOD_S
         || !tolerations(body).is_empty();
     let mut defaulted_facts = Facts::Pod(body.clone());
-    add_default_tolerations(&mut defaulted_facts);
+    if adds_default_tolerations {
+        add_default_tolerations(&mut defaulted_facts);
+    }
     if let (Facts::Pod(defaulted_body), true) = (&defaulted_facts, has_spec) {
         let is_valid = [Name::EMPTY, stored.node].contains(&body.node)
             && body.termination_grace_period_s == stored.termination_grace_period_s
@@ -31,11 +33,7 @@ pub(super) fn apply_spec_update(
         if !is_valid {
             return None;
         }
-        let new_tolerations = tolerations(if adds_default_tolerations {
-            defaulted_body
-        } else {
-            body
-        });
+        let new_tolerations = tolerations(defaulted_body);
         if new_tolerations != tolerations(stored) {
             Arc::make_mut(pod.detail.get_or_insert_default()).tolerations =
                 new_tolerations.iter().copied().collect();

@@ -317,6 +317,15 @@ impl NodeLifecycle {
 
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         let names = &cluster.names;
+        if let Some(crash) = self.crash {
+            let (tag, node) = match crash {
+                Crash::NoHealth(node) => (1, node),
+                Crash::NoQueue(node) => (2, node),
+                Crash::NoReady(node) => (3, node),
+            };
+            digester.number(tag);
+            digester.name(names, node);
+        }
         for &name in &self.node_names {
             digester.name(names, name);
             digester.number(u64::from(self.known_nodes.contains_key(&name)));

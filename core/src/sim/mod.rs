@@ -12,6 +12,8 @@ mod nodes;
 mod reconcile;
 mod schedule;
 mod throttle;
+#[doc(hidden)]
+pub mod unfinished;
 mod workers;
 mod workloads;
 mod world;

@@ -18,6 +18,8 @@ pub enum FixedSwitch {
     StatefulsetCanonicalPodNames,
     /// A StatefulSet's `maxUnavailable` applies only to the pods at or above the partition.
     StatefulsetMaxUnavailableByPartition,
+    /// The gate StatefulSetRecreateStrategy is on by default.
+    StatefulsetRecreateStrategy,
 }
 
 /// One row of the table of fixed switches.
@@ -69,6 +71,7 @@ pub const FIXED_SWITCHES: &[FixedSwitchRow] = {
             simulated: false,
             ..row(StatefulsetMaxUnavailableByPartition, "statefulset_max_unavailable_by_partition", 38, Outcome, Workloads, &[])
         },
+        row(StatefulsetRecreateStrategy, "statefulset_recreate_strategy", 38, Outcome, Workloads, &["CTL-5"]),
     ]
 };
 

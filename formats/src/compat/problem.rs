@@ -54,6 +54,7 @@ issue_ids! {
     "<logs-not-ended>" => LogsEndMissing,
     "<not-applied>" => FieldNotApplied(field),
     "<watch-events>" => WatchEvents,
+    "<count-without-zone>" => CountWithoutZone,
 }
 
 impl Problem {

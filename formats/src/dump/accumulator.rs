@@ -27,6 +27,8 @@ pub(crate) struct Accumulator {
     /// The flag also means that a dump is being read, not a scenario. Only then is a truncated YAML list an error, and
     /// only then are ReplicaSet templates sampled to infer the Kubernetes version.
     pub(crate) repairs_uids: bool,
+    /// The namespace of namespaced objects that have none. `None` stands for `default`.
+    pub(super) default_namespace: Option<String>,
     /// The dumps of the garbage collector's graph.
     pub(super) graphs: Vec<Graph>,
     /// A sample of ReplicaSet pod templates, for inferring the Kubernetes version.

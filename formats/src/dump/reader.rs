@@ -78,6 +78,11 @@ impl<'a> DumpReader<'a> {
         self.accumulator.repairs_uids = false;
     }
 
+    /// Puts namespaced objects without a namespace in `namespace` instead of `default`, as `kubectl apply -n` does.
+    pub fn set_default_namespace(&mut self, namespace: impl Into<String>) {
+        self.accumulator.default_namespace = Some(namespace.into());
+    }
+
     /// Adds a source: text, compressed text or an archive. Reading fails if it is invalid or has no Kubernetes objects.
     pub fn add(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
         self.sources.add(name.into(), bytes.into(), false);

@@ -40,6 +40,8 @@ pub enum Issue {
     TerminalColours,
     /// A YAML list lacks the `kind` that kubectl prints last.
     ListTruncated,
+    /// A node fault has `count`, but does not select the nodes of a zone.
+    CountWithoutZone,
     /// A scenario or lesson repeats this key.
     RepeatedKey(String),
     /// An object, line or document exceeds this many MiB.
@@ -107,6 +109,7 @@ impl Issue {
             Issue::DocumentTooLarge(max_mib) => tr!(lang, error_document_too_large, max = max_mib),
             Issue::ZipTooLarge(max_mib) => tr!(lang, error_zip_too_large, max = max_mib),
             Issue::FixedSwitch(name) => tr!(lang, error_fixed_switch, name = name),
+            Issue::CountWithoutZone => tr!(lang, error_count_without_zone).to_owned(),
             Issue::DuplicateKey(key) => tr!(lang, note_duplicate_key, key = key),
             Issue::RequestFailed(message) => tr!(lang, note_request_failed, message = message),
             Issue::PagesMissing(0) => tr!(lang, note_pages_missing).to_owned(),

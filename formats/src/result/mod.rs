@@ -12,6 +12,8 @@ mod rejection;
 pub(crate) mod run;
 mod scenario;
 mod step;
+#[doc(hidden)]
+pub mod unfinished;
 
 pub use crate::compat::renamed::result::*;
 pub use crate::skipped_input::SkippedInput;

@@ -1,5 +1,6 @@
 //! Runs a scenario and records its result.
 
+use super::unfinished::{RunReport, UnfinishedWork};
 use super::{
     CallResult, EventResult, NamespaceSyncRecorder, NodeResult, RejectionResult, ScenarioResult, StepResult,
     ZoneResult, node_results, scenario_result, zone_result,
@@ -169,6 +170,15 @@ impl<'s> ScenarioRun<'s> {
             result.notes.push(text);
         }
         result
+    }
+
+    /// Like [`Self::finish`], with the unfinished rollouts and the pods that cannot start.
+    #[doc(hidden)]
+    pub fn report(&self) -> RunReport {
+        RunReport {
+            result: self.finish(),
+            unfinished: UnfinishedWork::of(&self.world),
+        }
     }
 
     /// A note about the first time that the node lifecycle controller stopped a zone's evictions just before it would

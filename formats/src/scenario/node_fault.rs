@@ -2,7 +2,7 @@
 
 use super::derive::{Record, fail, readers};
 use super::fields::{GoDuration, Interned, Keyword, PlainString, read_integer, read_one_of, read_variant};
-use crate::error::{Problem, Vocabulary};
+use crate::error::{Issue, Problem, Vocabulary};
 use crate::input::ReadError;
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::nodes::RefusedVerb;
@@ -84,7 +84,13 @@ impl DraftNodeFault {
             "kubeletReports" if self.ready.is_none() => Some("ready"),
             _ => None,
         };
-        missing_field.map_or(Ok(()), |field| Err(fail(Problem::MissingField(field))))
+        if let Some(field) = missing_field {
+            return Err(fail(Problem::MissingField(field)));
+        }
+        if self.count.is_some() && self.zone_to_expand().is_none() {
+            return Err(fail(Issue::CountWithoutZone.into()));
+        }
+        Ok(())
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::TemplateObject;
 use super::lineage::{Lineage, owner_groups};
+use super::object::CONTROLLER_REVISION;
 use super::revisions::same_template;
 use crate::dump::inference::InferredVersion;
 use crate::dump::{Note, WatchEvent, keep_flags_after_events};
@@ -16,6 +17,8 @@ pub struct Templates {
     objects: Vec<TemplateObject>,
     /// The position of each of `objects` in its revision history, at the same index.
     lineages: Vec<Lineage>,
+    /// ControllerRevisions, which are compared but not hashed. [`Self::append`] separates them from `objects`.
+    controller_revisions: Vec<(TemplateObject, Lineage)>,
     /// The highest minor version of any kubelet in the input.
     newest_kubelet: Option<u32>,
     notes: Vec<Note>,
@@ -35,6 +38,17 @@ impl Templates {
     /// The objects, each with its position in a revision history.
     pub fn with_lineages(&self) -> Vec<(&TemplateObject, &Lineage)> {
         self.objects.iter().zip(&self.lineages).collect()
+    }
+
+    /// Like [`Self::with_lineages`], followed by the ControllerRevisions.
+    pub(super) fn with_controller_revisions(&self) -> Vec<(&TemplateObject, &Lineage)> {
+        let mut objects = self.with_lineages();
+        objects.extend(
+            self.controller_revisions
+                .iter()
+                .map(|(object, lineage)| (object, lineage)),
+        );
+        objects
     }
 
     /// The version that the Nodes and ReplicaSets of the input indicate.
@@ -62,14 +76,14 @@ impl Templates {
     pub(super) fn current_replica_sets(&self) -> Vec<Option<&str>> {
         let mut current = vec![None; self.objects.len()];
         for mut group in owner_groups(&self.with_lineages()) {
-            sort_by_key(&mut group.replica_sets, |&index| {
+            sort_by_key(&mut group.revisions, |&index| {
                 (
                     &self.lineages[index].creation_timestamp,
                     &self.objects[index].name,
                 )
             });
-            for deployment in group.deployments {
-                let mut sets = group.replica_sets.iter().map(|&index| &self.objects[index]);
+            for deployment in group.workloads {
+                let mut sets = group.revisions.iter().map(|&index| &self.objects[index]);
                 if let Some(set) = sets.find(|set| same_template(set, &self.objects[deployment])) {
                     current[deployment] = Some(set.name.as_str());
                 }
@@ -120,8 +134,14 @@ impl Templates {
 
     pub(super) fn append(&mut self, other: Templates, notes: Vec<Note>) {
         self.notes.extend(notes);
-        self.objects.extend(other.objects);
-        self.lineages.extend(other.lineages);
+        for (object, lineage) in other.objects.into_iter().zip(other.lineages) {
+            if object.kind == CONTROLLER_REVISION {
+                self.controller_revisions.push((object, lineage));
+            } else {
+                self.objects.push(object);
+                self.lineages.push(lineage);
+            }
+        }
         self.newest_kubelet = self.newest_kubelet.max(other.newest_kubelet);
     }
 }

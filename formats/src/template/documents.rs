@@ -1,28 +1,28 @@
 //! Finds the objects with pod templates in documents.
 
 use super::collection::Templates;
+use super::values::{PathSeed, ValueSeed};
 use crate::dump::{Accumulator, FileSkipReason, WatchEvent, is_truncated_list, resource_from_bundle_path};
 use crate::error::Issue;
-use crate::error::{self, Expected, LoadError, Problem};
+use crate::error::{LoadError, Problem};
 use crate::input::{
-    Checkpoint, Context, DocumentSink, Input, MapReader, ReadError, Seed, Segment, SeqReader, SerdeAdapter,
-    SingleValueMap, SourceDiagnostic, Token,
+    Checkpoint, Context, DocumentSink, Input, MapReader, ReadError, Seed, Segment, SeqReader, SingleValueMap,
+    SourceDiagnostic, Token,
 };
 use crate::limits::Limit;
-use crate::wire::number::go_float;
 use kubeloupe_core::hash::Value;
-use serde::Deserializer;
-use serde::de::Error;
 
 /// The top-level fields that are read: those that can hold a template, its owner or its `pod-template-hash` label, and
-/// those of watch events and `Status` errors. All others are skipped, including the contents of Secrets.
-const READ_FIELDS: [&str; 8] = [
+/// those of watch events and `Status` errors. All others are skipped, including the contents of Secrets, except for the
+/// template in a ControllerRevision's `data`.
+const READ_FIELDS: [&str; 9] = [
     "apiVersion",
     "kind",
     "metadata",
     "spec",
     "status",
     "template",
+    "revision",
     "type",
     "message",
 ];
@@ -192,6 +192,14 @@ impl PartialDocument {
         } else if key == "object" && self.get("apiVersion").is_none() {
             self.has_object = true;
             map.read(DocumentSeed::new(context, state, None))?;
+        } else if key == "data" && self.text_field("apiVersion") != "v1" {
+            let value = ValueSeed {
+                context,
+                value_budget: &mut self.value_budget,
+            };
+            let path = &["spec", "template"];
+            self.fields
+                .push((key.into(), map.read(PathSeed { path, value })?));
         } else if READ_FIELDS.contains(&key) {
             let value_budget = &mut self.value_budget;
             self.fields.push((
@@ -364,98 +372,5 @@ impl Seed for ItemsSeed<'_, '_> {
                 }
             }
         }
-    }
-}
-
-/// Deserializes an arbitrary value.
-struct ValueSeed<'c, 'n> {
-    context: &'c mut Context<'n>,
-    /// The enclosing object's remaining budget under [`Limit::TemplateValues`].
-    value_budget: &'c mut u64,
-}
-
-impl Seed for ValueSeed<'_, '_> {
-    type Value = Value;
-
-    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Value, ReadError> {
-        let context = &mut *self.context;
-        match self.value_budget.checked_sub(1) {
-            Some(remaining) => *self.value_budget = remaining,
-            None => {
-                let (limit, value) = (Limit::TemplateValues, context.limits.get(Limit::TemplateValues));
-                return Err(context.fail(Problem::Limit { limit, value }));
-            }
-        }
-        input
-            .deserialize_any(SerdeAdapter(self))
-            .map_err(ReadError::custom)
-    }
-
-    fn token(self, token: Token<'_>) -> Result<Value, ReadError> {
-        let context = self.context;
-        match token {
-            Token::Null => Ok(Value::Null),
-            Token::Bool(value) => Ok(Value::Bool(value)),
-            Token::Signed(value) => Ok(Value::Int(value)),
-            Token::Unsigned(value) => Ok(match i64::try_from(value) {
-                Ok(value) => Value::Int(value),
-                Err(_) => Value::Number(value.to_string().into()),
-            }),
-            // Reject `.inf` and `.nan`, which kubectl cannot convert to JSON.
-            Token::Float(value) if !value.is_finite() => {
-                Err(context.wrong_type(Expected::Text, error::Found::Number))
-            }
-            // kubectl sends `30.0` as `30`.
-            Token::Float(value) => {
-                let text = go_float(value);
-                Ok(text
-                    .parse()
-                    .map_or_else(|_| Value::Number(text.into()), Value::Int))
-            }
-            Token::Text(text) => Ok(Value::text(text)),
-            Token::List | Token::Mapping => unreachable!("collections have their own methods"),
-        }
-    }
-
-    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Value, ReadError> {
-        let ValueSeed {
-            context,
-            value_budget,
-        } = self;
-        let mut elements = Vec::new();
-        loop {
-            match list.read(ValueSeed {
-                context,
-                value_budget,
-            }) {
-                Ok(Some(value)) => elements.push(value),
-                Ok(None) => return Ok(Value::List(elements)),
-                Err(error) => {
-                    context.add_to_path(Segment::Index(elements.len()));
-                    return Err(error);
-                }
-            }
-        }
-    }
-
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, ReadError> {
-        let ValueSeed {
-            context,
-            value_budget,
-        } = self;
-        let mut fields: Vec<(Box<str>, Value)> = Vec::new();
-        while let Some(key) = map.key()? {
-            match map.read(ValueSeed {
-                context,
-                value_budget,
-            }) {
-                Ok(value) => fields.push((Box::from(&*key), value)),
-                Err(error) => {
-                    context.add_to_path(Segment::Field(key.into()));
-                    return Err(error);
-                }
-            }
-        }
-        Ok(Value::from(fields))
     }
 }

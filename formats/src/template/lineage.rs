@@ -1,4 +1,4 @@
-//! Groups ReplicaSets by their controller and orders them by revision.
+//! Groups ReplicaSets and ControllerRevisions by their controller and orders them by revision.
 
 use super::TemplateObject;
 use kubeloupe_core::hash::Value;
@@ -10,7 +10,7 @@ const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";
 /// The metadata that places an object in a revision history. The default value belongs to no history.
 #[derive(Clone, Debug, Default)]
 pub struct Lineage {
-    /// For a ReplicaSet, its controller. For a Deployment, the Deployment itself.
+    /// For a ReplicaSet or ControllerRevision, its controller. For a workload, the workload itself.
     pub(super) owner: Option<Owner>,
     pub(super) revision: Option<i64>,
     /// The creationTimestamp. The API server writes UTC, so these sort as text.
@@ -59,9 +59,9 @@ impl Lineage {
             },
             uid: uid.to_owned(),
         };
-        if object.kind == "Deployment" {
+        if matches!(object.kind.as_str(), "Deployment" | "StatefulSet" | "DaemonSet") {
             lineage.owner = Some(owner(&object.kind, &object.name, &object.uid));
-        } else if object.kind == "ReplicaSet" {
+        } else if object.is_revision() {
             lineage.owner = controller_reference(value).map(|controller| {
                 owner(
                     text_at(controller, &["kind"]),
@@ -69,9 +69,12 @@ impl Lineage {
                     text_at(controller, &["uid"]),
                 )
             });
-            lineage.revision = text_at(value, &["metadata", "annotations", REVISION_ANNOTATION])
-                .parse()
-                .ok();
+            lineage.revision = match value.get("revision") {
+                Some(&Value::Int(revision)) => Some(revision),
+                _ => text_at(value, &["metadata", "annotations", REVISION_ANNOTATION])
+                    .parse()
+                    .ok(),
+            };
         }
         lineage
     }
@@ -91,13 +94,13 @@ fn controller_reference(object: &Value) -> Option<&Value> {
 /// The objects of one controller, as indexes into the input.
 pub(super) struct OwnerGroup<'a> {
     pub(super) owner: &'a Owner,
-    /// The stored Deployment and its manifests, if the input has them.
-    pub(super) deployments: Vec<usize>,
+    /// The stored workload and its manifests, if the input has them.
+    pub(super) workloads: Vec<usize>,
     /// Newest first; never empty.
-    pub(super) replica_sets: Vec<usize>,
+    pub(super) revisions: Vec<usize>,
 }
 
-/// One group for each controller that has a ReplicaSet in `objects`, sorted by the controller's kind, namespace and name.
+/// One group for each controller that has a revision in `objects`, sorted by the controller's kind, namespace and name.
 pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Vec<OwnerGroup<'a>> {
     // Each entry is an object's owner, its name and its index in `objects`.
     let indexed_objects = objects.iter().enumerate();
@@ -107,15 +110,15 @@ pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Ve
     sort_by(&mut entries, Ord::cmp);
     let mut groups = Vec::new();
     for entries_with_same_owner_name in entries.chunk_by(|a, b| a.0.reference == b.0.reference) {
-        let (deployments, replica_set_entries): (Vec<_>, Vec<(&Owner, &str, usize)>) =
+        let (workloads, revision_entries): (Vec<_>, Vec<(&Owner, &str, usize)>) =
             entries_with_same_owner_name
                 .iter()
-                .partition(|(.., index)| objects[*index].0.kind == "Deployment");
-        for entries_with_same_owner_uid in replica_set_entries.chunk_by(|a, b| a.0 == b.0) {
+                .partition(|(.., index)| !objects[*index].0.is_revision());
+        for entries_with_same_owner_uid in revision_entries.chunk_by(|a, b| a.0 == b.0) {
             let owner = entries_with_same_owner_uid[0].0;
-            // Overlapping files list a ReplicaSet more than once. Keep the copy with the highest revision, which is the
+            // Overlapping files list a revision more than once. Keep the copy with the highest revision, which is the
             // newest because a rollback raises the revision.
-            let mut replica_sets: Vec<usize> = entries_with_same_owner_uid
+            let mut revisions: Vec<usize> = entries_with_same_owner_uid
                 .chunk_by(|a, b| a.1 == b.1)
                 .filter_map(|copies| {
                     copies
@@ -124,9 +127,7 @@ pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Ve
                         .max_by_key(|&index| objects[index].1.revision)
                 })
                 .collect();
-            let all_have_revision = replica_sets
-                .iter()
-                .all(|&index| objects[index].1.revision.is_some());
+            let all_have_revision = revisions.iter().all(|&index| objects[index].1.revision.is_some());
             let sort_key = |index: usize| {
                 let lineage = objects[index].1;
                 (
@@ -135,14 +136,14 @@ pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Ve
                     lineage.revision,
                 )
             };
-            sort_by(&mut replica_sets, |&a, &b| sort_key(b).cmp(&sort_key(a)));
-            let deployments = deployments
+            sort_by(&mut revisions, |&a, &b| sort_key(b).cmp(&sort_key(a)));
+            let workloads = workloads
                 .iter()
-                .filter(|(deployment, ..)| deployment.uid.is_empty() || deployment.uid == owner.uid);
+                .filter(|(workload, ..)| workload.uid.is_empty() || workload.uid == owner.uid);
             groups.push(OwnerGroup {
                 owner,
-                deployments: deployments.map(|&(.., index)| index).collect(),
-                replica_sets,
+                workloads: workloads.map(|&(.., index)| index).collect(),
+                revisions,
             });
         }
     }

@@ -1,5 +1,7 @@
 use kubeloupe_core::hash::{Form, HASH_LABEL, HashError, Template, Value, form_of};
 
+pub(super) const CONTROLLER_REVISION: &str = "ControllerRevision";
+
 /// An object with a pod template, or a bare template.
 #[derive(Clone, Debug)]
 pub struct TemplateObject {
@@ -32,6 +34,13 @@ impl TemplateObject {
                 object.at(&["spec", "template"])?.clone()
             }
             "CronJob" => object.at(&["spec", "jobTemplate", "spec", "template"])?.clone(),
+            CONTROLLER_REVISION => {
+                // `data` is a patch that replaces the template.
+                let mut template = object.at(&["data", "spec", "template"])?.clone();
+                template.get("spec")?;
+                template.as_map_mut().remove("$patch");
+                template
+            }
             "PodTemplate" => object.get("template")?.clone(),
             // A bare template has containers, but no kind or apiVersion.
             "" if object.get("apiVersion").is_none() => {
@@ -77,6 +86,11 @@ impl TemplateObject {
                 .flatten()
                 .map(str::to_owned),
         })
+    }
+
+    /// Whether the object records one revision of its controller's template.
+    pub(super) fn is_revision(&self) -> bool {
+        matches!(self.kind.as_str(), "ReplicaSet" | CONTROLLER_REVISION)
     }
 
     /// The name of the Deployment that the template belongs to. For a ReplicaSet, this is its name without the hash. A

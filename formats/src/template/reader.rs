@@ -2,7 +2,7 @@
 
 use super::collection::Templates;
 use super::documents::{ReaderState, TemplateSink};
-use super::object::TemplateObject;
+use super::object::{CONTROLLER_REVISION, TemplateObject};
 use crate::dump::{FileSkipReason, Note};
 use crate::error::{LoadError, Problem};
 use crate::input::{Context, Feed, Source, source_error};
@@ -131,7 +131,10 @@ impl<'a> TemplateReader<'a> {
         self.read(|feed, sink| feed.finish(sink))?;
         let (mut new_templates, mut accumulator) = (self.state.templates, self.state.accumulator);
         new_templates.apply_watch_events(&accumulator.watch_events);
-        let is_empty = new_templates.objects().is_empty();
+        let is_empty = new_templates
+            .objects()
+            .iter()
+            .all(|object| object.kind == CONTROLLER_REVISION);
         let skipped_file_error = accumulator.first_damaged_file_error(0);
         accumulator.note_missing_pages();
         accumulator.add_summary_notes();

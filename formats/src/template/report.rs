@@ -40,7 +40,8 @@ pub struct HashReport {
     /// With `explain`, the differences between two templates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) comparison: Option<Comparison>,
-    /// With `explain`, the changes between the revisions of each controller that has a ReplicaSet in the input.
+    /// With `explain`, the changes between the revisions of each controller that has a ReplicaSet or
+    /// ControllerRevision in the input.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) histories: Vec<RevisionHistory>,
 }
@@ -237,7 +238,7 @@ impl HashReport {
             }
         }
         if options.explain {
-            report.histories = revision_histories(&templates.with_lineages());
+            report.histories = revision_histories(&templates.with_controller_revisions());
         }
         report
     }

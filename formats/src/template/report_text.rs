@@ -17,7 +17,10 @@ impl HashReport {
     /// The report as plain text.
     pub fn text(&self, lang: Lang) -> String {
         let mut lines = Vec::new();
-        let shows_histories = self.templates.len() > 1 && !self.histories.is_empty();
+        let shows_histories = self
+            .histories
+            .iter()
+            .any(|history| self.templates.len() > 1 || !history.comparisons.is_empty());
         for template in &self.templates {
             if !lines.is_empty() {
                 lines.push(String::new());

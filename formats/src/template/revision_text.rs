@@ -72,6 +72,12 @@ impl TemplateRevision {
         let name = &self.name;
         match (self.kind.as_str(), self.revision) {
             ("Deployment", _) => tr!(lang, revision_title_without_replica_set, name = name),
+            (kind @ ("StatefulSet" | "DaemonSet"), _) => tr!(
+                lang,
+                revision_title_without_controller_revision,
+                kind = kind,
+                name = name
+            ),
             (_, Some(revision)) => tr!(lang, revision_title, name = name, revision = revision.to_string()),
             (_, None) => name.clone(),
         }

@@ -1,4 +1,4 @@
-//! Compares the consecutive revisions of each Deployment.
+//! Compares the consecutive revisions of each workload.
 
 use super::TemplateObject;
 use super::lineage::{Lineage, owner_groups};
@@ -7,7 +7,7 @@ use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{IntegerFormat, Value, go_json, prepare};
 use serde::Serialize;
 
-/// The revisions of one Deployment, or of another controller of ReplicaSets.
+/// The revisions of one controller of ReplicaSets or ControllerRevisions.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct RevisionHistory {
@@ -37,11 +37,11 @@ pub struct RevisionComparison {
 #[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TemplateRevision {
-    /// `ReplicaSet`, or `Deployment` for a template that matches no ReplicaSet.
+    /// `ReplicaSet`, `ControllerRevision`, or the workload's kind for a template that matches no revision.
     pub kind: String,
     /// The name of the object.
     pub name: String,
-    /// The `deployment.kubernetes.io/revision` annotation of a ReplicaSet.
+    /// The `deployment.kubernetes.io/revision` annotation of a ReplicaSet, or the `revision` of a ControllerRevision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub revision: Option<i64>,
 }
@@ -71,19 +71,19 @@ pub struct TemplateChange {
 pub(super) fn revision_histories(objects: &[(&TemplateObject, &Lineage)]) -> Vec<RevisionHistory> {
     let mut histories = Vec::new();
     for group in owner_groups(objects) {
-        let replica_sets = &group.replica_sets;
+        let revisions = &group.revisions;
         let compare = |from: usize, to: usize| RevisionComparison::new(objects[from], objects[to]);
         let mut comparisons = Vec::new();
-        for &deployment in &group.deployments {
-            if !replica_sets
+        for &workload in &group.workloads {
+            if !revisions
                 .iter()
-                .any(|&replica_set| same_template(objects[replica_set].0, objects[deployment].0))
+                .any(|&revision| same_template(objects[revision].0, objects[workload].0))
             {
-                comparisons.push(compare(replica_sets[0], deployment));
+                comparisons.push(compare(revisions[0], workload));
             }
         }
         comparisons.dedup();
-        comparisons.extend(replica_sets.windows(2).map(|pair| compare(pair[1], pair[0])));
+        comparisons.extend(revisions.windows(2).map(|pair| compare(pair[1], pair[0])));
         histories.push(RevisionHistory {
             reference: group.owner.reference.clone(),
             comparisons,
@@ -99,18 +99,16 @@ impl RevisionComparison {
         let &(object, lineage) = objects.get(index)?;
         let owner = lineage.owner.as_ref()?;
         let mut groups = owner_groups(objects).into_iter();
-        let replica_sets = groups
-            .find(|group| group.owner == owner || group.deployments.contains(&index))?
-            .replica_sets;
-        let position = replica_sets
-            .iter()
-            .position(|&replica_set| match object.kind.as_str() {
-                "Deployment" => same_template(objects[replica_set].0, object),
-                _ => objects[replica_set].0.name == object.name,
-            });
+        let revisions = groups
+            .find(|group| group.owner == owner || group.workloads.contains(&index))?
+            .revisions;
+        let position = revisions.iter().position(|&revision| match object.kind.as_str() {
+            "Deployment" => same_template(objects[revision].0, object),
+            _ => objects[revision].0.name == object.name,
+        });
         let (from, to) = match position {
-            Some(position) => (*replica_sets.get(position + 1)?, replica_sets[position]),
-            None => (replica_sets[0], index),
+            Some(position) => (*revisions.get(position + 1)?, revisions[position]),
+            None => (revisions[0], index),
         };
         Some(Self::new(objects[from], objects[to]))
     }

@@ -80,6 +80,9 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
         Note::NamespaceAssumed(keys) => tr!(
             lang,
             note_namespace_assumed,
+            namespace = keys
+                .first()
+                .map_or("default", |key| cluster.names.text(key.namespace)),
             objects = object_list_text(cluster, keys, lang)
         ),
         Note::NamespaceDropped(keys) => tr!(

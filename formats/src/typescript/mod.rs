@@ -12,6 +12,7 @@ use ts_rs::TypeVisitor;
 fn report_types_are_up_to_date() {
     let mut module = module::Module::default();
     module.visit::<result::ScenarioResult>();
+    module.visit::<result::unfinished::UnfinishedWork>();
     module.visit::<forecast::Report>();
     module.visit::<forecast::ForecastReport>();
     module.visit::<forecast::Totals>();
@@ -34,6 +35,7 @@ fn report_types_are_up_to_date() {
     for name in ["ForecastReport", "Diagnosis", "HashReport"] {
         text = text.replace(&format!(" {name} {{"), &format!(" {name} extends Provenance {{"));
     }
+    text = text.replace(" ScenarioResult {", " ScenarioResult extends UnfinishedWork {");
     text += &format!(
         "\n/** A controller that can be simulated. */\nexport type Controller = \"{}\";\n",
         ControllerSet::known_names().join("\" | \"")

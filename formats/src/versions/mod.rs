@@ -197,6 +197,10 @@ fn describe_fixed_switch(switch: FixedSwitch, lang: Lang) -> (&'static str, &'st
             tr!(lang, switch_statefulset_max_unavailable_by_partition_off),
             tr!(lang, switch_statefulset_max_unavailable_by_partition_on),
         ),
+        FixedSwitch::StatefulsetRecreateStrategy => (
+            tr!(lang, switch_statefulset_recreate_strategy_off),
+            tr!(lang, switch_statefulset_recreate_strategy_on),
+        ),
         _ => ("", ""),
     }
 }

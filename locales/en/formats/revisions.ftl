@@ -3,8 +3,8 @@
 revision_heading = Revisions of { $object }, newest first
 revision_no_earlier_revision =
     { $count ->
-        [one] { $count } workload has no earlier ReplicaSet in the input to compare with.
-       *[other] { $count } workloads have no earlier ReplicaSet in the input to compare with.
+        [one] { $count } workload has no earlier revision in the input to compare with.
+       *[other] { $count } workloads have no earlier revision in the input to compare with.
     }
 revision_not_comparable = { $to } cannot be compared with { $from }: a template has invalid or unknown fields.
 revision_same_template = { $to } has the same template as { $from }.
@@ -15,6 +15,7 @@ revision_differs =
        *[other] { $to } differs from { $from } in { $count } fields.
     }
 revision_title_without_replica_set = Deployment { $name } (no matching ReplicaSet)
+revision_title_without_controller_revision = { $kind } { $name } (no matching ControllerRevision)
 revision_title = { $name } (revision { $revision })
 revision_added = added
 revision_removed = removed

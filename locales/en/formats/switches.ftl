@@ -118,3 +118,5 @@ switch_statefulset_canonical_pod_names_off = A pod named web-01 counts as pod 1 
 switch_statefulset_canonical_pod_names_on = A pod named web-01 does not belong to the StatefulSet web, which releases it and creates web-1.
 switch_statefulset_max_unavailable_by_partition_off = A StatefulSet's maxUnavailable counts all of its pods.
 switch_statefulset_max_unavailable_by_partition_on = A StatefulSet's maxUnavailable counts only the pods at or above its partition.
+switch_statefulset_recreate_strategy_off = The Recreate strategy is disabled by default. The controller manages no pods for a StatefulSet that has it.
+switch_statefulset_recreate_strategy_on = A StatefulSet with the Recreate strategy deletes all old pods together, and creates none until they are gone.

@@ -159,9 +159,12 @@ option_all = select all objects of the given kinds
 option_passed_to_kubectl = passed to kubectl
 option_selector = select by label: =, ==, !=, in, notin, <, >, KEY, !KEY
 option_filename = a manifest, a folder of manifests, the output of kubectl apply --prune --dry-run, or -; may be repeated
+option_recursive = also search the subfolders of -f
+option_kustomize = delete the objects that kubectl kustomize builds from this folder
+option_no_effect = accepted as by kubectl delete; does not change the forecast
 option_helm_uninstall = forecast helm uninstall, which keeps some objects; -f is the output of helm get manifest
 option_ignore_not_found = skip targets that do not exist
-option_namespace = the default namespace of the targets
+option_namespace = the namespace of targets and objects that have none
 option_all_namespaces = look for targets in all namespaces
 option_cascade = simulate only this cascading deletion policy
 option_fail_on = the conditions that set exit code 1

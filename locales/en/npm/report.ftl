@@ -31,6 +31,25 @@ run_object_columns = object | outcome | time | cause | blocked by
 run_rejected_heading = Rejected requests
 run_rejected_columns = time | request | status code | message | rule
 run_notes_heading = Notes
+run_unfinished_heading = Unfinished
+run_rollout_unfinished = The rollout of { $ref } is unfinished: { $updated } of { $desired } pods updated, { $old } old, { $available } available.
+run_rollout_blocked = { $reason ->
+    [paused] { $sentence } The Deployment is paused.
+    [stale-desired-replicas] { $sentence } The desired-replicas annotation of { $blockedBy } is out of date, so the controller treats every sync as a scaling event. Scale the Deployment to continue.
+    [on-delete] { $sentence } With the OnDelete strategy, a pod is updated only after you delete it.
+    [strategy-disabled] { $sentence } The Recreate strategy needs Kubernetes 1.38 or later.
+    [no-kubelet] { $sentence } No pod becomes ready, because the scenario does not start pods.
+   *[other] { $sentence }
+    }
+run_pod_pending = { $reason ->
+    [claim-gone] { $ref } stays Pending, because { $blockedBy } is gone.
+    [claim-terminating] { $ref } stays Pending, because { $blockedBy } is terminating.
+    [unschedulable] { $ref } stays Pending, because it cannot be scheduled.
+    [volume-unreachable] { $ref } stays Pending, because no node that can run it can reach its volume.
+    [configuration-missing] { $ref } stays Pending, because a ConfigMap or Secret that it needs is gone.
+    [node-unresponsive] { $ref } stays Pending, because the kubelet of its node does not respond.
+   *[other] { $ref } stays Pending.
+    }
 hash_heading = Template hashes
 hash_columns = object | Kubernetes | hash | ReplicaSet
 hash_label_matches = The label { $label } matches the hash computed by { $versions }.
@@ -42,9 +61,9 @@ hash_comparison_columns = field | first template | second template
 hash_hidden = (hidden)
 revision_heading = Revisions of { $ref }
 revision_numbered = { $name } (revision { $revision })
-revision_unmatched = Deployment { $name } (no matching ReplicaSet)
+revision_unmatched = { $kind } { $name } (no matching { $revisionKind })
 revision_columns = field | change | before | after
 revision_change = { $change }
 revision_equal = The templates are equal.
 revision_not_compared = The templates cannot be compared: one has invalid or unknown fields.
-revision_no_earlier = The input has no earlier ReplicaSet to compare with for { $refs }.
+revision_no_earlier = The input has no earlier revision to compare with for { $refs }.

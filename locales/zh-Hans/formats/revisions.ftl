@@ -1,10 +1,11 @@
 revision_heading = { $object } 的修订版本（从新到旧）
-revision_no_earlier_revision = { $count } 个工作负载在输入中没有更早的 ReplicaSet 可供对比。
+revision_no_earlier_revision = { $count } 个工作负载在输入中没有更早的修订版本可供对比。
 revision_not_comparable = { $to } 无法与 { $from } 对比：模板含有无效或未知的字段。
 revision_same_template = { $to } 与 { $from } 的模板相同。
 revision_differs_only_in_order = { $to } 与 { $from } 只有 { $field } 的顺序不同。
 revision_differs = { $to } 与 { $from } 有 { $count } 个字段不同。
 revision_title_without_replica_set = Deployment { $name }（没有匹配的 ReplicaSet）
+revision_title_without_controller_revision = { $kind } { $name }（没有匹配的 ControllerRevision）
 revision_title = { $name }（修订版本 { $revision }）
 revision_added = 新增
 revision_removed = 移除

@@ -116,3 +116,5 @@ switch_statefulset_canonical_pod_names_off = 名为 web-01 的 Pod 算作 Statef
 switch_statefulset_canonical_pod_names_on = 名为 web-01 的 Pod 不属于 StatefulSet web，后者会释放它并创建 web-1。
 switch_statefulset_max_unavailable_by_partition_off = StatefulSet 的 maxUnavailable 按其所有 Pod 计算。
 switch_statefulset_max_unavailable_by_partition_on = StatefulSet 的 maxUnavailable 只按序号不小于 partition 的 Pod 计算。
+switch_statefulset_recreate_strategy_off = Recreate 策略默认禁用。控制器不会为使用该策略的 StatefulSet 管理 Pod。
+switch_statefulset_recreate_strategy_on = 使用 Recreate 策略的 StatefulSet 会同时删除所有旧 Pod，并在它们全部消失后才创建新 Pod。

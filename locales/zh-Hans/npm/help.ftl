@@ -155,9 +155,12 @@ option_all = 选择指定种类的所有对象
 option_passed_to_kubectl = 传递给 kubectl
 option_selector = 按标签选择：=、==、!=、in、notin、<、>、KEY、!KEY
 option_filename = 清单、清单目录、kubectl apply --prune --dry-run 的输出或 -；可重复指定
+option_recursive = 同时搜索 -f 的子目录
+option_kustomize = 删除 kubectl kustomize 从该目录构建的对象
+option_no_effect = 与 kubectl delete 一样可以指定，但不影响预测
 option_helm_uninstall = 预测 helm uninstall（它会保留部分对象）；-f 为 helm get manifest 的输出
 option_ignore_not_found = 跳过不存在的目标
-option_namespace = 删除目标的默认命名空间
+option_namespace = 未指定命名空间的删除目标和对象所用的命名空间
 option_all_namespaces = 在所有命名空间中查找目标
 option_cascade = 只模拟这一种级联删除策略
 option_fail_on = 使退出码为 1 的条件

@@ -32,6 +32,25 @@ run_object_columns = 对象 | 结果 | 时间 | 原因 | 阻塞项
 run_rejected_heading = 被拒绝的请求
 run_rejected_columns = 时间 | 请求 | 状态码 | 消息 | 规则
 run_notes_heading = 说明
+run_unfinished_heading = 未完成
+run_rollout_unfinished = { $ref } 的上线尚未完成：{ $desired } 个 Pod 中有 { $updated } 个已更新，旧 Pod 有 { $old } 个，可用 Pod 有 { $available } 个。
+run_rollout_blocked = { $reason ->
+    [paused] { $sentence }该 Deployment 已暂停。
+    [stale-desired-replicas] { $sentence }{ $blockedBy } 的 desired-replicas 注解已过时，因此控制器把每次同步都视为扩缩容事件。对该 Deployment 扩缩容即可继续。
+    [on-delete] { $sentence }使用 OnDelete 策略时，Pod 只有在被删除后才会更新。
+    [strategy-disabled] { $sentence }Recreate 策略需要 Kubernetes 1.38 或更高版本。
+    [no-kubelet] { $sentence }该场景不启动 Pod，因此没有 Pod 会就绪。
+   *[other] { $sentence }
+    }
+run_pod_pending = { $reason ->
+    [claim-gone] { $ref } 保持 Pending 状态，因为 { $blockedBy } 已不存在。
+    [claim-terminating] { $ref } 保持 Pending 状态，因为 { $blockedBy } 正在终止。
+    [unschedulable] { $ref } 保持 Pending 状态，因为它无法被调度。
+    [volume-unreachable] { $ref } 保持 Pending 状态，因为能运行它的节点都无法访问它的卷。
+    [configuration-missing] { $ref } 保持 Pending 状态，因为它需要的 ConfigMap 或 Secret 已不存在。
+    [node-unresponsive] { $ref } 保持 Pending 状态，因为其节点上的 kubelet 没有响应。
+   *[other] { $ref } 保持 Pending 状态。
+    }
 hash_heading = 模板哈希
 hash_columns = 对象 | Kubernetes | 哈希 | ReplicaSet
 hash_label_matches = 标签 { $label } 与 { $versions } 计算出的哈希一致。
@@ -43,7 +62,7 @@ hash_comparison_columns = 字段 | 第一个模板 | 第二个模板
 hash_hidden = （已隐藏）
 revision_heading = { $ref } 的修订版本
 revision_numbered = { $name }（修订版本 { $revision }）
-revision_unmatched = Deployment { $name }（没有匹配的 ReplicaSet）
+revision_unmatched = { $kind } { $name }（没有匹配的 { $revisionKind }）
 revision_columns = 字段 | 变更 | 变更前 | 变更后
 revision_change = { $change ->
         [added] 新增
@@ -53,4 +72,4 @@ revision_change = { $change ->
     }
 revision_equal = 两个模板相同。
 revision_not_compared = 无法对比：模板含有无效或未知的字段。
-revision_no_earlier = { $refs } 在输入中没有更早的 ReplicaSet 可供对比。
+revision_no_earlier = { $refs } 在输入中没有更早的修订版本可供对比。

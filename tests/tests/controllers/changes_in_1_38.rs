@@ -105,3 +105,51 @@ until: 11s",
     };
     assert_eq!(run_in_1_37_and_1_38(&body, writes_after_conflict), [false, true]);
 }
+
+/// Runs a scenario of `tests/tests/fixtures` that selects 1.38.
+fn run_fixture(name: &str, minor: u32) -> ScenarioResult {
+    let bytes = crate::support::read_data(&format!("tests/fixtures/{name}-1.38.yaml"));
+    run(&String::from_utf8(bytes)
+        .unwrap()
+        .replace("\"1.38\"", &format!("\"1.{minor}\"")))
+}
+
+#[test]
+fn recreate_strategy_deletes_all_old_pods_before_it_creates_one() {
+    let pod_writes = |minor| {
+        let calls = run_fixture("statefulset-recreate", minor).calls.into_iter();
+        let writes =
+            calls.filter(|call| call.by.contains("statefulset") && call.reference.starts_with("Pod"));
+        let whole_seconds = |at: &str| at.split(['.', 's']).next().unwrap().parse::<u32>().unwrap();
+        writes
+            .map(|call| (call.verb, whole_seconds(&call.at)))
+            .collect::<Vec<_>>()
+    };
+    let writes = pod_writes(38);
+    assert_eq!(
+        writes[..4],
+        [("delete", 1), ("delete", 1), ("delete", 1), ("create", 31)]
+    );
+    assert_eq!(
+        writes[4..].iter().map(|(verb, _)| *verb).collect::<Vec<_>>(),
+        ["create"; 2]
+    );
+    assert_eq!(pod_writes(37), []);
+}
+
+#[test]
+fn rolling_update_is_retried_if_an_old_replica_set_has_surplus_available_pods() {
+    let [before, after] = [37, 38].map(|minor| {
+        let result = run_fixture("rolling", minor);
+        assert!(
+            result
+                .calls
+                .iter()
+                .any(|call| call.reference == "Deployment shop/web" && call.code == 200)
+        );
+        let mut queues = result.metrics.workqueue.iter();
+        queues.find(|queue| queue.name == "deployment").unwrap().retries
+    });
+    // The run ends after one retry without effect.
+    assert!(after > before, "{before} and {after}");
+}

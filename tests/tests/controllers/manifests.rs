@@ -128,3 +128,23 @@ fn not_found_error_mentions_objects_skipped_for_lack_of_a_kind() {
     };
     assert!(mentions_kind(dump.notes()) && !mentions_kind(&[]));
 }
+
+#[test]
+fn objects_without_a_namespace_are_read_into_the_default_namespace() {
+    use kubeloupe_formats::dump::DumpReader;
+    use kubeloupe_formats::forecast::built_in_cluster;
+    use kubeloupe_formats::text::{Lang, describe_notes};
+
+    let mut reader = DumpReader::new(built_in_cluster(37), Options::default());
+    reader.set_default_namespace("demo");
+    reader.add(
+        "chart",
+        read_data("tests/fixtures/167-chart-objects-ignore-the-namespace-flag.yaml"),
+    );
+    let (cluster, dump) = reader.finish();
+    let notes = describe_notes(&dump.expect("a valid dump").notes, &cluster, Lang::En);
+    assert_mentions(
+        &json!(notes),
+        "No namespace is set on Deployment demo/toggles, so `demo` is used.",
+    );
+}

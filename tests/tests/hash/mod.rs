@@ -2,6 +2,7 @@
 
 mod analysis;
 mod cases;
+mod controller_revisions;
 mod known_hashes;
 mod newest;
 mod properties;

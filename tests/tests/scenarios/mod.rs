@@ -1,9 +1,11 @@
 //! Parsing and running scenario files.
 
+mod node_faults;
 mod parsing;
 mod rate_limit;
 mod reporting;
 mod running;
+mod unfinished;
 mod writes;
 
 use crate::support::data_path;

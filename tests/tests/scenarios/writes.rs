@@ -468,3 +468,17 @@ actions: [{{scale: {{kind: StatefulSet, namespace: d, name: db, replicas: 3}}}}]
     assert!(notes.contains("Add statefulset to controllers"), "{notes}");
     assert_eq!(notes_with_controller("statefulset"), "");
 }
+
+#[test]
+fn update_may_omit_the_default_tolerations_only_if_admission_restores_them() {
+    let text = String::from_utf8(crate::support::read_data("tests/fixtures/toleration-update.yaml")).unwrap();
+    let refused_codes = |text: &str| {
+        run(text)
+            .refused
+            .iter()
+            .map(|refusal| refusal.code)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(refused_codes(&text), [422]);
+    assert!(refused_codes(&text.replace("[daemonset]", "[tainteviction]")).is_empty());
+}

@@ -29,6 +29,8 @@ import type { Diagnosis, ForecastReport, HashReport, ScenarioResult } from "./ty
 export interface LoadOptions extends SimulationOptions, LongCall {
   /** The time at which the dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp. */
   readonly now?: string | undefined;
+  /** The namespace of objects that have none, as for `kubectl apply -n`. `Dump.simulate` always uses `default`. */
+  readonly namespace?: string | undefined;
 }
 
 /** The contents of the files that a scenario lists under `files`, by name. */

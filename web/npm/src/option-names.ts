@@ -32,6 +32,7 @@ export const CLUSTER: OptionNames<Omit<SimulationOptions, keyof typeof SIMULATOR
 /** @internal */
 export const LOAD: OptionNames<Omit<LoadOptions, keyof SimulationOptions>> = {
   now: true,
+  namespace: true,
   signal: true,
   onProgress: true,
 };

@@ -54,12 +54,15 @@ export function asked(engine: Bindings, version: Version, { schedule, seed }: Or
  * The same for a dump or a live cluster, with the controllers to simulate.
  * @internal
  */
-export function askedOfSnapshot(engine: Bindings, options: Version & Pick<Scenario, "controllers"> & { readonly now?: string | undefined }) {
+export function askedOfSnapshot(engine: Bindings, options: Version & Pick<Scenario, "controllers"> & { readonly now?: string | undefined; readonly namespace?: string | undefined }) {
   const question = asked(engine, options);
   try {
     question.controllers([...(options.controllers ?? ["*"])]);
     if (options.now !== undefined) {
       question.now(options.now);
+    }
+    if (options.namespace) {
+      question.defaultNamespace(options.namespace);
     }
   } catch (error) {
     release(question);

@@ -392,7 +392,10 @@ export interface HashReport extends Provenance {
   readonly templates: ReadonlyArray<TemplateHashes>,
   /** With `explain`, the differences between two templates. */
   readonly comparison?: TemplateComparison,
-  /** With `explain`, the changes between the revisions of each controller that has a ReplicaSet in the input. */
+  /**
+   * With `explain`, the changes between the revisions of each controller that has a ReplicaSet or
+   * ControllerRevision in the input.
+   */
   readonly histories?: ReadonlyArray<RevisionHistory>,
 }
 
@@ -582,6 +585,15 @@ export interface PassResult {
   readonly next?: string,
 }
 
+/** A pod that cannot start. */
+export interface PendingPod {
+  readonly ref: string,
+  /** Why it stays Pending, such as `claim-gone` or `unschedulable`. */
+  readonly reason: string,
+  /** For `claim-gone` and `claim-terminating`, the PersistentVolumeClaim. */
+  readonly blockedBy?: string,
+}
+
 /** The preconditions of a request. */
 export interface Preconditions {
   /** The required UID. */
@@ -661,7 +673,7 @@ export interface RevisionComparison {
   readonly changes?: ReadonlyArray<TemplateChange>,
 }
 
-/** The revisions of one Deployment, or of another controller of ReplicaSets. */
+/** The revisions of one controller of ReplicaSets or ControllerRevisions. */
 export interface RevisionHistory {
   /** The controller, which need not be in the input. */
   readonly ref: string,
@@ -686,7 +698,7 @@ export interface RootCause {
 }
 
 /** The result of running a scenario. */
-export interface ScenarioResult {
+export interface ScenarioResult extends UnfinishedWork {
   /** Version of the format. */
   readonly kubeloupe: string,
   /** Minor version whose behaviour was simulated, such as `1.37`. */
@@ -829,11 +841,11 @@ export interface TemplatePart {
 
 /** One side of a comparison of revisions. */
 export interface TemplateRevision {
-  /** `ReplicaSet`, or `Deployment` for a template that matches no ReplicaSet. */
+  /** `ReplicaSet`, `ControllerRevision`, or the workload's kind for a template that matches no revision. */
   readonly kind: string,
   /** The name of the object. */
   readonly name: string,
-  /** The `deployment.kubernetes.io/revision` annotation of a ReplicaSet. */
+  /** The `deployment.kubernetes.io/revision` annotation of a ReplicaSet, or the `revision` of a ControllerRevision. */
   readonly revision?: number,
 }
 
@@ -861,6 +873,31 @@ export interface TraceStep {
   readonly action: string,
   /** The effects of the action. */
   readonly effects: ReadonlyArray<TraceEffect>,
+}
+
+/** A Deployment, StatefulSet or DaemonSet whose rollout has not finished. */
+export interface UnfinishedRollout {
+  readonly ref: string,
+  /** The number of pods that should have the current template. A StatefulSet's counts start at its partition. */
+  readonly desired: number,
+  /** The number of pods with the current template. */
+  readonly updated: number,
+  /** The number of pods with an earlier template. */
+  readonly old: number,
+  /** The number of available pods, of any template. */
+  readonly available: number,
+  /** Why the controller does not continue, unless it only waits for pods. */
+  readonly reason?: string,
+  /** For `stale-desired-replicas`, the ReplicaSet with the stale annotation. */
+  readonly blockedBy?: string,
+}
+
+/** What is unfinished when a run ends. */
+export interface UnfinishedWork {
+  /** The workloads whose rollout has not finished, if any. */
+  readonly unfinishedRollouts?: ReadonlyArray<UnfinishedRollout>,
+  /** The pods that cannot start, if any. */
+  readonly pendingPods?: ReadonlyArray<PendingPod>,
 }
 
 /** Something that blocks the deletion of an object. */

@@ -165,3 +165,10 @@ test("Markdown hides env values inside larger values", async () => {
     }
   }
 });
+
+test("Markdown compares the ControllerRevisions of a StatefulSet", async () => {
+  const dump = fixture("tests/fixtures/162-revisions-of-a-statefulset-are-not-compared.yaml");
+  const { stdout } = await kubeloupe(["hash", dump, "--explain", "--markdown"]);
+  assert.match(stdout, /### region-ddc8b9cdf \(revision 1\) → region-7fd5f7688b \(revision 2\)/);
+  assert.match(stdout, /example\.com\/parent-spec/);
+});

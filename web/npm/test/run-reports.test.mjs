@@ -37,3 +37,18 @@ for (const [format, flags] of [
     }
   });
 }
+
+test("every format names unfinished rollouts and pods that cannot start", async () => {
+  const files = ["163-hung-rollout-is-a-steady-state", "164-pod-that-never-starts-is-only-created"];
+  const run = async (...flags) => {
+    const paths = files.map((name) => fixture(`tests/fixtures/${name}.yaml`));
+    return (await kubeloupe(["run", ...paths, ...flags], { env: TERMINAL })).stdout;
+  };
+  for (const text of [await run(), await run("--markdown")]) {
+    assert.match(text, /Deployment shop\/web is unfinished: 0 of 4 pods updated.* desired-replicas annotation of ReplicaSet/);
+    assert.match(text, /Pod ci\/fetch-2 stays Pending, because PersistentVolumeClaim ci\/work is gone/);
+  }
+  assert.match(await run("--lang", "zh"), /Pod ci\/fetch-2 保持 Pending 状态，因为/);
+  const { stdout } = await kubeloupe(["run", fixture(`tests/fixtures/${files[1]}.yaml`)]);
+  assert.equal(JSON.parse(stdout).pendingPods[0].reason, "claim-gone");
+});

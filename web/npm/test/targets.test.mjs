@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { after, test } from "node:test";
-import { load } from "kubeloupe";
+import { forecast as forecastInput, load } from "kubeloupe";
 import { fixture, kubeloupe } from "./helpers/cli.mjs";
 
 const object = (kind, name, labels, namespace = "shop") => ({
@@ -33,7 +33,7 @@ metadata: { name: web, labels: { only: manifest } }
 // Folders named like targets are common in repositories.
 const cwd = await mkdtemp(join(tmpdir(), "kubeloupe-"));
 after(() => rm(cwd, { recursive: true }));
-for (const folder of ["deploy/web", "web", "api", "dumps"]) {
+for (const folder of ["deploy/web", "web", "api", "dumps", "tree/a/b"]) {
   await mkdir(join(cwd, folder), { recursive: true });
 }
 for (const file of ["dump.json", "dumps/all.json"]) {
@@ -41,6 +41,8 @@ for (const file of ["dump.json", "dumps/all.json"]) {
 }
 await writeFile(join(cwd, "deploy/app.yaml"), MANIFEST);
 await writeFile(join(cwd, "deploy/web/nested.yaml"), "not a manifest");
+await writeFile(join(cwd, "tree/a/b/api.json"), JSON.stringify(items[1]));
+await writeFile(join(cwd, "tree/app.yaml"), MANIFEST);
 
 const forecast = (line) =>
   kubeloupe(["forecast", ...line.split(" "), "--cascade=background", "-o=json"], { cwd, input: MANIFEST });
@@ -56,6 +58,9 @@ for (const [line, expected] of [
   ["dump.json svc -l app=web", ["Service shop/web", "Service test/web"]],
   ["dump.json all,deploy,cm -l app -n shop", ["Service shop/web", WEB, "ConfigMap shop/app.json"]],
   ["dump.json -f deploy", ["Service test/web", WEB]],
+  ["dump.json -R -f tree", ["Deployment shop/api", "Service test/web", WEB]],
+  ["dump.json -R -f tree --recursive=false", ["Service test/web", WEB]],
+  ["dump.json deploy/web deploy/gone --wait=false --timeout 5m --ignore-not-found=true", [WEB]],
   ["dump.json -f - -l only=manifest", [WEB]],
   ["dump.json -f deploy/app.yaml -n test --ignore-not-found", ["Service test/web"]],
 ]) {
@@ -72,6 +77,8 @@ for (const [line, message] of [
   ["dump.json deploy -l app=db", /no objects match/],
   ["dump.json deploy -l app=a=b", /invalid at column 6/],
   ["dump.json -f deploy -n test", /app\.yaml: Deployment test\/web was not found/],
+  ["dump.json deploy/gone --ignore-not-found=false", /not found/],
+  ["dump.json -k deploy -R", /-k cannot be used with -f or -R/],
   ["- -f -", /cannot both be standard input/],
   ["dump.json deploy/web --markdown", /not both/],
 ]) {
@@ -109,5 +116,42 @@ test("selectors select what a real API server selected", async () => {
         selector,
       );
     }
+  }
+});
+
+test("--cascade accepts kubectl's deprecated true and false", async () => {
+  for (const [value, policy] of [
+    ["true", "background"],
+    ["false", "orphan"],
+  ]) {
+    const { stdout } = await kubeloupe(["forecast", "dump.json", "deploy/web", `--cascade=${value}`, "--json"], { cwd });
+    assert.deepEqual(
+      JSON.parse(stdout).forecasts.map(({ cascade }) => cascade),
+      [policy],
+    );
+  }
+});
+
+test("-k deletes what kubectl kustomize prints", { skip: process.platform === "win32" }, async () => {
+  await mkdir(join(cwd, "bin"));
+  await writeFile(join(cwd, "bin/kubectl"), '#!/bin/sh\ntest "$1" = kustomize && cat "$3/app.yaml"\n', { mode: 0o755 });
+  const env = { PATH: `${join(cwd, "bin")}${delimiter}${process.env.PATH}` };
+  const built = await kubeloupe(["forecast", "dump.json", "-k", "tree", "--json"], { cwd, env });
+  assert.deepEqual(JSON.parse(built.stdout).delete, ["Service test/web", WEB]);
+  const failed = await kubeloupe(["forecast", "dump.json", "-k", "web"], { cwd, env });
+  assert.equal(failed.code, 2);
+  assert.match(failed.stderr, /kubectl kustomize can build/);
+});
+
+test("objects without a namespace are in the namespace of -n", async () => {
+  const chart = fixture("tests/fixtures/167-chart-objects-ignore-the-namespace-flag.yaml");
+  const { code, stdout, stderr } = await kubeloupe(["forecast", chart, "cm/flags", "-n", "demo", "--fail-on=outage"]);
+  assert.equal(code, 1, stderr);
+  assert.match(stdout + stderr, /Deployment demo\/toggles, so `demo` is used/);
+
+  const question = { delete: "deploy/toggles", cascade: "background" };
+  for (const namespace of ["demo", undefined]) {
+    const report = await forecastInput(await readFile(chart), { ...question, namespace });
+    assert.deepEqual(report.delete, [`Deployment ${namespace ?? "default"}/toggles`]);
   }
 });

@@ -148,6 +148,22 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let deletes_surplus_first =
         !is_ordered && FixedSwitch::StatefulsetParallelDeletesFirst.is_on_in(cx.cluster.minor);
 
+    if spec["updateStrategy"]["type"] == "Recreate" {
+        if !is_recreate_enabled(cx, set) {
+            return None;
+        }
+        // Upstream: `recreateDeleteAndWait`. No pod is created until every old pod is gone.
+        let is_old = |pod: &&Object| {
+            !update_revision.is_empty() && cx.label(pod, pods::REVISION_LABEL) != Some(&update_revision)
+        };
+        let old_pods: Vec<&Object> = pods_by_ordinal.values().copied().filter(is_old).collect();
+        for pod in &old_pods {
+            cx.delete(Rule("CTL-5"), pod);
+        }
+        if !old_pods.is_empty() {
+            return None;
+        }
+    }
     if deletes_surplus_first {
         delete_surplus(cx)?;
     }
@@ -198,6 +214,34 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         }
     }
     Some(())
+}
+
+/// Whether the gate StatefulSetRecreateStrategy is on. A cluster that stores a set with this strategy has enabled it.
+pub(crate) fn is_recreate_enabled(cx: &ReconcileContext<'_>, set: &Object) -> bool {
+    FixedSwitch::StatefulsetRecreateStrategy.is_on_in(cx.cluster.minor) || cx.is_from_snapshot(set)
+}
+
+/// The pods that a rollout replaces, which are those at or above the partition, and how many there should be. Also
+/// returns the names of the current and the update revision.
+pub(crate) fn rollout_scope<'a>(
+    cx: &mut ReconcileContext<'_>,
+    set: &Object,
+    dependents: &[&'a Object],
+) -> Option<(Vec<&'a Object>, usize, [String; 2])> {
+    let fields = cx.fields(set);
+    let spec = &fields["spec"];
+    let revisions = revision_names(cx, set, &fields["status"]).filter(|[_, update]| !update.is_empty())?;
+    let start = pods::count_or(&spec["ordinals"]["start"], 0);
+    let partition = pods::count_or(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
+    let ordinals = start + partition..start + pods::count_or(&spec["replicas"], 1);
+    let is_in_scope = |pod: &&Object| {
+        cx.is_kind(pod.kind, POD) && ordinal(cx, set, pod).is_some_and(|ordinal| ordinals.contains(&ordinal))
+    };
+    Some((
+        dependents.iter().copied().filter(is_in_scope).collect(),
+        ordinals.len(),
+        revisions,
+    ))
 }
 
 /// The PersistentVolumeClaims of one ordinal, each with its template.

@@ -418,7 +418,17 @@ impl Nodes {
             kubelets.digest(cluster, digester);
         }
         digester.number(self.injected_failures.len() as u64);
+        for failure in &self.injected_failures {
+            digester.number(failure.verb as u64);
+            digester.kind(cluster, failure.kind);
+            digester.name(&cluster.names, failure.name);
+            digester.number(u64::from(failure.times));
+            digester.number(failure.reason as u64);
+        }
         digester.number(self.stalled_kinds.len() as u64);
+        for &kind in &self.stalled_kinds {
+            digester.kind(cluster, kind);
+        }
         digester.signed(self.next_pass_at.0);
         digester.signed(self.last_tick.map_or(i64::MIN, |tick| tick.0));
         if let Some(progress) = &self.pass_progress {

@@ -1,7 +1,7 @@
 use super::rollout_limits::new_replica_set_size;
 use super::status::is_complete;
 use super::sync::{DeploymentSync, available_count, spec_replicas, total_spec_replicas};
-use crate::object::Object;
+use crate::object::{Object, SyncError};
 use crate::versions::FixedSwitch;
 use crate::workloads::Stop;
 use alloc::sync::Arc;
@@ -119,8 +119,9 @@ impl DeploymentSync<'_, '_> {
             let count = (max_scale_down - unhealthy_removed)
                 .min(spec_replicas(replica_set).wrapping_sub(available_count(replica_set)));
             if count < 0 {
-                // This ReplicaSet has more available replicas than its `spec.replicas`. Upstream stops here too.
-                return Ok(false);
+                // This ReplicaSet has more available replicas than its `spec.replicas`, which is an error in upstream's
+                // `cleanupUnhealthyReplicas`. `SyncError` cannot gain a variant for it, so it has no message.
+                return Err(SyncError::Claim(Vec::new()).into());
             }
             let target_size = spec_replicas(replica_set) - count;
             let (_, updated_replica_set) = self.resize_if_changed(replica_set, target_size)?;

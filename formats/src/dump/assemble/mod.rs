@@ -276,7 +276,8 @@ impl Assembly<'_> {
             !namespaced && meta.namespace != Name::EMPTY,
         );
         if namespace_assumed {
-            meta.namespace = self.names.intern("default");
+            let namespace = self.accumulator.default_namespace.as_deref();
+            meta.namespace = self.names.intern(namespace.unwrap_or("default"));
         }
         if namespace_dropped {
             meta.namespace = Name::EMPTY;

@@ -9,6 +9,8 @@ export interface Option {
   readonly value?: string;
   /** The only values it may have. */
   readonly choices?: readonly string[];
+  /** Other spellings of its values, which the help does not list. */
+  readonly aliases?: ReadonlyMap<string, string>;
   /** Its one-letter form. */
   readonly short?: string;
   readonly help: string;
@@ -87,13 +89,21 @@ export function parse(program: string, command: string, options: Options, args: 
     strict: false,
     tokens: true,
   });
-  const list: Argument[] = [];
+  let list: Argument[] = [];
   for (const token of tokens) {
     if (token.kind === "option") {
       // As in kubectl, -o=json means -o json.
-      const value = token.inlineValue && !token.rawName.startsWith("--") ? token.value.replace(/^=/, "") : token.value;
+      const text = token.inlineValue && !token.rawName.startsWith("--") ? token.value.replace(/^=/, "") : token.value;
+      const option = options[token.name];
+      // As in kubectl, a switch can be set to true or false.
+      const isBoolean = option?.value === undefined && (text === "true" || text === "false");
+      const value = isBoolean ? undefined : (option?.aliases?.get(text ?? "") ?? text);
       check(program, command, options, { ...token, value });
-      list.push({ kind: "option", name: token.name, value });
+      if (isBoolean && text === "false") {
+        list = list.filter((argument) => argument.kind !== "option" || argument.name !== token.name);
+      } else {
+        list.push({ kind: "option", name: token.name, value });
+      }
     } else if (token.kind === "positional") {
       list.push({ kind: "positional", value: token.value });
     }

@@ -6,7 +6,7 @@ import { lang, tr } from "./language.js";
 import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
 import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
-import { readManifests, splitTargets } from "./targets.js";
+import { CASCADE_ALIASES, KUBECTL_DELETE_OPTIONS, readManifests, splitTargets } from "./targets.js";
 
 /** The values of `--fail-on`. */
 const CONDITIONS = ["data-loss", "stuck", "outage", "not-simulated"];
@@ -21,12 +21,17 @@ export const forecast = (source: SnapshotSource): Command => ({
     delete: { value: "KIND/NAME", help: tr("option_delete") },
     selector: { value: "SELECTOR", short: "l", help: tr("option_selector") },
     all: { help: tr("option_all") },
-    filename: { value: "FILE", short: "f", help: tr("option_filename") },
+    ...KUBECTL_DELETE_OPTIONS,
     "helm-uninstall": { help: tr("option_helm_uninstall") },
     "ignore-not-found": { help: tr("option_ignore_not_found") },
     namespace: { value: "NS", short: "n", help: tr("option_namespace") },
     "all-namespaces": { short: "A", help: tr("option_all_namespaces") },
-    cascade: { value: "NAME", choices: ["background", "foreground", "orphan", "default"], help: tr("option_cascade") },
+    cascade: {
+      value: "NAME",
+      choices: ["background", "foreground", "orphan", "default"],
+      aliases: CASCADE_ALIASES,
+      help: tr("option_cascade"),
+    },
     "fail-on": { value: "CONDITION,…", help: tr("option_fail_on") },
     ...SIMULATION_OPTIONS,
     ...OUTPUT_OPTIONS,
@@ -35,7 +40,7 @@ export const forecast = (source: SnapshotSource): Command => ({
   async run(given, terminal) {
     const { dumps, targets } = splitTargets(given, source.takesFiles);
     const files = given.values("filename");
-    if (targets.length === 0 && files.length === 0) {
+    if (targets.length === 0 && files.length === 0 && !given.has("kustomize")) {
       throw new Failure(tr("cli_missing_target"), tr("cli_add_target"));
     }
     if (dumps.includes("-") && files.includes("-")) {
@@ -54,7 +59,7 @@ export const forecast = (source: SnapshotSource): Command => ({
       throw invalidChoice("--fail-on", unknown, CONDITIONS);
     }
     const format = outputFormat(given);
-    const manifests = files.length === 0 ? undefined : await readManifests(files);
+    const manifests = await readManifests(given);
     const { dump, namespace } = await source.open(dumps, given, terminal);
     const question = {
       delete: targets,

@@ -99,13 +99,18 @@ export async function withProxy<T>(flags: readonly string[], work: (get: ApiGet)
   }
 }
 
+/** The manifests that `kubectl kustomize` builds from a folder. */
+export function kustomize(folder: string): Promise<string> {
+  return output(start(["kustomize", "--", folder]), undefined, tr("kubectl_check_kustomization"));
+}
+
 /** Standard input and standard error are inherited so that credential plugins can prompt. */
 function start(args: readonly string[]): ChildProcess {
   return spawn("kubectl", args, { stdio: ["inherit", "pipe", "inherit"] });
 }
 
 /** Collects standard output until it matches `until`, or without a pattern until kubectl exits. */
-function output(child: ChildProcess, until?: RegExp): Promise<string> {
+function output(child: ChildProcess, until?: RegExp, remedy = tr("kubectl_check_context")): Promise<string> {
   return new Promise((resolve, reject) => {
     let text = "";
     child.stdout?.setEncoding("utf8").on("data", (chunk: string) => {
@@ -125,7 +130,7 @@ function output(child: ChildProcess, until?: RegExp): Promise<string> {
         const message = signal
           ? tr("kubectl_killed", { command, signal })
           : tr("kubectl_exited", { command, code: `${code}` });
-        reject(new Failure(message, tr("kubectl_check_context")));
+        reject(new Failure(message, remedy));
       }
     });
   });

@@ -4,6 +4,7 @@ import { lang, tr } from "./language.js";
 import type { LessonReport } from "./lesson.js";
 import { milestones, zoneName } from "./milestones.js";
 import { outcomeIn, overview } from "./summary.js";
+import { unfinished } from "./unfinished.js";
 
 /** The checks of a lesson or puzzle, under a heading of the given level. */
 export function checksMarkdown(level: "#" | "##", { title, checks }: LessonReport): string[] {
@@ -66,6 +67,10 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
   if (result.notes.length > 0) {
     lines.push("", `## ${tr("run_notes_heading")}`, "", ...result.notes.map((note) => `- ${plain(note)}`));
   }
+  const remaining = unfinished(result);
+  if (remaining.length > 0) {
+    lines.push("", `## ${tr("run_unfinished_heading")}`, "", ...remaining.map((sentence) => `- ${plain(sentence)}`));
+  }
   return [...lines, ""];
 }
 
@@ -122,8 +127,8 @@ export function hashMarkdown(report: HashReport): string[] {
 function revisionSection({ from, to, changes }: RevisionComparison): string[] {
   const title = ({ kind, name, revision }: TemplateRevision) =>
     plain(
-      kind === "Deployment"
-        ? tr("revision_unmatched", { name })
+      kind !== "ReplicaSet" && kind !== "ControllerRevision"
+        ? tr("revision_unmatched", { kind, name, revisionKind: kind === "Deployment" ? "ReplicaSet" : "ControllerRevision" })
         : revision === undefined
           ? name
           : tr("revision_numbered", { name, revision }),

@@ -1,7 +1,7 @@
 import type { ScenarioResult } from "../types.js";
 import { tr } from "./language.js";
 
-/** The number of zone changes, and of evictions, that are listed. */
+/** The number of sentences of one type that are listed. */
 const MAX_LISTED = 8;
 
 /** When zones were disrupted and pods were evicted, and the peak number of pods, one sentence each. */
@@ -55,7 +55,7 @@ function peak({ calls, objects, final }: ScenarioResult): string[] {
   return [final.some(({ kind }) => kind === "Deployment") ? tr("run_peak_surge", values) : tr("run_peak", values)];
 }
 
-function abbreviated(lines: string[]): string[] {
+export function abbreviated(lines: string[]): string[] {
   const count = lines.length - MAX_LISTED;
   return count > 0 ? [...lines.slice(0, MAX_LISTED), tr("run_more", { count: `${count}` })] : lines;
 }

@@ -35,6 +35,7 @@ export function loadOptions(given: Arguments): LoadOptions {
     switches,
     featureGates: gates,
     now: given.value("now"),
+    namespace: given.value("namespace"),
     lang,
     // The engine validates the names.
     controllers: given.has("controllers") ? (given.items("controllers") as Controller[]) : undefined,

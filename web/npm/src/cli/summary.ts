@@ -2,6 +2,7 @@ import type { ScenarioResult } from "../types.js";
 import { tr } from "./language.js";
 import type { LessonReport } from "./lesson.js";
 import { milestones } from "./milestones.js";
+import { unfinished } from "./unfinished.js";
 
 /** A scenario's result, for a terminal. A puzzle has only the checks in `lesson`. */
 export function summary(name: string, result: ScenarioResult | undefined, lesson?: LessonReport): string[] {
@@ -11,7 +12,7 @@ export function summary(name: string, result: ScenarioResult | undefined, lesson
   const total = expectations.length + checks.length;
   const passed = total - failed.length - checks.filter(({ ok }) => !ok).length;
   const details = [
-    ...(result ? [overview(result), ...milestones(result), ...result.notes] : []),
+    ...(result ? [overview(result), ...milestones(result), ...result.notes, ...unfinished(result)] : []),
     tr("run_checks", { passed, total }),
     ...failed.map(({ ref, expected, actual }) => tr("run_mismatch", { ref, expected, actual })),
     ...checks.map(({ ok, line, field, message }) => `${ok ? "✓" : "✗"} ${name}:${line}: ${field}: ${message}`),

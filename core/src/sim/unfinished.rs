@@ -1,0 +1,219 @@
+//! The rollouts that have not finished, and the pods that cannot start.
+
+use super::World;
+use crate::Map;
+use crate::controllers::kinds::{DAEMON_SET, POD, STATEFUL_SET};
+use crate::controllers::startup::{StartupBlocker, startup_blocker};
+use crate::controllers::{ReconcileContext, pods, stateful_set, volumes};
+use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
+use crate::model::Agent;
+use crate::object::{Facts, Name, Object, ObjectKey, PodPhase};
+use crate::workloads::controller_of;
+use crate::workloads::deployment::{has_finished_rollout, replica_set_with_stale_annotation};
+use alloc::vec::Vec;
+
+/// A workload whose pods do not all run its current template.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct UnfinishedRollout {
+    pub workload: ObjectKey,
+    /// The number of pods that should have the current template.
+    pub desired: usize,
+    pub updated: usize,
+    /// The number of pods with an earlier template.
+    pub old: usize,
+    /// The number of available pods, of any template.
+    pub available: usize,
+    pub blocker: Option<RolloutBlocker>,
+}
+
+/// Why a controller does not advance a rollout.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RolloutBlocker {
+    Paused,
+    /// This ReplicaSet's `desired-replicas` annotation is stale, so every sync is taken for a scaling event.
+    StaleDesiredReplicas(ObjectKey),
+    /// The strategy is `OnDelete`.
+    OnDelete,
+    /// The strategy is `Recreate`, which this version does not enable.
+    StrategyDisabled,
+    /// The scenario starts no pods.
+    NoKubelet,
+}
+
+/// Why a pod stays Pending.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PendingReason {
+    ClaimGone(ObjectKey),
+    ClaimTerminating(ObjectKey),
+    Unschedulable,
+    VolumeUnreachable,
+    ConfigurationMissing,
+    /// The kubelet of the pod's node does not respond.
+    NodeUnresponsive,
+    Other,
+}
+
+impl World {
+    /// The unfinished rollouts of the Deployments, StatefulSets and DaemonSets whose controllers run. Takes no step.
+    #[doc(hidden)]
+    pub fn unfinished_rollouts(&self) -> Vec<UnfinishedRollout> {
+        let config = self.config();
+        let is_selected = |name| {
+            config
+                .selected()
+                .is_some_and(|controllers| controllers.contains(name))
+        };
+        let mut dependents: Map<Name, Vec<&Object>> = Map::default();
+        for object in self.api().objects() {
+            if let Some(owner) = controller_of(object) {
+                dependents.entry(owner.uid).or_default().push(object);
+            }
+        }
+        let mut rollouts: Vec<UnfinishedRollout> = self.clone().with_reconcile_context(|cx| {
+            let workloads = self.api().objects().filter(|object| !object.meta.is_deleting());
+            let rollouts = workloads.filter_map(|workload| {
+                let dependents = dependents.get(&workload.meta.uid).map_or(&[][..], Vec::as_slice);
+                if cx.is_kind(workload.kind, STATEFUL_SET) && is_selected("statefulset") {
+                    stateful_set_rollout(cx, workload, dependents)
+                } else if cx.is_kind(workload.kind, DAEMON_SET) && is_selected("daemonset") {
+                    daemon_set_rollout(cx, workload, dependents)
+                } else if config.deployment_controller && config.replica_set_controller {
+                    deployment_rollout(cx, workload, dependents)
+                } else {
+                    None
+                }
+            });
+            rollouts.collect()
+        });
+        if config.pod_start.is_none() {
+            // No pod becomes available in such a scenario, so only a rollout that has pods to replace is unfinished.
+            rollouts.retain(|rollout| rollout.old > 0);
+            for rollout in &mut rollouts {
+                rollout.blocker.get_or_insert(RolloutBlocker::NoKubelet);
+            }
+        }
+        rollouts
+    }
+
+    /// The pods that the scheduler or a kubelet has tried and failed to start. Takes no step.
+    #[doc(hidden)]
+    pub fn pending_pods(&self) -> Vec<(ObjectKey, PendingReason)> {
+        let blocked_pods = self.api().objects().filter(|pod| {
+            pods::phase(pod) == PodPhase::Pending
+                && !pod.meta.is_deleting()
+                && self.agents().is_suspended(Agent::PodStart(pod.key()))
+        });
+        self.clone().with_reconcile_context(|cx| {
+            blocked_pods
+                .map(|pod| (pod.key(), pending_reason(cx, pod)))
+                .collect()
+        })
+    }
+}
+
+fn deployment_rollout(
+    cx: &ReconcileContext<'_>,
+    deployment: &Object,
+    dependents: &[&Object],
+) -> Option<UnfinishedRollout> {
+    let Facts::Deployment(facts) = &deployment.facts else {
+        return None;
+    };
+    if has_finished_rollout(cx.cluster, deployment, facts) {
+        return None;
+    }
+    let (spec, status) = (&facts.spec, &facts.status);
+    let count = |replicas: i32| usize::try_from(replicas).unwrap_or(0);
+    let stale_replica_set =
+        replica_set_with_stale_annotation(cx.cluster, deployment, spec.replicas, dependents);
+    Some(UnfinishedRollout {
+        workload: deployment.key(),
+        desired: count(spec.replicas),
+        updated: count(status.updated_replicas),
+        old: count(status.replicas.saturating_sub(status.updated_replicas)),
+        available: count(status.available_replicas),
+        blocker: if spec.paused {
+            Some(RolloutBlocker::Paused)
+        } else {
+            stale_replica_set.map(|replica_set| RolloutBlocker::StaleDesiredReplicas(replica_set.key()))
+        },
+    })
+}
+
+fn stateful_set_rollout(
+    cx: &mut ReconcileContext<'_>,
+    set: &Object,
+    dependents: &[&Object],
+) -> Option<UnfinishedRollout> {
+    let (pods, desired, [current_revision, update_revision]) =
+        stateful_set::rollout_scope(cx, set, dependents)?;
+    let mut rollout = count_pods(cx, set, &pods, desired, &update_revision);
+    if cx.fields(set)["spec"]["updateStrategy"]["type"] == "Recreate"
+        && !stateful_set::is_recreate_enabled(cx, set)
+    {
+        rollout.blocker = Some(RolloutBlocker::StrategyDisabled);
+    }
+    let awaits_pods = current_revision != update_revision && rollout.available < desired;
+    (rollout.updated < desired || awaits_pods).then_some(rollout)
+}
+
+fn daemon_set_rollout(
+    cx: &mut ReconcileContext<'_>,
+    set: &Object,
+    dependents: &[&Object],
+) -> Option<UnfinishedRollout> {
+    let Facts::RevisedSet(facts) = &set.facts else {
+        return None;
+    };
+    let revision = dependents.iter().find(
+        |object| matches!(&object.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
+    )?;
+    let hash = alloc::string::String::from(cx.label(revision, CONTROLLER_REVISION_HASH_LABEL)?);
+    let pods: Vec<&Object> = dependents
+        .iter()
+        .copied()
+        .filter(|object| cx.is_kind(object.kind, POD))
+        .collect();
+    let nodes: crate::Set<Name> = pods.iter().map(|pod| pods::node_name(pod)).collect();
+    Some(count_pods(cx, set, &pods, nodes.len(), &hash)).filter(|rollout| rollout.old > 0)
+}
+
+/// Counts the pods of a StatefulSet or DaemonSet. Those with the label of `revision` are updated.
+fn count_pods(
+    cx: &mut ReconcileContext<'_>,
+    set: &Object,
+    pods: &[&Object],
+    desired: usize,
+    revision: &str,
+) -> UnfinishedRollout {
+    let is_updated = |pod: &Object| cx.label(pod, CONTROLLER_REVISION_HASH_LABEL) == Some(revision);
+    let updated = pods.iter().filter(|pod| is_updated(pod)).count();
+    let old = pods.len() - updated;
+    let is_on_delete = cx.fields(set)["spec"]["updateStrategy"]["type"] == "OnDelete";
+    UnfinishedRollout {
+        workload: set.key(),
+        desired,
+        updated,
+        old,
+        available: pods.iter().filter(|pod| pods::is_healthy(pod)).count(),
+        blocker: (is_on_delete && old > 0).then_some(RolloutBlocker::OnDelete),
+    }
+}
+
+fn pending_reason(cx: &mut ReconcileContext<'_>, pod: &Object) -> PendingReason {
+    let has_node = pods::node_name(pod) != Name::EMPTY;
+    for mount in volumes::mounts(cx, pod).iter().filter(|_| !has_node) {
+        match cx.get(mount.claim) {
+            Some(claim) if claim.meta.is_deleting() => return PendingReason::ClaimTerminating(mount.claim),
+            None if cx.last_known(mount.claim).is_some() => return PendingReason::ClaimGone(mount.claim),
+            Some(_) | None => {}
+        }
+    }
+    match startup_blocker(cx, pod) {
+        None if has_node => PendingReason::NodeUnresponsive,
+        None | Some(StartupBlocker::Unschedulable) => PendingReason::Unschedulable,
+        Some(StartupBlocker::VolumeUnreachable) => PendingReason::VolumeUnreachable,
+        Some(StartupBlocker::ConfigurationMissing) => PendingReason::ConfigurationMissing,
+        Some(_) => PendingReason::Other,
+    }
+}

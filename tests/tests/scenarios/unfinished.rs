@@ -1,0 +1,123 @@
+//! The rollouts and pods that a run reports as unfinished.
+
+use super::*;
+use crate::support::read_data;
+use kubeloupe_formats::scenario::ScenarioRun;
+use serde_json::{Value, json};
+
+fn fixture(name: &str) -> String {
+    String::from_utf8(read_data(&format!("tests/fixtures/{name}.yaml"))).expect("UTF-8")
+}
+
+/// The keys that the JSON report has in addition to those of a [`ScenarioResult`].
+fn unfinished(text: &str) -> Value {
+    let mut run = ScenarioRun::owned(read(text), RunOptions::default());
+    run.advance(u64::MAX);
+    let mut report: Value = serde_json::from_str(&run.report().to_json()).expect("JSON");
+    let result = serde_json::to_value(run.finish()).expect("JSON");
+    report
+        .as_object_mut()
+        .expect("an object")
+        .retain(|key, _| result.get(key).is_none());
+    report
+}
+
+/// A scenario with two nodes, in which the image of a workload changes. `spec` is added to the new spec.
+fn rollout(kind: &str, spec: &str, template_spec: &str) -> String {
+    let workload = |spec: &str, template_spec: &str, image: &str| {
+        let replicas = if kind == "DaemonSet" { "" } else { "replicas: 2, " };
+        format!(
+            "{{apiVersion: apps/v1, kind: {kind}, metadata: {{name: w, namespace: d}}, spec: {{{replicas}{spec} \
+             selector: {{matchLabels: {{app: w}}}}, template: {{metadata: {{labels: {{app: w}}}}, \
+             spec: {{{template_spec} containers: [{{name: c, image: {image}}}]}}}}}}}}"
+        )
+    };
+    format!(
+        "kubeloupe: v1
+controllers: [deployment, replicaset, statefulset, daemonset, kubelet]
+objects:
+- {{apiVersion: v1, kind: Node, metadata: {{name: n1}}}}
+- {{apiVersion: v1, kind: Node, metadata: {{name: n2}}}}
+- {}
+actions: [{{at: 20s, update: {}}}]
+until: 5m",
+        workload("", "", "a"),
+        workload(spec, template_spec, "b")
+    )
+}
+
+#[test]
+fn rollout_that_hangs_after_scaling_names_the_stale_annotation() {
+    let text = fixture("163-hung-rollout-is-a-steady-state");
+    let mut rollouts = unfinished(&text)["unfinishedRollouts"].take();
+    let replica_set = rollouts[0]["blockedBy"].take();
+    assert!(
+        replica_set
+            .as_str()
+            .is_some_and(|name| name.starts_with("ReplicaSet shop/web-")),
+        "{rollouts}"
+    );
+    assert_eq!(
+        rollouts,
+        json!([{"ref": "Deployment shop/web", "desired": 4, "updated": 0, "old": 4, "available": 4,
+            "reason": "stale-desired-replicas", "blockedBy": null}])
+    );
+    assert_eq!(unfinished(&text.replace("at: 11s", "at: 5m")), json!({}));
+    let scaled_again =
+        "- {at: 5m, scale: {kind: Deployment, namespace: shop, name: web, replicas: 6}}\nuntil:";
+    assert_eq!(unfinished(&text.replace("until:", scaled_again)), json!({}));
+}
+
+#[test]
+fn pod_stays_pending_if_its_claim_is_terminating_or_gone() {
+    let text = fixture("164-pod-that-never-starts-is-only-created");
+    for (until, reason) in [("until: 10m", "claim-gone"), ("until: 10s", "claim-terminating")] {
+        assert_eq!(
+            unfinished(&text.replace("until: 10m", until)),
+            json!({"pendingPods": [{"ref": "Pod ci/fetch-2", "reason": reason, "blockedBy": "PersistentVolumeClaim ci/work"}]})
+        );
+    }
+}
+
+#[test]
+fn finished_rollouts_are_not_reported() {
+    for (kind, spec) in [
+        ("Deployment", ""),
+        ("StatefulSet", ""),
+        ("StatefulSet", "updateStrategy: {rollingUpdate: {partition: 1}},"),
+        ("DaemonSet", ""),
+    ] {
+        assert_eq!(unfinished(&rollout(kind, spec, "")), json!({}), "{kind} {spec}");
+    }
+}
+
+#[test]
+fn rollout_that_the_spec_holds_back_has_a_reason() {
+    for (kind, spec, reason) in [
+        ("Deployment", "paused: true,", "paused"),
+        ("StatefulSet", "updateStrategy: {type: OnDelete},", "on-delete"),
+        (
+            "StatefulSet",
+            "updateStrategy: {type: Recreate},",
+            "strategy-disabled",
+        ),
+        ("DaemonSet", "updateStrategy: {type: OnDelete},", "on-delete"),
+    ] {
+        assert_eq!(
+            unfinished(&rollout(kind, spec, "")),
+            json!({"unfinishedRollouts": [{"ref": format!("{kind} d/w"), "desired": 2, "updated": 0, "old": 2,
+                "available": 2, "reason": reason}]})
+        );
+    }
+}
+
+#[test]
+fn unschedulable_pod_is_reported_with_the_rollout_that_waits_for_it() {
+    assert_eq!(
+        unfinished(&rollout("StatefulSet", "", "nodeSelector: {disk: ssd},")),
+        json!({
+            "unfinishedRollouts": [{"ref": "StatefulSet d/w", "desired": 2, "updated": 1, "old": 1, "available": 1}],
+            "pendingPods": [{"ref": "Pod d/w-1", "reason": "unschedulable"}],
+        })
+    );
+}
