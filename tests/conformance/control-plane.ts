@@ -92,6 +92,7 @@ export class ControlPlane {
       `--service-account-signing-key-file=${this.path("signing.key")}`,
       `--service-account-key-file=${this.path("signing.key")}`,
       "--authorization-mode=Node,RBAC",
+      "--allow-privileged",
       `--token-auth-file=${this.path("tokens.csv")}`,
       "--service-cluster-ip-range=10.96.0.0/16",
       `--audit-policy-file=${this.path("audit-policy.json")}`,
