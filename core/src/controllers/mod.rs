@@ -15,6 +15,7 @@ pub use builtin::diagnosis_fields::CUSTOM_RESOURCE_FIELDS;
 pub use builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operator_finalizer};
 #[doc(hidden)]
 pub use builtin::pods::{have_same_template, is_healthy};
+pub(crate) use builtin::resource_claims;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, startup};

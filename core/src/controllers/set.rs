@@ -66,11 +66,11 @@ impl ControllerSet {
             .map(|index| NAMES[index])
     }
 
-    /// Whether this set is equivalent to `*`: it has all controllers, or exactly the first 23. Earlier releases had
-    /// only those 23, and their permalinks (URLs that replay a simulation) list them by name instead of using `*`.
+    /// Whether this set is equivalent to `*`: it has all controllers, or exactly the first 23 or 26. Earlier releases
+    /// had only those, and their permalinks (URLs that replay a simulation) list them by name instead of using `*`.
     pub(crate) fn is_wildcard(self) -> bool {
-        const LEGACY_ALL_MASK: u64 = (1 << 24) - 2;
-        self == Self::all() || self.0 == LEGACY_ALL_MASK
+        const LEGACY_ALL_MASKS: [u64; 2] = [(1 << 24) - 2, (1 << 27) - 2];
+        self == Self::all() || LEGACY_ALL_MASKS.contains(&self.0)
     }
 
     /// Whether the named controller is selected.

@@ -39,7 +39,7 @@ limit_effect = { $limit ->
     [node-capacity] Pods from a deleted Node request resources. Their replacements stay Pending if the other nodes have no room.
     [pod-placement] Pod affinity, topology spread or a host port may keep the pods of a deleted Node off the other nodes.
     [custom-scheduling] New pods wait for another scheduler, or for the removal of a scheduling gate.
-    [device-claims] New pods need ResourceClaims, and stay Pending if no device is free.
+    [device-claims] New pods may be unable to take over the devices of the deleted pods, and stay Pending if no other device is free.
     [job-deadline] The replacement pod starts over, so the Job may reach its deadline and fail.
     [job-exit-code] The Job's failure policy depends on exit codes. A deleted pod is assumed to exit with 137.
     [cron-schedule] The CronJob may start a missed run as soon as its running Job is gone.

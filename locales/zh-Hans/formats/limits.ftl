@@ -36,7 +36,7 @@ limit_effect = { $limit ->
     [node-capacity] 被删除节点上的 Pod 请求了资源。若其他节点没有余量，替代 Pod 将保持 Pending。
     [pod-placement] Pod 亲和性、拓扑分布约束或主机端口可能使被删除节点上的 Pod 无法调度到其他节点。
     [custom-scheduling] 新建的 Pod 要等待其他调度器，或等待调度门控被移除。
-    [device-claims] 新建的 Pod 需要 ResourceClaim；若没有空闲设备，将保持 Pending。
+    [device-claims] 新建的 Pod 可能无法接管被删除 Pod 的设备；若没有其他空闲设备，将保持 Pending。
     [job-deadline] 替代 Pod 会从头运行，因此 Job 可能超过期限而失败。
     [job-exit-code] 该 Job 的失效策略取决于退出码。假设被删除的 Pod 以 137 退出。
     [cron-schedule] 正在运行的 Job 一旦消失，CronJob 可能立即启动错过的那次运行。

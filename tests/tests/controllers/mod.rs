@@ -1,6 +1,7 @@
 //! Forecasts and scenarios with all controllers.
 
 mod changes_in_1_38;
+mod devices;
 mod gitops;
 mod inferred_version;
 mod jobs;

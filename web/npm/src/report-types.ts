@@ -951,4 +951,4 @@ export interface ZoneResult {
 }
 
 /** A controller that can be simulated. */
-export type Controller = "*" | "garbagecollector" | "namespace" | "kubelet" | "nodelifecycle" | "tainteviction" | "replicaset" | "deployment" | "statefulset" | "daemonset" | "job" | "replicationcontroller" | "podgc" | "pvc-protection" | "persistentvolume-binder" | "pv-protection" | "ephemeral-volume" | "endpoint" | "endpointslice" | "serviceaccount" | "serviceaccount-token" | "root-ca-cert-publisher" | "crd-registration" | "apiservice-availability" | "attachdetach" | "ttl-after-finished" | "cronjob";
+export type Controller = "*" | "garbagecollector" | "namespace" | "kubelet" | "nodelifecycle" | "tainteviction" | "replicaset" | "deployment" | "statefulset" | "daemonset" | "job" | "replicationcontroller" | "podgc" | "pvc-protection" | "persistentvolume-binder" | "pv-protection" | "ephemeral-volume" | "endpoint" | "endpointslice" | "serviceaccount" | "serviceaccount-token" | "root-ca-cert-publisher" | "crd-registration" | "apiservice-availability" | "attachdetach" | "ttl-after-finished" | "cronjob" | "resourceclaim";

@@ -18,6 +18,7 @@ pub(crate) mod pods;
 mod printed_fields;
 pub(crate) mod references;
 mod replication_controller;
+pub(crate) mod resource_claims;
 pub(crate) mod startup;
 pub(crate) mod stateful_set;
 mod volume_matching;
@@ -46,6 +47,7 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
     attachments::ATTACH_DETACH,
     job_cleanup::TTL_AFTER_FINISHED,
     job_cleanup::CRON_JOBS,
+    resource_claims::RESOURCE_CLAIMS,
 ];
 
 /// All reconcilers, including the stand-in for third-party operators, which cannot be selected by name.

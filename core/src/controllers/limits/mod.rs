@@ -161,9 +161,11 @@ pub static LIMITS: &[Limit] = &[
     limit(
         "device-claims",
         "`resourceClaims`",
-        "pkg/controller/resourceclaim",
+        "pkg/scheduler/framework/plugins/dynamicresources",
         Check::WorkloadsWithNewPod(|cx, workload| {
-            cx.fields(workload.object)["spec"]["template"]["spec"]["resourceClaims"][0].is_object()
+            let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
+            let deleted_pod = workload.pod_on_removed_node.unwrap_or(workload.oldest_pod);
+            super::resource_claims::may_lack_device(cx, spec, deleted_pod)
         }),
     ),
     limit(
@@ -237,11 +239,10 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "protection-finalizer",
-        "The finalizers of ResourceClaims, VolumeAttributesClasses, ServiceCIDRs and PodGroups",
-        "pkg/controller/{resourceclaim,volume/vacprotection,servicecidrs,scheduling}",
+        "The finalizers of VolumeAttributesClasses, ServiceCIDRs and PodGroups",
+        "pkg/controller/{volume/vacprotection,servicecidrs,scheduling}",
         Check::DeletedObjects(|cx, object| {
             let finalizers = [
-                "resource.kubernetes.io/delete-protection",
                 "kubernetes.io/vac-protection",
                 "networking.k8s.io/service-cidr-finalizer",
                 "scheduling.k8s.io/podgroup-protection",

@@ -19,5 +19,7 @@ pub const REVISION: GroupKind = ("apps", "ControllerRevision");
 pub const JOB: GroupKind = ("batch", "Job");
 #[doc(hidden)]
 pub const VOLUME_ATTACHMENT: GroupKind = ("storage.k8s.io", "VolumeAttachment");
+#[doc(hidden)]
+pub const RESOURCE_CLAIM: GroupKind = ("resource.k8s.io", "ResourceClaim");
 pub const CRD: GroupKind = ("apiextensions.k8s.io", "CustomResourceDefinition");
 pub const API_SERVICE: GroupKind = ("apiregistration.k8s.io", "APIService");

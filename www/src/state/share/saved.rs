@@ -9,11 +9,12 @@ use serde_json::{Value, json};
 
 /// The controllers of a sample link, in the order in which they were added. A link gives the number of groups that it
 /// runs, 1 by default, or else a list of names. Add a group for new controllers: changing one would change steps.
-const SAMPLE_CONTROLLERS: [&str; 2] = [
+const SAMPLE_CONTROLLERS: [&str; 3] = [
     "garbagecollector namespace kubelet nodelifecycle tainteviction replicaset deployment statefulset daemonset job \
      replicationcontroller podgc pvc-protection persistentvolume-binder pv-protection ephemeral-volume endpoint \
      endpointslice serviceaccount serviceaccount-token root-ca-cert-publisher crd-registration apiservice-availability",
     "attachdetach ttl-after-finished cronjob",
+    "resourceclaim",
 ];
 
 /// The state of the app. The format is a superset of `#v1/` and `#v2/`, which have only `cluster`.
