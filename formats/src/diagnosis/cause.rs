@@ -2,8 +2,9 @@
 
 use crate::text::Lang;
 use kubeloupe_core::analyse::diagnosis::{Edit, Fix, FixGoal, Outcome, TrialResult};
-use kubeloupe_core::object::{Duration, Name, ObjectKey};
+use kubeloupe_core::object::{Duration, Name, Object, ObjectKey};
 use std::borrow::Cow;
+use std::sync::Arc;
 
 /// A message in every language, because causes are found before the language of the report is known.
 #[derive(Clone, PartialEq, Debug)]
@@ -117,6 +118,20 @@ pub(super) struct Remedy {
     pub(super) simulated_only_deletion: Option<ObjectKey>,
     /// The result of simulating the remedy. `None` if it has not been simulated.
     pub(super) trial_result: Option<TrialResult>,
+    /// Set once the remedy has passed its trial.
+    pub(super) side_effects: SideEffects,
+}
+
+/// The indirect effects for which a remedy is responsible, and how to avoid them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct SideEffects {
+    /// [`TrialResult::later`], without the objects that fixing only the related causes deletes too.
+    pub(super) later: Vec<Arc<Object>>,
+    /// [`TrialResult::destroyed`], likewise.
+    pub(super) destroyed: Vec<Arc<Object>>,
+    /// The running workloads that the remedy deletes, unless `orphan_deletions` come first.
+    pub(super) savable_workloads: Vec<Arc<Object>>,
+    pub(super) orphan_deletions: Vec<Edit>,
 }
 
 impl Remedy {
@@ -132,6 +147,7 @@ impl Remedy {
             required_removal: None,
             simulated_only_deletion: None,
             trial_result: None,
+            side_effects: SideEffects::default(),
         }
     }
 

@@ -6,9 +6,9 @@ use super::ids::outcome_id;
 use super::{Findings, known_finalizer};
 use crate::reference::object_display_name;
 use crate::text::Lang;
-use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome, Problem, TrialResult};
 use kubeloupe_core::object::Object;
+use kubeloupe_core::{Map, Set};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -68,8 +68,8 @@ pub struct EffectsReport {
     pub deletes: Vec<String>,
     /// The objects that are deleted once the related causes are fixed too and operators have finished.
     pub deletes_later: Vec<String>,
-    /// The volumes whose data is destroyed, whether by this step alone or later, and the deleted claims whose volumes
-    /// are not in the input.
+    /// The volumes whose data is destroyed, whether by this step alone or later, the deleted claims whose volumes
+    /// are not in the input, and the objects whose operators destroy data.
     pub data_loss: Vec<String>,
 }
 
@@ -144,14 +144,11 @@ impl Findings {
             matches!(finding.outcome, Outcome::WillBeDeleted | Outcome::Slow)
                 || finding.outcome == Outcome::Stuck && cause.remedies.is_empty()
         });
-        self.add_data_loss_warnings(
-            &mut confirm_step,
-            &findings_with_pending_deletion
-                .map(|finding| &finding.object)
-                .collect::<Vec<_>>(),
-            &[],
-            lang,
-        );
+        let pending_deletions: Vec<_> = findings_with_pending_deletion
+            .map(|finding| &finding.object)
+            .collect();
+        self.add_data_loss_warnings(&mut confirm_step, &pending_deletions, &[], lang);
+        self.add_cleanup_warnings(&mut confirm_step, &pending_deletions, &[], lang);
         CauseReport {
             id: cause.id,
             outcome: outcome_id(cause.outcome),
@@ -240,6 +237,68 @@ impl Findings {
         [volumes, claims].concat()
     }
 
+    /// Warns about the data that operators destroy when they finalize `deleted_objects`, except where `edits` remove the
+    /// finalizer by hand. Returns the objects that the warnings name.
+    fn add_cleanup_warnings(
+        &self,
+        step: &mut StepReport,
+        deleted_objects: &[&Arc<Object>],
+        edits: &[Edit],
+        lang: Lang,
+    ) -> Vec<String> {
+        let mut removed_finalizers = Set::default();
+        for edit in edits {
+            if let Edit::RemoveFinalizers { object, finalizers } = edit {
+                removed_finalizers.extend(finalizers.iter().map(|finalizer| (object.key(), *finalizer)));
+            }
+        }
+        let (mut lost, mut kept): (Map<_, Set<String>>, Set<String>) = Default::default();
+        for key in deleted_objects.iter().map(|object| object.key()) {
+            for cleanup in self.data_at_risk.cleanups.get(&key).into_iter().flatten() {
+                let holders = if removed_finalizers.contains(&(key, cleanup.finalizer)) {
+                    &mut kept
+                } else {
+                    let advice = cleanup.entry.how_to_keep_data(lang);
+                    lost.entry((cleanup.is_certain, &cleanup.entry.owner, advice))
+                        .or_default()
+                };
+                holders.insert(cleanup.holder.clone());
+            }
+        }
+        let mut all_lost = Vec::new();
+        for ((is_certain, owner, advice), holders) in lost {
+            let holders = Vec::from_iter(holders);
+            let list = format_object_list(&holders, lang).unwrap_or_default();
+            step.warnings.push(if is_certain {
+                tr!(
+                    lang,
+                    diagnosis_effect_cleanup_data_loss,
+                    owner = owner,
+                    objects = list,
+                    advice = advice
+                )
+            } else {
+                tr!(
+                    lang,
+                    diagnosis_effect_possible_cleanup_data_loss,
+                    owner = owner,
+                    objects = list,
+                    advice = advice
+                )
+            });
+            all_lost.extend(holders);
+        }
+        let kept: Vec<String> = kept
+            .into_iter()
+            .filter(|holder| !all_lost.contains(holder))
+            .collect();
+        step.notes.extend(
+            format_object_list(&kept, lang)
+                .map(|list| tr!(lang, diagnosis_effect_skips_cleanup, objects = list)),
+        );
+        all_lost
+    }
+
     fn add_effects(&self, step: &mut StepReport, remedy: &Remedy, trial: &TrialResult, lang: Lang) {
         let display_names = |objects: &mut dyn Iterator<Item = &Arc<Object>>| -> Vec<String> {
             objects
@@ -254,8 +313,11 @@ impl Findings {
         let stuck_keys: Set<_> = stuck_findings.map(|finding| finding.object.key()).collect();
         let immediate_deletions = || trial.removed.values().chain(trial.terminating.values());
         // `later` has the objects that are deleted only once the related causes are fixed too.
-        let deleted_objects: Vec<_> = immediate_deletions().chain(trial.later.values()).collect();
-        let data_loss = self.add_data_loss_warnings(step, &deleted_objects, &trial.destroyed, lang);
+        let later_deletions = || remedy.side_effects.later.iter();
+        let deleted_objects: Vec<_> = immediate_deletions().chain(later_deletions()).collect();
+        let mut data_loss =
+            self.add_data_loss_warnings(step, &deleted_objects, &remedy.side_effects.destroyed, lang);
+        data_loss.extend(self.add_cleanup_warnings(step, &deleted_objects, &remedy.edits, lang));
         let effects = EffectsReport {
             frees: display_names(
                 &mut immediate_deletions().filter(|object| stuck_keys.contains(&object.key())),
@@ -263,7 +325,7 @@ impl Findings {
             deletes: display_names(
                 &mut immediate_deletions().filter(|object| !stuck_keys.contains(&object.key())),
             ),
-            deletes_later: display_names(&mut trial.later.values()),
+            deletes_later: display_names(&mut later_deletions()),
             data_loss,
         };
 
@@ -283,15 +345,28 @@ impl Findings {
         );
         step.notes.extend(
             format_object_list(
-                &display_names(
-                    &mut trial
-                        .later
-                        .values()
-                        .filter(|object| !stuck_keys.contains(&object.key())),
-                ),
+                &display_names(&mut later_deletions().filter(|object| !stuck_keys.contains(&object.key()))),
                 lang,
             )
             .map(|list| tr!(lang, diagnosis_effect_deletes_later, objects = list)),
+        );
+        let orphan_deletions = remedy.side_effects.orphan_deletions.iter();
+        let commands: Vec<String> = orphan_deletions
+            .filter_map(|edit| edit_command(&self.cluster, edit))
+            .collect();
+        step.notes.extend(
+            format_object_list(
+                &display_names(&mut remedy.side_effects.savable_workloads.iter()),
+                lang,
+            )
+            .map(|list| {
+                tr!(
+                    lang,
+                    diagnosis_effect_keep_workloads,
+                    objects = list,
+                    commands = commands.join("; ")
+                )
+            }),
         );
         step.effects = Some(effects);
     }

@@ -1,11 +1,13 @@
 //! The data that is at risk when an object is deleted. A deletion cannot be undone, so the data is at risk even if the
 //! simulation leaves the object terminating.
 
+use crate::cleanup::{Cleanup, finalizer_cleanups};
+use crate::finalizer::{KnownFinalizer, known_finalizer};
 use crate::reference::object_display_name;
 use crate::snapshot::view::{FIELD_PARSING_COST, SnapshotView, array_items, str_or_empty};
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::job::WorkBudget;
-use kubeloupe_core::object::ObjectKey;
+use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::{Map, Set};
 
 #[derive(Clone, Debug, Default)]
@@ -16,7 +18,24 @@ pub(super) struct DataAtRisk {
     /// Claims whose data may be lost, because the input does not show their volume's reclaim policy. Such a claim maps
     /// to itself. A pod in a terminating namespace maps to the claims that it mounts and that are not in the input.
     pub(super) claims: Map<ObjectKey, Vec<String>>,
+    /// The objects whose operators destroy data, or may do so, when they finalize them.
+    pub(super) cleanups: Map<ObjectKey, Vec<DestructiveCleanup>>,
 }
+
+#[derive(Clone, Debug)]
+pub(super) struct DestructiveCleanup {
+    /// The cleanup does not run if this finalizer is removed by hand.
+    pub(super) finalizer: Name,
+    pub(super) entry: &'static KnownFinalizer,
+    /// The display name of the object that stands for the data.
+    pub(super) holder: String,
+    /// `false` if the input does not show the deletion policy.
+    pub(super) is_certain: bool,
+}
+
+const SNAPSHOT_GROUP: &str = "snapshot.storage.k8s.io";
+/// The finalizer for which the snapshot controller deletes a VolumeSnapshot's content.
+const SNAPSHOT_BOUND_FINALIZER: &str = "snapshot.storage.kubernetes.io/volumesnapshot-bound-protection";
 
 impl DataAtRisk {
     pub(super) async fn new(view: &SnapshotView<'_>, work_budget: &mut WorkBudget) -> Self {
@@ -63,6 +82,48 @@ impl DataAtRisk {
                     .collect(),
             );
         }
+        for object in view.objects().filter(|object| !object.meta.finalizers.is_empty()) {
+            work_budget.record_work(FIELD_PARSING_COST).await;
+            let mut cleanups = destructive_cleanups(view, object);
+            cleanups.extend(snapshot_cleanup(view, object));
+            if !cleanups.is_empty() {
+                at_risk.cleanups.insert(object.key(), cleanups);
+            }
+        }
         at_risk
     }
+}
+
+fn destructive_cleanups(view: &SnapshotView<'_>, object: &Object) -> Vec<DestructiveCleanup> {
+    let cleanups =
+        finalizer_cleanups(view.cluster, object).filter(|(_, _, cleanup)| *cleanup != Cleanup::Keeps);
+    let cleanups = cleanups.filter_map(|(finalizer, entry, cleanup)| {
+        Some(DestructiveCleanup {
+            finalizer,
+            entry: entry?,
+            holder: object_display_name(view.cluster, object),
+            is_certain: cleanup == Cleanup::Destroys,
+        })
+    });
+    cleanups.collect()
+}
+
+/// The cleanup of the VolumeSnapshotContent that is bound to `object`, if that is a VolumeSnapshot.
+fn snapshot_cleanup(view: &SnapshotView<'_>, object: &Object) -> Option<DestructiveCleanup> {
+    let mut finalizers = object.meta.finalizers.iter().copied();
+    let finalizer = finalizers.find(|finalizer| view.text(*finalizer) == SNAPSHOT_BOUND_FINALIZER)?;
+    let fields = view.fields(object);
+    let content_name = fields["status"]["boundVolumeSnapshotContentName"].as_str()?;
+    let Some(content) = view.get_by_name((SNAPSHOT_GROUP, "VolumeSnapshotContent"), "", content_name) else {
+        return Some(DestructiveCleanup {
+            finalizer,
+            entry: known_finalizer("snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection")?,
+            holder: object_display_name(view.cluster, object),
+            is_certain: false,
+        });
+    };
+    Some(DestructiveCleanup {
+        finalizer,
+        ..destructive_cleanups(view, content).pop()?
+    })
 }

@@ -18,6 +18,7 @@ mod render;
 mod report;
 mod roots;
 mod run;
+mod side_effects;
 mod vetting;
 
 pub use crate::finalizer::{KnownFinalizer, known_finalizer, known_finalizers};

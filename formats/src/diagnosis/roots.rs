@@ -1,8 +1,10 @@
 //! Finds the root causes of stuck deletions by classifying the leaves and cycles of the [`WaitGraph`].
 
 use super::advice::eviction::UnevictedPod;
-use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
-use super::advice::{Context, backends, finalizers, jobs, namespaces, nodes, operators, references, storage};
+use super::advice::storage::{CLAIM_FINALIZER, DEVICE_FINALIZER, VOLUME_FINALIZER};
+use super::advice::{
+    Context, backends, finalizers, jobs, namespaces, nodes, operators, policies, references, storage,
+};
 use super::cause::RootCause;
 use super::graph::{WaitGraph, terminating_blocker};
 use crate::snapshot::obstacles::{
@@ -11,7 +13,7 @@ use crate::snapshot::obstacles::{
 use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
 use kubeloupe_core::apiserver::FailingRequest;
 use kubeloupe_core::controllers::is_operator_finalizer;
-use kubeloupe_core::controllers::kinds::{CLAIM, POD, VOLUME};
+use kubeloupe_core::controllers::kinds::{CLAIM, POD, RESOURCE_CLAIM, VOLUME};
 use kubeloupe_core::object::{GroupFailure, KindSource, Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 
@@ -35,11 +37,13 @@ enum Root {
     Node(Name),
     /// This Job keeps its finalizer on a failed pod until it has retried the pod's completion index.
     JobRetry(ObjectKey),
-    /// This pod uses a terminating PersistentVolumeClaim. If several pods use the claim, this is the first of them that
-    /// is not terminating.
+    /// This pod uses a terminating PersistentVolumeClaim or ResourceClaim. If several pods use the claim, this is the
+    /// first of them that is not terminating.
     ClaimInUse(ObjectKey),
     /// A claim keeps its protection finalizer although no pod in the input uses it.
     ClaimUsersUnknown { is_overdue: bool },
+    /// A ResourceClaim keeps its finalizer although no pod in the input reserves it.
+    DeviceUsersUnknown,
     /// A terminating PersistentVolume is still bound to a claim.
     VolumeBound,
     /// Discovery of one group version fails.
@@ -79,12 +83,13 @@ pub(super) fn find_causes(
                 .push((index, *request));
         }
     }
+    let is_policy = |index: usize| matches!(cx.obstacles[index].kind, ObstacleKind::Policy(_));
     let mut waits_by_root: Map<Root, Vec<&Wait>> = Map::default();
     for object_waits in waits.chunk_by(|wait, next| wait.object.key() == next.object.key()) {
         let failing_requests = blocked_requests
             .get(&object_waits[0].object.key())
             .map_or(&[][..], Vec::as_slice);
-        for (index, _) in failing_requests {
+        for (index, _) in failing_requests.iter().filter(|(index, _)| !is_policy(*index)) {
             waits_by_root
                 .entry(Root::Obstacle(*index))
                 .or_default()
@@ -96,7 +101,22 @@ pub(super) fn find_causes(
                     .iter()
                     .any(|(_, request)| request_explains_wait(*request, wait))
         }) {
-            if let Some(root) = find_root(cx, wait, object_waits) {
+            // A dependent that is not terminating has no waits, so the refusal of its DELETE explains its owner's wait.
+            let target_requests = wait
+                .target
+                .as_ref()
+                .and_then(|target| blocked_requests.get(&target.key()));
+            let refusals = target_requests.into_iter().flatten().map(|(index, _)| *index);
+            let refusals: Vec<usize> = refusals.filter(|index| is_policy(*index)).collect();
+            for index in &refusals {
+                waits_by_root
+                    .entry(Root::Obstacle(*index))
+                    .or_default()
+                    .push(wait);
+            }
+            if refusals.is_empty()
+                && let Some(root) = find_root(cx, wait, object_waits)
+            {
                 waits_by_root.entry(root).or_default().push(wait);
             }
         }
@@ -150,7 +170,8 @@ fn find_root(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Roo
     };
     Some(match wait.blocker {
         Blocker::Finalizer(finalizer) => match cx.input.text(finalizer) {
-            CLAIM_FINALIZER if pods.next().is_some() => return None,
+            CLAIM_FINALIZER | DEVICE_FINALIZER if pods.next().is_some() => return None,
+            DEVICE_FINALIZER => Root::DeviceUsersUnknown,
             CLAIM_FINALIZER => Root::ClaimUsersUnknown {
                 is_overdue: deletion_age(object) >= STUCK_THRESHOLD,
             },
@@ -182,7 +203,9 @@ fn find_root(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Roo
         },
         Blocker::SpecFinalizer(finalizer) if cx.is_finalizing(object) => Root::Finalizing(finalizer),
         Blocker::SpecFinalizer(finalizer) => Root::SpecFinalizer(finalizer),
-        Blocker::Dependent(_) if cx.input.is_kind(object, CLAIM) => {
+        Blocker::Dependent(_)
+            if cx.input.is_kind(object, CLAIM) || cx.input.is_kind(object, RESOURCE_CLAIM) =>
+        {
             Root::ClaimInUse(pods.find(|pod| !pod.meta.is_deleting())?.key())
         }
         Blocker::Dependent(_) if cx.input.is_kind(object, VOLUME) => Root::VolumeBound,
@@ -222,6 +245,7 @@ fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], unevicted_pods: &[
             let (input_object, _) = &obstacle.blocked_requests[0];
             match &obstacle.kind {
                 ObstacleKind::Webhook(webhook) => backends::webhook_cause(cx, obstacle, webhook, &objects),
+                ObstacleKind::Policy(binding) => policies::policy_cause(cx, binding, waits),
                 ObstacleKind::ContentError => namespaces::content_error_cause(cx, input_object),
                 ObstacleKind::ContentNotInDump(resources) => {
                     namespaces::missing_content_cause(cx, input_object, resources)
@@ -248,6 +272,7 @@ fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], unevicted_pods: &[
             waits,
         ),
         Root::ClaimUsersUnknown { .. } => storage::claim_users_unknown_cause(cx, &objects),
+        Root::DeviceUsersUnknown => storage::device_users_unknown_cause(cx, &objects),
         Root::VolumeBound => storage::volume_bound_cause(cx, &objects),
         Root::ApiUnavailable(failure) => backends::unavailable_api_cause(cx, failure, &objects),
         Root::DiscoveryFailed(error) => backends::discovery_cause(cx, error),

@@ -4,6 +4,7 @@ use super::advice::Context;
 use super::advice::nodes::LEASE;
 use super::cause::{Remedy, RootCause};
 use super::data_loss::DataAtRisk;
+use super::side_effects::find_side_effects;
 use super::{Findings, finding_fixes, grouping, vetting};
 use crate::epoch::{Epoch, parse_timestamp};
 use crate::forecast::Forecaster;
@@ -154,6 +155,18 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, work
                 api.get(&key).is_some_and(|object| !object.meta.is_deleting())
             });
             work_budget.end_slice().await;
+        }
+        if causes[cause_index]
+            .remedies
+            .iter()
+            .any(|remedy| remedy.trial_result.is_some())
+        {
+            let mut other_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
+            let cause = &mut causes[cause_index];
+            if cause.id == "webhook" {
+                other_edits.retain(|edit| !cause.resolving_edits.contains(edit));
+            }
+            find_side_effects(baseline, &mut cause.remedies, &other_edits, work_budget).await;
         }
     }
     findings.fix_origins = finding_fixes::assign_fixes(&mut findings.diagnosis.findings, causes);

@@ -4,6 +4,7 @@
 mod implied;
 pub(crate) mod nodes;
 pub(crate) mod obstacles;
+pub(crate) mod policies;
 pub(crate) mod simulated_graph;
 mod stalled;
 pub(crate) mod view;
@@ -122,9 +123,7 @@ impl Snapshot {
                 world.inject_failure(
                     object.key(),
                     *request,
-                    obstacle
-                        .webhook_configuration()
-                        .map(|configuration| configuration.key()),
+                    obstacle.source().map(|source| source.key()),
                 );
             }
         }

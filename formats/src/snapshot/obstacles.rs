@@ -2,6 +2,7 @@
 //! controllers would complete these deletions, so the simulated API server is set to fail the requests that would
 //! complete them.
 
+use super::policies::{DenyBinding, find_policy_obstacles};
 use super::view::{SnapshotView, array_items, str_or_empty};
 pub(crate) use super::webhooks::{BackendFailure, Webhook};
 use kubeloupe_core::Set;
@@ -30,6 +31,8 @@ pub(crate) struct Obstacle {
 #[derive(Clone, Debug)]
 pub(crate) enum ObstacleKind {
     Webhook(Webhook),
+    /// An admission policy matches a DELETE that the garbage collector should have completed.
+    Policy(DenyBinding),
     /// A namespace's conditions report that deleting its content failed, for a reason other than a failed webhook call.
     ContentError,
     /// A namespace's conditions report remaining objects of these resources, which were not dumped.
@@ -39,10 +42,11 @@ pub(crate) enum ObstacleKind {
 }
 
 impl Obstacle {
-    /// The webhook configuration that causes the obstacle, if any. Deleting it removes the obstacle.
-    pub(crate) fn webhook_configuration(&self) -> Option<&Arc<Object>> {
+    /// The webhook configuration or policy binding that causes the obstacle, if any. Deleting it removes the obstacle.
+    pub(crate) fn source(&self) -> Option<&Arc<Object>> {
         match &self.kind {
             ObstacleKind::Webhook(webhook) => webhook.configuration.as_ref(),
+            ObstacleKind::Policy(binding) => Some(&binding.binding),
             _ => None,
         }
     }
@@ -50,6 +54,7 @@ impl Obstacle {
 
 pub(crate) fn find_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
     let mut obstacles = super::webhooks::find_webhook_obstacles(view);
+    obstacles.extend(find_policy_obstacles(view));
     let mut add = |kind, object: &Arc<Object>, request| {
         obstacles.push(Obstacle {
             kind,

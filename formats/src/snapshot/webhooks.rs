@@ -12,7 +12,7 @@ use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-const ADMISSION_GROUP: &str = "admissionregistration.k8s.io";
+pub(super) const ADMISSION_GROUP: &str = "admissionregistration.k8s.io";
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Webhook {
@@ -164,8 +164,15 @@ pub(super) fn find_webhook_obstacles(view: &SnapshotView<'_>) -> Vec<Obstacle> {
 /// Whether the API server is certain to call the webhook. CEL is not evaluated, so this is `false` for a webhook with
 /// `matchConditions`.
 fn intercepts(view: &SnapshotView<'_>, webhook: &Value, operation: &str, object: &Object) -> bool {
-    let names = &view.cluster.names;
     let matches_request = |rule: &Value| rule_matches(view.cluster, rule, operation, object.kind);
+    array_items(&webhook["matchConditions"]).is_empty()
+        && array_items(&webhook["rules"]).iter().any(matches_request)
+        && selectors_match(view, webhook, object)
+}
+
+/// Whether the snapshot shows that `object` matches the `namespaceSelector` and `objectSelector` of `matcher`.
+pub(super) fn selectors_match(view: &SnapshotView<'_>, matcher: &Value, object: &Object) -> bool {
+    let names = &view.cluster.names;
     let selects_namespace = |selector: &Value| {
         let namespace = if view.is_kind(object, NAMESPACE) {
             object.meta.name
@@ -178,8 +185,6 @@ fn intercepts(view: &SnapshotView<'_>, webhook: &Value, operation: &str, object:
                 .get_by_name(NAMESPACE, "", view.text(namespace))
                 .is_some_and(|namespace| selector_matches(names, selector, &namespace.meta.labels))
     };
-    array_items(&webhook["matchConditions"]).is_empty()
-        && array_items(&webhook["rules"]).iter().any(matches_request)
-        && selects_namespace(&webhook["namespaceSelector"])
-        && selector_matches(names, &webhook["objectSelector"], &object.meta.labels)
+    selects_namespace(&matcher["namespaceSelector"])
+        && selector_matches(names, &matcher["objectSelector"], &object.meta.labels)
 }

@@ -63,7 +63,11 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                     cause.outcome != "cannot verify" && step.risk.is_some() && step.effects.is_some(),
                     "{text}"
                 );
-                let protection_finalizers = ["kubernetes.io/pvc-protection", "kubernetes.io/pv-protection"];
+                let protection_finalizers = [
+                    "kubernetes.io/pvc-protection",
+                    "kubernetes.io/pv-protection",
+                    "resource.kubernetes.io/delete-protection",
+                ];
                 assert!(
                     !protection_finalizers.iter().any(|name| command.contains(name)),
                     "{command}"

@@ -1,5 +1,6 @@
 //! Root causes and advice for dumps. Every diagnosis made here is also checked by the `invariants` module.
 
+mod admission;
 mod causes;
 mod false_alarms;
 mod invariants;
@@ -7,6 +8,7 @@ mod nodes;
 mod operators;
 mod partial_dumps;
 mod random;
+mod side_effects;
 
 use crate::support::read_data;
 use kubeloupe_core::analyse::diagnosis::Coverage;
@@ -41,6 +43,13 @@ fn diagnose_dump(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
 /// Diagnoses a file in `tests/diagnosis/inputs`.
 fn diagnose_input(name: &str) -> FullReport {
     diagnose_dump(&read_dump(&format!("diagnosis/inputs/{name}")), None)
+}
+
+/// Like [`diagnose_input`], but first replaces every occurrence of `old` in the file with `new`.
+fn diagnose_input_with(name: &str, old: &str, new: &str) -> FullReport {
+    let text = String::from_utf8(read_data(&format!("diagnosis/inputs/{name}"))).expect("UTF-8");
+    assert!(text.contains(old), "{name} lacks {old:?}");
+    diagnose_dump(&load_dump(text.replace(old, new).as_bytes()), None)
 }
 
 /// Loads the objects as a dump, with an added Lease whose `renewTime` sets the current time.

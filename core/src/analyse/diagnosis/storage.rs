@@ -1,7 +1,8 @@
-//! Finds what the protection finalizers of PersistentVolumeClaims and PersistentVolumes wait for.
+//! Finds what the protection finalizers of PersistentVolumeClaims, PersistentVolumes and ResourceClaims wait for.
 
 use crate::Map;
-use crate::controllers::kinds::{CLAIM, POD, VOLUME};
+use crate::controllers::kinds::{CLAIM, POD, RESOURCE_CLAIM, VOLUME};
+use crate::controllers::resource_claims::{DEVICE_FINALIZER, reserving_pods};
 use crate::controllers::volumes::{CLAIM_FINALIZER, VOLUME_FINALIZER, mounts, pod_uses_claim};
 use crate::object::{Name, Object, ObjectKey};
 use crate::sim::World;
@@ -15,7 +16,7 @@ pub(super) type StorageUsers = Map<(ObjectKey, Name), Vec<ObjectKey>>;
 /// [reconciler](crate::controllers) is enabled.
 pub(super) fn storage_users(world: &World) -> StorageUsers {
     let mut users = StorageUsers::default();
-    let kinds = [CLAIM, VOLUME]
+    let kinds = [CLAIM, VOLUME, RESOURCE_CLAIM]
         .into_iter()
         .filter_map(|kind| world.cluster().kind_named(kind));
     if !kinds
@@ -39,6 +40,12 @@ pub(super) fn storage_users(world: &World) -> StorageUsers {
                     pods.extend((pods.last() != Some(&pod.key())).then(|| pod.key()));
                 }
             }
+        }
+        for claim in cx.list(RESOURCE_CLAIM, None).filter(is_terminating) {
+            users.insert(
+                (claim.key(), cx.intern(DEVICE_FINALIZER)),
+                reserving_pods(cx, claim),
+            );
         }
         for volume in cx.list(VOLUME, None).filter(is_terminating) {
             let fields = cx.fields(volume);

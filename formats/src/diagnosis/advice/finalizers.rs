@@ -1,6 +1,6 @@
 //! Finalizers that no controller removes, and deletions that are still in progress.
 
-use super::{Context, MAX_EXAMPLES, delete_edit};
+use super::{Context, MAX_EXAMPLES, delete_edit, policies};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::shell_word;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
@@ -42,20 +42,28 @@ pub(in crate::diagnosis) fn abandoned_finalizer_cause(
         message!(advice_risk_incomplete_inventory)
     };
     let title = message!(advice_cause_finalizer, finalizer = cx.input.text(finalizer));
-    let cause = RootCause::stuck(
-        "finalizer",
-        title,
-        message!(advice_confirm_finalizer),
-        cx.read_only_commands("get", objects, METADATA_COLUMNS),
-    );
+    let mut checks = cx.read_only_commands("get", objects, METADATA_COLUMNS);
+    checks.extend(cx.read_only_commands(
+        "get",
+        cx.resources_with_conditions(objects),
+        "-o 'jsonpath={.status.conditions}'",
+    ));
+    let conditions = cx.resource_condition_evidence(objects);
+    let instruction = if conditions.is_empty() {
+        message!(advice_fix_operator)
+    } else {
+        message!(advice_fix_operator_conditions)
+    };
+    let cause = RootCause::stuck("finalizer", title, message!(advice_confirm_finalizer), checks);
     RootCause {
         finalizers: vec![finalizer],
         ..cause
     }
     .with_evidence(cx.age_evidence(objects))
+    .with_evidence(conditions)
     .with_remedy(Remedy {
         risk: Some(risk),
-        ..Remedy::manual(message!(advice_fix_operator), cleanup_edits)
+        ..Remedy::manual(instruction, cleanup_edits)
     })
     .with_remedy(Remedy::forced(
         message!(advice_force_finalizer),
@@ -77,6 +85,7 @@ pub(in crate::diagnosis) fn pending_finalizer_cause(
         resolving_edits: abandoned_finalizer_cause(cx, finalizer, objects).resolving_edits,
         ..in_progress_cause(cx, objects)
     }
+    .with_evidence(cx.resource_condition_evidence(objects))
 }
 
 /// Explains deletions that are proceeding normally.
@@ -124,6 +133,8 @@ pub(in crate::diagnosis) fn unexplained_deletion_cause(
         ..cause
     }
     .with_evidence(cx.age_evidence(objects))
+    .with_evidence(cx.resource_condition_evidence(objects))
+    .with_evidence(policies::matching_policy_evidence(cx, objects))
 }
 
 /// Explains terminating objects that remain until a client sends another DELETE request.

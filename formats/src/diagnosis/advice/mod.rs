@@ -7,6 +7,7 @@ pub(super) mod jobs;
 pub(super) mod namespaces;
 pub(super) mod nodes;
 pub(super) mod operators;
+pub(super) mod policies;
 pub(super) mod references;
 pub(super) mod storage;
 
@@ -15,11 +16,11 @@ use super::cause::{Message, message, short_duration};
 use super::command::object_args;
 use crate::reference::object_display_name;
 use crate::snapshot::obstacles::{Obstacle, deletion_age, true_conditions};
-use crate::snapshot::view::SnapshotView;
+use crate::snapshot::view::{SnapshotView, array_items, str_or_empty};
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::analyse::{Caveat, ForecastRun};
 use kubeloupe_core::apiserver::Policy;
-use kubeloupe_core::object::{Duration, Name, Object, ObjectKey};
+use kubeloupe_core::object::{Duration, KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::{Map, Set};
 use std::sync::{Arc, OnceLock};
 
@@ -57,7 +58,7 @@ impl Context<'_> {
         self.obstacles
             .iter()
             .enumerate()
-            .filter(move |(_, obstacle)| obstacle.webhook_configuration().is_none_or(exists))
+            .filter(move |(_, obstacle)| obstacle.source().is_none_or(exists))
     }
 
     /// Whether an operator is probably still working on a deletion of this age. If the time of the snapshot is unknown,
@@ -122,6 +123,41 @@ impl Context<'_> {
                 )
             },
         )
+    }
+
+    /// Quotes the conditions of the first few custom resources that have any. Only terminating ones do.
+    fn resource_condition_evidence(&self, objects: &[Arc<Object>]) -> Vec<Message> {
+        let mut evidence = Vec::new();
+        for object in self.resources_with_conditions(objects) {
+            for condition in array_items(&self.input.fields(object)["status"]["conditions"]) {
+                let [kind, status, reason, text] =
+                    ["type", "status", "reason", "message"].map(|key| str_or_empty(&condition[key]));
+                let mut quoted = format!("{kind}={status}");
+                if !reason.is_empty() {
+                    quoted += &format!(" ({reason})");
+                }
+                if !text.is_empty() {
+                    quoted += &format!(": \"{text}\"");
+                }
+                evidence.push(message!(
+                    advice_evidence_resource_condition,
+                    object = self.display_name(object),
+                    condition = quoted
+                ));
+            }
+        }
+        evidence
+    }
+
+    fn resources_with_conditions<'o>(
+        &self,
+        objects: &'o [Arc<Object>],
+    ) -> impl Iterator<Item = &'o Arc<Object>> {
+        let with_conditions = objects.iter().filter(|object| {
+            self.input.cluster.kinds.get(object.kind).known_from != KindSource::BuiltIn
+                && self.input.fields(object)["status"]["conditions"][0].is_object()
+        });
+        with_conditions.take(MAX_EXAMPLES)
     }
 
     /// Quotes a Namespace's conditions as evidence.

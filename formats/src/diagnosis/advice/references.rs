@@ -126,9 +126,17 @@ pub(in crate::diagnosis) fn invalid_references_cause(cx: &Context<'_>, findings:
     match id {
         // Offer no command: owners are also absent during any background deletion, and in any dump that was filtered by
         // a label selector.
-        "owner-absent" => cause.with_remedy(
-            will_be_deleted.then(|| Remedy::manual(message!(advice_fix_garbage_collector), Vec::new())),
-        ),
+        "owner-absent" => cause
+            .with_evidence(super::policies::matching_policy_evidence(
+                cx,
+                findings
+                    .iter()
+                    .map(|finding| &finding.object)
+                    .filter(|_| will_be_deleted),
+            ))
+            .with_remedy(
+                will_be_deleted.then(|| Remedy::manual(message!(advice_fix_garbage_collector), Vec::new())),
+            ),
         // `Repairs` selects the fixes that make the references valid, and `Keeps` those that prevent the object's deletion.
         "ownership-cycle" => cause.with_remedy(remedy_for_goal(
             FixGoal::Repairs,

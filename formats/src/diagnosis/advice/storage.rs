@@ -1,5 +1,5 @@
 //! Claims and volumes that are still in use. Removing their protection finalizers is never offered, because doing so
-//! can delete the storage under a running pod.
+//! can delete the storage under a running pod, or give its device to a second pod.
 
 use super::{Context, MAX_EXAMPLES, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
@@ -7,12 +7,14 @@ use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age};
 use crate::snapshot::view::str_or_empty;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Outcome, Wait};
+use kubeloupe_core::controllers::kinds::RESOURCE_CLAIM;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
 pub(in crate::diagnosis) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
 pub(in crate::diagnosis) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
+pub(in crate::diagnosis) const DEVICE_FINALIZER: &str = "resource.kubernetes.io/delete-protection";
 
 /// Explains the claims that `pod` keeps in use. Each of `waits` is a terminating claim that waits for a pod that is not
 /// being deleted.
@@ -26,15 +28,52 @@ pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, w
         let Facts::Pod(facts) = &pod.facts else {
             return None;
         };
-        Some(message!(
-            advice_evidence_mount,
-            pod = cx.display_name(pod),
-            claim = cx.display_name(claim),
-            node = cx.input.text(facts.node),
-            phase = format!("{:?}", facts.phase)
-        ))
+        let (is_device, node, phase) = (
+            cx.input.is_kind(claim, RESOURCE_CLAIM),
+            cx.input.text(facts.node),
+            format!("{:?}", facts.phase),
+        );
+        let (pod, claim) = (cx.display_name(pod), cx.display_name(claim));
+        Some(if is_device {
+            message!(
+                advice_evidence_reserved,
+                pod = pod,
+                claim = claim,
+                node = node,
+                phase = phase
+            )
+        } else {
+            message!(
+                advice_evidence_mount,
+                pod = pod,
+                claim = claim,
+                node = node,
+                phase = phase
+            )
+        })
     });
-    let controller_evidence = controller_of(pod).map(|controller| {
+    let only_devices = waits
+        .iter()
+        .all(|wait| cx.input.is_kind(&wait.object, RESOURCE_CLAIM));
+    let (finalizer, confirm_instruction, risk) = if only_devices {
+        (
+            DEVICE_FINALIZER,
+            message!(advice_confirm_device_claim),
+            message!(advice_risk_release_device),
+        )
+    } else {
+        (
+            CLAIM_FINALIZER,
+            message!(advice_confirm_claim),
+            message!(advice_risk_stop_pod),
+        )
+    };
+    // A replacement pod gets its own ResourceClaims from their templates.
+    let is_generated = only_devices
+        && waits
+            .iter()
+            .all(|wait| controller_of(&wait.object).is_some_and(|owner| owner.uid == pod.meta.uid));
+    let controller_evidence = controller_of(pod).filter(|_| !is_generated).map(|controller| {
         message!(
             advice_evidence_controller,
             kind = cx.input.text(controller.kind),
@@ -46,7 +85,7 @@ pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, w
         .collect();
     let stop_pods_remedy = Remedy::from_edits(
         message!(advice_fix_stop_pod),
-        message!(advice_risk_stop_pod),
+        risk,
         deletions.into_values().collect(),
     );
     let title = message!(
@@ -57,11 +96,11 @@ pub(in crate::diagnosis) fn claim_in_use_cause(cx: &Context<'_>, pod: &Object, w
     let cause = RootCause::stuck(
         "claim-in-use",
         title,
-        message!(advice_confirm_claim),
+        confirm_instruction,
         cx.read_only_commands("describe", claim_pod_pairs().map(|(claim, _)| claim), ""),
     );
     RootCause {
-        finalizers: Vec::from_iter(cx.input.cluster.names.find(CLAIM_FINALIZER)),
+        finalizers: Vec::from_iter(cx.input.cluster.names.find(finalizer)),
         ..cause
     }
     .with_evidence(mount_evidence)
@@ -86,6 +125,19 @@ pub(in crate::diagnosis) fn claim_users_unknown_cause(cx: &Context<'_>, claims: 
         outcome: if is_stuck { Outcome::Stuck } else { Outcome::Slow },
         finalizers: Vec::from_iter(cx.input.cluster.names.find(CLAIM_FINALIZER)),
         ..cause
+    }
+}
+
+/// Like [`claim_users_unknown_cause`], for ResourceClaims.
+pub(in crate::diagnosis) fn device_users_unknown_cause(
+    cx: &Context<'_>,
+    claims: &[Arc<Object>],
+) -> RootCause {
+    RootCause {
+        title: message!(advice_cause_device_users_unknown),
+        confirm_instruction: message!(advice_confirm_device_claim),
+        finalizers: Vec::from_iter(cx.input.cluster.names.find(DEVICE_FINALIZER)),
+        ..claim_users_unknown_cause(cx, claims)
     }
 }
 
