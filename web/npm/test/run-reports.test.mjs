@@ -45,7 +45,10 @@ test("every format names unfinished rollouts and pods that cannot start", async 
     return (await kubeloupe(["run", ...paths, ...flags], { env: TERMINAL })).stdout;
   };
   for (const text of [await run(), await run("--markdown")]) {
-    assert.match(text, /Deployment shop\/web is unfinished: 0 of 4 pods updated.* desired-replicas annotation of ReplicaSet/);
+    assert.match(
+      text,
+      /Deployment shop\/web is unfinished: 0 of 4 pods updated.* desired-replicas annotation of ReplicaSet/,
+    );
     assert.match(text, /Pod ci\/fetch-2 stays Pending, because PersistentVolumeClaim ci\/work is gone/);
   }
   assert.match(await run("--lang", "zh"), /Pod ci\/fetch-2 保持 Pending 状态，因为/);

@@ -124,7 +124,9 @@ test("--cascade accepts kubectl's deprecated true and false", async () => {
     ["true", "background"],
     ["false", "orphan"],
   ]) {
-    const { stdout } = await kubeloupe(["forecast", "dump.json", "deploy/web", `--cascade=${value}`, "--json"], { cwd });
+    const { stdout } = await kubeloupe(["forecast", "dump.json", "deploy/web", `--cascade=${value}`, "--json"], {
+      cwd,
+    });
     assert.deepEqual(
       JSON.parse(stdout).forecasts.map(({ cascade }) => cascade),
       [policy],

@@ -128,7 +128,11 @@ function revisionSection({ from, to, changes }: RevisionComparison): string[] {
   const title = ({ kind, name, revision }: TemplateRevision) =>
     plain(
       kind !== "ReplicaSet" && kind !== "ControllerRevision"
-        ? tr("revision_unmatched", { kind, name, revisionKind: kind === "Deployment" ? "ReplicaSet" : "ControllerRevision" })
+        ? tr("revision_unmatched", {
+            kind,
+            name,
+            revisionKind: kind === "Deployment" ? "ReplicaSet" : "ControllerRevision",
+          })
         : revision === undefined
           ? name
           : tr("revision_numbered", { name, revision }),
