@@ -35,7 +35,7 @@ advice_cause_overwritten_uids = The uids in the input are not the cluster's own,
 ## Evidence
 
 advice_evidence_condition = { $namespace } reports { $condition }: { $message }
-advice_evidence_resource_condition = { $object } reports { $condition }.
+advice_evidence_resource_condition = { $object } reports { $condition }
 advice_evidence_policy = { $binding } denies requests that fail the policy { $policy }, and matches { $operation } of { $object }. The policy's expressions are not evaluated.
 advice_evidence_policy_not_read = { $binding } denies requests that fail the policy { $policy }, and may match { $operation } of { $object }. The input does not include that ValidatingAdmissionPolicy.
 advice_evidence_reserved = { $claim } lists { $pod } ({ $phase }, on Node { $node }) in status.reservedFor.

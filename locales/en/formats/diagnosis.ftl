@@ -34,5 +34,5 @@ diagnosis_effect_possible_data_loss = POSSIBLE DATA LOSS: The reclaim policy is 
 diagnosis_effect_cleanup_data_loss = DATA LOSS: The cleanup by { $owner } destroys the data behind { $objects }. { $advice }
 diagnosis_effect_possible_cleanup_data_loss = POSSIBLE DATA LOSS: The deletion policy is not known for { $objects }, so the cleanup by { $owner } may destroy the data. { $advice }
 diagnosis_effect_skips_cleanup = If the controller is stopped, this keeps the data behind { $objects }, because the cleanup does not run.
-diagnosis_effect_keep_workloads = A deletion cannot be cancelled. If it was a mistake, you can still keep { $objects } and the other dependents. Before this step, orphan them, and wait until their owner references are gone: { $commands }
+diagnosis_effect_keep_workloads = A deletion cannot be cancelled. If it was a mistake, you can still keep { $objects } and the other dependents, unless the controller's own cleanup deletes them. Before this step, orphan them, and wait until their owner references are gone: { $commands }
 diagnosis_effect_no_uid_check = kubectl delete cannot test the uid, so it would also delete a newer object with the same name.

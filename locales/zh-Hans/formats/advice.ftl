@@ -31,7 +31,7 @@ advice_cause_incomplete_input = 输入缺少这些检查所需的对象。
 advice_cause_overwritten_uids = 输入中的 uid 并非集群中的真实值，因此无法核实属主。
 
 advice_evidence_condition = { $namespace } 报告了 { $condition }：{ $message }
-advice_evidence_resource_condition = { $object } 报告了 { $condition }。
+advice_evidence_resource_condition = { $object } 报告了 { $condition }
 advice_evidence_policy = { $binding } 会拒绝未通过策略 { $policy } 的请求，且匹配对 { $object } 的 { $operation } 操作。该策略的表达式未被求值。
 advice_evidence_policy_not_read = { $binding } 会拒绝未通过策略 { $policy } 的请求，且可能匹配对 { $object } 的 { $operation } 操作。输入中不包含该 ValidatingAdmissionPolicy。
 advice_evidence_reserved = { $claim } 的 status.reservedFor 中列有 { $pod }（{ $phase }，位于节点 { $node }）。

@@ -22,8 +22,8 @@ export interface AdviceEffects {
   /** The objects that are deleted once the related causes are fixed too and operators have finished. */
   readonly deletesLater: ReadonlyArray<string>,
   /**
-   * The volumes whose data is destroyed, whether by this step alone or later, and the deleted claims whose volumes
-   * are not in the input.
+   * The volumes whose data is destroyed, whether by this step alone or later, the deleted claims whose volumes
+   * are not in the input, and the objects whose operators destroy data.
    */
   readonly dataLoss: ReadonlyArray<string>,
 }
