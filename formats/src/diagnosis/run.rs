@@ -134,13 +134,15 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, work
     let needs_simulation =
         |remedy: &&Remedy| remedy.trial_result.is_none() && !remedy.to_fix().edits.is_empty();
     for cause_index in 0..causes.len() {
+        let resumed_edits = resumed_cleanup_edits(causes, cause_index);
         while let Some(fix) = causes[cause_index]
             .remedies
             .iter()
             .find(needs_simulation)
             .map(Remedy::to_fix)
         {
-            let related_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
+            let mut related_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
+            related_edits.extend(resumed_edits.iter().cloned());
             let trial_result = trial(baseline, &fix, &related_edits, work_budget).await;
             // Reuse the result for all remedies with the same edits. Removing a finalizer by hand, for example, is the
             // same edit as the one that simulates a repair of its controller.
@@ -162,6 +164,7 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, work
             .any(|remedy| remedy.trial_result.is_some())
         {
             let mut other_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
+            other_edits.retain(|edit| !resumed_edits.contains(edit));
             let cause = &mut causes[cause_index];
             if cause.id == "webhook" {
                 other_edits.retain(|edit| !cause.resolving_edits.contains(edit));
@@ -264,5 +267,27 @@ fn related_cause_edits(causes: &[RootCause], cause_index: usize, findings: &[Fin
         .into_iter()
         .filter(|cause| !is_excluded(cause))
         .flat_map(|cause| cause.resolving_edits.iter().cloned())
+        .collect()
+}
+
+/// The deletions with which Argo CD continues once the objects that the cause at `cause_index` frees are gone.
+fn resumed_cleanup_edits(causes: &[RootCause], cause_index: usize) -> Vec<Edit> {
+    let freed_objects = causes[cause_index]
+        .resolving_edits
+        .iter()
+        .filter_map(Edit::object);
+    let freed_keys: Set<_> = freed_objects
+        .filter(|object| object.meta.is_deleting())
+        .map(|object| object.key())
+        .collect();
+    let deletes_freed_object =
+        |edit: &Edit| matches!(edit, Edit::Delete { object, .. } if freed_keys.contains(&object.key()));
+    let waiting_causes = causes.iter().enumerate().filter(|(index, cause)| {
+        *index != cause_index
+            && cause.id == "argo-cd-waits"
+            && cause.resolving_edits.iter().any(deletes_freed_object)
+    });
+    waiting_causes
+        .flat_map(|(_, cause)| cause.resolving_edits.iter().cloned())
         .collect()
 }

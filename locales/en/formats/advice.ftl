@@ -100,6 +100,7 @@ advice_fix_garbage_collector = If the owner does not exist and the objects are s
 advice_fix_snapshot = Repair the snapshot so that it becomes ready, or delete it.
 advice_fix_approve = If the resources are meant to be deleted, approve the deletion in Argo CD, or set the annotation argocd.argoproj.io/deletion-approved to the current time.
 advice_fix_restore_project = If the resources are meant to be deleted, re-create the AppProject that the Application's spec.project names.
+advice_fix_finish_resources = Find out why the Application's terminating resources remain. Once they are gone, Argo CD deletes the others.
 advice_fix_move_applications = Move these Applications to another AppProject. If you delete them instead, forecast that first.
 advice_fix_delete_job = Delete the Job.
 advice_fix_stop_pod = If the claim is meant to be deleted, stop the pods that use it.

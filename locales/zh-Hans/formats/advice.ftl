@@ -92,6 +92,7 @@ advice_fix_garbage_collector = 如果属主不存在而这些对象仍然存在�
 advice_fix_snapshot = 请修复快照使其就绪，或将其删除。
 advice_fix_approve = 如果确实要删除这些资源，请在 Argo CD 中批准删除，或将注解 argocd.argoproj.io/deletion-approved 设为当前时间。
 advice_fix_restore_project = 如果确实要删除这些资源，请重建 Application 的 spec.project 所指的 AppProject。
+advice_fix_finish_resources = 请查明该 Application 的终止中资源为何仍然存在。它们消失后，Argo CD 会删除其余资源。
 advice_fix_move_applications = 请将这些 Application 移到其他 AppProject。如果要删除它们，请先进行预测。
 advice_fix_delete_job = 删除该 Job。
 advice_fix_stop_pod = 如果确实要删除该 PVC，请停止使用它的 Pod。

@@ -79,3 +79,25 @@ fn argo_cd_application_waiting_for_approval_or_its_project_is_diagnosed() {
         );
     }
 }
+
+#[test]
+fn freeing_the_resource_that_argo_cd_waits_for_warns_about_the_rest_of_the_application() {
+    let text =
+        String::from_utf8(read_data("forecasts/gitops/argo-terminating-resource.yaml")).expect("UTF-8");
+    let text = text.replace(
+        "uid: app,",
+        "uid: app, deletionTimestamp: '2026-01-01T00:10:00Z',",
+    );
+    let report = diagnose_dump(&load_dump(text.as_bytes()), None);
+    let cause = |id| report.causes.iter().find(|cause| cause.id == id).expect(id);
+    assert_contains(
+        &cause("argo-cd-waits").steps[1].what,
+        "terminating resources remain",
+    );
+    for step in &cause("finalizer").steps[1..] {
+        assert_eq!(
+            step.effects.as_ref().unwrap().data_loss,
+            ["PersistentVolume disk"]
+        );
+    }
+}

@@ -102,6 +102,7 @@ pub(in crate::diagnosis) fn argo_cd_blocker_cause(
     let instruction = match retention_reason {
         RetentionReason::ApprovalRequired => message!(advice_fix_approve),
         RetentionReason::ProjectMissing => message!(advice_fix_restore_project),
+        RetentionReason::ResourceTerminating => message!(advice_fix_finish_resources),
         _ => message!(advice_fix_move_applications),
     };
     adapt_to_working_controller(cause, instruction)
