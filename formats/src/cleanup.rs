@@ -43,12 +43,6 @@ pub(crate) fn finalizer_cleanups(
     })
 }
 
-/// Whether the effect of this finalizer depends on a field outside `metadata`.
-pub(crate) fn depends_on_spec(finalizer: &str) -> bool {
-    let policy = known_finalizer(finalizer).and_then(|entry| entry.cleanup.as_ref());
-    policy.is_some_and(|policy| policy.rules.iter().any(|rule| rule.field.starts_with("/spec/")))
-}
-
 fn rule_matches(rule: &CleanupRule, fields: &Value) -> bool {
     match (fields.pointer(&rule.field), &rule.is) {
         (None | Some(Value::Null), _) => false,

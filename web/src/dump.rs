@@ -347,6 +347,7 @@ impl DumpHandle {
             forecaster: forecaster.clone(),
             analysis_run: Some(DeletionAnalysisRun::of_keys(target_keys, &cascades)),
             analysis: None,
+            harmless_kinds: Vec::new(),
             caveats,
             version_notes: self.options.version.ineffective_settings(),
             provenance: self.provenance.clone(),

@@ -8,7 +8,9 @@ use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes};
 use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
 use crate::controllers::startup::{self, StartupBlocker};
-use crate::controllers::{ReconcileContext, RetentionReason, operators, pods, stateful_set, volumes};
+use crate::controllers::{
+    ControllerSet, ReconcileContext, RetentionReason, operators, pods, stateful_set, volumes,
+};
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
 use crate::sim::World;
@@ -99,6 +101,10 @@ pub enum Concern {
     ConfigurationAssumed,
     /// Argo CD or Flux deletes the Namespace, and the snapshot lacks it and its claims.
     NamespaceUnknown,
+    /// The data of this VolumeSnapshot or VolumeSnapshotContent is destroyed.
+    SnapshotDestroyed,
+    /// The storage system keeps the data of this VolumeSnapshot or VolumeSnapshotContent.
+    SnapshotKept,
 }
 
 impl Caveat {
@@ -123,7 +129,8 @@ impl Caveat {
                         | Concern::ClaimInStuckNamespace
                         | Concern::VolumeOnDeletedNode
                         | Concern::VolumeMayBeLocal
-                        | Concern::OperatorMayDeleteClaim,
+                        | Concern::OperatorMayDeleteClaim
+                        | Concern::SnapshotDestroyed,
                     _
                 )
         ) || self.unready_pod().is_some()
@@ -174,6 +181,7 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
     let mut concerns = Set::default();
     let (query, starts_pods) = (&impact.forecast.question, world.config().pod_start.is_some());
     let selected_controllers = world.config().selected().unwrap_or_default();
+    let (mut risks, mut ephemeral_claims) = (Vec::new(), Set::default());
     (impact.outages, impact.simulation_limits) = world.with_reconcile_context(|cx| {
         for verdict in impact.relevant_verdicts() {
             let key = verdict.object.key();
@@ -205,13 +213,50 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
             ]),
             objects_with_outcome(&[ObjectOutcome::Created]),
         );
-        let changes = Changes::new(cx, &query.delete, &mut deleted_objects, &mut created_objects);
+        let mut changes = Changes::new(cx, &query.delete, &mut deleted_objects, &mut created_objects);
+        changes.changed = objects_with_outcome(&[ObjectOutcome::Changed, ObjectOutcome::Orphaned]).collect();
+        for &(concern, key) in concerns.iter() {
+            match concern {
+                Concern::DependentsMissing | Concern::InventoryIncomplete => {
+                    changes.with_unseen_dependents.push(key)
+                }
+                Concern::DiscoveryBroken => changes.broken_apis.push(key),
+                _ => {}
+            }
+        }
+        for object in &changes.deleted {
+            let mounts = volumes::mounts(cx, object).into_iter();
+            ephemeral_claims.extend(
+                mounts
+                    .filter(|mount| mount.template.is_some())
+                    .map(|mount| mount.claim),
+            );
+            concerns.extend(
+                limits::destroys_snapshot(cx, object).map(|is_destroyed| match is_destroyed {
+                    true => (Concern::SnapshotDestroyed, object.key()),
+                    false => (Concern::SnapshotKept, object.key()),
+                }),
+            );
+        }
         add_endangered_claims(cx, &changes, &mut concerns);
+        let relevant_limits = limits::relevant_limits(cx, &changes, &mut risks);
         (
-            outages(cx, &changes, selected_controllers),
-            limits::relevant_limits(cx, &changes),
+            outages(cx, &changes, selected_controllers, &risks),
+            relevant_limits,
         )
     });
+    // An ephemeral volume is meant to end with its pod, so it does not matter what the input shows of it.
+    concerns.retain(|(_, key)| !ephemeral_claims.contains(key));
+    (impact.admission_risks, impact.ephemeral_claims) = (risks, ephemeral_claims);
+    impact.is_assessed = true;
+    let is_off = |name: &str| {
+        !selected_controllers.contains(name) && !["nodelifecycle", "tainteviction"].contains(&name)
+    };
+    if ControllerSet::all().names().any(is_off) {
+        impact
+            .simulation_limits
+            .push(("controllers-off", impact.forecast.question.delete.to_vec()));
+    }
     let ignores_node_controllers = !selected_controllers.is_wildcard()
         && (selected_controllers.contains("nodelifecycle") || selected_controllers.contains("tainteviction"));
     let object_caveats = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));
@@ -323,12 +368,9 @@ fn collect_concerns(
     if cx.is_kind(key.kind, CLAIM) {
         concerns.extend(claim_concern(cx, object).map(|concern| (concern, key)));
     }
-    // Report the claims that are deleted with this pod, but are not in the snapshot. Only the mount of a generic
-    // ephemeral volume has a `template`.
+    // Report the claims that are deleted with this pod's namespace, but are not in the snapshot.
     for mount in volumes::mounts(cx, object) {
-        if cx.last_known(mount.claim).is_none()
-            && (mount.template.is_some() || cx.is_terminating(key.namespace))
-        {
+        if cx.last_known(mount.claim).is_none() && cx.is_terminating(key.namespace) {
             concerns.insert((Concern::VolumeUnknown, mount.claim));
         }
     }

@@ -31,6 +31,18 @@ pub struct Impact {
     /// involved.
     #[doc(hidden)]
     pub simulation_limits: Vec<(&'static str, Vec<ObjectKey>)>,
+    /// Whether outages and limits were looked for, which is done only on a snapshot.
+    #[doc(hidden)]
+    pub is_assessed: bool,
+    /// The requests that a webhook or a policy may refuse.
+    #[doc(hidden)]
+    pub admission_risks: Vec<crate::controllers::AdmissionRisk>,
+    /// The claims of the deleted pods' generic ephemeral volumes.
+    #[doc(hidden)]
+    pub ephemeral_claims: crate::Set<ObjectKey>,
+    /// The custom kinds whose deletion the user has declared harmless.
+    #[doc(hidden)]
+    pub harmless_kinds: Vec<crate::object::KindId>,
 }
 
 impl Impact {
@@ -43,6 +55,10 @@ impl Impact {
             caveats: Vec::new(),
             outages: Vec::new(),
             simulation_limits: Vec::new(),
+            is_assessed: false,
+            admission_risks: Vec::new(),
+            ephemeral_claims: crate::Set::default(),
+            harmless_kinds: Vec::new(),
         }
     }
 

@@ -1,10 +1,12 @@
 //! Finds what stops working after a deletion.
 
 use crate::Set;
-use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET};
-use crate::controllers::limits::{Changes, workload_of};
+use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET, SERVICE_ACCOUNT};
+use crate::controllers::limits::{Changes, LIMIT_RANGE, Refusal, refusal, workload_of};
 use crate::controllers::references::{self, Purpose, WORKLOAD_KINDS};
-use crate::controllers::{ControllerSet, ReconcileContext, job, json_array, json_str, pods};
+use crate::controllers::{
+    AdmissionRisk, ControllerSet, ReconcileContext, job, json_array, json_str, placement, pods, routes,
+};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -14,7 +16,7 @@ use serde_json::Value;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Outage {
-    /// A workload, or a claim that refers to a StorageClass.
+    /// A workload, a pod without one, a route, or a claim that refers to a StorageClass.
     pub object: ObjectKey,
     /// Identifies the kind of failure in reports and messages.
     pub reason: &'static str,
@@ -22,6 +24,8 @@ pub struct Outage {
     pub missing: Option<ObjectKey>,
     /// `true` if the run deletes `missing`, and `false` if it was never in the snapshot.
     pub is_deleted: bool,
+    /// The admission check that refuses new pods, unless they refer to `missing` themselves.
+    pub check: Option<&'static str>,
 }
 
 impl Outage {
@@ -31,6 +35,7 @@ impl Outage {
             reason,
             missing: None,
             is_deleted: false,
+            check: None,
         }
     }
 
@@ -48,11 +53,14 @@ impl Outage {
             Purpose::Provisioning => "no-provisioning",
             Purpose::Dns => "no-dns",
         };
+        Outage::new(object, reason).without(missing, is_deleted)
+    }
+
+    fn without(self, missing: ObjectKey, is_deleted: bool) -> Self {
         Outage {
-            object,
-            reason,
             missing: Some(missing),
             is_deleted,
+            ..self
         }
     }
 }
@@ -62,6 +70,7 @@ pub(super) fn outages(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
     controllers: ControllerSet,
+    risks: &[AdmissionRisk],
 ) -> Vec<Outage> {
     let mut outages = Vec::new();
     // `ready_workloads` has the workloads in `examined_namespaces` that have a ready pod.
@@ -104,6 +113,13 @@ pub(super) fn outages(
         }
     }
     add_broken_references(cx, changes, &mut outages);
+    add_refusals(
+        cx,
+        changes,
+        risks.iter().any(|risk| risk.operation == "PARAMETER"),
+        &mut outages,
+    );
+    add_broken_routes(cx, changes, &mut outages);
     outages
 }
 
@@ -119,9 +135,15 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
     }
     let mut reported_references = Set::default();
     for &namespace in namespaces.iter() {
-        for kind in WORKLOAD_KINDS.into_iter().chain([CLAIM]) {
+        for kind in WORKLOAD_KINDS.into_iter().chain([CLAIM, POD]) {
             for object in cx.list(kind, Some(namespace).filter(|name| *name != Name::EMPTY)) {
-                if !needs_referenced_objects(cx, object) {
+                // A workload reports the references of its pods.
+                let is_covered = kind == POD
+                    && workload_of(cx, object).is_some_and(|key| {
+                        cx.get_active(key)
+                            .is_some_and(|workload| cx.fields(workload)["spec"].is_object())
+                    });
+                if is_covered || !needs_referenced_objects(cx, object) {
                     continue;
                 }
                 // An old ReplicaSet that still has pods can refer to objects that its Deployment no longer refers to.
@@ -131,7 +153,17 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
                 let referrer = referrer.unwrap_or(object.key());
                 for (missing, purpose) in references::required_objects(cx, object, None) {
                     if removed_keys.contains(&missing) && reported_references.insert((referrer, missing)) {
-                        outages.push(Outage::for_missing_reference(referrer, purpose, missing, true));
+                        outages.extend(match (kind, purpose) {
+                            (POD, Purpose::Startup | Purpose::ImagePull) => {
+                                Some(Outage::new(referrer, "pod-cannot-restart").without(missing, true))
+                            }
+                            (POD, _) if cx.is_kind(missing.kind, SERVICE_ACCOUNT) => {
+                                Some(Outage::new(referrer, "no-identity").without(missing, true))
+                            }
+                            // A running pod has been admitted and scheduled, and keeps its claims.
+                            (POD, _) => None,
+                            _ => Some(Outage::for_missing_reference(referrer, purpose, missing, true)),
+                        });
                     }
                 }
             }
@@ -139,11 +171,111 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
     }
 }
 
+/// Adds the workloads whose next pod is refused: those that lose a pod, and those that lose the LimitRange or the
+/// policy's parameter that let their pods in.
+fn add_refusals(
+    cx: &mut ReconcileContext<'_>,
+    changes: &Changes<'_>,
+    loses_parameter: bool,
+    outages: &mut Vec<Outage>,
+) {
+    let removed = Set::from_iter(changes.permanently_deleted.iter().map(|object| object.key()));
+    let ranges = Vec::from_iter(
+        removed
+            .iter()
+            .copied()
+            .filter(|key| cx.is_kind(key.kind, LIMIT_RANGE)),
+    );
+    let mut workloads = Vec::from_iter(
+        changes
+            .disrupted_workloads
+            .values()
+            .map(|workload| workload.object),
+    );
+    if !ranges.is_empty() || loses_parameter {
+        let all = WORKLOAD_KINDS.into_iter().flat_map(|kind| cx.list(kind, None));
+        let is_new = |object: &&Object| !changes.disrupted_workloads.contains_key(&object.key());
+        workloads.extend(all.filter(is_new).filter(|object| {
+            cx.own_or_controller_key(object, DEPLOYMENT)
+                .is_none_or(|key| key == object.key() || cx.get_active(key).is_none())
+        }));
+    }
+    for workload in workloads {
+        let key = workload.key();
+        let (check, cause) = match needs_referenced_objects(cx, workload)
+            .then(|| refusal(cx, workload))
+            .flatten()
+        {
+            Some(Refusal::PodSecurity) => ("pod-security", None),
+            Some(Refusal::MissingParameter(parameter)) => ("parameter", Some(parameter)),
+            Some(Refusal::MissingResources(_)) => (
+                "quota",
+                ranges
+                    .iter()
+                    .copied()
+                    .find(|range| range.namespace == key.namespace),
+            ),
+            Some(Refusal::MissingObject(_) | Refusal::QuotaUsedUp(_)) | None => continue,
+        };
+        let is_deleted = cause.is_some_and(|cause| removed.contains(&cause));
+        if is_deleted || changes.disrupted_workloads.contains_key(&key) {
+            outages.push(Outage {
+                missing: cause,
+                is_deleted,
+                check: Some(check),
+                ..Outage::new(key, "pods-refused")
+            });
+        }
+    }
+}
+
+/// Adds the Ingresses and routes that lose a Service, a Service's last ready pod, or a certificate.
+fn add_broken_routes(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, outages: &mut Vec<Outage>) {
+    let routes = Vec::from_iter(
+        routes::ROUTE_KINDS
+            .into_iter()
+            .flat_map(|kind| cx.list(kind, None)),
+    );
+    if routes.is_empty() {
+        return;
+    }
+    let removed = Set::from_iter(changes.permanently_deleted.iter().map(|object| object.key()));
+    let lost_pods = Vec::from_iter(changes.deleted.iter().filter(|object| pods::is_healthy(object)));
+    let namespaces = Set::from_iter(lost_pods.iter().map(|pod| pod.meta.namespace));
+    for route in routes.into_iter().filter(|route| !route.meta.is_deleting()) {
+        let outage = |reason, missing| Outage::new(route.key(), reason).without(missing, true);
+        for service in Set::from_iter(routes::backends(cx, route)).drain() {
+            let service_object = cx
+                .get(service)
+                .filter(|_| namespaces.contains(&service.namespace));
+            let selector = service_object.and_then(|service| placement::spec_selector(cx, service));
+            let loses_pod = selector.is_some_and(|selector| {
+                lost_pods
+                    .iter()
+                    .any(|pod| pod.meta.namespace == service.namespace && selector.matches(&pod.meta.labels))
+            });
+            if removed.contains(&service) {
+                outages.push(outage("no-backend", service));
+            } else if loses_pod && routes::has_no_pod(cx, service) {
+                outages.push(Outage::new(route.key(), "no-backend"));
+            }
+        }
+        let certificates = Set::from_iter(routes::certificates(cx, route));
+        outages.extend(
+            certificates
+                .iter()
+                .filter(|key| removed.contains(*key))
+                .map(|key| outage("no-certificate", *key)),
+        );
+    }
+}
+
 /// Whether the object remains and still needs the objects that it refers to. A finished Job and a ReplicaSet without
 /// replicas do not need them.
 fn needs_referenced_objects(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     let is_idle = cx.is_kind(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0
-        || cx.is_kind(object.kind, JOB) && job::is_finished(&cx.fields(object));
+        || cx.is_kind(object.kind, JOB) && job::is_finished(&cx.fields(object))
+        || pods::phase(object).is_finished();
     !is_idle && cx.get_active(object.key()).is_some() && !cx.is_terminating(object.meta.namespace)
 }
 

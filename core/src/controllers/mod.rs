@@ -16,10 +16,12 @@ pub use builtin::operators::{HELM_POLICY_ANNOTATION, RetentionReason, is_operato
 #[doc(hidden)]
 pub use builtin::pods::{have_same_template, is_healthy};
 pub(crate) use builtin::resource_claims;
+#[doc(hidden)]
+pub use builtin::routes::is_reference_field;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
-pub(crate) use builtin::{job, placement, pods, references, startup};
-pub use limits::{LIMITS, Limit, rule_matches};
+pub(crate) use builtin::{job, placement, pods, references, routes, startup};
+pub use limits::{AdmissionRisk, KindEffect, LIMITS, Limit, built_in_effect, rule_matches};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, kinds};
 pub(crate) use reconcile::{ReconcileContext, Reconcilers, json_array, json_str, values_at_path};

@@ -121,8 +121,8 @@ impl World {
     }
 
     /// In a world that started from a snapshot, returns the Forbidden response to a controller's request to create a
-    /// pod whose ServiceAccount, PriorityClass or RuntimeClass is missing. Other worlds skip this check, because a
-    /// scenario need not define these objects.
+    /// pod that admission control refuses. Other worlds skip this check, because a scenario need not define objects
+    /// such as ServiceAccounts.
     pub(super) fn admission_rejection(
         &mut self,
         actor: Actor,

@@ -149,9 +149,11 @@ impl World {
                 at: self.now,
             };
             self.notify_controllers(&event, true);
-            if self.config.is_snapshot() {
-                // In a snapshot of a real cluster, the workload controllers have already synced the object. Add it to
-                // their caches without sending them an event.
+            let is_held =
+                |gaps: &crate::controllers::Gaps| gaps.held_pod_counts.contains_key(&event.object.meta.uid);
+            if self.config.is_snapshot() && !self.gaps().is_some_and(is_held) {
+                // In a snapshot of a real cluster, the workload controllers have already synced the object, unless they
+                // keep retrying it. Add it to their caches without sending them an event.
                 self.informers
                     .send_listed_object_except(Watcher::Workloads, &event);
                 self.controllers.workloads.store(&Delivery {

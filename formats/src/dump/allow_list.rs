@@ -2,6 +2,7 @@
 //! which [`fields_read`], [`annotations_read`] and [`CUSTOM_RESOURCE_FIELDS`] list.
 //! Everything else is skipped.
 
+use super::custom_references::references_in;
 use crate::input::{MapReader, ReadError, Seed, SeqReader, Token};
 use crate::json::write_text;
 use kubeloupe_core::controllers::{CUSTOM_RESOURCE_FIELDS, annotations_read, fields_read};
@@ -23,7 +24,7 @@ pub(super) const PRUNABLE_KEYS: &[&str] = &[
 #[derive(Default)]
 pub(super) struct Filter {
     children: Vec<(&'static str, Filter)>,
-    /// Only the presence of the value matters, so it is replaced with `{}`, `[]` or `null`.
+    /// Only the presence of the value matters, so it is replaced with `{}`, `[]`, `""` or `null`.
     presence_only: bool,
     /// This field alone does not cause the enclosing array element to be kept.
     incidental: bool,
@@ -31,6 +32,8 @@ pub(super) struct Filter {
     omit_if_empty: bool,
     /// The whole value is allowed, even if other paths name parts of it.
     allows_whole_value: bool,
+    /// The fields that are not among `children` keep their references. Set for the spec of a custom resource.
+    pub(super) keeps_references: bool,
 }
 
 struct Filters {
@@ -61,6 +64,7 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
     let new_custom_filter = || {
         let mut filter = new_annotations_filter();
         CUSTOM_RESOURCE_FIELDS.iter().for_each(|path| filter.allow(path));
+        filter.get_or_insert("spec").keeps_references = true;
         filter
     };
     let mut filters = Filters {
@@ -69,6 +73,8 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
         custom: new_custom_filter(),
         annotations: new_annotations_filter(),
     };
+    // Typed lists of built-in kinds are read with the union, and would be slowed down.
+    filters.union.get_or_insert("spec").keeps_references = false;
     for ((group, kind), path) in fields_read() {
         let position = filters
             .by_kind
@@ -190,6 +196,19 @@ impl CapturedFields {
         Ok(&self.0[start..])
     }
 
+    /// Copies the references in the next value.
+    pub(super) fn read_references<'de>(
+        &mut self,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), ReadError> {
+        let mut json = String::new();
+        map.read(FilteredCopy(&Filter::default(), &mut json))?;
+        let references = references_in(key, &serde_json::from_str(&json).unwrap_or_default());
+        self.push(key, references.map(|references| references.to_string()));
+        Ok(())
+    }
+
     pub(super) fn push(&mut self, key: &str, json: Option<String>) {
         if let Some(json) = json {
             write_key(&mut self.0, key);
@@ -232,6 +251,11 @@ impl Seed for FilteredCopy<'_> {
         let FilteredCopy(filter, json) = self;
         let allows_all = filter.children.is_empty();
         match token {
+            Token::Text(_) | Token::Bool(_) | Token::Signed(_) | Token::Unsigned(_)
+                if filter.presence_only =>
+            {
+                json.push_str("\"\"")
+            }
             _ if !allows_all || filter.presence_only => json.push_str("null"),
             Token::Text(text) => write_text(json, text),
             Token::Bool(value) => json.push_str(&value.to_string()),
@@ -310,15 +334,13 @@ mod tests {
             let keys = path.split('.').map(|key| key.trim_end_matches('?'));
             let mut keys = keys.skip_while(|key| !PRUNABLE_KEYS.contains(key));
             let Some(collection) = keys.next() else { continue };
-            let survives = if path.contains(".template.") {
-                crate::input::TEMPLATE_MARKERS
-                    .iter()
-                    .any(|marker| path.contains(marker))
-            } else {
-                let kept_keys = crate::input::kept_pod_keys(collection);
-                kept_keys
-                    .is_some_and(|kept_keys| keys.all(|key| kept_keys.contains(&key.trim_end_matches('!'))))
-            };
+            let is_template = path.contains(".template.");
+            let kept_keys = crate::input::kept_keys(collection, is_template);
+            let survives = crate::input::markers(collection, is_template)
+                .iter()
+                .any(|marker| path.contains(marker))
+                || kept_keys
+                    .is_some_and(|kept_keys| keys.all(|key| kept_keys.contains(&key.trim_end_matches('!'))));
             assert!(survives, "{path}");
         }
     }

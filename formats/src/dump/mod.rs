@@ -10,6 +10,7 @@ mod body;
 mod bundle;
 mod convert;
 mod custom_kinds;
+mod custom_references;
 mod document;
 mod dot_objects;
 mod draft;

@@ -1,13 +1,14 @@
 //! Forecasts a deletion under each requested cascading policy.
 
+use super::limits::open_limits;
 use super::render::{render, with_skipped_input};
 use super::report::{Report, build_report, cascade_id};
-use super::{Forecaster, Summary, TargetError};
+use super::{Forecaster, HarmVerdict, Summary, TargetError};
 use crate::dump::Note;
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Cascade, Caveat, Forecast, Impact, ImpactRun, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{Object, ObjectKey};
+use kubeloupe_core::object::{KindId, Object, ObjectKey};
 use std::sync::{Arc, OnceLock};
 
 /// The forecasts for one deletion, one per cascading policy.
@@ -76,7 +77,7 @@ impl DeletionAnalysis {
     }
 
     /// The cascading policies under which `condition` is met. `condition` is a value of the CLI's `--fail-on` option:
-    /// `data-loss`, `stuck`, `outage` or `not-simulated`.
+    /// `data-loss`, `stuck`, `outage`, `not-simulated` or `unsafe`.
     #[doc(hidden)]
     pub fn policies_meeting_condition(&self, condition: &str) -> Vec<&'static str> {
         let meets_condition = |impact: &&Impact| match condition {
@@ -85,7 +86,8 @@ impl DeletionAnalysis {
                 .relevant_verdicts()
                 .any(|verdict| verdict.fate == ObjectOutcome::Stuck),
             "outage" => !impact.outages.is_empty(),
-            "not-simulated" => !impact.simulation_limits.is_empty(),
+            "not-simulated" => !open_limits(impact).is_empty(),
+            "unsafe" => Summary::of(impact).verdict != HarmVerdict::NoHarmFound,
             _ => false,
         };
         let impacts = self.impacts.iter().filter(meets_condition);
@@ -128,6 +130,16 @@ impl DeletionAnalysis {
     pub fn with_caveats(mut self, caveats: &[Caveat]) -> Self {
         for impact in &mut self.impacts {
             impact.caveats.extend_from_slice(caveats);
+        }
+        self
+    }
+
+    /// Treats the deletion of these custom kinds as harmless, unless it is known to destroy data.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn assuming_harmless(mut self, kinds: &[KindId]) -> Self {
+        for impact in &mut self.impacts {
+            impact.harmless_kinds.extend_from_slice(kinds);
         }
         self
     }
@@ -239,6 +251,11 @@ impl DeletionAnalysisRun {
     pub fn finish(mut self, forecaster: &Forecaster) -> DeletionAnalysis {
         for impact in &mut self.impacts {
             super::unread::mark_forbidden_volumes(&mut impact.caveats, forecaster.notes());
+            if forecaster.notes().iter().any(Note::is_missing_input) {
+                impact
+                    .simulation_limits
+                    .push(("incomplete-input", self.targets.clone()));
+            }
         }
         let stored_object = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
         DeletionAnalysis {

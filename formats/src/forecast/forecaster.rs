@@ -56,6 +56,26 @@ impl Forecaster {
         resolve(&self.initial_world, &self.short_names, text, namespace)
     }
 
+    /// The custom kinds that `names` refer to, or else the first name that is only of a built-in kind. A name that is
+    /// not in the input matches nothing.
+    #[doc(hidden)]
+    pub fn custom_kinds_named<'n>(&self, names: &'n [String]) -> Result<Vec<KindId>, &'n str> {
+        let mut custom_kinds = Vec::new();
+        for name in names {
+            let kinds = super::kinds_named(self.cluster(), self.short_names(), name);
+            let previous_count = custom_kinds.len();
+            custom_kinds.extend(
+                kinds
+                    .iter()
+                    .filter(|kind| self.cluster().kinds.get(**kind).custom),
+            );
+            if !kinds.is_empty() && custom_kinds.len() == previous_count {
+                return Err(name);
+            }
+        }
+        Ok(custom_kinds)
+    }
+
     pub(super) fn short_names(&self) -> &[(Name, KindId)] {
         &self.short_names
     }

@@ -2,10 +2,23 @@
 //! that is not simulated but can change the outcome, such as a ResourceQuota.
 
 use super::summary::abbreviated_list;
+use crate::cleanup::{Cleanup, cleanup_of};
 use crate::reference::key_display_name;
 use crate::text::Lang;
-use kubeloupe_core::analyse::Impact;
+use kubeloupe_core::analyse::{Impact, ObjectOutcome};
+use kubeloupe_core::controllers::is_operator_finalizer;
+use kubeloupe_core::object::{KindId, Object, ObjectKey};
+use kubeloupe_core::{Map, Set};
 use serde::Serialize;
+
+/// The limits that can have objects of many unrelated kinds.
+const GROUPED_BY_KIND: [&str; 5] = [
+    "custom-resource",
+    "custom-reference",
+    "unknown-finalizer",
+    "unclassified-kind",
+    "cluster-configuration",
+];
 
 /// Something that can change the outcome of the deletion, but is not simulated.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -17,47 +30,149 @@ pub(super) struct SimulationLimitReport {
     refs: Vec<String>,
 }
 
+/// The limits that affect the deletion, without the objects whose cleanup is known or that the user has vouched for.
+pub(super) fn open_limits(impact: &Impact) -> Vec<(&'static str, Vec<ObjectKey>)> {
+    let mut limits = impact.simulation_limits.clone();
+    for (_, keys) in limits.iter_mut().filter(|(limit, _)| *limit == "custom-resource") {
+        let known = Set::from_iter(cleanups(impact).map(|(object, _)| object.key()));
+        keys.retain(|key| !known.contains(key) && !impact.harmless_kinds.contains(&key.kind));
+    }
+    limits.retain(|(_, keys)| !keys.is_empty());
+    if !impact.forecast.quiescent {
+        limits.push(("unfinished-simulation", impact.forecast.question.delete.to_vec()));
+    }
+    limits
+}
+
+/// The deleted custom resources whose cleanup is known, and whether it destroys data.
+pub(super) fn cleanups(impact: &Impact) -> impl Iterator<Item = (&Object, bool)> {
+    let deleted = impact.relevant_verdicts().filter(|verdict| {
+        matches!(
+            verdict.fate,
+            ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
+        ) && !verdict.object.meta.finalizers.is_empty()
+            // The core reports snapshots.
+            && !impact.cluster.is_kind(verdict.object.kind, ("snapshot.storage.k8s.io", "VolumeSnapshotContent"))
+    });
+    deleted.filter_map(|verdict| match cleanup_of(&impact.cluster, &verdict.object) {
+        Cleanup::Destroys => Some((&*verdict.object, true)),
+        Cleanup::Keeps => Some((&*verdict.object, false)),
+        Cleanup::Unknown => None,
+    })
+}
+
 pub(super) fn limit_reports(impact: &Impact) -> Vec<SimulationLimitReport> {
-    let reports = impact
-        .simulation_limits
-        .iter()
+    let reports = open_limits(impact)
+        .into_iter()
         .map(|(limit, keys)| SimulationLimitReport {
             limit,
-            refs: keys
-                .iter()
-                .map(|key| key_display_name(&impact.cluster, *key))
-                .collect(),
+            refs: display_names(impact, &keys),
         });
     reports.collect()
+}
+
+fn display_names<'k>(impact: &Impact, keys: impl IntoIterator<Item = &'k ObjectKey>) -> Vec<String> {
+    keys.into_iter()
+        .map(|key| key_display_name(&impact.cluster, *key))
+        .collect()
 }
 
 /// The label and value of the line that lists the limits at the top of a report. Returns `None` if no limit affects the
 /// deletion.
 #[doc(hidden)]
 pub fn limit_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
-    let names = impact
-        .simulation_limits
-        .iter()
-        .map(|(limit, _)| tr!(lang, limit_name, limit = limit));
-    let names: Vec<String> = names.collect();
+    let names = Vec::from_iter(
+        open_limits(impact)
+            .iter()
+            .map(|(limit, _)| tr!(lang, limit_name, limit = limit)),
+    );
     (!names.is_empty()).then(|| (tr!(lang, limit_headline), names.join(lang.comma())))
 }
 
-/// One warning for each limit that affects the deletion.
-pub(super) fn limit_warnings(impact: &Impact, lang: Lang) -> impl Iterator<Item = String> {
-    limit_reports(impact).into_iter().map(move |report| {
-        let (objects, effect) = (
-            abbreviated_list(&report.refs, lang),
-            tr!(lang, limit_effect, limit = report.limit),
-        );
-        tr!(lang, common_labelled, label = objects, text = effect)
-    })
+/// One warning for each limit that affects the deletion, or for each kind of its objects.
+pub(super) fn limit_warnings(impact: &Impact, lang: Lang) -> Vec<String> {
+    let mut warnings = admission_warnings(impact, lang);
+    for (limit, keys) in open_limits(impact) {
+        let mut keys_by_kind: Map<Option<KindId>, Set<ObjectKey>> = Map::new();
+        for key in keys
+            .into_iter()
+            .filter(|_| !["admission-policy", "admission-webhook"].contains(&limit))
+        {
+            keys_by_kind
+                .entry(GROUPED_BY_KIND.contains(&limit).then_some(key.kind))
+                .or_default()
+                .insert(key);
+        }
+        warnings.extend(keys_by_kind.values().map(|keys| {
+            let effect = match limit {
+                "unknown-finalizer" => tr!(
+                    lang,
+                    limit_finalizers,
+                    finalizers = abbreviated_list(&operator_finalizers(impact, keys), lang)
+                ),
+                _ => tr!(lang, limit_effect, limit = limit),
+            };
+            tr!(
+                lang,
+                common_labelled,
+                label = abbreviated_list(&display_names(impact, keys.iter()), lang),
+                text = effect
+            )
+        }));
+    }
+    warnings
+}
+
+fn operator_finalizers(impact: &Impact, keys: &Set<ObjectKey>) -> Vec<String> {
+    let verdicts = impact
+        .relevant_verdicts()
+        .filter(|verdict| keys.contains(&verdict.object.key()));
+    let names = verdicts
+        .flat_map(|verdict| &verdict.object.meta.finalizers)
+        .map(|name| impact.cluster.names.text(*name));
+    Set::from_iter(
+        names
+            .filter(|name| is_operator_finalizer(name))
+            .map(str::to_owned),
+    )
+    .into_iter()
+    .collect()
+}
+
+/// One warning for each webhook configuration or binding, and each operation that it may refuse.
+fn admission_warnings(impact: &Impact, lang: Lang) -> Vec<String> {
+    let mut objects_by_request: Map<_, Set<ObjectKey>> = Map::new();
+    for risk in &impact.admission_risks {
+        objects_by_request
+            .entry((risk.control, risk.policy, risk.operation))
+            .or_default()
+            .insert(risk.object);
+    }
+    let warnings = objects_by_request
+        .iter()
+        .map(|(&(control, policy, operation), objects)| {
+            let control = match (
+                key_display_name(&impact.cluster, control),
+                impact.cluster.names.text(policy),
+            ) {
+                (webhook, "") => webhook,
+                (binding, policy) => tr!(lang, limit_bound_policy, policy = policy, binding = binding),
+            };
+            let objects = abbreviated_list(&display_names(impact, objects.iter()), lang);
+            tr!(
+                lang,
+                limit_admission_risk,
+                control = control,
+                operation = operation,
+                objects = objects
+            )
+        });
+    warnings.collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_core::Set;
     use kubeloupe_core::controllers::LIMITS;
 
     #[test]

@@ -3,6 +3,7 @@
 mod analysis;
 mod columns;
 mod dry_run;
+mod dump_command;
 mod escape;
 mod forecaster;
 mod gitops;
@@ -21,11 +22,13 @@ mod symbol;
 mod target;
 mod tree;
 mod unread;
+mod verdict;
 
 pub use crate::compat::renamed::forecast::*;
 pub use analysis::{
     DeletionAnalysis, DeletionAnalysisRun, forecast_markdown, impact_markdown, parse_cascade,
 };
+pub use dump_command::dump_command;
 pub use escape::sanitize;
 pub use forecaster::{Forecaster, Preparation, built_in_cluster};
 pub(crate) use gitops::describe_caveat as describe_gitops;
@@ -38,6 +41,7 @@ pub use report::{ExplanationStepReport, ForecastReport, ObjectReport, Report, fo
 pub(crate) use report::{explanation_step_report, outcome_id};
 pub use selection::{Selection, SelectionError};
 pub use selector::Selector;
-pub use summary::{Summary, Totals, assumptions, headline, warnings};
+pub use summary::{Summary, Totals, assumptions, external_data_headline, headline, warnings};
 pub use target::{TargetError, describe_target_error};
 pub use tree::format_rounded_time;
+pub use verdict::{HarmVerdict, explain_verdict};

@@ -12,14 +12,14 @@ use serde::Serialize;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastOutage"))]
 pub(super) struct OutageReport {
-    /// The workload, or the claim that refers to a StorageClass.
+    /// The workload, a pod without one, a route, or the claim that refers to a StorageClass.
     #[serde(rename = "ref")]
     reference: String,
     /// What fails.
     #[cfg_attr(
         test,
         ts(
-            type = r#""no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns""#
+            type = r#""no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns" | "pod-cannot-restart" | "no-identity" | "no-backend" | "no-certificate""#
         )
     )]
     reason: &'static str,
@@ -70,9 +70,17 @@ pub fn describe_outages(impact: &Impact, lang: Lang) -> Vec<String> {
     // Group the affected objects by the missing object, the reason, and whether this deletion removes the missing
     // object.
     let mut referrers_by_cause: Map<(String, &str, bool), Vec<String>> = Map::new();
+    let mut refused_by_cause: Map<_, Vec<String>> = Map::new();
     for outage in &impact.outages {
         let object = key_display_name(&impact.cluster, outage.object);
         match outage.missing {
+            _ if outage.check.is_some() => {
+                let missing = outage.missing.map(|key| key_display_name(&impact.cluster, key));
+                refused_by_cause
+                    .entry((outage.check, missing))
+                    .or_default()
+                    .push(object);
+            }
             Some(missing_key) => {
                 let key = (
                     key_display_name(&impact.cluster, missing_key),
@@ -89,6 +97,19 @@ pub fn describe_outages(impact: &Impact, lang: Lang) -> Vec<String> {
             )),
         }
     }
+    sentences.extend(refused_by_cause.iter().map(|((check, missing), objects)| {
+        let check = match (check.unwrap_or_default(), missing) {
+            ("quota", Some(_)) => "limit-range",
+            (check, _) => check,
+        };
+        tr!(
+            lang,
+            outage_refused,
+            objects = abbreviated_list(objects, lang),
+            check = check,
+            missing_object = missing.as_deref().unwrap_or_default()
+        )
+    }));
     sentences.extend(
         referrers_by_cause
             .iter()

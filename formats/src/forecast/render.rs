@@ -10,6 +10,7 @@ use super::summary::{
 };
 use super::symbol::outcome_symbol;
 use super::tree::{Row, format_rounded_time, tree_rows};
+use super::verdict::explain_verdict;
 use crate::dump::Note;
 use crate::dump::note::NotListed;
 use crate::reference::object_display_name;
@@ -57,6 +58,16 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
             objects = abbreviated_list(&target_names, lang),
             minor = first_impact.cluster.minor.to_string(),
             cascade = policy_id(first_impact)
+        ),
+    );
+    let (verdict, reasons) = explain_verdict(first_impact, lang);
+    writer.write_paragraph(
+        "",
+        &tr!(
+            lang,
+            harm_verdict,
+            verdict = verdict.label(lang),
+            reasons = reasons
         ),
     );
     writer.write_list(
@@ -322,6 +333,10 @@ impl ReportWriter {
                 .collect(),
         );
         let summaries: Vec<_> = impacts.iter().map(Summary::of).collect();
+        let verdicts = summaries
+            .iter()
+            .map(|summary| summary.verdict.label(self.lang).to_owned());
+        add_row(tr!(self.lang, harm_row), verdicts.collect());
         if summaries.iter().any(|summary| !summary.claims_at_risk.is_empty()) {
             let cells = summaries
                 .iter()

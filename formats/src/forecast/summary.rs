@@ -3,13 +3,17 @@
 //! A forecast has two stages. In the first, only the built-in controllers act. In the second, operators are assumed to
 //! remove their finalizers, and the simulation continues.
 
-use super::limits::{SimulationLimitReport, limit_headline, limit_reports, limit_warnings};
+use super::limits::{SimulationLimitReport, cleanups, limit_headline, limit_reports, limit_warnings};
 use super::outages::{OutageReport, outage_headline, outage_reports};
+use super::verdict::HarmVerdict;
+use crate::cleanup::{Cleanup, finalizer_cleanups};
 use crate::reference::{identity_display_name, key_display_name, object_display_name};
 use crate::text::{Lang, assumption};
-use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Impact, ObjectOutcome, Verdict};
+use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::ObjectKey;
+use kubeloupe_core::sim::Identity;
+use kubeloupe_core::{Map, Set};
 use serde::Serialize;
 
 /// The number of names that a line lists; the rest are counted.
@@ -114,6 +118,8 @@ impl Totals {
 #[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastSummary"))]
 pub struct Summary {
+    /// Whether the deletion does harm.
+    pub(super) verdict: HarmVerdict,
     /// What the built-in controllers do.
     #[serde(flatten)]
     pub built_in: Totals,
@@ -121,6 +127,15 @@ pub struct Summary {
     pub if_finalized: Totals,
     /// Claims whose data may be lost later, or whose volume the dump does not show.
     pub claims_at_risk: Vec<String>,
+    /// The destroyed volumes that are generic ephemeral volumes. They do not count as data loss.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    ephemeral_volumes: Vec<String>,
+    /// The snapshots and custom resources whose data outside the cluster is destroyed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    external_data_destroyed: Vec<String>,
+    /// The objects whose deletion is assumed to be harmless because of their kind.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    assumed_harmless: Vec<String>,
     /// The new pods that do not become ready.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     not_ready: Vec<String>,
@@ -141,26 +156,93 @@ impl Summary {
                 .map(|key| key_display_name(&impact.cluster, *key))
                 .collect()
         };
-        Summary {
+        let ephemeral_volumes = impact
+            .relevant_verdicts()
+            .filter(|verdict| verdict.destroys_data() && is_ephemeral(impact, verdict));
+        let summary = Summary {
+            verdict: HarmVerdict::Harmful,
+            ephemeral_volumes: ephemeral_volumes
+                .map(|verdict| object_display_name(&impact.cluster, &verdict.object))
+                .collect(),
+            external_data_destroyed: destroyed_external_data(impact),
+            assumed_harmless: assumed_harmless(impact),
             built_in: Totals::new(impact, &impact.forecast.verdicts),
             if_finalized: Totals::new(impact, &impact.if_finalized),
             claims_at_risk: object_names(Caveat::claim_at_risk),
             not_ready: object_names(Caveat::unready_pod),
             outages: outage_reports(impact),
             not_simulated: limit_reports(impact),
+        };
+        Summary {
+            verdict: HarmVerdict::new(impact, summary.loses_data()),
+            ..summary
         }
     }
 
-    /// Whether data is destroyed in either stage, or may be.
+    /// Whether data is destroyed in either stage, or may be. Generic ephemeral volumes do not count.
     pub fn loses_data(&self) -> bool {
-        [
-            &self.built_in.volumes_destroyed,
-            &self.if_finalized.volumes_destroyed,
-            &self.claims_at_risk,
-        ]
-        .iter()
-        .any(|list| !list.is_empty())
+        self.built_in.volumes_destroyed.len() + self.if_finalized.volumes_destroyed.len()
+            > self.ephemeral_volumes.len()
+            || !self.claims_at_risk.is_empty()
+            || !self.external_data_destroyed.is_empty()
     }
+}
+
+/// The claim of a volume. In the volume's chain of causes, the first step that cites a reconciler's rule refers to it.
+fn claim_of(verdict: &Verdict) -> Option<&Identity> {
+    verdict
+        .why
+        .iter()
+        .find(|step| step.rule.is_reconciler_rule())?
+        .refs
+        .first()
+}
+
+fn is_ephemeral(impact: &Impact, volume: &Verdict) -> bool {
+    let kind = impact.cluster.kind_named(CLAIM);
+    claim_of(volume).zip(kind).is_some_and(|(claim, kind)| {
+        impact.ephemeral_claims.contains(&ObjectKey {
+            kind,
+            namespace: claim.namespace,
+            name: claim.name,
+        })
+    })
+}
+
+fn destroyed_external_data(impact: &Impact) -> Vec<String> {
+    let snapshots = impact.caveats.iter().filter_map(|caveat| match caveat {
+        Caveat::About(Concern::SnapshotDestroyed, key) => Some(*key),
+        _ => None,
+    });
+    let resources = cleanups(impact)
+        .filter(|(_, destroys)| *destroys)
+        .map(|(object, _)| object.key());
+    let keys = Set::from_iter(resources.chain(snapshots));
+    keys.iter()
+        .map(|key| key_display_name(&impact.cluster, *key))
+        .collect()
+}
+
+/// The label and value of the line about data outside the cluster, if any is destroyed.
+#[doc(hidden)]
+pub fn external_data_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
+    let objects = Some(destroyed_external_data(impact)).filter(|objects| !objects.is_empty())?;
+    let (count, names) = (objects.len().to_string(), abbreviated_list(&objects, lang));
+    Some((
+        tr!(lang, harm_external_data),
+        tr!(lang, forecast_count_with_names, count = count, names = names),
+    ))
+}
+
+fn assumed_harmless(impact: &Impact) -> Vec<String> {
+    let unknown = impact
+        .simulation_limits
+        .iter()
+        .filter(|(limit, _)| *limit == "custom-resource");
+    let keys = unknown
+        .flat_map(|(_, keys)| keys)
+        .filter(|key| impact.harmless_kinds.contains(&key.kind));
+    keys.map(|key| key_display_name(&impact.cluster, *key)).collect()
 }
 
 /// The headline as labels and values, data loss first.
@@ -169,21 +251,15 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
     let without_kind = |reference: &String| reference.trim_start_matches("PersistentVolumeClaim ").to_owned();
     // List the claims instead of the volumes, because users know a volume by the name of its claim.
     let claim_names = |predicate: fn(&Verdict) -> bool| -> Vec<String> {
-        let claims = impact
-            .relevant_verdicts()
-            .filter(|verdict| predicate(verdict))
-            .filter_map(|verdict| {
-                // In the volume's chain of causes, the first step that cites a reconciler's rule refers to the claim.
-                verdict
-                    .why
-                    .iter()
-                    .find(|step| step.rule.is_reconciler_rule())?
-                    .refs
-                    .first()
-            });
-        claims
-            .map(|claim| without_kind(&identity_display_name(&impact.cluster, claim)))
-            .collect()
+        let volumes = impact.relevant_verdicts().filter(|verdict| predicate(verdict));
+        let names = volumes.filter_map(|verdict| {
+            let name = without_kind(&identity_display_name(&impact.cluster, claim_of(verdict)?));
+            Some(match is_ephemeral(impact, verdict) {
+                true => tr!(lang, harm_ephemeral, name = name),
+                false => name,
+            })
+        });
+        names.collect()
     };
     let with_names = |count: String, names: Vec<String>| {
         if names.is_empty() {
@@ -257,6 +333,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
             ),
         );
     }
+    lines.extend(external_data_headline(impact, lang));
     lines.extend(outage_headline(impact, lang));
     lines.extend(limit_headline(impact, lang));
     lines
@@ -264,7 +341,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
 
 /// The number of objects that are still stuck after operators remove their finalizers.
 pub(super) fn final_stuck_count(impact: &Impact) -> usize {
-    let outcomes: kubeloupe_core::Map<_, _> = impact
+    let outcomes: Map<_, _> = impact
         .relevant_verdicts()
         .map(|verdict| (verdict.object.meta.uid, verdict.fate))
         .collect();
@@ -305,8 +382,36 @@ pub(super) fn warnings_with_pod_names_from(
             }
             describe_caveat(impact, caveat, lang)
         })
+        .chain(describe_cleanups(impact, true, lang))
         .chain(limit_warnings(impact, lang))
         .collect()
+}
+
+/// For each operator, a sentence about the custom resources whose cleanup destroys data, or else about those whose
+/// cleanup keeps it.
+fn describe_cleanups(impact: &Impact, destroys: bool, lang: Lang) -> Vec<String> {
+    let mut objects_by_advice: Map<&str, Set<String>> = Map::new();
+    for (object, _) in cleanups(impact).filter(|(_, known)| *known == destroys) {
+        let mut finalizers = finalizer_cleanups(&impact.cluster, object);
+        let entry = finalizers.find_map(|(_, entry, cleanup)| entry.filter(|_| cleanup == Cleanup::Destroys));
+        let objects = objects_by_advice
+            .entry(entry.map_or("", |entry| entry.how_to_keep_data(lang)))
+            .or_default();
+        objects.insert(object_display_name(&impact.cluster, object));
+    }
+    let sentences = objects_by_advice.into_iter().map(|(advice, objects)| {
+        let objects = abbreviated_list(&Vec::from_iter(objects), lang);
+        tr!(
+            lang,
+            harm_cleanup,
+            destroys = destroys,
+            objects = objects,
+            advice = advice
+        )
+        .trim_end()
+        .to_owned()
+    });
+    sentences.collect()
 }
 
 /// The assumptions behind the effects of the deletion, one sentence each.
@@ -331,9 +436,18 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .iter()
         .filter(|caveat| !caveat.is_warning())
         .filter_map(|caveat| describe_caveat(impact, caveat, lang));
+    let harmless = Some(assumed_harmless(impact)).filter(|objects| !objects.is_empty());
     caveats
         .collect::<Set<String>>()
         .into_iter()
+        .chain(harmless.map(|objects| {
+            tr!(
+                lang,
+                harm_assumed_harmless,
+                objects = abbreviated_list(&objects, lang)
+            )
+        }))
+        .chain(describe_cleanups(impact, false, lang))
         .chain(
             distinct_assumptions
                 .iter()
@@ -404,6 +518,8 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
                 Concern::NamespaceUnknown => tr!(lang, forecast_namespace_unknown, object = object),
                 Concern::VolumeForbidden => tr!(lang, forecast_volume_forbidden).to_owned(),
                 Concern::InventoryIncomplete => tr!(lang, forecast_inventory_incomplete, object = object),
+                Concern::SnapshotDestroyed => tr!(lang, harm_snapshot_destroyed, object = object),
+                Concern::SnapshotKept => tr!(lang, harm_snapshot_kept, object = object),
                 _ => return None,
             }
         }

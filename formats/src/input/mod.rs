@@ -36,7 +36,7 @@ pub(crate) use feed::{Feed, read_source};
 pub(crate) use kubectl_message::KubectlMessage;
 pub use parser::{YamlParser, use_yaml_parser};
 #[cfg(test)]
-pub(crate) use prune::{TEMPLATE_MARKERS, kept_pod_keys};
+pub(crate) use prune::{kept_keys, markers};
 pub(crate) use scalar::{
     Bool, BoundedInteger, Integer, LenientBool, LenientInteger, LenientText, OwnedString, Text, TextPrefix,
     Timestamp,

@@ -1,11 +1,18 @@
 //! Empties large collections that are never read, before the YAML parser spends time on them.
 
-/// Substrings of the names of the pod template fields that controllers read. Within a template, a collection that
-/// contains one of these strings is not pruned.
-pub(crate) const TEMPLATE_MARKERS: [&str; 4] = ["configMap", "secret", "hostPort", "privileged"];
+/// Substrings of the fields that controllers read besides [`kept_keys`], in a pod template or else in a pod. A
+/// collection that contains one of these strings is not pruned.
+pub(crate) fn markers(collection: &str, is_template: bool) -> &'static [&'static str] {
+    match (collection, is_template) {
+        (_, true) => &["configMap", "secret", "host", "securityContext"],
+        ("containers" | "initContainers", false) => &["KeyRef", "configMapRef", "secretRef"],
+        ("projected", false) => &["secret"],
+        _ => &[],
+    }
+}
 
-/// The keys that are read, at any depth, in one of a pod's lists of containers.
-pub(crate) fn kept_pod_keys(list: &str) -> Option<&'static [&'static str]> {
+/// The keys that are read, at any depth, in a list of containers or of their statuses.
+pub(crate) fn kept_keys(list: &str, is_template: bool) -> Option<&'static [&'static str]> {
     const STATUS_KEYS: [&str; 12] = [
         "name",
         "started",
@@ -21,6 +28,10 @@ pub(crate) fn kept_pod_keys(list: &str) -> Option<&'static [&'static str]> {
         "finishedAt",
     ];
     match list {
+        "containers" | "initContainers" if is_template => {
+            Some(&["name", "resources", "limits", "requests", "cpu", "memory"])
+        }
+        _ if is_template => None,
         "containers" => Some(&["name"]),
         "initContainers" => Some(&["name", "restartPolicy"]),
         // Only an init container's status needs `name` and `started`.
@@ -30,8 +41,8 @@ pub(crate) fn kept_pod_keys(list: &str) -> Option<&'static [&'static str]> {
     }
 }
 
-/// Replaces the block collection under each of `keys` with `[]` or `{}`, unless it is in a pod template and contains
-/// one of [`TEMPLATE_MARKERS`]. Outside a template, lists keep their [`kept_pod_keys`]. Line numbers stay the same.
+/// Replaces the block collection under each of `keys` with `[]` or `{}`, unless it contains one of its [`markers`].
+/// Lists keep their [`kept_keys`]. Line numbers stay the same.
 pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     let mut pruned = String::with_capacity(text.len());
     let mut lines = Lines::new(text);
@@ -65,7 +76,7 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
         if !first_child.is_item() && !has_key(first_child.content) {
             continue;
         }
-        let kept_keys = kept_pod_keys(key).filter(|_| template_column.is_none() && first_child.is_item());
+        let kept_keys = kept_keys(key, template_column.is_some()).filter(|_| first_child.is_item());
         let mut last_line = line;
         children.clear();
         while let Some(child) = lines.next_if(is_child) {
@@ -78,7 +89,10 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
         if may_end_in_string(collection) {
             break;
         }
-        if template_column.is_some() && TEMPLATE_MARKERS.iter().any(|marker| collection.contains(marker)) {
+        if markers(key, template_column.is_some())
+            .iter()
+            .any(|marker| collection.contains(marker))
+        {
             continue;
         }
         pruned.push_str(&text[processed_end..line.end]);
@@ -270,8 +284,8 @@ mod tests {
                 "containers:\n- {image: a,\n  name: b}\n",
             ),
             (
-                "template:\n  containers:\n  - name: a\n",
-                "template:\n  containers: []\n\n",
+                "template:\n  containers:\n  - name: a\n    image: b\n",
+                "template:\n  containers:\n  - name: a\n\n",
             ),
         ] {
             assert_eq!(prune(text, &["containers", "containerStatuses"]), expected);

@@ -13,8 +13,6 @@ pub(super) struct Listing {
     pub(super) remaining_item_count: u64,
     /// Listing all namespaces was forbidden, so the fallback namespace is listed.
     pub(super) uses_fallback_namespace: bool,
-    /// The metadata showed that more is needed, so the resource is listed again with whole objects.
-    pub(super) needs_whole_objects: bool,
     restarts: u8,
     /// `None` until the list is complete or has failed.
     pub(super) outcome: Option<Result<(), NotListed>>,
@@ -56,15 +54,6 @@ impl Listing {
             outcome: (!needed).then_some(Ok(())),
             ..Listing::default()
         }
-    }
-
-    /// Discards the metadata that was listed, so that the list starts again with whole objects.
-    pub(super) fn restart_with_whole_objects(&mut self) {
-        *self = Listing {
-            needs_whole_objects: true,
-            uses_fallback_namespace: self.uses_fallback_namespace,
-            ..Listing::default()
-        };
     }
 
     pub(super) fn handle_reply(&mut self, reply: Reply) -> NextAction {

@@ -42,6 +42,9 @@ pub(super) async fn prepare_workloads(
         .filter_map(|(kind, _)| cluster.kind_named(kind))
         .filter(|kind| Some(*kind) != deployment_kind)
         .collect();
+    let quota_kind = cluster.kind_named(("", "ResourceQuota"));
+    let quotas = objects.iter().filter(|object| Some(object.kind) == quota_kind);
+    let namespaces_with_quota: Set<Name> = quotas.map(|quota| quota.meta.namespace).collect();
     let node_kind = cluster.kind_named(("", "Node"));
     let names = Arc::make_mut(&mut cluster.names);
     for node in objects.iter_mut().filter(|object| Some(object.kind) == node_kind) {
@@ -74,11 +77,16 @@ pub(super) async fn prepare_workloads(
             < status_pod_count
                 .or(desired_pod_count)
                 .unwrap_or(u64::from(status["conditions"].is_null()));
-        // A ReplicaSet with fewer pods than replicas is assumed to be blocked by something that is not simulated, such
-        // as a quota.
+        // A ReplicaSet with fewer pods than replicas is assumed to be blocked by something that is not simulated.
         let is_blocked =
             Some(object.kind) != stateful_set_kind && dumped_pod_count < desired_pod_count.unwrap_or(0);
-        let mut is_complete = !pods_are_missing && !is_blocked && spec["template"].is_object();
+        // If the namespace has a quota, that is taken to be the cause, and the ReplicaSet keeps its number of pods.
+        let is_held = is_blocked
+            && Some(object.kind) == replica_set_kind
+            && namespaces_with_quota.contains(&object.meta.namespace);
+        gaps.held_pod_counts
+            .extend(is_held.then_some((uid, dumped_pod_count)));
+        let mut is_complete = !pods_are_missing && (is_held || !is_blocked) && spec["template"].is_object();
         let mut volumes = array_items(&spec["template"]["spec"]["volumes"]).iter();
         let is_claim =
             |volume: &Value| volume["persistentVolumeClaim"].is_object() || volume["ephemeral"].is_object();

@@ -1,6 +1,14 @@
 ### What a forecast does not simulate. The variants are the ids in core/src/controllers/limits.
 
 limit_headline = Not simulated
+limit_finalizers = A controller runs a cleanup for { $finalizers } that is not simulated.
+limit_bound_policy = The policy { $policy } ({ $binding })
+limit_admission_risk = { $operation ->
+    [DELETE] { $control } may refuse the DELETE of { $objects }. A refused object stays, and a Namespace or an owner that waits for it stays Terminating.
+    [UPDATE] { $control } may refuse an UPDATE of { $objects }, such as the removal of a finalizer or an owner reference. The deletion then stays stuck.
+    [CREATE] { $control } may refuse the CREATE of new pods for { $objects }.
+   *[PARAMETER] { $control } loses its parameter { $objects }, so it refuses every request that it matches, or stops checking them.
+    }
 limit_name = { $limit ->
     [admission-webhook] admission webhooks
     [webhook-backend] the loss of a webhook's backend
@@ -25,6 +33,21 @@ limit_name = { $limit ->
     [load-balancer] cloud load balancers
     [volume-snapshot] volume snapshots
     [storage-driver] CSI driver settings
+    [aggregated-api] the loss of an aggregated API
+    [unready-replacement] running with fewer pods
+    [admission-control] the removal of admission controls
+    [traffic] network traffic
+    [workload-policy] autoscaling and disruption rules
+    [cluster-configuration] cluster configuration
+    [unclassified-kind] unknown kinds
+    [custom-resource] operators
+    [unknown-finalizer] unknown finalizers
+    [custom-reference] references in custom resources
+    [unseen-users] users that the input does not show
+    [unseen-dependents] objects that the input may lack
+    [incomplete-input] input that could not be read
+    [unfinished-simulation] the rest of the run
+    [controllers-off] controllers that are switched off
    *[permissions] permissions
 }
 # Follows a list of objects.
@@ -32,12 +55,12 @@ limit_effect = { $limit ->
     [admission-webhook] A webhook may refuse a deletion, the removal of a finalizer or a new pod.
     [webhook-backend] A webhook loses its Service or its last ready pod, so the requests that need it fail. Delete or change the webhook first.
     [admission-policy] The bound policy may refuse a deletion or a new pod.
-    [resource-quota] The quota is used up or newer than the deleted pods, so it may delay or refuse their replacements.
+    [resource-quota] The quota is used up, is newer than the deleted pods or requires requests, so it may delay or refuse their replacements.
     [limit-range] The range is newer than the deleted pods, so it may refuse their replacements.
-    [pod-security] The pod template appears to violate the level that its namespace enforces, so new pods may be refused.
+    [pod-security] Whether new pods meet the level that the namespace enforces depends on its version or on a mutating webhook, so they may be refused.
     [system-priority-class] A real API server refuses to delete a system PriorityClass.
-    [node-capacity] Pods from a deleted Node request resources. Their replacements stay Pending if the other nodes have no room.
-    [pod-placement] Pod affinity, topology spread or a host port may keep the pods of a deleted Node off the other nodes.
+    [node-capacity] Pods from a deleted or cordoned Node request resources. If the other nodes have no room, their replacements stay Pending, or preempt pods of lower priority.
+    [pod-placement] Pod affinity, topology spread or a host port may keep the pods of a deleted or cordoned Node off the other nodes.
     [custom-scheduling] New pods wait for another scheduler, or for the removal of a scheduling gate.
     [device-claims] New pods may be unable to take over the devices of the deleted pods, and stay Pending if no other device is free.
     [job-deadline] The replacement pod starts over, so the Job may reach its deadline and fail.
@@ -50,7 +73,22 @@ limit_effect = { $limit ->
     [api-server-object] The API server creates its own objects again, some of them only when it restarts.
     [protection-finalizer] A built-in controller removes the finalizer once the object is unused. The forecast treats it as an operator's.
     [load-balancer] The cloud controller deletes the load balancer, which can release its address, and then removes the finalizer.
-    [volume-snapshot] With deletionPolicy Delete, the snapshot's data is destroyed.
+    [volume-snapshot] The input lacks the VolumeSnapshotContent. If its deletionPolicy is Delete, the snapshot's data is destroyed.
     [storage-driver] The driver's volumes fall back to the default attach and mount settings, so new pods may not start.
+    [aggregated-api] The API stops responding, so its clients fail.
+    [unready-replacement] A replacement pod does not become ready, and the remaining pods may not be enough.
+    [admission-control] The API server stops applying these rules and defaults, so it may admit or refuse other objects than before.
+    [traffic] Requests to pods that remain may fail, or may no longer be restricted. Their clients are not in the input.
+    [workload-policy] Pods that remain are no longer scaled, grouped or protected in this way.
+    [cluster-configuration] Components of the cluster read this, and what they do without it is not simulated.
+    [unclassified-kind] Nothing is known about the effects of deleting this kind.
+    [custom-resource] Operators do not run, and this one may delete data or other objects. If you know that it does not, pass the kind to --assume-harmless.
+    [unknown-finalizer] A controller runs a cleanup that is not simulated.
+    [custom-reference] A field appears to refer to a deleted object. Its operator may fail, or create the object again.
+    [unseen-users] The input has no pods or Deployments, or system components may read this through the API.
+    [unseen-dependents] More may be deleted than the input shows. Add all claims, CRDs and custom resources to it, or read the cluster with the kubectl plugin.
+    [incomplete-input] A part of the input was not read, so the deletion may affect more than is listed.
+    [unfinished-simulation] The simulation stopped before the cluster was at rest.
+    [controllers-off] Some controllers were not selected, so their reactions are missing.
    *[permissions] Users, workloads and controllers lose the permissions that this grants.
 }

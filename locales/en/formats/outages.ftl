@@ -2,8 +2,15 @@
 
 outage_title = What stops working
 outage_headline = Stops working
+outage_refused = { $check ->
+    [pod-security] The API server refuses new pods of { $objects }, because they violate the Pod Security level of their namespace.
+    [parameter] The API server refuses new pods of { $objects }, because an admission policy requires its parameter { $missing_object }.
+    [limit-range] The API server refuses new pods of { $objects }, because a quota requires the requests or limits that { $missing_object } supplied.
+   *[quota] The API server refuses new pods of { $objects }, because they lack the requests or limits that a quota requires.
+    }
 outage_workload_fails = { $reason ->
     [job-fails] { $object } fails, because the loss of its pod counts as a failure.
+    [no-backend] { $object } sends requests to a Service that is left without a ready pod.
    *[no-ready-pod] { $object } is left without a ready pod.
 }
 outage_missing_reference = { $objects } still { $count ->
@@ -18,6 +25,10 @@ outage_missing_reference = { $objects } still { $count ->
     [image-pull] New pods may fail to pull their images.
     [no-provisioning] Volumes of that class can no longer be provisioned or expanded.
     [no-dns] The pods lose their DNS names.
+    [pod-cannot-restart] The containers keep running, but may not start again.
+    [no-identity] The API server stops accepting the pod's token.
+    [no-backend] The requests for that Service fail.
+    [no-certificate] The hosts lose their certificate.
    *[pods-cannot-start] Running pods continue, but new pods cannot start.
 }
 

@@ -58,7 +58,8 @@ forecast_details =
     { $input }
 
     Exit code 1 means that a --fail-on condition is met under one of the simulated policies:
-      data-loss      a volume is destroyed, or a claim's data is at risk
+      unsafe         the verdict is not "no harm found"; use this in CI
+      data-loss      a volume or external data is destroyed, or a claim's data is at risk
       stuck          an object stays in Terminating, or waits for an operator's finalizer
       outage         a workload is left without a ready pod or refers to a deleted object, or a Job fails
       not-simulated  the headline lists something that can change the outcome but is not simulated
@@ -168,6 +169,7 @@ option_namespace = the namespace of targets and objects that have none
 option_all_namespaces = look for targets in all namespaces
 option_cascade = simulate only this cascading deletion policy
 option_fail_on = the conditions that set exit code 1
+option_assume_harmless = custom kinds whose deletion you know to be harmless
 option_diagnose_namespace = report only this namespace and what blocks its objects
 option_diagnose_all_namespaces = report all namespaces
 option_events = list the events that a lesson's steps can refer to

@@ -1,4 +1,12 @@
 limit_headline = 未模拟
+limit_finalizers = 某个控制器会为 { $finalizers } 执行未被模拟的清理工作。
+limit_bound_policy = 策略 { $policy }（{ $binding }）
+limit_admission_risk = { $operation ->
+    [DELETE] { $control } 可能拒绝对 { $objects } 的 DELETE 请求。被拒绝的对象会保留，等待它的命名空间或属主会一直处于 Terminating。
+    [UPDATE] { $control } 可能拒绝对 { $objects } 的 UPDATE 请求，例如移除终结器或属主引用。删除会因此卡住。
+    [CREATE] { $control } 可能拒绝为 { $objects } 创建新 Pod 的 CREATE 请求。
+   *[PARAMETER] { $control } 失去了它的参数 { $objects }，因此会拒绝所有与之匹配的请求，或者不再检查它们。
+    }
 limit_name = { $limit ->
     [admission-webhook] 准入 Webhook
     [webhook-backend] Webhook 失去后端
@@ -23,18 +31,33 @@ limit_name = { $limit ->
     [load-balancer] 云负载均衡器
     [volume-snapshot] 卷快照
     [storage-driver] CSI 驱动的设置
+    [aggregated-api] 聚合 API 的失效
+    [unready-replacement] 以更少的 Pod 运行
+    [admission-control] 准入控制的移除
+    [traffic] 网络流量
+    [workload-policy] 自动扩缩与干扰规则
+    [cluster-configuration] 集群配置
+    [unclassified-kind] 未知的类别
+    [custom-resource] Operator
+    [unknown-finalizer] 未知的终结器
+    [custom-reference] 自定义资源中的引用
+    [unseen-users] 输入中看不到的使用者
+    [unseen-dependents] 输入中可能缺少的对象
+    [incomplete-input] 无法读取的输入
+    [unfinished-simulation] 剩余的模拟过程
+    [controllers-off] 被关闭的控制器
    *[permissions] 权限
 }
 limit_effect = { $limit ->
     [admission-webhook] Webhook 可能拒绝删除、finalizer 的移除或新建的 Pod。
     [webhook-backend] Webhook 将失去其 Service 或最后一个就绪的 Pod，需要它的请求都会失败。请先删除或修改该 Webhook。
     [admission-policy] 所绑定的策略可能拒绝删除或新建的 Pod。
-    [resource-quota] 配额已用尽，或晚于被删除的 Pod 创建，因此可能延迟或拒绝替代 Pod。
+    [resource-quota] 配额已用完、比被删除的 Pod 更新，或要求设置资源请求，因此可能延迟或拒绝替换的 Pod。
     [limit-range] 该限制范围晚于被删除的 Pod 创建，因此可能拒绝替代 Pod。
-    [pod-security] Pod 模板似乎不符合命名空间强制执行的级别，因此新建的 Pod 可能被拒绝。
+    [pod-security] 新的 Pod 是否符合命名空间强制的级别，取决于该级别的版本或变更性 Webhook，因此它们可能被拒绝。
     [system-priority-class] 真实的 API 服务器会拒绝删除系统 PriorityClass。
-    [node-capacity] 被删除节点上的 Pod 请求了资源。若其他节点没有余量，替代 Pod 将保持 Pending。
-    [pod-placement] Pod 亲和性、拓扑分布约束或主机端口可能使被删除节点上的 Pod 无法调度到其他节点。
+    [node-capacity] 来自被删除或被封锁节点的 Pod 请求了资源。如果其他节点没有空间，替换的 Pod 会保持 Pending，或者抢占优先级更低的 Pod。
+    [pod-placement] Pod 亲和性、拓扑分布或主机端口可能使被删除或被封锁节点上的 Pod 无法调度到其他节点。
     [custom-scheduling] 新建的 Pod 要等待其他调度器，或等待调度门控被移除。
     [device-claims] 新建的 Pod 可能无法接管被删除 Pod 的设备；若没有其他空闲设备，将保持 Pending。
     [job-deadline] 替代 Pod 会从头运行，因此 Job 可能超过期限而失败。
@@ -47,7 +70,22 @@ limit_effect = { $limit ->
     [api-server-object] API 服务器会重建其自有对象，其中一些仅在重启时重建。
     [protection-finalizer] 对象不再被使用后，内置控制器会移除该 finalizer。预测将其视为 Operator 的 finalizer。
     [load-balancer] 云控制器会删除负载均衡器（其地址可能随之释放），然后移除 finalizer。
-    [volume-snapshot] 若 deletionPolicy 为 Delete，快照的数据会被销毁。
+    [volume-snapshot] 输入中缺少 VolumeSnapshotContent。如果它的 deletionPolicy 是 Delete，快照的数据会被销毁。
     [storage-driver] 该驱动的卷将改用默认的挂接和挂载设置，因此新建的 Pod 可能无法启动。
+    [aggregated-api] 该 API 将不再响应，其客户端会因此失败。
+    [unready-replacement] 替换的 Pod 不会就绪，剩余的 Pod 可能不够用。
+    [admission-control] API 服务器将不再应用这些规则和默认值，因此接受或拒绝的对象可能与以前不同。
+    [traffic] 发往剩余 Pod 的请求可能失败，或者不再受到限制。输入中看不到这些请求的客户端。
+    [workload-policy] 剩余的 Pod 将不再按这种方式扩缩、分组或受到保护。
+    [cluster-configuration] 集群的组件会读取它，而缺少它时这些组件的行为没有被模拟。
+    [unclassified-kind] 删除这种类别的对象会有什么影响是未知的。
+    [custom-resource] Operator 不会运行，而这个 Operator 可能会删除数据或其他对象。如果你确定它不会，请把该类别传给 --assume-harmless。
+    [unknown-finalizer] 某个控制器会执行未被模拟的清理工作。
+    [custom-reference] 某个字段似乎引用了被删除的对象。它的 Operator 可能失败，也可能重新创建该对象。
+    [unseen-users] 输入中没有 Pod 或 Deployment，或者系统组件可能通过 API 读取它。
+    [unseen-dependents] 被删除的对象可能比输入中显示的更多。请把所有 PVC、CRD 和自定义资源加入输入，或使用 kubectl 插件读取集群。
+    [incomplete-input] 有一部分输入没有被读取，因此删除影响的对象可能比列出的更多。
+    [unfinished-simulation] 模拟在集群稳定下来之前就停止了。
+    [controllers-off] 有些控制器没有被选中，因此结果中缺少它们的反应。
    *[permissions] 用户、工作负载和控制器将失去由此授予的权限。
 }

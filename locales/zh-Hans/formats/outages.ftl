@@ -1,7 +1,14 @@
 outage_title = 哪些会停止工作
 outage_headline = 停止工作
+outage_refused = { $check ->
+    [pod-security] API 服务器会拒绝 { $objects } 的新 Pod，因为它们违反了所在命名空间的 Pod 安全级别。
+    [parameter] API 服务器会拒绝 { $objects } 的新 Pod，因为某个准入策略需要它的参数 { $missing_object }。
+    [limit-range] API 服务器会拒绝 { $objects } 的新 Pod，因为配额要求设置资源请求或限制，而它们原本由 { $missing_object } 提供。
+   *[quota] API 服务器会拒绝 { $objects } 的新 Pod，因为它们缺少配额要求的资源请求或限制。
+    }
 outage_workload_fails = { $reason ->
     [job-fails] { $object } 将失败，因为失去 Pod 会被计为一次失败。
+    [no-backend] { $object } 把请求发往的 Service 不再有就绪的 Pod。
    *[no-ready-pod] { $object } 将没有任何就绪的 Pod。
 }
 outage_missing_reference = { $objects } 仍引用 { $missing_object }，{ $is_deleted ->
@@ -13,6 +20,10 @@ outage_missing_reference = { $objects } 仍引用 { $missing_object }，{ $is_de
     [image-pull] 新建的 Pod 可能无法拉取镜像。
     [no-provisioning] 该类的卷将无法再制备或扩容。
     [no-dns] 这些 Pod 将失去 DNS 名称。
+    [pod-cannot-restart] 容器会继续运行，但可能无法再次启动。
+    [no-identity] API 服务器将不再接受该 Pod 的令牌。
+    [no-backend] 发往该 Service 的请求会失败。
+    [no-certificate] 这些主机名会失去证书。
    *[pods-cannot-start] 运行中的 Pod 不受影响，但新建的 Pod 无法启动。
 }
 

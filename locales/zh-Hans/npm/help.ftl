@@ -56,7 +56,8 @@ forecast_details =
     { $input }
 
     退出码 1 表示在某个模拟的策略下满足了 --fail-on 条件：
-      data-loss      有卷被销毁，或 PVC 的数据可能丢失
+      unsafe         结论不是“未发现危害”；在 CI 中请使用此条件
+      data-loss      有卷或外部数据被销毁，或某个 PVC 的数据面临风险
       stuck          有对象卡在 Terminating 状态，或在等待 Operator 移除 Finalizer
       outage         有工作负载失去全部就绪 Pod 或仍引用被删除的对象，或有 Job 失败
       not-simulated  摘要列出了可能改变结果但未模拟的内容
@@ -164,6 +165,7 @@ option_namespace = 未指定命名空间的删除目标和对象所用的命名�
 option_all_namespaces = 在所有命名空间中查找目标
 option_cascade = 只模拟这一种级联删除策略
 option_fail_on = 使退出码为 1 的条件
+option_assume_harmless = 你确定删除后无害的自定义类别
 option_diagnose_namespace = 只报告此命名空间及阻塞其中对象的原因
 option_diagnose_all_namespaces = 报告所有命名空间
 option_events = 列出课程步骤可以引用的事件

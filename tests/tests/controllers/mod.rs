@@ -15,6 +15,7 @@ mod report;
 mod scale;
 mod scenarios;
 mod storage;
+mod verdicts;
 
 use crate::support::{json_list, read_data};
 use kubeloupe_core::analyse::Cascade;

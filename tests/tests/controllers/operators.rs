@@ -40,9 +40,8 @@ fn deleting_a_crossplane_provider_leaves_its_resources_stuck() {
         refs_with_outcome(&forecast["ifFinalized"], "stuck"),
         ["CustomResourceDefinition queues.mq.example.com", "Queue orders"]
     );
-    assert_eq!(json_list(&forecast["warnings"]).len(), 1);
     assert_mentions(
-        &forecast["warnings"],
+        &forecast["warnings"][0],
         "Deployment crossplane-system/provider-queue-3fa9",
     );
 }

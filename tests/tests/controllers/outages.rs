@@ -323,7 +323,7 @@ fn values_of_environment_variables_are_discarded_when_a_dump_is_loaded() {
     let mut stored_fields = dump
         .objects()
         .filter_map(|object| dump.cluster().names.fields(object.meta.uid));
-    let containers = r#""containers":[{"env":[{"valueFrom":{"secretKeyRef":{"name":"keys"}}}]}]"#;
+    let containers = r#""env":[{"valueFrom":{"secretKeyRef":{"name":"keys"}}}]"#;
     assert!(stored_fields.any(|fields| fields.contains(containers)));
     assert!(
         !dump

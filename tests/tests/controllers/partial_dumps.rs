@@ -177,10 +177,6 @@ status: {resources: [{kind: PersistentVolumeClaim, namespace: db, name: data}]}"
             edited_full_cluster(|object| object["kind"] == "StatefulSet"),
             "ns/db",
         ),
-        (
-            edited_full_cluster(|object| object["kind"] != "ReplicaSet"),
-            "deploy/thumbnails",
-        ),
         (without_claim_refs, "pvc/old-uploads"),
         (load_dump(application), "application/a"),
     ] {

@@ -199,6 +199,7 @@ fn case_for_declared_field(group_kind: (&str, &'static str), keys: &[&str]) -> O
         ],
         [Value::Null, json!([{ "key": "a", "name": "a" }])],
         [Value::Null, json!(["a"])],
+        [Value::Null, json!("1")],
     ];
     // The loader keeps a volume's `name` only if the volume has another field that controllers read, so add one.
     let with_volume_source = |body: Value| match keys {

@@ -29,6 +29,8 @@ export interface ForecastQuestion extends LongCall {
   readonly namespace?: string | undefined;
   /** The cascading deletion policy. If unset, all policies are forecast. */
   readonly cascade?: Cascade | undefined;
+  /** Custom kinds, as `KIND[.GROUP]`, whose deletion is known to be harmless. The report lists their objects. */
+  readonly assumeHarmless?: readonly string[] | undefined;
 }
 
 /** The deletion of the objects in manifests. */
@@ -135,6 +137,10 @@ export class Dump {
     const { host, engine } = this.#parts;
     const handle = await (manifests.length === 0 ? select(engine) : withEngine(host, manifests.some(isYaml), select));
     try {
+      const kind = this.#with(() => handle.assumeHarmless([question.assumeHarmless ?? []].flat()));
+      if (kind !== undefined) {
+        throw new OptionError(messages.api_harmless_built_in(this.#parts.options.lang ?? "en", { kind }), "option");
+      }
       await this.#run(handle, question);
       return this.#with(() => read(handle));
     } finally {

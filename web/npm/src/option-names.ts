@@ -44,6 +44,7 @@ export const FORECAST: OptionNames<ForecastQuestion & TextForm> = {
   manifests: true,
   helmUninstall: true,
   ignoreNotFound: true,
+  assumeHarmless: true,
   namespace: true,
   cascade: true,
   format: true,

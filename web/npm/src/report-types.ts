@@ -282,10 +282,10 @@ export interface ForecastLimit {
 
 /** An object that still exists after the deletion, but no longer works. */
 export interface ForecastOutage {
-  /** The workload, or the claim that refers to a StorageClass. */
+  /** The workload, a pod without one, a route, or the claim that refers to a StorageClass. */
   readonly ref: string,
   /** What fails. */
-  readonly reason: "no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns",
+  readonly reason: "no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns" | "pod-cannot-restart" | "no-identity" | "no-backend" | "no-certificate",
   /** The missing object that the workload or claim still refers to. */
   readonly missing?: string,
 }
@@ -313,10 +313,18 @@ export interface ForecastReport extends Provenance {
 
 /** The totals at the top of a forecast. */
 export interface ForecastSummary {
+  /** Whether the deletion does harm. */
+  readonly verdict: ForecastVerdict,
   /** The further effects once operators remove their finalizers. */
   readonly ifFinalized: ForecastTotals,
   /** Claims whose data may be lost later, or whose volume the dump does not show. */
   readonly claimsAtRisk: ReadonlyArray<string>,
+  /** The destroyed volumes that are generic ephemeral volumes. They do not count as data loss. */
+  readonly ephemeralVolumes?: ReadonlyArray<string>,
+  /** The snapshots and custom resources whose data outside the cluster is destroyed. */
+  readonly externalDataDestroyed?: ReadonlyArray<string>,
+  /** The objects whose deletion is assumed to be harmless because of their kind. */
+  readonly assumedHarmless?: ReadonlyArray<string>,
   /** The new pods that do not become ready. */
   readonly notReady?: ReadonlyArray<string>,
   /** What stops working. */
@@ -355,6 +363,9 @@ export interface ForecastTotals {
   /** The number of objects that stay terminating. */
   readonly stuck: number,
 }
+
+/** Whether a deletion does harm. */
+export type ForecastVerdict = "harmful" | "cannot-tell" | "no-harm-found";
 
 /** The size of the garbage collector's graph. */
 export interface GraphMetrics {

@@ -31,7 +31,7 @@ pub fn OpenSheet() -> Html {
     html! {
         <SheetFrame title={tr!(lang, open_title)}>
             <p>{tr!(lang, open_lead)}</p>
-            <pre>{"kubectl get all,cm,secret,pvc -A -o json > dump.json"}</pre>
+            <pre>{format!("{} > dump.json", kubeloupe_formats::forecast::dump_command())}</pre>
             <p class="sheet-row">
                 <label class="file primary">{tr!(lang, open_file)}<input type="file" multiple=true accept={FILE_TYPES} onchange={&on_files} /></label>
                 <label class="file ghost">{tr!(lang, open_folder)}<input type="file" webkitdirectory=true onchange={on_files} /></label>

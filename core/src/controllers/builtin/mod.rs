@@ -19,6 +19,7 @@ mod printed_fields;
 pub(crate) mod references;
 mod replication_controller;
 pub(crate) mod resource_claims;
+pub(crate) mod routes;
 pub(crate) mod startup;
 pub(crate) mod stateful_set;
 mod volume_matching;
@@ -74,9 +75,12 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
         .chain(diagnosis_fields::READS)
         .chain(printed_fields::READS)
         .chain(references::READS)
+        .chain(routes::READS)
         .chain(startup::READS)
-        .chain(super::limits::READS);
-    reads.flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
+        .chain(super::limits::reads());
+    reads
+        .flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
+        .chain(references::pod_fields())
 }
 
 /// The annotations that controllers read.

@@ -164,7 +164,7 @@ pub(super) fn is_fully_known(cx: &ReconcileContext<'_>, owner: &Object, fields: 
             .is_some_and(|gaps| gaps.incomplete.contains(&owner.meta.uid))
 }
 
-pub(super) fn is_controlled_by(object: &Object, owner: &Object) -> bool {
+pub(crate) fn is_controlled_by(object: &Object, owner: &Object) -> bool {
     controller_of(object).is_some_and(|reference| reference.uid == owner.meta.uid)
 }
 

@@ -1,6 +1,6 @@
 //! The objects that a workload refers to by name, and what fails without them.
 
-use crate::controllers::reconcile::{ReconcileContext, kinds::*, values_at_path};
+use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
@@ -46,8 +46,8 @@ pub(crate) enum Purpose {
 /// name.
 type Reference = (GroupKind, Purpose, &'static str, &'static str);
 
-/// Declares the references in a pod spec, and the paths to read for them from a workload (`TEMPLATE_FIELDS`) and from a
-/// CronJob (`JOB_TEMPLATE_FIELDS`). Each row is a [`Reference`], and may end with the name of the field that marks the
+/// Declares the references in a pod spec, and the paths to read for them from a workload (`TEMPLATE_FIELDS`), a pod
+/// (`POD_FIELDS`) and a CronJob (`JOB_TEMPLATE_FIELDS`). Each row is a [`Reference`], and may end with the name of the field that marks the
 /// reference as optional.
 macro_rules! pod_references {
     ($($kind:expr, $purpose:ident, $path:literal, $name:literal $(, $optional:literal)?;)*) => {
@@ -55,6 +55,10 @@ macro_rules! pod_references {
         const TEMPLATE_FIELDS: &[&str] = &[$(
             concat!("spec.template.spec.", $path, $name),
             $(concat!("spec.template.spec.", $path, $optional),)?
+        )*];
+        const POD_FIELDS: &[&str] = &[$(
+            concat!("spec.", $path, $name),
+            $(concat!("spec.", $path, $optional),)?
         )*];
         const JOB_TEMPLATE_FIELDS: &[&str] = &[$(
             concat!("spec.jobTemplate.spec.template.spec.", $path, $name),
@@ -108,7 +112,25 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (REPLICATION_CONTROLLER, TEMPLATE_FIELDS),
     (JOB, TEMPLATE_FIELDS),
     (("batch", "CronJob"), JOB_TEMPLATE_FIELDS),
+    (SERVICE_ACCOUNT, &["imagePullSecrets.name"]),
 ];
+
+/// The fields that hold a pod's references. Projected ConfigMaps are left out: every pod has one in a volume with a
+/// unique name, so no two pods could share their fields.
+pub(super) fn pod_fields() -> impl Iterator<Item = (GroupKind, &'static str)> {
+    let paths = POD_FIELDS
+        .iter()
+        .filter(|path| !path.contains("sources.configMap"));
+    paths.map(|path| (POD, *path))
+}
+
+/// The pod template in the fields of a workload.
+pub(crate) fn pod_template(fields: &Value) -> Option<&Value> {
+    let spec = &fields["spec"];
+    spec.get("jobTemplate")
+        .map_or(spec, |job| &job["spec"])
+        .get("template")
+}
 
 /// Whether a workload can refer to an object of this kind.
 pub(crate) fn can_be_referenced(cx: &ReconcileContext<'_>, object: &Object) -> bool {
@@ -124,11 +146,7 @@ pub(crate) fn required_objects(
 ) -> Vec<(ObjectKey, Purpose)> {
     let fields = cx.fields(object);
     let spec = &fields["spec"];
-    let template = spec
-        .get("jobTemplate")
-        .map_or(spec, |job| &job["spec"])
-        .get("template");
-    let pod_spec = template.map_or(spec, |template| &template["spec"]);
+    let pod_spec = pod_template(&fields).map_or(spec, |template| &template["spec"]);
     let mut found = Vec::new();
     for (references, spec) in [(POD_REFERENCES, pod_spec), (SPEC_REFERENCES, spec)] {
         for &(kind, purpose, path, field_name) in references {
@@ -150,6 +168,26 @@ pub(crate) fn required_objects(
                 let key = name.and_then(|name| cx.key_named(kind, object.meta.namespace, name));
                 found.extend(key.map(|key| (key, purpose)));
             }
+        }
+    }
+    // Admission gives a pod without pull Secrets those of its ServiceAccount.
+    if purpose_filter.is_none()
+        && pod_template(&fields).is_some()
+        && pod_spec["imagePullSecrets"][0].is_null()
+    {
+        let (namespace, name) = (
+            object.meta.namespace,
+            pod_spec["serviceAccountName"].as_str().unwrap_or("default"),
+        );
+        let account = cx
+            .key_named(SERVICE_ACCOUNT, namespace, name)
+            .and_then(|key| cx.get(key));
+        let account = account.map(|account| cx.fields(account)).unwrap_or_default();
+        for name in values_at_path(&account, "imagePullSecrets.name") {
+            found.extend(
+                cx.key_named(SECRET, namespace, json_str(name))
+                    .map(|key| (key, Purpose::ImagePull)),
+            );
         }
     }
     found

@@ -1,11 +1,12 @@
 //! Checks for admission control that may reject a deletion or a replacement pod.
 
-use super::{Changes, DisruptedWorkload};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*, values_at_path};
+use super::{Changes, refusal};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::controllers::{placement, pods};
 use crate::hash::Quantity;
 use crate::model::Cluster;
-use crate::object::{KindId, Name, Object};
+use crate::object::{KindId, Name, Object, ObjectKey};
+use alloc::vec::Vec;
 use serde_json::Value;
 
 const GROUP: &str = "admissionregistration.k8s.io";
@@ -17,6 +18,22 @@ pub(super) const KINDS_WITH_BACKEND: &[GroupKind] = &[VALIDATING, MUTATING, CRD]
 pub(super) const POLICY: GroupKind = (GROUP, "ValidatingAdmissionPolicy");
 pub(super) const POLICY_BINDING: GroupKind = (GROUP, "ValidatingAdmissionPolicyBinding");
 pub(super) const QUOTA: GroupKind = ("", "ResourceQuota");
+pub(crate) const LIMIT_RANGE: GroupKind = ("", "LimitRange");
+
+/// A request of the deletion that a webhook or a policy may refuse.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct AdmissionRisk {
+    /// The webhook configuration or the policy's binding.
+    pub control: ObjectKey,
+    /// The policy's name, or empty for a webhook.
+    pub policy: Name,
+    /// `DELETE`, `UPDATE` or `CREATE`; or `PARAMETER`, if `object` is a deleted parameter of the policy.
+    pub operation: &'static str,
+    /// For `CREATE`, the workload whose pod is created.
+    pub object: ObjectKey,
+}
 
 /// Whether a rule of a webhook or an admission policy matches an operation on a kind.
 #[doc(hidden)]
@@ -24,7 +41,8 @@ pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: Kind
     let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
     let rule_includes = |field_name: &str, expected: &str| {
         let mut values = json_array(&rule[field_name]).iter();
-        values.any(|value| ["*", "*/*", expected].contains(&json_str(value)))
+        // `secrets/*` matches the resource as well as its subresources.
+        values.any(|value| ["*", expected].contains(&json_str(value).trim_end_matches("/*")))
     };
     let versions = kind.versions.iter();
     let mut versions = versions.filter_map(|version| names.text(version.api_version).rsplit('/').next());
@@ -41,37 +59,80 @@ pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: Kind
         && names.text(kind.group) != GROUP
 }
 
-/// Whether a webhook intercepts a deletion, is down when a finalizer must be removed, or may reject a new pod.
-pub(super) fn webhook_may_reject(
+/// The requests that a webhook may refuse: a deletion, the removal of a finalizer while it is down, or a new pod.
+pub(super) fn webhook_risks(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
     configuration: &Object,
-) -> bool {
+) -> Vec<AdmissionRisk> {
     let fields = cx.fields(configuration);
     let is_validating = cx.is_kind(configuration.kind, VALIDATING);
-    json_array(&fields["webhooks"]).iter().any(|webhook| {
-        let rules = &webhook["rules"];
-        let intercepts = |cx: &mut ReconcileContext<'_>, operation, object: &Object| {
-            any_rule_matches(cx, rules, operation, object) && selectors_match(cx, webhook, object)
-        };
-        // Match the webhook's rules first. Checking whether the webhook is down is slower, because it lists all pods in
-        // the namespace of the webhook's Service.
+    let mut risks = Vec::new();
+    for webhook in json_array(&fields["webhooks"]) {
+        // Whether the webhook is down takes a list of pods to find out, so it is checked last, and once.
         let mut cached_fails_closed = None;
-        // A webhook fails closed if it is down and its `failurePolicy` rejects the request in that case.
-        let mut fails_closed = |cx: &mut ReconcileContext<'_>| {
-            *cached_fails_closed
-                .get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_webhook_down(cx, webhook))
-        };
-        changes.deleted.iter().any(|object| {
-            intercepts(cx, "DELETE", object)
-                || !object.meta.finalizers.is_empty() && intercepts(cx, "UPDATE", object) && fails_closed(cx)
-        }) || changes.disrupted_workloads.values().any(|workload| {
-            workload
-                .replacement
-                .is_some_and(|pod| intercepts(cx, "CREATE", pod))
-                && (is_validating && workload.has_pod_older_than(configuration) || fails_closed(cx))
+        for (operation, object, key, is_new) in requests(changes, configuration) {
+            if any_rule_matches(cx, &webhook["rules"], operation, object)
+                && selectors_match(cx, webhook, object)
+                && (operation == "DELETE"
+                    || is_validating && is_new
+                    || *cached_fails_closed.get_or_insert_with(|| {
+                        webhook["failurePolicy"] != "Ignore" && is_webhook_down(cx, webhook)
+                    }))
+            {
+                risks.push(AdmissionRisk {
+                    control: configuration.key(),
+                    policy: Name::EMPTY,
+                    operation,
+                    object: key,
+                });
+            }
+        }
+    }
+    risks
+}
+
+/// The operation and object of each request that the deletion causes, the key by which to report it, and whether it
+/// creates a pod whose predecessor `control` has never checked.
+fn requests<'c>(
+    changes: &'c Changes<'_>,
+    control: &'c Object,
+) -> impl Iterator<Item = (&'static str, &'c Object, ObjectKey, bool)> {
+    let deletions = changes.deleted.iter().map(|object| ("DELETE", *object));
+    let finalized = changes
+        .deleted
+        .iter()
+        .filter(|object| !object.meta.finalizers.is_empty());
+    let updates = finalized
+        .chain(&changes.changed)
+        .map(|object| ("UPDATE", *object));
+    let creations = changes.disrupted_workloads.values().filter_map(|workload| {
+        Some((
+            "CREATE",
+            workload.replacement?,
+            workload.object.key(),
+            workload.has_pod_older_than(control),
+        ))
+    });
+    let changes = deletions
+        .chain(updates)
+        .map(|(operation, object)| (operation, object, object.key(), false));
+    changes.chain(creations)
+}
+
+/// Whether a webhook or a policy can change the pod before it is validated.
+pub(super) fn may_be_mutated(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    cx.list((GROUP, "MutatingAdmissionPolicyBinding"), None)
+        .next()
+        .is_some()
+        || cx.list(MUTATING, None).any(|configuration| {
+            json_array(&cx.fields(configuration)["webhooks"])
+                .iter()
+                .any(|webhook| {
+                    any_rule_matches(cx, &webhook["rules"], "CREATE", pod)
+                        && selectors_match(cx, webhook, pod)
+                })
         })
-    })
 }
 
 /// Whether the deletion removes the Service, or the last ready pod, of an admission or conversion webhook.
@@ -100,45 +161,106 @@ pub(super) fn loses_backend(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>
     })
 }
 
-/// Whether a ValidatingAdmissionPolicyBinding with the `Deny` action matches a deletion, or matches a replacement pod
-/// and is newer than the deleted pod.
-pub(super) fn policy_may_reject(
+/// The requests that a binding with the `Deny` action matches, and the binding's deleted parameters. A new pod counts
+/// only if the binding is newer than the pod that it replaces.
+pub(super) fn policy_risks(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
     binding: &Object,
-) -> bool {
+) -> Vec<AdmissionRisk> {
     let spec = &cx.fields(binding)["spec"];
-    let policy = cx.key_named(POLICY, Name::EMPTY, json_str(&spec["policyName"]));
-    let denies = json_array(&spec["validationActions"])
+    // A snapshot without any policy may just omit this one.
+    if policy_of(cx, binding).is_none() && cx.knows_kind(POLICY) {
+        return Vec::new();
+    }
+    let (control, policy) = (binding.key(), cx.intern(json_str(&spec["policyName"])));
+    let risk = |operation, object| AdmissionRisk {
+        control,
+        policy,
+        operation,
+        object,
+    };
+    let mut risks = Vec::new();
+    if json_array(&spec["validationActions"])
         .iter()
-        .any(|action| action == "Deny");
-    let Some(policy) = policy.and_then(|key| cx.get(key)).filter(|_| denies) else {
-        return false;
-    };
-    let (constraints, match_resources) = (
-        &cx.fields(policy)["spec"]["matchConstraints"],
-        &spec["matchResources"],
-    );
-    let mut matches = |operation, object: &Object| {
-        [constraints, match_resources].iter().all(|matcher| {
-            let rules = &matcher["resourceRules"];
-            (json_array(rules).is_empty() || any_rule_matches(cx, rules, operation, object))
-                && !any_rule_matches(cx, &matcher["excludeResourceRules"], operation, object)
-                && selectors_match(cx, matcher, object)
-        })
-    };
-    changes.deleted.iter().any(|object| matches("DELETE", object))
-        || changes.disrupted_workloads.values().any(|workload| {
-            workload.has_pod_older_than(binding)
-                && workload.replacement.is_some_and(|pod| matches("CREATE", pod))
-        })
+        .any(|action| action == "Deny")
+    {
+        let candidates =
+            requests(changes, binding).filter(|&(operation, .., is_new)| operation != "CREATE" || is_new);
+        let matching =
+            candidates.filter(|(operation, object, ..)| binding_matches(cx, binding, operation, object));
+        risks.extend(matching.map(|(operation, _, key, _)| risk(operation, key)));
+    }
+    if spec["paramRef"].is_object() {
+        let namespaces = crate::Set::from_iter(
+            changes
+                .permanently_deleted
+                .iter()
+                .map(|object| object.meta.namespace),
+        );
+        let parameters = crate::Set::from_iter(
+            namespaces
+                .iter()
+                .flat_map(|&name| refusal::parameters(cx, binding, name)),
+        );
+        let is_unknown = policy_of(cx, binding).is_none();
+        let deleted = changes.permanently_deleted.iter().filter(|object| {
+            parameters.contains(&object.key())
+                || is_unknown && spec["paramRef"]["name"] == cx.text(object.meta.name)
+        });
+        risks.extend(deleted.map(|object| risk("PARAMETER", object.key())));
+    }
+    risks
 }
 
-/// Whether a quota on pods or claims is used up, or was created after a pod that is now replaced.
+pub(super) fn policy_of<'a>(cx: &mut ReconcileContext<'a>, binding: &Object) -> Option<&'a Object> {
+    let fields = cx.fields(binding);
+    let key = cx.key_named(POLICY, Name::EMPTY, json_str(&fields["spec"]["policyName"]))?;
+    cx.get(key)
+}
+
+/// Whether a request matches both a binding and its policy. A policy that is not in the snapshot matches everything.
+pub(super) fn binding_matches(
+    cx: &mut ReconcileContext<'_>,
+    binding: &Object,
+    operation: &str,
+    object: &Object,
+) -> bool {
+    let policy = policy_of(cx, binding)
+        .map(|policy| cx.fields(policy))
+        .unwrap_or_default();
+    let fields = cx.fields(binding);
+    [
+        &policy["spec"]["matchConstraints"],
+        &fields["spec"]["matchResources"],
+    ]
+    .iter()
+    .all(|matcher| {
+        let rules = &matcher["resourceRules"];
+        (json_array(rules).is_empty() || any_rule_matches(cx, rules, operation, object))
+            && !any_rule_matches(cx, &matcher["excludeResourceRules"], operation, object)
+            && selectors_match(cx, matcher, object)
+    })
+}
+
+/// Whether a quota on pods or claims is used up, was created after a pod that is now replaced, or requires requests
+/// that a new pod may lack.
 pub(super) fn quota_may_reject(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, quota: &Object) -> bool {
     changes
         .workloads_replacing_pods(quota.meta.namespace)
         .any(|workload| {
+            let is_held = |pod: &Object| {
+                Some(
+                    cx.snapshot_gaps?
+                        .held_pod_counts
+                        .contains_key(&crate::workloads::controller_of(pod)?.uid),
+                )
+            };
+            if is_held(workload.oldest_pod) == Some(true)
+                || refusal::quota_without_resources(cx, workload.object) == Some(quota.key())
+            {
+                return true;
+            }
             let status = &cx.fields(quota)["status"];
             let quantity = |value: &Value| Quantity::parse(json_str(value)).ok();
             let mut limits = status["hard"].as_object().into_iter().flatten();
@@ -157,30 +279,6 @@ pub(super) fn quota_may_reject(cx: &mut ReconcileContext<'_>, changes: &Changes<
                         || amounts.is_some_and(|(used, hard)| !used.is_zero() && used.compare(&hard).is_ge()))
             })
         })
-}
-
-/// Whether the workload's template shows a common violation of the Pod Security Standard that its namespace enforces.
-/// Such a workload can have running pods, if they were created before the namespace's `enforce` label was set.
-pub(super) fn may_violate_pod_security(
-    cx: &mut ReconcileContext<'_>,
-    workload: &DisruptedWorkload<'_>,
-) -> bool {
-    let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
-    let is_set = |path| values_at_path(spec, path).into_iter().any(|value| value != false);
-    let privileged_fields = [
-        "hostIPC",
-        "hostNetwork",
-        "hostPID",
-        "volumes.hostPath",
-        "containers.ports.hostPort",
-        "containers.securityContext.privileged",
-    ];
-    let namespace = namespace_of(cx, workload.object);
-    match namespace.and_then(|namespace| cx.label(namespace, "pod-security.kubernetes.io/enforce")) {
-        Some("restricted") if !is_set("securityContext.runAsNonRoot") => true,
-        Some("restricted" | "baseline") => privileged_fields.into_iter().any(is_set),
-        _ => false,
-    }
 }
 
 fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, object: &Object) -> bool {
@@ -207,7 +305,7 @@ fn selectors_match(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Obje
 }
 
 /// The Namespace that contains `object`, or `object` itself if it is a Namespace.
-fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
+pub(super) fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
     let name = if cx.is_kind(object.kind, NAMESPACE) {
         object.meta.name
     } else {

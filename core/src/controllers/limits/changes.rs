@@ -16,6 +16,12 @@ pub(crate) struct Changes<'a> {
     pub(crate) deleted: Vec<&'a Object>,
     /// The objects in `deleted` that are not re-created under the same name.
     pub(crate) permanently_deleted: Vec<&'a Object>,
+    /// The initial state of each object that remains, but is changed or orphaned.
+    pub(crate) changed: Vec<&'a Object>,
+    /// The deleted objects whose dependents the snapshot may lack.
+    pub(crate) with_unseen_dependents: Vec<ObjectKey>,
+    /// The APIServices that lose their backend.
+    pub(crate) broken_apis: Vec<ObjectKey>,
     /// The workloads that remain, although one of their pods is deleted.
     pub(crate) disrupted_workloads: Map<ObjectKey, DisruptedWorkload<'a>>,
 }
@@ -25,8 +31,8 @@ pub(crate) struct DisruptedWorkload<'a> {
     pub(crate) object: &'a Object,
     /// The oldest of the deleted pods.
     pub(crate) oldest_pod: &'a Object,
-    /// One of the deleted pods whose Node was removed too.
-    pub(crate) pod_on_removed_node: Option<&'a Object>,
+    /// One of the deleted pods whose Node is removed or cordoned, so that its replacement needs another.
+    pub(crate) displaced_pod: Option<&'a Object>,
     /// One of the new pods.
     pub(crate) replacement: Option<&'a Object>,
     pub(crate) loses_ready_pod: bool,
@@ -87,7 +93,7 @@ impl<'a> Changes<'a> {
         let workload = self.disrupted_workloads.entry(key).or_insert(DisruptedWorkload {
             object,
             oldest_pod: pod,
-            pod_on_removed_node: None,
+            displaced_pod: None,
             replacement: None,
             loses_ready_pod: false,
             is_incomplete: !object.meta.is_deleting()
@@ -98,8 +104,12 @@ impl<'a> Changes<'a> {
             workload.oldest_pod = pod;
         }
         workload.loses_ready_pod |= pods::is_healthy(pod);
-        cx.known_absent_since(cx.key(NODE, Name::EMPTY, pods::node_name(pod))?)?;
-        workload.pod_on_removed_node = Some(pod);
+        let node = cx.key(NODE, Name::EMPTY, pods::node_name(pod))?;
+        let is_cordoned =
+            matches!(cx.get(node).map(|node| &node.facts), Some(Facts::Node(facts)) if facts.unschedulable);
+        if is_cordoned || cx.known_absent_since(node).is_some() {
+            workload.displaced_pod = Some(pod);
+        }
         Some(())
     }
 }

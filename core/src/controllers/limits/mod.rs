@@ -1,15 +1,23 @@
 //! The *limits* of the simulation: behaviours that can change the outcome of a deletion but are not simulated.
 //!
 //! Each limit has a check, which finds the objects that make the limit relevant to a given deletion. A check requires
-//! evidence in the snapshot, so that an ordinary deletion reports nothing. `docs/forecast.md` lists the limits, and
+//! evidence in the snapshot, so that an ordinary deletion reports nothing. The last limits cover every object whose
+//! kind or finalizer is not known to be modelled or harmless. `docs/forecast.md` lists the limits, and
 //! their messages are in `locales/*/formats/limits.ftl`.
 
 mod admission;
 mod changes;
+mod kinds;
+mod pod_security;
 mod recreation;
+mod refusal;
 
-pub use admission::rule_matches;
+pub(crate) use admission::LIMIT_RANGE;
+pub use admission::{AdmissionRisk, rule_matches};
 pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
+pub(crate) use kinds::destroys_snapshot;
+pub use kinds::{KindEffect, built_in_effect};
+pub(crate) use refusal::{Refusal, refusal};
 
 use super::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
 use crate::object::{Object, ObjectKey};
@@ -46,6 +54,13 @@ enum Check {
         &'static [GroupKind],
         fn(&mut ReconcileContext<'_>, &Changes<'_>, &Object) -> bool,
     ),
+    /// Finds the requests that each remaining object of these kinds may refuse.
+    Admission(
+        &'static [GroupKind],
+        fn(&mut ReconcileContext<'_>, &Changes<'_>, &Object) -> Vec<AdmissionRisk>,
+    ),
+    /// Tests whether each deleted object has this effect, or is of a built-in kind that is not classified.
+    Effect(Option<KindEffect>),
     /// Returns the affected objects.
     Search(fn(&mut ReconcileContext<'_>, &Changes<'_>) -> Vec<ObjectKey>),
 }
@@ -71,7 +86,7 @@ pub static LIMITS: &[Limit] = &[
         "admission-webhook",
         "ValidatingWebhookConfiguration, MutatingWebhookConfiguration",
         "k8s.io/apiserver/pkg/admission/plugin/webhook",
-        Check::RemainingObjects(admission::WEBHOOK_KINDS, admission::webhook_may_reject),
+        Check::Admission(admission::WEBHOOK_KINDS, admission::webhook_risks),
     ),
     limit(
         "webhook-backend",
@@ -81,9 +96,9 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "admission-policy",
-        "ValidatingAdmissionPolicyBinding",
+        "ValidatingAdmissionPolicy and its bindings",
         "k8s.io/apiserver/pkg/admission/plugin/policy",
-        Check::RemainingObjects(&[admission::POLICY_BINDING], admission::policy_may_reject),
+        Check::Admission(&[admission::POLICY_BINDING], admission::policy_risks),
     ),
     limit(
         "resource-quota",
@@ -95,7 +110,7 @@ pub static LIMITS: &[Limit] = &[
         "limit-range",
         "LimitRange",
         "plugin/pkg/admission/limitranger",
-        Check::RemainingObjects(&[("", "LimitRange")], |_, changes, limit_range| {
+        Check::RemainingObjects(&[LIMIT_RANGE], |_, changes, limit_range| {
             changes
                 .workloads_replacing_pods(limit_range.meta.namespace)
                 .any(|workload| workload.has_pod_older_than(limit_range))
@@ -105,7 +120,7 @@ pub static LIMITS: &[Limit] = &[
         "pod-security",
         "The Namespace label `pod-security.kubernetes.io/enforce`",
         "k8s.io/pod-security-admission",
-        Check::WorkloadsWithNewPod(admission::may_violate_pod_security),
+        Check::WorkloadsWithNewPod(|cx, workload| refusal::may_violate_pod_security(cx, workload.object)),
     ),
     limit(
         "system-priority-class",
@@ -121,7 +136,7 @@ pub static LIMITS: &[Limit] = &[
         "A pod's `status.qosClass`",
         "pkg/scheduler/framework/plugins/noderesources",
         Check::WorkloadsWithNewPod(|cx, workload| {
-            let pod_fields = workload.pod_on_removed_node.map(|pod| cx.initial_fields(pod));
+            let pod_fields = workload.displaced_pod.map(|pod| cx.initial_fields(pod));
             pod_fields.is_some_and(|fields| {
                 matches!(
                     json_str(&fields["status"]["qosClass"]),
@@ -143,7 +158,7 @@ pub static LIMITS: &[Limit] = &[
             ];
             let mut spread_actions =
                 values_at_path(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
-            workload.pod_on_removed_node.is_some()
+            workload.displaced_pod.is_some()
                 && (paths.iter().any(|path| !values_at_path(spec, path).is_empty())
                     || spread_actions.any(|action| action == "DoNotSchedule"))
         }),
@@ -164,7 +179,7 @@ pub static LIMITS: &[Limit] = &[
         "pkg/scheduler/framework/plugins/dynamicresources",
         Check::WorkloadsWithNewPod(|cx, workload| {
             let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
-            let deleted_pod = workload.pod_on_removed_node.unwrap_or(workload.oldest_pod);
+            let deleted_pod = workload.displaced_pod.unwrap_or(workload.oldest_pod);
             super::resource_claims::may_lack_device(cx, spec, deleted_pod)
         }),
     ),
@@ -265,10 +280,7 @@ pub static LIMITS: &[Limit] = &[
         "VolumeSnapshot, VolumeSnapshotContent",
         "kubernetes-csi/external-snapshotter",
         Check::DeletedObjects(|cx, object| {
-            let kinds = ["VolumeSnapshot", "VolumeSnapshotContent"];
-            kinds
-                .iter()
-                .any(|kind| cx.is_kind(object.kind, ("snapshot.storage.k8s.io", kind)))
+            kinds::is_snapshot(cx, object) && destroys_snapshot(cx, object).is_none()
         }),
     ),
     limit(
@@ -301,40 +313,187 @@ pub static LIMITS: &[Limit] = &[
             }
         }),
     ),
+    limit(
+        "aggregated-api",
+        "APIService",
+        "k8s.io/kube-aggregator",
+        Check::Search(|_, changes| changes.broken_apis.clone()),
+    ),
+    limit(
+        "unready-replacement",
+        "A new pod that does not become ready",
+        "The workload itself",
+        Check::WorkloadsWithNewPod(|cx, workload| {
+            let pod = workload.replacement.and_then(|pod| cx.get_active(pod.key()));
+            workload.loses_ready_pod
+                && pod.is_some_and(|pod| super::startup::startup_blocker(cx, pod).is_some())
+        }),
+    ),
+    limit(
+        "admission-control",
+        "Quotas, LimitRanges, webhooks and policies",
+        "plugin/pkg/admission",
+        Check::Effect(Some(KindEffect::Admission)),
+    ),
+    limit(
+        "traffic",
+        "Services, their endpoints, Ingresses and NetworkPolicies",
+        "kube-proxy; network plugins; Ingress controllers",
+        Check::Effect(Some(KindEffect::Traffic)),
+    ),
+    limit(
+        "workload-policy",
+        "Autoscalers, budgets and pod groups",
+        "pkg/controller/{podautoscaler,disruption}; pkg/scheduler",
+        Check::Effect(Some(KindEffect::WorkloadPolicy)),
+    ),
+    limit(
+        "cluster-configuration",
+        "APIService, DeviceClass, FlowSchema, Lease and similar kinds",
+        "Various components",
+        Check::Effect(Some(KindEffect::Configuration)),
+    ),
+    limit(
+        "unclassified-kind",
+        "Any other built-in kind",
+        "Unknown",
+        Check::Effect(None),
+    ),
+    limit(
+        "custom-resource",
+        "Custom kinds, except snapshots and those of Argo CD and Flux",
+        "Operators",
+        Check::Search(kinds::custom_resources),
+    ),
+    limit(
+        "unknown-finalizer",
+        "`finalizers` of built-in kinds",
+        "Operators",
+        Check::DeletedObjects(kinds::has_unknown_finalizer),
+    ),
+    limit(
+        "custom-reference",
+        "Fields such as `secretName` and `issuerRef.name`",
+        "Operators",
+        Check::Search(custom_referrers),
+    ),
+    limit(
+        "unseen-users",
+        "Pods and workloads; the namespace `kube-system`",
+        "Clients of the API",
+        Check::DeletedObjects(kinds::may_have_unseen_users),
+    ),
+    limit(
+        "unseen-dependents",
+        "CRDs, custom resources, claims and pods",
+        "The garbage collector; the namespace controller",
+        Check::Search(kinds::incomplete_deletions),
+    ),
 ];
+
+/// The finalizers that have a limit of their own.
+const FINALIZERS_WITH_LIMIT: [&str; 4] = [
+    "kubernetes.io/vac-protection",
+    "networking.k8s.io/service-cidr-finalizer",
+    "scheduling.k8s.io/podgroup-protection",
+    "service.kubernetes.io/load-balancer-cleanup",
+];
+
+/// The remaining custom resources that appear to refer to a deleted object.
+fn custom_referrers(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
+    let mut targets = crate::Map::<alloc::string::String, Vec<ObjectKey>>::default();
+    for object in changes
+        .permanently_deleted
+        .iter()
+        .filter(|object| !cx.is_kind(object.kind, POD))
+    {
+        targets
+            .entry(cx.text(object.meta.name).into())
+            .or_default()
+            .push(object.key());
+    }
+    let kinds = cx
+        .cluster
+        .kinds
+        .ids()
+        .filter(|kind| cx.cluster.kinds.get(*kind).custom && !targets.is_empty());
+    let objects = Vec::from_iter(kinds.flat_map(|kind| cx.list_kind(Some(kind), None)));
+    let referrers = objects.into_iter().filter(|object| {
+        let fields = cx.fields(object);
+        cx.get_active(object.key()).is_some()
+            && !kinds::is_snapshot(cx, object)
+            && super::routes::refers_to(cx, object, &fields["spec"], &targets)
+    });
+    referrers.map(Object::key).collect()
+}
 
 /// The fields of a pod template that the checks read. See [`fields_read`](super::fields_read) for the path syntax.
 const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
     "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
-    "spec.template.spec.containers.ports.hostPort",
-    "spec.template.spec.containers.securityContext.privileged",
-    "spec.template.spec.hostIPC",
-    "spec.template.spec.hostNetwork",
-    "spec.template.spec.hostPID",
     "spec.template.spec.schedulerName",
     "spec.template.spec.schedulingGates!",
-    "spec.template.spec.securityContext.runAsNonRoot",
     "spec.template.spec.topologySpreadConstraints.whenUnsatisfiable",
-    "spec.template.spec.volumes.hostPath!",
 ];
 
 /// The fields that the checks read, by kind.
-pub(super) const READS: &[(GroupKind, &[&str])] = &[
-    (DEPLOYMENT, TEMPLATE_FIELDS),
-    (REPLICA_SET, TEMPLATE_FIELDS),
-    (STATEFUL_SET, TEMPLATE_FIELDS),
-    (DAEMON_SET, TEMPLATE_FIELDS),
-    (REPLICATION_CONTROLLER, TEMPLATE_FIELDS),
-    (JOB, TEMPLATE_FIELDS),
+pub(super) fn reads() -> impl Iterator<Item = &'static (GroupKind, &'static [&'static str])> {
+    READS
+        .iter()
+        .chain(kinds::READS)
+        .chain(TEMPLATE_READS.as_flattened())
+}
+
+const fn template_reads(kind: GroupKind) -> [(GroupKind, &'static [&'static str]); 3] {
+    [
+        (kind, TEMPLATE_FIELDS),
+        (kind, pod_security::TEMPLATE_FIELDS),
+        (kind, refusal::TEMPLATE_FIELDS),
+    ]
+}
+
+const TEMPLATE_READS: &[[(GroupKind, &[&str]); 3]] = &[
+    template_reads(DEPLOYMENT),
+    template_reads(REPLICA_SET),
+    template_reads(STATEFUL_SET),
+    template_reads(DAEMON_SET),
+    template_reads(REPLICATION_CONTROLLER),
+    template_reads(JOB),
+];
+
+const READS: &[(GroupKind, &[&str])] = &[
     (JOB, &["spec.activeDeadlineSeconds"]),
     (POD, &["status.qosClass"]),
     (("batch", "CronJob"), &["spec.concurrencyPolicy"]),
-    (admission::QUOTA, &["status.hard", "status.used"]),
-    (admission::POLICY, &["spec.matchConstraints"]),
+    (
+        admission::QUOTA,
+        &[
+            "spec.scopes!",
+            "spec.scopeSelector!",
+            "status.hard",
+            "status.used",
+        ],
+    ),
+    (
+        LIMIT_RANGE,
+        &[
+            "spec.limits.type",
+            "spec.limits.default",
+            "spec.limits.defaultRequest",
+        ],
+    ),
+    (
+        admission::POLICY,
+        &["spec.failurePolicy", "spec.matchConstraints", "spec.paramKind"],
+    ),
     (
         admission::POLICY_BINDING,
-        &["spec.matchResources", "spec.policyName", "spec.validationActions"],
+        &[
+            "spec.matchResources",
+            "spec.paramRef",
+            "spec.policyName",
+            "spec.validationActions",
+        ],
     ),
     (
         CRD,
@@ -352,10 +511,12 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     ),
 ];
 
-/// The id of each limit that affects the deletion, with the objects that its check found.
+/// The id of each limit that affects the deletion, with the objects that its check found. Adds to `risks` the requests
+/// that admission control may refuse.
 pub(crate) fn relevant_limits(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
+    risks: &mut Vec<AdmissionRisk>,
 ) -> Vec<(&'static str, Vec<ObjectKey>)> {
     let mut found = Vec::new();
     for limit in LIMITS {
@@ -379,6 +540,26 @@ pub(crate) fn relevant_limits(
                 for kind in kinds {
                     cx.list(*kind, None)
                         .for_each(|object| add(object, predicate(cx, changes, object)));
+                }
+            }
+            Check::Admission(kinds, find_risks) => {
+                for control in Vec::from_iter(kinds.iter().flat_map(|kind| cx.list(*kind, None))) {
+                    let found = find_risks(cx, changes, control);
+                    add(control, !found.is_empty());
+                    risks.extend(found);
+                }
+            }
+            Check::Effect(effect) => {
+                let mut matches_by_kind = crate::Map::default();
+                for object in &changes.permanently_deleted {
+                    let matches = *matches_by_kind.entry(object.kind).or_insert_with(|| {
+                        let kind = cx.cluster.kinds.get(object.kind);
+                        !kind.custom && built_in_effect(cx.text(kind.kind)) == effect
+                    });
+                    add(
+                        object,
+                        matches && (effect.is_none() || kinds::is_missed(cx, object)),
+                    );
                 }
             }
             Check::Search(search) => keys = search(cx, changes),

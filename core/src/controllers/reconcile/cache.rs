@@ -18,6 +18,9 @@ pub struct Gaps {
     pub missing_pods: Set<Name>,
     /// The kinds of which the snapshot is known to hold every object.
     pub listed: Set<KindId>,
+    /// The number of pods of each ReplicaSet that a quota appears to hold back, by UID.
+    #[doc(hidden)]
+    pub held_pod_counts: Map<Name, u64>,
     /// One sample pod for each stalled pod template. A template is stalled if it has pods in the snapshot and, for a
     /// reason that is not simulated, none of them is ready. The key is the name of the pod's controller.
     #[doc(hidden)]

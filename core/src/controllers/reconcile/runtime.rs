@@ -7,7 +7,7 @@ use super::kinds::{
 };
 use super::sync::Plan;
 use super::{ReconcileContext, Reconciler};
-use crate::controllers::builtin::{RECONCILERS, operators, references, startup};
+use crate::controllers::builtin::{RECONCILERS, operators, startup};
 use crate::interface::{Context, Controller};
 use crate::job::WorkBudget;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
@@ -319,11 +319,8 @@ impl Reconcilers {
         let owner = reconcile_cx
             .controller(pod)
             .filter(|_| !reconcile_cx.is_terminating(pod.meta.namespace))?;
-        let missing = *references::missing_for_admission(&mut reconcile_cx, owner).first()?;
-        let (message, owner) = (
-            references::admission_message(&mut reconcile_cx, missing),
-            owner.key(),
-        );
+        let refusal = crate::controllers::limits::refusal(&mut reconcile_cx, owner)?;
+        let (message, owner) = (refusal.message(&mut reconcile_cx), owner.key());
         self.rejected_workloads.insert(owner);
         Some(message)
     }

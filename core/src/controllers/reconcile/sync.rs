@@ -234,6 +234,15 @@ impl<'a> ReconcileContext<'a> {
         })
     }
 
+    /// Whether the input shows which objects of this kind exist: it has one, or is known to list them all.
+    pub(crate) fn knows_kind(&self, kind: GroupKind) -> bool {
+        self.kind_named(kind).is_some_and(|kind| self.knows_kind_id(kind))
+    }
+
+    pub(crate) fn knows_kind_id(&self, kind: KindId) -> bool {
+        self.has_seen_kind(kind) || self.snapshot_gaps.is_none_or(|gaps| gaps.listed.contains(&kind))
+    }
+
     /// Every existing object.
     pub(crate) fn objects(&self) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.cache
@@ -260,10 +269,17 @@ impl<'a> ReconcileContext<'a> {
         kind: GroupKind,
         namespace: Option<Name>,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
+        self.list_kind(self.kind_named(kind), namespace)
+    }
+
+    /// Like [`ReconcileContext::list_including_deleted`], for a kind that is already resolved.
+    pub(crate) fn list_kind(
+        &self,
+        kind: Option<KindId>,
+        namespace: Option<Name>,
+    ) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
-        let keys_by_namespace = self
-            .kind_named(kind)
-            .and_then(|kind| cache.keys_by_kind.get(&kind));
+        let keys_by_namespace = kind.and_then(|kind| cache.keys_by_kind.get(&kind));
         let in_namespace = namespace.and_then(|namespace| keys_by_namespace?.get(&namespace));
         let in_all_namespaces = keys_by_namespace
             .filter(|_| namespace.is_none())

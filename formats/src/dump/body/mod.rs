@@ -378,7 +378,10 @@ impl FieldVisitor for Section<'_> {
             .and_then(|filter| filter.get(key))
             .filter(|_| !bypasses_allow_list)
         else {
-            return self.read_facts(context, key, map);
+            return match self.filter.is_some_and(|filter| filter.keeps_references) {
+                true => self.body.captured_section.read_references(key, map),
+                false => self.read_facts(context, key, map),
+            };
         };
         let json = self.body.captured_section.read(key, filter, map)?;
         // Of the copied fields, `DraftFacts` needs only these.

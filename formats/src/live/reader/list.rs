@@ -1,7 +1,6 @@
 //! Decides which resources to list, and handles the pages of each list.
 
 use super::{Attempt, LiveReader, Task};
-use crate::cleanup::depends_on_spec;
 use crate::dump::note::NotListed;
 use crate::dump::{Accumulator, Document, Draft, DraftFacts, Note, is_custom_group};
 use crate::input::{Context, Seed};
@@ -38,25 +37,7 @@ impl LiveReader {
             && !resource.is_secrets()
             && (RESOURCES_WITH_TYPED_FIELDS.contains(&(group, resource.resource.as_str()))
                 || needs_body(group, &resource.kind)
-                || self.listings[index].needs_whole_objects)
-    }
-
-    /// Whether a finished list of metadata has a custom resource whose conditions or deletion policy are needed.
-    fn needs_second_list(&self, index: usize) -> bool {
-        let (group, _) = self.resources[index]
-            .group_version
-            .split_once('/')
-            .unwrap_or_default();
-        let listing = &self.listings[index];
-        self.options.facts
-            && listing.outcome == Some(Ok(()))
-            && is_custom_group(group)
-            && !self.requests_whole_objects(index)
-            && listing.drafts.iter().any(|draft| {
-                let mut finalizers = draft.meta.finalizers.iter();
-                finalizers
-                    .any(|finalizer| draft.meta.is_deleting() || depends_on_spec(self.names.text(*finalizer)))
-            })
+                || is_custom_group(group))
     }
 
     pub(super) fn handle_list(&mut self, index: usize, reply: Reply) -> Result<(), LiveError> {
@@ -78,11 +59,6 @@ impl LiveReader {
             // Request the next page first, before its continue token expires.
             NextAction::RequestPage => self.queued.push_front(Attempt::first(Task::List(index))),
             NextAction::ParsePage(_) | NextAction::Done => {}
-        }
-        if self.needs_second_list(index) {
-            self.object_count -= self.listings[index].drafts.len();
-            self.listings[index].restart_with_whole_objects();
-            self.queued.push_back(Attempt::first(Task::List(index)));
         }
         let listing = &mut self.listings[index];
         let can_fall_back = self.fallback_namespace.is_some()

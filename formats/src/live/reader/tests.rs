@@ -229,7 +229,10 @@ fn whole_objects_are_requested_only_for_kinds_that_controllers_read() {
         mock_api_response(path)
     })
     .unwrap();
-    assert_eq!(whole_object_paths, ["/api/v1/pods?limit=200"]);
+    assert_eq!(
+        whole_object_paths,
+        ["/api/v1/pods?limit=200", "/apis/example.com/v2/things?limit=200"]
+    );
     let pod = snapshot
         .dump
         .objects
@@ -339,49 +342,22 @@ fn exceeding_the_object_limit_is_an_error() {
 }
 
 #[test]
-fn custom_kind_is_listed_again_only_if_its_spec_or_conditions_are_needed() {
-    for (metadata, is_needed) in [
-        (
-            r#""finalizers":["finalizer.managedresource.crossplane.io"]"#,
-            true,
-        ),
-        (
-            r#""finalizers":["example.com/hold"],"deletionTimestamp":"2026-01-01T00:00:00Z""#,
-            true,
-        ),
-        (r#""finalizers":["example.com/hold"]"#, false),
-    ] {
-        let metadata = format!(r#""metadata":{{"name":"db","uid":"9",{metadata}}}"#);
-        let options = LiveOptions {
-            facts: true,
-            ..LiveOptions::default()
-        };
-        let snapshot = run_reader(options, |path, _| match path {
-            "/apis/example.com/v2/things?limit=500" => list_response(&format!("{{{metadata}}}"), ""),
-            "/apis/example.com/v2/things?limit=200" => {
-                let spec = r#""spec":{"deletionPolicy":"Orphan","password":"hidden"}"#;
-                list_response(
-                    &format!(r#"{{"apiVersion":"example.com/v2","kind":"Thing",{metadata},{spec}}}"#),
-                    "",
-                )
-            }
-            _ => mock_api_response(&path.replace("limit=200", "limit=500")),
-        })
-        .unwrap();
-        let names = &snapshot.cluster.names;
-        let uid = names.find("9").unwrap();
-        assert_eq!(
-            snapshot
-                .dump
-                .objects
-                .iter()
-                .filter(|object| object.meta.uid == uid)
-                .count(),
-            1
-        );
-        assert_eq!(
-            names.fields(uid),
-            is_needed.then_some(r#"{"spec":{"deletionPolicy":"Orphan"}}"#)
-        );
-    }
+fn custom_kind_is_listed_whole_for_its_deletion_policy_and_references() {
+    let options = LiveOptions {
+        facts: true,
+        ..LiveOptions::default()
+    };
+    let snapshot = run_reader(options, |path, _| match path {
+        "/apis/example.com/v2/things?limit=200" => {
+            let spec = r#""spec":{"deletionPolicy":"Orphan","password":"hidden","secretName":"key"}"#;
+            list_response(&format!(r#"{{"apiVersion":"example.com/v2","kind":"Thing","metadata":{{"name":"db","uid":"9"}},{spec}}}"#), "")
+        }
+        _ => mock_api_response(&path.replace("limit=200", "limit=500")),
+    })
+    .unwrap();
+    let names = &snapshot.cluster.names;
+    assert_eq!(
+        names.fields(names.find("9").unwrap()),
+        Some(r#"{"spec":{"deletionPolicy":"Orphan","secretName":"key"}}"#)
+    );
 }

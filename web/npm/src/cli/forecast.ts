@@ -9,7 +9,7 @@ import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
 import { CASCADE_ALIASES, KUBECTL_DELETE_OPTIONS, readManifests, splitTargets } from "./targets.js";
 
 /** The values of `--fail-on`. */
-const CONDITIONS = ["data-loss", "stuck", "outage", "not-simulated"];
+const CONDITIONS = ["unsafe", "data-loss", "stuck", "outage", "not-simulated"];
 
 /** The `forecast` command. */
 export const forecast = (source: SnapshotSource): Command => ({
@@ -33,6 +33,7 @@ export const forecast = (source: SnapshotSource): Command => ({
       help: tr("option_cascade"),
     },
     "fail-on": { value: "CONDITION,…", help: tr("option_fail_on") },
+    "assume-harmless": { value: "KIND,…", help: tr("option_assume_harmless") },
     ...SIMULATION_OPTIONS,
     ...OUTPUT_OPTIONS,
     ...source.options,
@@ -68,6 +69,7 @@ export const forecast = (source: SnapshotSource): Command => ({
       helmUninstall,
       ignoreNotFound: given.has("ignore-not-found"),
       namespace: given.has("all-namespaces") ? undefined : namespace,
+      assumeHarmless: given.items("assume-harmless"),
       cascade: given.value("cascade") as Cascade | undefined,
     };
     const { report, met, kindNotes } = await followed(terminal, (call) =>

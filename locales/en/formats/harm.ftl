@@ -1,0 +1,28 @@
+### The verdict of a forecast.
+
+harm_verdict = Verdict: { $verdict }. { $reasons }
+harm_row = Verdict
+harm_harmful = Harmful
+harm_cannot_tell = Cannot tell
+harm_none_found = No harm found
+harm_data = Data is lost or at risk.
+harm_outage = { $count ->
+    [one] 1 object stops working.
+   *[other] { $count } objects stop working.
+}
+harm_stuck = { $count ->
+    [one] 1 object stays stuck.
+   *[other] { $count } objects stay stuck.
+}
+harm_unknown = The outcome depends on what is not simulated: { $limits }.
+harm_not_assessed = Only the dump of a cluster is checked for harm.
+harm_understood = Nothing in the input loses data, stops working or stays stuck.
+harm_external_data = External data destroyed
+harm_ephemeral = ephemeral { $name }
+harm_cleanup = { $destroys ->
+    [yes] DATA LOSS: the operator deletes what it manages for { $objects }. { $advice }
+   *[no] The operator is configured to keep what it manages for { $objects }.
+}
+harm_snapshot_destroyed = DATA LOSS: the storage system deletes the data of { $object }. To keep it, first set deletionPolicy to Retain on its VolumeSnapshotContent.
+harm_snapshot_kept = The storage system keeps the data of { $object }, because its deletionPolicy is Retain.
+harm_assumed_harmless = As requested, deleting { $objects } is assumed to be harmless.
