@@ -7,7 +7,7 @@ use kubeloupe_core::versions::COMPARED_MINORS;
 /// The kinds that `kubectl get all` lists.
 const ALL: &str = "Pod Service ReplicationController Deployment ReplicaSet StatefulSet DaemonSet Job CronJob HorizontalPodAutoscaler";
 /// The kinds that controllers and references need, although they read only their metadata or typed fields.
-const WITHOUT_FIELDS: &str = "ConfigMap Secret Endpoints EndpointSlice ControllerRevision Namespace Lease PriorityClass RuntimeClass CSIDriver";
+const WITHOUT_FIELDS: &str = "ConfigMap Secret Endpoints EndpointSlice ControllerRevision Namespace Lease PriorityClass RuntimeClass CSIDriver ResourceClaimTemplate";
 
 /// The `kubectl get` command that lists every built-in kind that a forecast or a diagnosis reads.
 #[doc(hidden)]
