@@ -2,6 +2,7 @@
 import { controllerOf, harms, newlyRefused, type Observation } from "./harm.ts";
 import { type KubeObject, refOf } from "./objects.ts";
 import { type Difference, differences, type Outcome, parseRef } from "./outcome.ts";
+import { isBinding } from "./policies.ts";
 
 export const VERDICTS = ["harmful", "cannot-tell", "no-harm-found"];
 
@@ -54,8 +55,9 @@ function isNear(kind: string, { namespace }: Difference, dump: KubeObject[]): bo
 /** The limits that can explain a difference, and which differences. */
 const EXPLANATIONS: Record<string, (difference: Difference, dump: KubeObject[]) => boolean> = {
   // A policy can prevent a deletion, but cannot cause one.
-  "admission-policy": (difference) =>
-    concernsNewPods(difference) || difference.realFate === "untouched" || difference.realFate === "stuck",
+  "admission-policy": (difference, dump) =>
+    (concernsNewPods(difference) || difference.realFate === "untouched" || difference.realFate === "stuck") &&
+    dump.some((object) => isBinding(object, difference.namespace)),
   "resource-quota": (difference, dump) => concernsNewPods(difference) && isNear("ResourceQuota", difference, dump),
   "limit-range": (difference, dump) => concernsNewPods(difference) && isNear("LimitRange", difference, dump),
   // Devices decide which claims are allocated, and which pods start.

@@ -1,5 +1,6 @@
 // ValidatingAdmissionPolicies, each with a binding for one namespace.
 import { manifest } from "./manifests.ts";
+import type { KubeObject } from "./objects.ts";
 import type { Random } from "./random.ts";
 
 const API_VERSION = "admissionregistration.k8s.io/v1";
@@ -13,6 +14,11 @@ function boundPolicy(name: string, policy: object, binding: object, match: objec
     manifest(API_VERSION, "ValidatingAdmissionPolicy", { name }, { spec: policy }),
     manifest(API_VERSION, "ValidatingAdmissionPolicyBinding", { name }, { spec }),
   ];
+}
+
+/** Whether the object is the binding for `namespace`, after which it is named. Without a namespace, any binding. */
+export function isBinding({ kind, metadata }: KubeObject, namespace?: string): boolean {
+  return kind === "ValidatingAdmissionPolicyBinding" && (!namespace || metadata.name === namespace);
 }
 
 function constraints(operation: string, resources: string[]): object {
