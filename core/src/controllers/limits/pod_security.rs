@@ -34,7 +34,7 @@ checked_fields! {
         "securityContext.runAsNonRoot" "securityContext.runAsUser" "securityContext.seLinuxOptions"
         "securityContext.seccompProfile.type" "securityContext.sysctls.name"
         "securityContext.windowsOptions.hostProcess";
-    container: "name!" "ports.hostPort" "securityContext.allowPrivilegeEscalation"
+    container: "name" "ports.hostPort" "securityContext.allowPrivilegeEscalation"
         "securityContext.appArmorProfile.type" "securityContext.capabilities" "securityContext.privileged"
         "securityContext.procMount" "securityContext.runAsNonRoot" "securityContext.runAsUser"
         "securityContext.seLinuxOptions" "securityContext.seccompProfile.type"

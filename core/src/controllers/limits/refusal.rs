@@ -13,14 +13,14 @@ use serde_json::Value;
 /// The fields of a pod template that quotas require.
 pub(super) const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.resources!",
-    "spec.template.spec.containers.resources.limits.cpu!",
-    "spec.template.spec.containers.resources.limits.memory!",
-    "spec.template.spec.containers.resources.requests.cpu!",
-    "spec.template.spec.containers.resources.requests.memory!",
-    "spec.template.spec.initContainers.resources.limits.cpu!",
-    "spec.template.spec.initContainers.resources.limits.memory!",
-    "spec.template.spec.initContainers.resources.requests.cpu!",
-    "spec.template.spec.initContainers.resources.requests.memory!",
+    "spec.template.spec.containers.resources.limits.cpu",
+    "spec.template.spec.containers.resources.limits.memory",
+    "spec.template.spec.containers.resources.requests.cpu",
+    "spec.template.spec.containers.resources.requests.memory",
+    "spec.template.spec.initContainers.resources.limits.cpu",
+    "spec.template.spec.initContainers.resources.limits.memory",
+    "spec.template.spec.initContainers.resources.requests.cpu",
+    "spec.template.spec.initContainers.resources.requests.memory",
 ];
 
 /// Why the API server refuses a pod.
