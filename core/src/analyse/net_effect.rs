@@ -87,10 +87,12 @@ pub(super) fn reduce(
             verdict.fate = ObjectOutcome::Changed;
         }
         let (old, new) = (&initial.meta, &current.meta);
+        // A ResourceClaim's reservations are part of its status.
+        let is_lasting = |rule: Rule| rule.is_reconciler_rule() && !matches!(rule.0, "CTL-41" | "CTL-42");
         verdict.fate != ObjectOutcome::Changed
             || (&old.owner_references, &old.finalizers, &old.labels)
                 != (&new.owner_references, &new.finalizers, &new.labels)
-            || verdict.why.iter().any(|step| step.rule.is_reconciler_rule())
+            || verdict.why.iter().any(|step| is_lasting(step.rule))
     });
 }
 

@@ -12,14 +12,14 @@ use serde::Serialize;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastOutage"))]
 pub(super) struct OutageReport {
-    /// The workload, a pod without one, a route, or the claim that refers to a StorageClass.
+    /// The workload, or the claim that refers to a StorageClass.
     #[serde(rename = "ref")]
     reference: String,
     /// What fails.
     #[cfg_attr(
         test,
         ts(
-            type = r#""no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns" | "pod-cannot-restart" | "no-identity" | "no-backend" | "no-certificate""#
+            type = r#""no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns""#
         )
     )]
     reason: &'static str,
@@ -28,13 +28,48 @@ pub(super) struct OutageReport {
     missing: Option<String>,
 }
 
-pub(super) fn outage_reports(impact: &Impact) -> Vec<OutageReport> {
+/// A route, or a pod without a workload, that loses an object which it refers to.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastBrokenReference"))]
+pub(super) struct BrokenReferenceReport {
+    #[serde(rename = "ref")]
+    reference: String,
+    /// What fails, such as `no-backend`. Later releases may add values.
+    reason: &'static str,
+    /// The deleted object. Absent if a Service remains, but without a ready pod.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    missing: Option<String>,
+}
+
+/// The outages, in two lists, because the released type of [`OutageReport::reason`] cannot have more values.
+pub(super) fn outage_reports(impact: &Impact) -> (Vec<OutageReport>, Vec<BrokenReferenceReport>) {
     let report = |outage: &Outage| OutageReport {
         reference: key_display_name(&impact.cluster, outage.object),
         reason: outage.reason,
         missing: outage.missing.map(|key| key_display_name(&impact.cluster, key)),
     };
-    impact.outages.iter().map(report).collect()
+    let is_released = |report: &OutageReport| {
+        ![
+            "pod-cannot-restart",
+            "no-identity",
+            "no-backend",
+            "no-certificate",
+        ]
+        .contains(&report.reason)
+    };
+    let (outages, others): (Vec<_>, Vec<_>) = impact.outages.iter().map(report).partition(is_released);
+    let others = others.into_iter().map(
+        |OutageReport {
+             reference,
+             reason,
+             missing,
+         }| BrokenReferenceReport {
+            reference,
+            reason,
+            missing,
+        },
+    );
+    (outages, others.collect())
 }
 
 /// The objects that stop working, each as `Kind namespace/name`.

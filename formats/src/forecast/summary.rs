@@ -4,7 +4,7 @@
 //! remove their finalizers, and the simulation continues.
 
 use super::limits::{SimulationLimitReport, cleanups, limit_headline, limit_reports, limit_warnings};
-use super::outages::{OutageReport, outage_headline, outage_reports};
+use super::outages::{BrokenReferenceReport, OutageReport, outage_headline, outage_reports};
 use super::verdict::HarmVerdict;
 use crate::cleanup::{Cleanup, finalizer_cleanups};
 use crate::reference::{identity_display_name, key_display_name, object_display_name};
@@ -142,6 +142,9 @@ pub struct Summary {
     /// What stops working.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     outages: Vec<OutageReport>,
+    /// The routes, and the pods without a workload, that stop working.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    broken_references: Vec<BrokenReferenceReport>,
     /// What can change the outcome, but is not simulated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     not_simulated: Vec<SimulationLimitReport>,
@@ -159,6 +162,7 @@ impl Summary {
         let ephemeral_volumes = impact
             .relevant_verdicts()
             .filter(|verdict| verdict.destroys_data() && is_ephemeral(impact, verdict));
+        let (outages, broken_references) = outage_reports(impact);
         let summary = Summary {
             verdict: HarmVerdict::Harmful,
             ephemeral_volumes: ephemeral_volumes
@@ -170,7 +174,8 @@ impl Summary {
             if_finalized: Totals::new(impact, &impact.if_finalized),
             claims_at_risk: object_names(Caveat::claim_at_risk),
             not_ready: object_names(Caveat::unready_pod),
-            outages: outage_reports(impact),
+            outages,
+            broken_references,
             not_simulated: limit_reports(impact),
         };
         Summary {

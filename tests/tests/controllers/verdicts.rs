@@ -16,8 +16,9 @@ fn verdict(dump: &Forecaster, targets: &str) -> String {
     let summary = &forecast(dump, targets)["summary"];
     let list = |key: &str| summary[key].as_array().into_iter().flatten();
     let data = list("externalDataDestroyed").map(|object| format!("destroys {}", text(object)));
-    let outages =
-        list("outages").map(|outage| format!("{} {}", text(&outage["reason"]), text(&outage["ref"])));
+    let outages = list("outages")
+        .chain(list("brokenReferences"))
+        .map(|outage| format!("{} {}", text(&outage["reason"]), text(&outage["ref"])));
     let limits = list("notSimulated").map(|limit| text(&limit["limit"]).to_owned());
     let parts = [text(&summary["verdict"]).to_owned()]
         .into_iter()
@@ -245,6 +246,34 @@ fn a_quota_that_holds_a_workload_back_is_not_blamed_on_the_input() {
         ["created Pod", "created Pod", "deleted two-pods"]
     );
     assert_eq!(verdict(&dump, quota), "cannot-tell; admission-control");
+}
+
+#[test]
+fn deleting_a_quota_lets_a_stateful_set_create_its_missing_pods() {
+    let quota = "items:\n- {apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: shop}}\n";
+    let edits = [
+        ("items:\n", quota),
+        (
+            "    replicas: 1\n    revisionHistoryLimit",
+            "    replicas: 2\n    revisionHistoryLimit",
+        ),
+    ];
+    let dump = load_case_with("142-local-volume-on-a-deleted-node", &edits);
+    assert!(deletion_outcomes(&dump, "resourcequota/q").contains(&"created Pod".to_owned()));
+}
+
+#[test]
+fn a_claim_binds_at_once_when_its_delaying_class_is_deleted() {
+    let spec = "storageClassName: late, accessModes: [ReadWriteOnce]";
+    let dump = shop_with(&format!(
+        "{{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {{name: late}}, provisioner: a, volumeBindingMode: WaitForFirstConsumer}}\n\
+         {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: spare}}, spec: {{{spec}, capacity: {{storage: 1Gi}}}}, status: {{phase: Available}}}}\n\
+         {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: unused, namespace: shop}}, spec: {{{spec}, resources: {{requests: {{storage: 1Gi}}}}}}, status: {{phase: Pending}}}}"
+    ));
+    assert_eq!(
+        deletion_outcomes(&dump, "storageclass/late"),
+        ["changed spare", "changed unused", "deleted late"]
+    );
 }
 
 #[test]

@@ -272,6 +272,15 @@ export interface Forecast {
   readonly objects: ReadonlyArray<ObjectForecast>,
 }
 
+/** A route, or a pod without a workload, that loses an object which it refers to. */
+export interface ForecastBrokenReference {
+  readonly ref: string,
+  /** What fails, such as `no-backend`. Later releases may add values. */
+  readonly reason: string,
+  /** The deleted object. Absent if a Service remains, but without a ready pod. */
+  readonly missing?: string,
+}
+
 /** Something that can change the outcome of the deletion, but is not simulated. */
 export interface ForecastLimit {
   /** The id of the limit, such as `resource-quota`. */
@@ -282,10 +291,10 @@ export interface ForecastLimit {
 
 /** An object that still exists after the deletion, but no longer works. */
 export interface ForecastOutage {
-  /** The workload, a pod without one, a route, or the claim that refers to a StorageClass. */
+  /** The workload, or the claim that refers to a StorageClass. */
   readonly ref: string,
   /** What fails. */
-  readonly reason: "no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns" | "pod-cannot-restart" | "no-identity" | "no-backend" | "no-certificate",
+  readonly reason: "no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns",
   /** The missing object that the workload or claim still refers to. */
   readonly missing?: string,
 }
@@ -329,6 +338,8 @@ export interface ForecastSummary {
   readonly notReady?: ReadonlyArray<string>,
   /** What stops working. */
   readonly outages?: ReadonlyArray<ForecastOutage>,
+  /** The routes, and the pods without a workload, that stop working. */
+  readonly brokenReferences?: ReadonlyArray<ForecastBrokenReference>,
   /** What can change the outcome, but is not simulated. */
   readonly notSimulated?: ReadonlyArray<ForecastLimit>,
   /** PersistentVolumes whose data is destroyed. */

@@ -61,7 +61,9 @@ for (const [line, code, message] of [
   ["sts/db/redis --fail-on stuck", 0],
   ["sts/db/redis --fail-on data-loss,stuck", 1, /--fail-on data-loss is met/],
   ["sts/db/redis --fail-on stuck --controllers garbagecollector,namespace,kubelet", 1, /--fail-on stuck is met/],
-  ["deploy/store/web --fail-on data-loss,stuck,outage", 0],
+  ["deploy/store/thumbnails --fail-on unsafe", 0],
+  // An Ingress sends requests to its pods.
+  ["deploy/store/web --fail-on outage", 1],
   ["cm/store/web-config --fail-on data-loss,outage", 1, /^kubeloupe: the condition --fail-on outage is met.$/m],
   ["sts/db/redis --fail-on dataloss", 2, /Valid values: data-loss, stuck/],
   ["sts/db/redis --controllers gc", 2, /invalid value `gc` for controllers; valid values: .*pvc-protection/],
@@ -76,7 +78,7 @@ for (const [line, code, message] of [
 }
 
 test("a condition that the default policy does not meet names its policy", async () => {
-  const targets = ["deploy/store/web", "cm/store/web-config"];
+  const targets = ["ingress/store/web", "deploy/store/web", "cm/store/web-config"];
   const { code, stderr } = await kubeloupe(["forecast", full, ...targets, "--fail-on", "outage,not-simulated"]);
   assert.equal(code, 1, stderr);
   assert.match(stderr, /outage is met, but only with --cascade=orphan\. .* --cascade background/);

@@ -73,7 +73,10 @@ pub(super) const BINDER: Reconciler = Reconciler {
         let is_available = cx.is_kind(object.kind, VOLUME)
             && cx.get_active(object.key()).is_some()
             && cx.fields(object)["status"]["phase"] == "Available";
-        if !is_available {
+        // Without its class, a claim no longer waits for its first consumer.
+        let is_removed_class =
+            cx.is_kind(object.kind, volume_matching::STORAGE_CLASS) && cx.get(object.key()).is_none();
+        if !is_available && !is_removed_class {
             return Vec::new();
         }
         let claims = cx.list(CLAIM, None);

@@ -51,6 +51,13 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
 /// Upstream keeps retrying the creation of a pod whose claim is terminating. Here, the removal of the claim triggers
 /// the retry.
 fn related_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+    // A set that a quota held back is still being retried.
+    if cx.is_kind(object.kind, ("", "ResourceQuota")) && cx.get(object.key()).is_none() {
+        return cx
+            .list(STATEFUL_SET, Some(object.meta.namespace))
+            .map(Object::key)
+            .collect();
+    }
     if !cx.is_kind(object.kind, CLAIM) || cx.known_absent_since(object.key()).is_none() {
         return pods::potential_adopters(cx, object, STATEFUL_SET);
     }

@@ -344,6 +344,7 @@ impl Reconcilers {
         if self.running.is_empty() {
             return;
         }
+        let mut hashes = Map::default();
         for entry in self.cache.entries.values() {
             work_budget.record_work(1).await;
             if cluster
@@ -352,7 +353,10 @@ impl Reconcilers {
                 .unwrap_or_default()
                 != entry.fields_json
             {
-                digester.name(&cluster.names, entry.fields_json);
+                digester.number(*hashes.entry(entry.fields_json).or_insert_with(|| {
+                    let added_paths = crate::controllers::limits::unreleased_template_fields();
+                    super::digest_fields::hash_of_fields(&cluster.names, entry.fields_json, added_paths)
+                }));
             }
         }
         for ((due, _), (reconciler_index, key)) in &self.queue {

@@ -9,7 +9,7 @@ import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
 import { CASCADE_ALIASES, KUBECTL_DELETE_OPTIONS, readManifests, splitTargets } from "./targets.js";
 
 /** The values of `--fail-on`. */
-const CONDITIONS = ["unsafe", "data-loss", "stuck", "outage", "not-simulated"];
+const CONDITIONS = ["data-loss", "stuck", "outage", "not-simulated", "unsafe"];
 
 /** The `forecast` command. */
 export const forecast = (source: SnapshotSource): Command => ({

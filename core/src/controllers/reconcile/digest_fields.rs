@@ -1,0 +1,54 @@
+//! Keeps released digests valid. They cover the fields of objects, and templates now keep more of them.
+
+use crate::object::{Name, Names};
+use alloc::string::ToString;
+use core::hash::Hasher;
+use serde_json::Value;
+
+/// The hash of an object's fields, without `added_paths`, which are paths in a workload.
+pub(super) fn hash_of_fields(
+    names: &Names,
+    fields_json: Name,
+    added_paths: impl Iterator<Item = &'static str>,
+) -> u64 {
+    let text = Some(names.text(fields_json)).filter(|text| text.contains("ontainers\""));
+    let Some(mut fields) = text.and_then(|text| serde_json::from_str::<Value>(text).ok()) else {
+        return names.hash_of(fields_json);
+    };
+    for path in added_paths {
+        let path = path.trim_end_matches('!');
+        remove(&mut fields, path, false);
+        // A new pod's fields are those of its template.
+        remove(&mut fields, path.trim_start_matches("spec.template."), false);
+    }
+    let mut hasher = fnv::FnvHasher::default();
+    hasher.write(fields.to_string().as_bytes());
+    hasher.finish()
+}
+
+/// Removes the values at `path`. Within containers, also removes what is left empty, as the reader does.
+fn remove(value: &mut Value, path: &str, is_in_container: bool) {
+    let is_empty = |value: &Value| {
+        value.as_object().is_some_and(serde_json::Map::is_empty)
+            || value.as_array().is_some_and(|items| items.is_empty())
+    };
+    match (value, path.split_once('.')) {
+        (Value::Array(items), _) => {
+            items
+                .iter_mut()
+                .for_each(|item| remove(item, path, is_in_container));
+            items.retain(|item| !is_empty(item));
+        }
+        (Value::Object(fields), None) => drop(fields.remove(path)),
+        (Value::Object(fields), Some((key, rest))) => {
+            let is_in_container = is_in_container || key.ends_with("ontainers");
+            if let Some(child) = fields.get_mut(key) {
+                remove(child, rest, is_in_container);
+                if is_in_container && is_empty(child) {
+                    fields.remove(key);
+                }
+            }
+        }
+        _ => {}
+    }
+}
