@@ -249,6 +249,13 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
     concerns.retain(|(_, key)| !ephemeral_claims.contains(key));
     (impact.admission_risks, impact.ephemeral_claims) = (risks, ephemeral_claims);
     impact.is_assessed = true;
+    let operators = Vec::from_iter(impact.caveats.iter().filter_map(|caveat| match caveat {
+        Caveat::OperatorRemoved { object, .. } => Some(object.key()),
+        _ => None,
+    }));
+    impact
+        .simulation_limits
+        .extend((!operators.is_empty()).then_some(("operator-removed", operators)));
     let is_off = |name: &str| {
         !selected_controllers.contains(name) && !["nodelifecycle", "tainteviction"].contains(&name)
     };

@@ -35,13 +35,25 @@ pub(super) fn open_limits(impact: &Impact) -> Vec<(&'static str, Vec<ObjectKey>)
     let mut limits = impact.simulation_limits.clone();
     for (_, keys) in limits.iter_mut().filter(|(limit, _)| *limit == "custom-resource") {
         let known = Set::from_iter(cleanups(impact).map(|(object, _)| object.key()));
-        keys.retain(|key| !known.contains(key) && !impact.harmless_kinds.contains(&key.kind));
+        let vouched = vouched_objects(impact);
+        keys.retain(|key| !known.contains(key) && !vouched.contains(key));
     }
     limits.retain(|(_, keys)| !keys.is_empty());
     if !impact.forecast.quiescent {
         limits.push(("unfinished-simulation", impact.forecast.question.delete.to_vec()));
     }
     limits
+}
+
+/// The custom resources that the user has vouched for. That does not cover known data loss, or an object that was
+/// already waiting for its operator.
+pub(super) fn vouched_objects(impact: &Impact) -> Set<ObjectKey> {
+    let verdicts = impact.relevant_verdicts().filter(|verdict| {
+        impact.harmless_kinds.contains(&verdict.object.kind)
+            && !verdict.object.meta.is_deleting()
+            && cleanup_of(&impact.cluster, &verdict.object) != Cleanup::Destroys
+    });
+    verdicts.map(|verdict| verdict.object.key()).collect()
 }
 
 /// The deleted custom resources whose cleanup is known, and whether it destroys data.
@@ -96,7 +108,7 @@ pub(super) fn limit_warnings(impact: &Impact, lang: Lang) -> Vec<String> {
         let mut keys_by_kind: Map<Option<KindId>, Set<ObjectKey>> = Map::new();
         for key in keys
             .into_iter()
-            .filter(|_| !["admission-policy", "admission-webhook"].contains(&limit))
+            .filter(|_| !["admission-policy", "admission-webhook", "operator-removed"].contains(&limit))
         {
             keys_by_kind
                 .entry(GROUPED_BY_KIND.contains(&limit).then_some(key.kind))

@@ -3,7 +3,9 @@
 //! A forecast has two stages. In the first, only the built-in controllers act. In the second, operators are assumed to
 //! remove their finalizers, and the simulation continues.
 
-use super::limits::{SimulationLimitReport, cleanups, limit_headline, limit_reports, limit_warnings};
+use super::limits::{
+    SimulationLimitReport, cleanups, limit_headline, limit_reports, limit_warnings, vouched_objects,
+};
 use super::outages::{BrokenReferenceReport, OutageReport, outage_headline, outage_reports};
 use super::verdict::HarmVerdict;
 use crate::cleanup::{Cleanup, finalizer_cleanups};
@@ -240,14 +242,10 @@ pub fn external_data_headline(impact: &Impact, lang: Lang) -> Option<(&'static s
 }
 
 fn assumed_harmless(impact: &Impact) -> Vec<String> {
-    let unknown = impact
-        .simulation_limits
+    vouched_objects(impact)
         .iter()
-        .filter(|(limit, _)| *limit == "custom-resource");
-    let keys = unknown
-        .flat_map(|(_, keys)| keys)
-        .filter(|key| impact.harmless_kinds.contains(&key.kind));
-    keys.map(|key| key_display_name(&impact.cluster, *key)).collect()
+        .map(|key| key_display_name(&impact.cluster, *key))
+        .collect()
 }
 
 /// The headline as labels and values, data loss first.

@@ -48,6 +48,9 @@ limit_name = { $limit ->
     [incomplete-input] input that could not be read
     [unfinished-simulation] the rest of the run
     [controllers-off] controllers that are switched off
+    [cluster-service] services to the cluster
+    [lost-with-node] pods and files that go with a Node
+    [operator-removed] the loss of an operator
    *[permissions] permissions
 }
 # Follows a list of objects.
@@ -78,17 +81,20 @@ limit_effect = { $limit ->
     [aggregated-api] The API stops responding, so its clients fail.
     [unready-replacement] A replacement pod does not become ready, and the remaining pods may not be enough.
     [admission-control] The API server stops applying these rules and defaults, so it may admit or refuse other objects than before.
-    [traffic] Requests to pods that remain may fail, or may no longer be restricted. Their clients are not in the input.
+    [traffic] Requests that depend on it may fail, or may no longer be restricted. The input does not show who sends them.
     [workload-policy] Pods that remain are no longer scaled, grouped or protected in this way.
     [cluster-configuration] Components of the cluster read this, and what they do without it is not simulated.
     [unclassified-kind] Nothing is known about the effects of deleting this kind.
-    [custom-resource] Operators do not run, and this one may delete data or other objects. If you know that it does not, pass the kind to --assume-harmless.
+    [custom-resource] Its operator is not simulated, and may delete data or other objects. If you know that it does not, pass the kind to --assume-harmless.
     [unknown-finalizer] A controller runs a cleanup that is not simulated.
-    [custom-reference] A field appears to refer to a deleted object. Its operator may fail, or create the object again.
-    [unseen-users] The input has no pods or Deployments, or system components may read this through the API.
-    [unseen-dependents] More may be deleted than the input shows. Add all claims, CRDs and custom resources to it, or read the cluster with the kubectl plugin.
+    [custom-reference] A field appears to refer to a deleted object. The operator or driver that reads it may fail, or create the object again.
+    [unseen-users] Something that the input does not show may use it, for example by reading it through the API.
+    [unseen-dependents] More may be deleted than the input shows. A dump cannot show that a kind has no objects, so add the missing kinds, or read the cluster with the kubectl plugin.
     [incomplete-input] A part of the input was not read, so the deletion may affect more than is listed.
     [unfinished-simulation] The simulation stopped before the cluster was at rest.
     [controllers-off] Some controllers were not selected, so their reactions are missing.
-   *[permissions] Users, workloads and controllers lose the permissions that this grants.
+    [cluster-service] This appears to serve the cluster, as an add-on, an operator or a part of the control plane does. What depends on it is not simulated.
+    [lost-with-node] Nothing replaces the pod, or its hostPath files stay on the deleted Node.
+    [operator-removed] The operator that must remove its finalizer is deleted too.
+   *[permissions] Any users, workloads and controllers to which this applies lose the permissions that it grants.
 }

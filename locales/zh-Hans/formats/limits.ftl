@@ -46,6 +46,9 @@ limit_name = { $limit ->
     [incomplete-input] 无法读取的输入
     [unfinished-simulation] 剩余的模拟过程
     [controllers-off] 被关闭的控制器
+    [cluster-service] 为集群提供的服务
+    [lost-with-node] 随节点消失的 Pod 和文件
+    [operator-removed] Operator 的移除
    *[permissions] 权限
 }
 limit_effect = { $limit ->
@@ -75,17 +78,20 @@ limit_effect = { $limit ->
     [aggregated-api] 该 API 将不再响应，其客户端会因此失败。
     [unready-replacement] 替换的 Pod 不会就绪，剩余的 Pod 可能不够用。
     [admission-control] API 服务器将不再应用这些规则和默认值，因此接受或拒绝的对象可能与以前不同。
-    [traffic] 发往剩余 Pod 的请求可能失败，或者不再受到限制。输入中看不到这些请求的客户端。
+    [traffic] 依赖它的请求可能失败，或者不再受到限制。从输入中看不出这些请求来自哪里。
     [workload-policy] 剩余的 Pod 将不再按这种方式扩缩、分组或受到保护。
     [cluster-configuration] 集群的组件会读取它，而缺少它时这些组件的行为没有被模拟。
     [unclassified-kind] 删除这种类别的对象会有什么影响是未知的。
-    [custom-resource] Operator 不会运行，而这个 Operator 可能会删除数据或其他对象。如果你确定它不会，请把该类别传给 --assume-harmless。
+    [custom-resource] 它的 Operator 没有被模拟，可能会删除数据或其他对象。如果你确定它不会，请把该类别传给 --assume-harmless。
     [unknown-finalizer] 某个控制器会执行未被模拟的清理工作。
-    [custom-reference] 某个字段似乎引用了被删除的对象。它的 Operator 可能失败，也可能重新创建该对象。
-    [unseen-users] 输入中没有 Pod 或 Deployment，或者系统组件可能通过 API 读取它。
-    [unseen-dependents] 被删除的对象可能比输入中显示的更多。请把所有 PVC、CRD 和自定义资源加入输入，或使用 kubectl 插件读取集群。
+    [custom-reference] 某个字段似乎引用了被删除的对象。读取它的 Operator 或驱动可能失败，也可能重新创建该对象。
+    [unseen-users] 输入中看不到的某个使用者可能在使用它，例如通过 API 读取它。
+    [unseen-dependents] 被删除的对象可能比输入中显示的更多。转储无法表明某种类别没有任何对象，因此请加入缺少的类别，或使用 kubectl 插件读取集群。
     [incomplete-input] 有一部分输入没有被读取，因此删除影响的对象可能比列出的更多。
     [unfinished-simulation] 模拟在集群稳定下来之前就停止了。
     [controllers-off] 有些控制器没有被选中，因此结果中缺少它们的反应。
-   *[permissions] 用户、工作负载和控制器将失去由此授予的权限。
+    [cluster-service] 它似乎在为集群提供服务，例如插件、Operator 或控制平面的一部分。依赖它的内容没有被模拟。
+    [lost-with-node] 没有控制器会替换这个 Pod，或者它的 hostPath 文件会留在被删除的节点上。
+    [operator-removed] 必须移除其终结器的 Operator 也被删除了。
+   *[permissions] 它所适用的用户、工作负载和控制器会失去它授予的权限。
 }

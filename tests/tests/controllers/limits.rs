@@ -135,6 +135,11 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
         namespaced_object("argoproj.io/v1alpha1 Application", "", &fields)
     };
     let role_binding = namespaced_object("rbac.authorization.k8s.io/v1 RoleBinding", "", "");
+    let cluster_binding = object(
+        "rbac.authorization.k8s.io/v1 ClusterRoleBinding",
+        "name: a",
+        "subjects: [{kind: ServiceAccount, name: operator, namespace: shop}]",
+    );
     let spread_constraint =
         |action: &str| format!("topologySpreadConstraints: [{{whenUnsatisfiable: {action}}}]");
     let anti_affinity = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{}]}}";
@@ -318,6 +323,43 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
             "custom-reference",
         ),
         (no_objects(), "", "ns/shop", "unseen-dependents"),
+        (
+            no_objects(),
+            "priorityClassName: system-cluster-critical",
+            "sts/db",
+            "cluster-service",
+        ),
+        (
+            cluster_binding.clone(),
+            "serviceAccountName: operator",
+            "sts/db",
+            "cluster-service",
+        ),
+        (cluster_binding, "", "sts/db", ""),
+        (
+            namespaced_object("v1 Secret", "labels: {owner: helm}", ""),
+            "",
+            "secret/a",
+            "unseen-users",
+        ),
+        (
+            namespaced_object("v1 Pod", "", "spec: {nodeName: w2}, status: {phase: Running}"),
+            "",
+            "node/w2",
+            "lost-with-node unready-replacement",
+        ),
+        (
+            namespaced_object("v1 Secret", "", "")
+                + "\n"
+                + &object(
+                    "v1 PersistentVolume",
+                    "name: a",
+                    "spec: {csi: {nodeStageSecretRef: {name: a, namespace: shop}}}",
+                ),
+            "",
+            "secret/a",
+            "custom-reference",
+        ),
         (role_binding.clone(), "", "rolebinding/a", "permissions"),
         (role_binding, "", "rolebinding/a sts/db", ""),
     ] {
@@ -355,7 +397,7 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
             "api-server-object protection-finalizer cluster-configuration",
         ),
         (&driver_target, "storage-driver"),
-        ("node/worker-2", "node-capacity job-deadline"),
+        ("node/worker-2", "node-capacity job-deadline lost-with-node"),
     ] {
         check(&full_dump, targets, expected);
     }

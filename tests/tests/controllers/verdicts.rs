@@ -123,6 +123,11 @@ fn a_team_can_vouch_for_a_custom_kind_but_not_for_known_data_loss() {
         unsafe_policies(EXTERNAL_DATA, "sqlserver/billing", "sqlserver").0,
         1
     );
+    assert!(
+        !unsafe_policies(EXTERNAL_DATA, "sqlserver/billing", "sqlserver")
+            .1
+            .contains("assumed to be harmless")
+    );
     assert_eq!(
         load_case(OPERATOR).custom_kinds_named(&["secret".to_owned()]),
         Err("secret")

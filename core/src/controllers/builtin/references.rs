@@ -76,6 +76,7 @@ pod_references! {
     ("resource.k8s.io", "ResourceClaimTemplate"), Scheduling, "resourceClaims.", "resourceClaimTemplateName";
     CONFIG_MAP, Startup, "volumes.configMap.", "name", "optional";
     SECRET, Startup, "volumes.secret.", "secretName", "optional";
+    SECRET, Startup, "volumes.csi.nodePublishSecretRef.", "name";
     CONFIG_MAP, Startup, "volumes.projected.sources.configMap.", "name", "optional";
     SECRET, Startup, "volumes.projected.sources.secret.", "name", "optional";
     CONFIG_MAP, Startup, "containers.envFrom.configMapRef.", "name", "optional";

@@ -92,7 +92,9 @@ pub(crate) fn has_no_pod(cx: &mut ReconcileContext<'_>, service: ObjectKey) -> b
 pub fn is_reference_field(key: &str) -> bool {
     let key = key.strip_suffix('s').unwrap_or(key);
     let stem = key.strip_suffix("Name").unwrap_or(key);
-    key.ends_with("Ref") || IMPLIED_KINDS.iter().any(|kind| ends_with_word(stem, kind))
+    key.ends_with("Ref")
+        || key == "credentialName"
+        || IMPLIED_KINDS.iter().any(|kind| ends_with_word(stem, kind))
 }
 
 /// Whether the last word of a camel-case name is `word`.

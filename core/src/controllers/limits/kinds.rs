@@ -4,7 +4,7 @@ use super::Changes;
 use super::recreation::APPLICATION;
 use crate::controllers::operators::{self, is_operator_finalizer};
 use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*};
-use crate::controllers::{placement, references, routes};
+use crate::controllers::{placement, routes};
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -192,20 +192,8 @@ pub(crate) fn destroys_snapshot(cx: &mut ReconcileContext<'_>, object: &Object) 
     Some(cx.fields(content)["spec"]["deletionPolicy"].as_str()? != "Retain")
 }
 
-/// Whether the object may have users that the input does not show.
-pub(super) fn may_have_unseen_users(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
-    // The control plane and add-ons read their configuration from the API, without a reference.
-    let is_system = matches!(cx.text(object.meta.namespace), "kube-system" | "kube-public");
-    let is_configuration = ["ConfigMap", "Secret"]
-        .iter()
-        .any(|kind| cx.is_kind(object.kind, ("", kind)));
-    references::can_be_referenced(cx, object)
-        && !cx.is_terminating(object.meta.namespace)
-        && (is_system && is_configuration || !cx.knows_kind(POD) && !cx.knows_kind(DEPLOYMENT))
-}
-
-/// The deleted Namespaces that may contain custom resources or claims which the input lacks, and the other deleted
-/// objects whose dependents it may lack.
+/// The deleted Namespaces that may contain custom resources or claims which the input lacks, the CRDs of those
+/// resources, and the other deleted objects whose dependents it may lack.
 pub(super) fn incomplete_deletions(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
     let mut keys = changes.with_unseen_dependents.clone();
     let namespaces = Vec::from_iter(
@@ -220,10 +208,15 @@ pub(super) fn incomplete_deletions(cx: &mut ReconcileContext<'_>, changes: &Chan
         }
         _ => true,
     };
-    if !namespaces.is_empty()
-        && (!cx.knows_kind(CRD) || !cx.knows_kind(CLAIM) || cx.list(CRD, None).any(is_unread))
-    {
-        keys.extend(namespaces.iter().map(|namespace| namespace.key()));
+    if !namespaces.is_empty() {
+        let unread = Vec::from_iter(
+            cx.list(CRD, None)
+                .filter(|definition| is_unread(definition))
+                .map(Object::key),
+        );
+        if !unread.is_empty() || !cx.knows_kind(CRD) || !cx.knows_kind(CLAIM) {
+            keys.extend(namespaces.iter().map(|namespace| namespace.key()).chain(unread));
+        }
     }
     keys
 }

@@ -7,6 +7,7 @@
 
 mod admission;
 mod changes;
+mod infrastructure;
 mod kinds;
 mod pod_security;
 mod recreation;
@@ -320,6 +321,24 @@ pub static LIMITS: &[Limit] = &[
         Check::Search(|_, changes| changes.broken_apis.clone()),
     ),
     limit(
+        "cluster-service",
+        "Control-plane Nodes; workloads with a system priority, access to the node or a ClusterRoleBinding in their namespace",
+        "Add-ons and operators",
+        Check::Search(infrastructure::cluster_services),
+    ),
+    limit(
+        "lost-with-node",
+        "Pods without an owner; `hostPath` volumes",
+        "pkg/controller/podgc",
+        Check::Search(|cx, changes| {
+            let pods = changes
+                .deleted
+                .iter()
+                .filter(|pod| infrastructure::is_lost_with_node(cx, pod));
+            pods.map(|pod| pod.key()).collect()
+        }),
+    ),
+    limit(
         "unready-replacement",
         "A new pod that does not become ready",
         "The workload itself",
@@ -379,9 +398,9 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "unseen-users",
-        "Pods and workloads; the namespace `kube-system`",
+        "Pods and workloads; Helm's label `owner`; the namespaces of controllers",
         "Clients of the API",
-        Check::DeletedObjects(kinds::may_have_unseen_users),
+        Check::Search(infrastructure::with_unseen_users),
     ),
     limit(
         "unseen-dependents",
@@ -399,7 +418,7 @@ const FINALIZERS_WITH_LIMIT: [&str; 4] = [
     "service.kubernetes.io/load-balancer-cleanup",
 ];
 
-/// The remaining custom resources that appear to refer to a deleted object.
+/// The remaining custom resources and volumes that appear to refer to a deleted object.
 fn custom_referrers(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
     let mut targets = crate::Map::<alloc::string::String, Vec<ObjectKey>>::default();
     for object in changes
@@ -424,7 +443,14 @@ fn custom_referrers(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec
             && !kinds::is_snapshot(cx, object)
             && super::routes::refers_to(cx, object, &fields["spec"], &targets)
     });
-    referrers.map(Object::key).collect()
+    let mut keys = Vec::from_iter(referrers.map(Object::key));
+    // A storage driver reads the Secrets that a volume names.
+    for volume in cx.list(VOLUME, None).filter(|_| !targets.is_empty()) {
+        let spec = &cx.fields(volume)["spec"];
+        let refers = |source: &&str| super::routes::refers_to(cx, volume, &spec[source], &targets);
+        keys.extend(["csi", "azureFile"].iter().any(refers).then(|| volume.key()));
+    }
+    keys
 }
 
 /// The fields of a pod template that the checks read. See [`fields_read`](super::fields_read) for the path syntax.
@@ -441,6 +467,7 @@ pub(super) fn reads() -> impl Iterator<Item = &'static (GroupKind, &'static [&'s
     READS
         .iter()
         .chain(kinds::READS)
+        .chain(infrastructure::READS)
         .chain(TEMPLATE_READS.as_flattened())
 }
 
@@ -482,6 +509,17 @@ const TEMPLATE_READS: &[[(GroupKind, &[&str]); 3]] = &[
 const READS: &[(GroupKind, &[&str])] = &[
     (JOB, &["spec.activeDeadlineSeconds"]),
     (POD, &["status.qosClass"]),
+    (
+        VOLUME,
+        &[
+            "spec.azureFile.secretName",
+            "spec.csi.controllerExpandSecretRef",
+            "spec.csi.controllerPublishSecretRef",
+            "spec.csi.nodeExpandSecretRef",
+            "spec.csi.nodePublishSecretRef",
+            "spec.csi.nodeStageSecretRef",
+        ],
+    ),
     (("batch", "CronJob"), &["spec.concurrencyPolicy"]),
     (
         admission::QUOTA,

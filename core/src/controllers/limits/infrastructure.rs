@@ -1,0 +1,86 @@
+//! Checks for deleted objects that others depend on without referring to them.
+
+use super::Changes;
+use crate::Set;
+use crate::controllers::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
+use crate::controllers::{pods, references};
+use crate::object::{Name, Object, ObjectKey};
+use alloc::vec::Vec;
+
+const CLUSTER_ROLE_BINDING: GroupKind = (super::RBAC_GROUP, "ClusterRoleBinding");
+
+/// Only a ServiceAccount subject has a namespace. The names of subjects are not read, because they identify people.
+pub(super) const READS: &[(GroupKind, &[&str])] = &[(CLUSTER_ROLE_BINDING, &["subjects.namespace"])];
+
+/// The namespaces of the system, and those with a ServiceAccount that has permissions in the whole cluster.
+fn controller_namespaces(cx: &mut ReconcileContext<'_>) -> Set<Name> {
+    let mut namespaces = Set::from_iter(["kube-system", "kube-public"].map(|name| cx.intern(name)));
+    for binding in cx.list_including_deleted(CLUSTER_ROLE_BINDING, None) {
+        let fields = cx.fields(binding);
+        namespaces.extend(
+            values_at_path(&fields, "subjects.namespace")
+                .into_iter()
+                .map(|name| cx.intern(json_str(name))),
+        );
+    }
+    namespaces
+}
+
+/// The deleted control-plane Nodes, and the deleted workloads that appear to serve the cluster: by their priority, their
+/// access to the node, their namespace, or their ServiceAccount.
+pub(super) fn cluster_services(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
+    let namespaces = controller_namespaces(cx);
+    let objects = changes.permanently_deleted.iter().filter(|object| {
+        if cx.is_kind(object.kind, NODE) {
+            return cx
+                .label(object, "node-role.kubernetes.io/control-plane")
+                .is_some();
+        } else if ![DEPLOYMENT, STATEFUL_SET, DAEMON_SET]
+            .iter()
+            .any(|kind| cx.is_kind(object.kind, *kind))
+        {
+            return false;
+        }
+        let spec = &cx.fields(object)["spec"]["template"]["spec"];
+        let has_own_account = !matches!(json_str(&spec["serviceAccountName"]), "" | "default");
+        json_str(&spec["priorityClassName"]).starts_with("system-")
+            || cx.is_kind(object.kind, DAEMON_SET)
+                && (spec["hostNetwork"] == true || !values_at_path(spec, "volumes.hostPath").is_empty())
+            || cx.text(object.meta.namespace) == "kube-system"
+            || has_own_account && namespaces.contains(&object.meta.namespace)
+    });
+    objects.map(|object| object.key()).collect()
+}
+
+/// The deleted objects that may have users which the input does not show.
+pub(super) fn with_unseen_users(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
+    let namespaces = controller_namespaces(cx);
+    let lacks_workloads = !cx.knows_kind(POD) && !cx.knows_kind(DEPLOYMENT);
+    let objects = changes.permanently_deleted.iter().filter(|object| {
+        let has_kind = |kind: &&'static str| cx.is_kind(object.kind, ("", *kind));
+        // Controllers read their configuration, and Helm its releases, through the API.
+        let is_read_through_api = ["ConfigMap", "Secret", "ServiceAccount"].iter().any(has_kind)
+            && (namespaces.contains(&object.meta.namespace) || cx.label(object, "owner") == Some("helm"));
+        references::can_be_referenced(cx, object)
+            && (is_read_through_api || lacks_workloads)
+            && !cx.is_terminating(object.meta.namespace)
+    });
+    objects.map(|object| object.key()).collect()
+}
+
+/// Whether a pod of a deleted Node has no owner to replace it, or leaves files behind on that Node.
+pub(super) fn is_lost_with_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    let node = cx
+        .key(NODE, Name::EMPTY, pods::node_name(pod))
+        .filter(|_| pods::is_healthy(pod));
+    if node.and_then(|node| cx.known_absent_since(node)).is_none() {
+        return false;
+    }
+    let workload = super::workload_of(cx, pod).filter(|key| !cx.is_kind(key.kind, DAEMON_SET));
+    let fields = workload
+        .and_then(|key| cx.get(key))
+        .map(|workload| cx.fields(workload))
+        .unwrap_or_default();
+    pod.meta.owner_references.is_empty()
+        || !values_at_path(&fields, "spec.template.spec.volumes.hostPath").is_empty()
+}
