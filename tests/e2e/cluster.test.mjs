@@ -48,8 +48,8 @@ test("by default the kinds that controllers inspect are read whole", async (t) =
   await read(page, cluster.host);
   const whole = cluster.requests.filter(({ url, accept }) => url.includes("limit=") && accept === "application/json");
   const isWhole = (resource) => whole.some(({ url }) => url.includes(`/${resource}?`));
-  const needed = ["namespaces", "nodes", "pods", "leases", "replicasets", "persistentvolumeclaims"];
-  assert.deepEqual([...needed, "secrets", "configmaps", "databases"].filter(isWhole), needed);
+  const needed = ["namespaces", "nodes", "pods", "leases", "replicasets", "persistentvolumeclaims", "databases"];
+  assert.deepEqual([...needed, "secrets", "configmaps"].filter(isWhole), needed);
 });
 
 test("legacy discovery, a path prefix, an expired page and forbidden resources are handled", async (t) => {
