@@ -4,7 +4,6 @@ use crate::error::internal_error;
 use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
 use kubeloupe_core::analyse::Caveat;
-use kubeloupe_core::object::KindId;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster};
 use kubeloupe_formats::provenance::Provenance;
@@ -26,7 +25,7 @@ pub struct ForecastHandle {
     pub(crate) caveats: Vec<Caveat>,
     /// Notes on the requested version switches and feature gates that do not affect the simulation.
     pub(crate) version_notes: Vec<Note>,
-    pub(crate) harmless_kinds: Vec<KindId>,
+    pub(crate) harmless_kinds: Vec<String>,
 }
 
 #[wasm_bindgen]
@@ -34,11 +33,8 @@ impl ForecastHandle {
     /// Declares that deleting these custom kinds is harmless. Returns the first name that is of a built-in kind instead.
     #[wasm_bindgen(js_name = assumeHarmless)]
     pub fn assume_harmless(&mut self, kinds: Vec<String>) -> Option<String> {
-        let found = self.forecaster.custom_kinds_named(&kinds);
-        found
-            .map(|kinds| self.harmless_kinds = kinds)
-            .err()
-            .map(str::to_owned)
+        self.harmless_kinds = kinds;
+        self.forecaster.first_built_in_kind(&self.harmless_kinds).cloned()
     }
 
     /// Takes up to `steps` steps. Returns whether the forecast has finished.
@@ -49,7 +45,7 @@ impl ForecastHandle {
                 let analysis = analysis_run
                     .finish(&self.forecaster)
                     .with_caveats(&self.caveats)
-                    .assuming_harmless(&self.harmless_kinds);
+                    .assuming_harmless(&self.forecaster, &self.harmless_kinds);
                 self.analysis = Some(analysis.with_notes(self.version_notes.clone()));
             } else {
                 self.analysis_run = Some(analysis_run);

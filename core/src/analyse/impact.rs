@@ -43,6 +43,9 @@ pub struct Impact {
     /// The custom kinds whose deletion the user has declared harmless.
     #[doc(hidden)]
     pub harmless_kinds: Vec<crate::object::KindId>,
+    /// The names that the user has declared harmless, but that match no kind.
+    #[doc(hidden)]
+    pub unknown_harmless_kinds: Vec<alloc::string::String>,
 }
 
 impl Impact {
@@ -59,6 +62,7 @@ impl Impact {
             admission_risks: Vec::new(),
             ephemeral_claims: crate::Set::default(),
             harmless_kinds: Vec::new(),
+            unknown_harmless_kinds: Vec::new(),
         }
     }
 

@@ -143,6 +143,8 @@ impl Filter {
         let (mut node, mut is_prunable) = (self, false);
         for key in path.trim_end_matches(['!', '?']).split('.') {
             is_prunable |= PRUNABLE_KEYS.contains(&key);
+            // A value is present in the copy if any part of it is allowed.
+            node.presence_only = false;
             node = node.get_or_insert(key);
             if node.allows_whole_value {
                 return;
@@ -151,6 +153,9 @@ impl Filter {
             let is_pod_list =
                 matches!(key, "containers" | "containerStatuses") && !path.contains(".template.");
             node.omit_if_empty = is_prunable && !is_pod_list;
+        }
+        if path.ends_with('!') && !node.children.is_empty() {
+            return;
         }
         (node.presence_only, node.incidental) = (path.ends_with('!'), path.ends_with('?'));
         node.allows_whole_value = !node.presence_only;

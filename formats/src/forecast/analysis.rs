@@ -8,7 +8,7 @@ use crate::dump::Note;
 use crate::text::Lang;
 use kubeloupe_core::analyse::{Cascade, Caveat, Forecast, Impact, ImpactRun, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
-use kubeloupe_core::object::{KindId, Object, ObjectKey};
+use kubeloupe_core::object::{Object, ObjectKey};
 use std::sync::{Arc, OnceLock};
 
 /// The forecasts for one deletion, one per cascading policy.
@@ -137,9 +137,17 @@ impl DeletionAnalysis {
     /// Treats the deletion of these custom kinds as harmless, unless it is known to destroy data.
     #[doc(hidden)]
     #[must_use]
-    pub fn assuming_harmless(mut self, kinds: &[KindId]) -> Self {
-        for impact in &mut self.impacts {
-            impact.harmless_kinds.extend_from_slice(kinds);
+    pub fn assuming_harmless(mut self, forecaster: &Forecaster, names: &[String]) -> Self {
+        let cluster = forecaster.cluster();
+        for name in names {
+            let mut kinds = super::kinds_named(cluster, forecaster.short_names(), name);
+            kinds.retain(|kind| cluster.kinds.get(*kind).custom);
+            for impact in &mut self.impacts {
+                impact.harmless_kinds.extend_from_slice(&kinds);
+                impact
+                    .unknown_harmless_kinds
+                    .extend(kinds.is_empty().then(|| name.clone()));
+            }
         }
         self
     }

@@ -56,24 +56,13 @@ impl Forecaster {
         resolve(&self.initial_world, &self.short_names, text, namespace)
     }
 
-    /// The custom kinds that `names` refer to, or else the first name that is only of a built-in kind. A name that is
-    /// not in the input matches nothing.
+    /// The first of `names` that refers only to built-in kinds.
     #[doc(hidden)]
-    pub fn custom_kinds_named<'n>(&self, names: &'n [String]) -> Result<Vec<KindId>, &'n str> {
-        let mut custom_kinds = Vec::new();
-        for name in names {
+    pub fn first_built_in_kind<'n>(&self, names: &'n [String]) -> Option<&'n String> {
+        names.iter().find(|name| {
             let kinds = super::kinds_named(self.cluster(), self.short_names(), name);
-            let previous_count = custom_kinds.len();
-            custom_kinds.extend(
-                kinds
-                    .iter()
-                    .filter(|kind| self.cluster().kinds.get(**kind).custom),
-            );
-            if !kinds.is_empty() && custom_kinds.len() == previous_count {
-                return Err(name);
-            }
-        }
-        Ok(custom_kinds)
+            !kinds.is_empty() && kinds.iter().all(|kind| !self.cluster().kinds.get(*kind).custom)
+        })
     }
 
     pub(super) fn short_names(&self) -> &[(Name, KindId)] {

@@ -41,7 +41,7 @@ pub use report::{ExplanationStepReport, ForecastReport, ObjectReport, Report, fo
 pub(crate) use report::{explanation_step_report, outcome_id};
 pub use selection::{Selection, SelectionError};
 pub use selector::Selector;
-pub use summary::{Summary, Totals, assumptions, external_data_headline, headline, warnings};
+pub use summary::{Summary, Totals, assumptions, external_data_headline, headline, is_ephemeral, warnings};
 pub use target::{TargetError, describe_target_error};
 pub use tree::format_rounded_time;
 pub use verdict::{HarmVerdict, explain_verdict};

@@ -205,7 +205,9 @@ fn claim_of(verdict: &Verdict) -> Option<&Identity> {
         .first()
 }
 
-fn is_ephemeral(impact: &Impact, volume: &Verdict) -> bool {
+/// Whether a volume belongs to a generic ephemeral volume of a deleted pod.
+#[doc(hidden)]
+pub fn is_ephemeral(impact: &Impact, volume: &Verdict) -> bool {
     let kind = impact.cluster.kind_named(CLAIM);
     claim_of(volume).zip(kind).is_some_and(|(claim, kind)| {
         impact.ephemeral_claims.contains(&ObjectKey {
@@ -450,6 +452,12 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
                 objects = abbreviated_list(&objects, lang)
             )
         }))
+        .chain(
+            impact
+                .unknown_harmless_kinds
+                .iter()
+                .map(|kind| tr!(lang, harm_unknown_kind, kind = kind)),
+        )
         .chain(describe_cleanups(impact, false, lang))
         .chain(
             distinct_assumptions

@@ -25,4 +25,5 @@ harm_cleanup = { $destroys ->
 }
 harm_snapshot_destroyed = DATA LOSS: the storage system deletes the data of { $object }. To keep it, first set deletionPolicy to Retain on its VolumeSnapshotContent.
 harm_snapshot_kept = The storage system keeps the data of { $object }, because its deletionPolicy is Retain.
+harm_unknown_kind = The input has no custom kind named { $kind }, so assuming that it is harmless has no effect.
 harm_assumed_harmless = As requested, deleting { $objects } is assumed to be harmless.

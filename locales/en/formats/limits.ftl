@@ -17,8 +17,10 @@ limit_name = { $limit ->
     [limit-range] limit ranges
     [pod-security] Pod Security admission
     [system-priority-class] the protection of system PriorityClasses
+    [default-priority-class] the default priority
     [node-capacity] node capacity
     [pod-placement] constraints between pods
+    [pod-affinity] affinity to deleted pods
     [custom-scheduling] custom scheduling
     [device-claims] device allocation
     [job-deadline] Job deadlines
@@ -35,6 +37,7 @@ limit_name = { $limit ->
     [storage-driver] CSI driver settings
     [aggregated-api] the loss of an aggregated API
     [unready-replacement] running with fewer pods
+    [empty-volume] running on an empty volume
     [admission-control] the removal of admission controls
     [traffic] network traffic
     [workload-policy] autoscaling and disruption rules
@@ -62,8 +65,10 @@ limit_effect = { $limit ->
     [limit-range] The range is newer than the deleted pods, so it may refuse their replacements.
     [pod-security] Whether new pods meet the level that the namespace enforces depends on its version or on a mutating webhook, so they may be refused.
     [system-priority-class] A real API server refuses to delete a system PriorityClass.
+    [default-priority-class] New pods that name no PriorityClass get priority 0 instead, which changes what they can preempt and what can preempt them.
     [node-capacity] Pods from a deleted or cordoned Node request resources. If the other nodes have no room, their replacements stay Pending, or preempt pods of lower priority.
     [pod-placement] Pod affinity, topology spread or a host port may keep the pods of a deleted or cordoned Node off the other nodes.
+    [pod-affinity] Its pods must run near other pods. If those are the deleted ones, its next pod stays Pending.
     [custom-scheduling] New pods wait for another scheduler, or for the removal of a scheduling gate.
     [device-claims] New pods may be unable to take over the devices of the deleted pods, and stay Pending if no other device is free.
     [job-deadline] The replacement pod starts over, so the Job may reach its deadline and fail.
@@ -75,11 +80,12 @@ limit_effect = { $limit ->
     [kubelet-object] The kubelet creates its Lease and its mirror pods again. A static pod keeps running.
     [api-server-object] The API server creates its own objects again, some of them only when it restarts.
     [protection-finalizer] A built-in controller removes the finalizer once the object is unused. The forecast treats it as an operator's.
-    [load-balancer] The cloud controller deletes the load balancer, which can release its address, and then removes the finalizer.
+    [load-balancer] A controller deletes the load balancer, which can release its address. If the Service has a finalizer, it remains until then.
     [volume-snapshot] The input lacks the VolumeSnapshotContent. If its deletionPolicy is Delete, the snapshot's data is destroyed.
     [storage-driver] The driver's volumes fall back to the default attach and mount settings, so new pods may not start.
     [aggregated-api] The API stops responding, so its clients fail.
-    [unready-replacement] A replacement pod does not become ready, and the remaining pods may not be enough.
+    [unready-replacement] No ready pod replaces a deleted one, and the remaining pods may not be enough.
+    [empty-volume] The claim is created again with an empty volume, so the new pod starts without the data.
     [admission-control] The API server stops applying these rules and defaults, so it may admit or refuse other objects than before.
     [traffic] Requests that depend on it may fail, or may no longer be restricted. The input does not show who sends them.
     [workload-policy] Pods that remain are no longer scaled, grouped or protected in this way.

@@ -19,4 +19,5 @@ harm_cleanup = { $destroys ->
 }
 harm_snapshot_destroyed = 数据丢失：存储系统会删除 { $object } 的数据。若要保留，请先把它的 VolumeSnapshotContent 的 deletionPolicy 设为 Retain。
 harm_snapshot_kept = { $object } 的 deletionPolicy 是 Retain，因此存储系统会保留它的数据。
+harm_unknown_kind = 输入中没有名为 { $kind } 的自定义类别，因此假定它无害不起作用。
 harm_assumed_harmless = 按照要求，假定删除 { $objects } 是无害的。

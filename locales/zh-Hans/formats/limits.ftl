@@ -15,8 +15,10 @@ limit_name = { $limit ->
     [limit-range] LimitRange
     [pod-security] Pod 安全性准入
     [system-priority-class] 系统 PriorityClass 的保护
+    [default-priority-class] 默认优先级
     [node-capacity] 节点容量
     [pod-placement] Pod 之间的调度约束
+    [pod-affinity] 对被删除 Pod 的亲和性
     [custom-scheduling] 自定义调度
     [device-claims] 设备分配
     [job-deadline] Job 的期限
@@ -33,6 +35,7 @@ limit_name = { $limit ->
     [storage-driver] CSI 驱动的设置
     [aggregated-api] 聚合 API 的失效
     [unready-replacement] 以更少的 Pod 运行
+    [empty-volume] 在空卷上运行
     [admission-control] 准入控制的移除
     [traffic] 网络流量
     [workload-policy] 自动扩缩与干扰规则
@@ -59,8 +62,10 @@ limit_effect = { $limit ->
     [limit-range] 该限制范围晚于被删除的 Pod 创建，因此可能拒绝替代 Pod。
     [pod-security] 新的 Pod 是否符合命名空间强制的级别，取决于该级别的版本或变更性 Webhook，因此它们可能被拒绝。
     [system-priority-class] 真实的 API 服务器会拒绝删除系统 PriorityClass。
+    [default-priority-class] 未指定 PriorityClass 的新 Pod 的优先级将变为 0，这会改变它们能抢占谁，以及谁能抢占它们。
     [node-capacity] 来自被删除或被封锁节点的 Pod 请求了资源。如果其他节点没有空间，替换的 Pod 会保持 Pending，或者抢占优先级更低的 Pod。
     [pod-placement] Pod 亲和性、拓扑分布或主机端口可能使被删除或被封锁节点上的 Pod 无法调度到其他节点。
+    [pod-affinity] 它的 Pod 必须与其他 Pod 就近运行。如果那些 Pod 正是被删除的，它的下一个 Pod 将保持 Pending。
     [custom-scheduling] 新建的 Pod 要等待其他调度器，或等待调度门控被移除。
     [device-claims] 新建的 Pod 可能无法接管被删除 Pod 的设备；若没有其他空闲设备，将保持 Pending。
     [job-deadline] 替代 Pod 会从头运行，因此 Job 可能超过期限而失败。
@@ -72,11 +77,12 @@ limit_effect = { $limit ->
     [kubelet-object] kubelet 会重建其 Lease 和镜像 Pod。静态 Pod 会继续运行。
     [api-server-object] API 服务器会重建其自有对象，其中一些仅在重启时重建。
     [protection-finalizer] 对象不再被使用后，内置控制器会移除该 finalizer。预测将其视为 Operator 的 finalizer。
-    [load-balancer] 云控制器会删除负载均衡器（其地址可能随之释放），然后移除 finalizer。
+    [load-balancer] 控制器会删除负载均衡器，其地址可能随之释放。如果 Service 带有 finalizer，它会保留到那时。
     [volume-snapshot] 输入中缺少 VolumeSnapshotContent。如果它的 deletionPolicy 是 Delete，快照的数据会被销毁。
     [storage-driver] 该驱动的卷将改用默认的挂接和挂载设置，因此新建的 Pod 可能无法启动。
     [aggregated-api] 该 API 将不再响应，其客户端会因此失败。
-    [unready-replacement] 替换的 Pod 不会就绪，剩余的 Pod 可能不够用。
+    [unready-replacement] 被删除的 Pod 没有得到就绪的替换，剩余的 Pod 可能不够用。
+    [empty-volume] 该 PVC 会被重新创建并得到一个空卷，因此新的 Pod 启动时没有原来的数据。
     [admission-control] API 服务器将不再应用这些规则和默认值，因此接受或拒绝的对象可能与以前不同。
     [traffic] 依赖它的请求可能失败，或者不再受到限制。从输入中看不出这些请求来自哪里。
     [workload-policy] 剩余的 Pod 将不再按这种方式扩缩、分组或受到保护。

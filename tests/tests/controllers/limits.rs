@@ -209,6 +209,16 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
             "system-priority-class",
         ),
         (
+            object(
+                "scheduling.k8s.io/v1 PriorityClass",
+                "name: usual",
+                "globalDefault: true",
+            ),
+            "",
+            "priorityclass/usual",
+            "default-priority-class",
+        ),
+        (
             no_objects(),
             anti_affinity,
             "node/w2",
@@ -420,6 +430,9 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
         POD,
         "unready-replacement",
     );
+    let load = |name: &str| load_dump(&read_data(&format!("forecasts/{name}.json")));
+    check(&load("pod-affinity"), "deploy/cache", "pod-affinity");
+    check(&load("retained-claim"), "pvc/d-db-0 pod/db-0", "empty-volume");
     assert_eq!(mismatches, [""; 0]);
 
     // No built-in kind is unclassified, as another test shows.

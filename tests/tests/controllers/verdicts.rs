@@ -102,8 +102,8 @@ fn known_destruction_is_data_loss() {
 fn a_team_can_vouch_for_a_custom_kind_but_not_for_known_data_loss() {
     let unsafe_policies = |case, target, kind: &str| {
         let dump = load_case(case);
-        let kinds = dump.custom_kinds_named(&[kind.to_owned()]).unwrap();
-        let analysis = analyse_deletion(&dump, target, &[Cascade::Background]).assuming_harmless(&kinds);
+        let analysis = analyse_deletion(&dump, target, &[Cascade::Background])
+            .assuming_harmless(&dump, &[kind.to_owned()]);
         (
             analysis.policies_meeting_condition("unsafe").len(),
             analysis.text(Lang::En),
@@ -113,7 +113,11 @@ fn a_team_can_vouch_for_a_custom_kind_but_not_for_known_data_loss() {
         verdict(&load_case(OPERATOR), "postgresql/ledger"),
         "cannot-tell; custom-resource"
     );
-    assert_eq!(unsafe_policies(OPERATOR, "postgresql/ledger", "other").0, 1);
+    let (count, report) = unsafe_policies(OPERATOR, "postgresql/ledger", "other");
+    assert!(
+        count == 1 && report.contains("no custom kind named other"),
+        "{report}"
+    );
     let (count, report) = unsafe_policies(OPERATOR, "postgresql/ledger", "postgresqls");
     assert!(
         count == 0 && report.contains("pay/ledger is assumed to be harmless"),
@@ -128,10 +132,8 @@ fn a_team_can_vouch_for_a_custom_kind_but_not_for_known_data_loss() {
             .1
             .contains("assumed to be harmless")
     );
-    assert_eq!(
-        load_case(OPERATOR).custom_kinds_named(&["secret".to_owned()]),
-        Err("secret")
-    );
+    let kinds = ["postgresql", "secret"].map(str::to_owned);
+    assert_eq!(load_case(OPERATOR).first_built_in_kind(&kinds), Some(&kinds[1]));
 }
 
 #[test]
@@ -364,4 +366,47 @@ fn reasons_are_grouped_by_kind() {
             .map(|warning| text(warning).split(':').next().unwrap()),
     );
     assert_eq!(labels, ["Queue shop/a, Queue shop/c", "Topic shop/b"]);
+}
+
+#[test]
+fn a_replacement_that_may_preempt_is_reported() {
+    let (dump, node) = (
+        load_case("188-replacement-preempts-another-workload"),
+        "node/spot-1",
+    );
+    assert_eq!(verdict(&dump, node), "cannot-tell; node-capacity");
+    let warnings = forecast(&dump, node)["warnings"].to_string();
+    assert!(warnings.contains("preempt pods of lower priority"), "{warnings}");
+}
+
+#[test]
+fn settings_that_nothing_refers_to_are_not_harmless() {
+    let dump = shop_with(
+        "{apiVersion: v1, kind: Service, metadata: {name: edge, namespace: shop}, spec: {type: LoadBalancer, selector: {app: gone}}}\n\
+         {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: usual}, value: 10, globalDefault: true}\n\
+         {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: unused}, value: 20}",
+    );
+    assert_eq!(verdict(&dump, "svc/edge"), "cannot-tell; load-balancer");
+    assert_eq!(
+        verdict(&dump, "priorityclass/usual"),
+        "cannot-tell; default-priority-class"
+    );
+    assert_eq!(verdict(&dump, "priorityclass/unused"), "no-harm-found");
+}
+
+#[test]
+fn what_remains_without_its_pods_or_data_is_not_harmless() {
+    for (file, targets, expected) in [
+        (
+            "azure-file",
+            "secret/az",
+            "harmful; pods-cannot-start Deployment app/web",
+        ),
+        ("unready-ordinal", "pod/db-2", "cannot-tell; unready-replacement"),
+        ("cordoned-job", "pod/j-x", "cannot-tell; unready-replacement"),
+        ("custom-template", "pc/hi", "cannot-tell; custom-reference"),
+        ("custom-route", "deploy/tr", "cannot-tell; custom-reference"),
+    ] {
+        assert_eq!(verdict(&load_json(file), targets), expected, "{file}");
+    }
 }

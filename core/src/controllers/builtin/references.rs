@@ -77,6 +77,11 @@ pod_references! {
     CONFIG_MAP, Startup, "volumes.configMap.", "name", "optional";
     SECRET, Startup, "volumes.secret.", "secretName", "optional";
     SECRET, Startup, "volumes.csi.nodePublishSecretRef.", "name";
+    SECRET, Startup, "volumes.azureFile.", "secretName";
+    SECRET, Startup, "volumes.cephfs.secretRef.", "name";
+    SECRET, Startup, "volumes.flexVolume.secretRef.", "name";
+    SECRET, Startup, "volumes.iscsi.secretRef.", "name";
+    SECRET, Startup, "volumes.rbd.secretRef.", "name";
     CONFIG_MAP, Startup, "volumes.projected.sources.configMap.", "name", "optional";
     SECRET, Startup, "volumes.projected.sources.secret.", "name", "optional";
     CONFIG_MAP, Startup, "containers.envFrom.configMapRef.", "name", "optional";

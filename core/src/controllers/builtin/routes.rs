@@ -32,7 +32,16 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 ];
 
 /// The built-in kinds that the name of a field can imply.
-const IMPLIED_KINDS: [&str; 5] = ["Secret", "ConfigMap", "ServiceAccount", "Service", "Claim"];
+const IMPLIED_KINDS: [&str; 8] = [
+    "Secret",
+    "ConfigMap",
+    "ServiceAccount",
+    "Service",
+    "Claim",
+    "PriorityClass",
+    "RuntimeClass",
+    "StorageClass",
+];
 
 /// The Services to which an Ingress or a route sends requests.
 pub(crate) fn backends(cx: &mut ReconcileContext<'_>, route: &Object) -> Vec<ObjectKey> {

@@ -33,7 +33,7 @@ pub(crate) struct DisruptedWorkload<'a> {
     pub(crate) oldest_pod: &'a Object,
     /// One of the deleted pods whose Node is removed or cordoned, so that its replacement needs another.
     pub(crate) displaced_pod: Option<&'a Object>,
-    /// One of the new pods.
+    /// One of the new pods, preferably one that does not become ready.
     pub(crate) replacement: Option<&'a Object>,
     pub(crate) loses_ready_pod: bool,
     /// Whether the snapshot lacks what is needed to simulate the workload's controller.
@@ -63,6 +63,10 @@ impl<'a> Changes<'a> {
         for pod in created {
             if let Some(workload) =
                 workload_of(cx, pod).and_then(|key| changes.disrupted_workloads.get_mut(&key))
+                && !workload
+                    .replacement
+                    .and_then(|earlier| cx.get_active(earlier.key()))
+                    .is_some_and(|earlier| !pods::is_healthy(earlier))
             {
                 workload.replacement = Some(pod);
             }

@@ -7,6 +7,7 @@
 
 mod admission;
 mod changes;
+mod dependents;
 mod infrastructure;
 mod kinds;
 mod pod_security;
@@ -133,6 +134,15 @@ pub static LIMITS: &[Limit] = &[
         }),
     ),
     limit(
+        "default-priority-class",
+        "A PriorityClass's `globalDefault`",
+        "plugin/pkg/admission/priority",
+        Check::DeletedObjects(|cx, object| {
+            cx.is_kind(object.kind, super::references::PRIORITY_CLASS)
+                && cx.fields(object)["globalDefault"] == true
+        }),
+    ),
+    limit(
         "node-capacity",
         "A pod's `status.qosClass`",
         "pkg/scheduler/framework/plugins/noderesources",
@@ -163,6 +173,12 @@ pub static LIMITS: &[Limit] = &[
                 && (paths.iter().any(|path| !values_at_path(spec, path).is_empty())
                     || spread_actions.any(|action| action == "DoNotSchedule"))
         }),
+    ),
+    limit(
+        "pod-affinity",
+        "Required `podAffinity`",
+        "pkg/scheduler/framework/plugins/interpodaffinity",
+        Check::Search(dependents::with_pod_affinity),
     ),
     limit(
         "custom-scheduling",
@@ -270,10 +286,12 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "load-balancer",
-        "The finalizer `service.kubernetes.io/load-balancer-cleanup`",
+        "Services of type LoadBalancer",
         "k8s.io/cloud-provider/controllers/service",
         Check::DeletedObjects(|cx, object| {
+            // Some implementations, such as those for bare metal, add no finalizer.
             cx.has_finalizer(object, "service.kubernetes.io/load-balancer-cleanup")
+                || cx.is_kind(object.kind, SERVICE) && cx.fields(object)["spec"]["type"] == "LoadBalancer"
         }),
     ),
     limit(
@@ -340,13 +358,15 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "unready-replacement",
-        "A new pod that does not become ready",
+        "A pod that is not replaced by a ready one",
         "The workload itself",
-        Check::WorkloadsWithNewPod(|cx, workload| {
-            let pod = workload.replacement.and_then(|pod| cx.get_active(pod.key()));
-            workload.loses_ready_pod
-                && pod.is_some_and(|pod| super::startup::startup_blocker(cx, pod).is_some())
-        }),
+        Check::Search(dependents::with_fewer_pods),
+    ),
+    limit(
+        "empty-volume",
+        "A claim that a StatefulSet creates again",
+        "The workload itself",
+        Check::Search(dependents::emptied_claims),
     ),
     limit(
         "admission-control",
@@ -394,7 +414,7 @@ pub static LIMITS: &[Limit] = &[
         "custom-reference",
         "Fields such as `secretName` and `issuerRef.name`",
         "Operators",
-        Check::Search(custom_referrers),
+        Check::Search(dependents::custom_referrers),
     ),
     limit(
         "unseen-users",
@@ -417,41 +437,6 @@ const FINALIZERS_WITH_LIMIT: [&str; 4] = [
     "scheduling.k8s.io/podgroup-protection",
     "service.kubernetes.io/load-balancer-cleanup",
 ];
-
-/// The remaining custom resources and volumes that appear to refer to a deleted object.
-fn custom_referrers(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
-    let mut targets = crate::Map::<alloc::string::String, Vec<ObjectKey>>::default();
-    for object in changes
-        .permanently_deleted
-        .iter()
-        .filter(|object| !cx.is_kind(object.kind, POD))
-    {
-        targets
-            .entry(cx.text(object.meta.name).into())
-            .or_default()
-            .push(object.key());
-    }
-    let kinds = cx
-        .cluster
-        .kinds
-        .ids()
-        .filter(|kind| cx.cluster.kinds.get(*kind).custom && !targets.is_empty());
-    let objects = Vec::from_iter(kinds.flat_map(|kind| cx.list_kind(Some(kind), None)));
-    let referrers = objects.into_iter().filter(|object| {
-        let fields = cx.fields(object);
-        cx.get_active(object.key()).is_some()
-            && !kinds::is_snapshot(cx, object)
-            && super::routes::refers_to(cx, object, &fields["spec"], &targets)
-    });
-    let mut keys = Vec::from_iter(referrers.map(Object::key));
-    // A storage driver reads the Secrets that a volume names.
-    for volume in cx.list(VOLUME, None).filter(|_| !targets.is_empty()) {
-        let spec = &cx.fields(volume)["spec"];
-        let refers = |source: &&str| super::routes::refers_to(cx, volume, &spec[source], &targets);
-        keys.extend(["csi", "azureFile"].iter().any(refers).then(|| volume.key()));
-    }
-    keys
-}
 
 /// The fields of a pod template that the checks read. See [`fields_read`](super::fields_read) for the path syntax.
 const TEMPLATE_FIELDS: &[&str] = &[
@@ -509,6 +494,7 @@ const TEMPLATE_READS: &[[(GroupKind, &[&str]); 3]] = &[
 const READS: &[(GroupKind, &[&str])] = &[
     (JOB, &["spec.activeDeadlineSeconds"]),
     (POD, &["status.qosClass"]),
+    (super::references::PRIORITY_CLASS, &["globalDefault"]),
     (
         VOLUME,
         &[
