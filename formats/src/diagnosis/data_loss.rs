@@ -86,6 +86,8 @@ impl DataAtRisk {
             work_budget.record_work(FIELD_PARSING_COST).await;
             let mut cleanups = destructive_cleanups(view, object);
             cleanups.extend(snapshot_cleanup(view, object));
+            cleanups.retain(|_| !view.cluster.is_kind(object.kind, VOLUME));
+            cleanups.extend(volume_cleanup(view, object));
             if !cleanups.is_empty() {
                 at_risk.cleanups.insert(object.key(), cleanups);
             }
@@ -125,5 +127,26 @@ fn snapshot_cleanup(view: &SnapshotView<'_>, object: &Object) -> Option<Destruct
     Some(DestructiveCleanup {
         finalizer,
         ..destructive_cleanups(view, content).pop()?
+    })
+}
+
+/// The deletion of the storage behind `object`, if that is a volume whose claim is gone. While it has a claim, the
+/// storage is in [`DataAtRisk::volumes`].
+fn volume_cleanup(view: &SnapshotView<'_>, object: &Object) -> Option<DestructiveCleanup> {
+    let fields = view
+        .cluster
+        .is_kind(object.kind, VOLUME)
+        .then(|| view.fields(object))?;
+    let is_reclaimed = fields["spec"]["persistentVolumeReclaimPolicy"] == "Delete"
+        && matches!(str_or_empty(&fields["status"]["phase"]), "Released" | "Failed");
+    let mut finalizers = object.meta.finalizers.iter().filter(|_| is_reclaimed);
+    finalizers.find_map(|&finalizer| {
+        let entry = known_finalizer(view.text(finalizer))?;
+        (entry.cleanup.as_ref()?.kind.as_deref() == Some(VOLUME.1)).then(|| DestructiveCleanup {
+            finalizer,
+            entry,
+            holder: object_display_name(view.cluster, object),
+            is_certain: true,
+        })
     })
 }

@@ -145,3 +145,25 @@ fn condition_messages_are_bounded_and_are_not_exported() {
     assert_eq!(exported.iter().filter(|json| json.contains("Denied")).count(), 1);
     assert!(!exported.concat().contains("secret"));
 }
+
+#[test]
+fn restoring_a_provisioner_destroys_a_released_volume_unless_it_is_retained() {
+    for finalizer in [
+        "external-provisioner.volume.kubernetes.io/finalizer",
+        "kubernetes.io/pv-controller",
+    ] {
+        let report = |policy: &str| {
+            let fields =
+                json!({"spec": {"persistentVolumeReclaimPolicy": policy}, "status": {"phase": "Released"}});
+            diagnose([object(
+                "v1 PersistentVolume disk",
+                [deleted_ago(7200, &[finalizer]), fields],
+            )])
+        };
+        let deleted = report("Delete");
+        let warning = deleted.causes[0].steps[1].warnings.concat();
+        assert_contains(&warning, "destroys the data behind PersistentVolume disk.");
+        assert_contains(&warning, "first set spec.persistentVolumeReclaimPolicy to Retain");
+        assert!(!report("Retain").to_json().contains("DATA LOSS"), "{finalizer}");
+    }
+}
