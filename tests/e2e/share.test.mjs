@@ -55,7 +55,7 @@ test("the picture, graph, report, scenario and trace can be saved", async (t) =>
   const report = String(await save("Markdown"));
   assert.match(
     report,
-    /^## Deleting Deployment shop\/web \(Kubernetes 1\.37, --cascade=foreground\)\n\n- Volumes destroyed: 0\n/,
+    /^## Deleting Deployment shop\/web \(Kubernetes 1\.37, --cascade=foreground\)\n\nVerdict: No harm found\. .*\n\n- Volumes destroyed: 0\n/,
   );
   await button(page.locator("dd", { has: button(page, "Markdown") }), "Copy").click();
   assert.equal(await copied(page, /^## Deleting/), report);

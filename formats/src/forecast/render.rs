@@ -282,16 +282,24 @@ impl ReportWriter {
     }
 
     fn write_paragraph(&mut self, markdown_prefix: &str, text: &str) {
-        if !self.text.is_empty() {
-            self.text.push('\n');
-        }
+        self.end_block();
         self.write_line(markdown_prefix, "", text);
         if self.markdown && !markdown_prefix.is_empty() {
+            self.end_block();
+        }
+    }
+
+    /// Leaves one empty line after the text so far.
+    fn end_block(&mut self) {
+        if !self.text.is_empty() && !self.text.ends_with("\n\n") {
             self.text.push('\n');
         }
     }
 
     fn write_list(&mut self, lines: impl Iterator<Item = String>) {
+        if self.markdown {
+            self.end_block();
+        }
         lines.for_each(|line| self.write_line("- ", "  ", &line));
     }
 
@@ -383,7 +391,7 @@ impl ReportWriter {
                 .map(|impact| format_rounded_time(impact.forecast.end))
                 .collect(),
         );
-        self.text.push('\n');
+        self.end_block();
         if self.markdown {
             table.write_markdown(&mut self.text)
         } else {
