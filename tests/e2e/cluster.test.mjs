@@ -21,7 +21,7 @@ async function read(page, host) {
 /** Deleting the Deployment removes as many objects as in the whole dump. */
 async function assertSameForecast(page) {
   await previewDeletion(page, "kind:deployment ns:shop web");
-  await shows(page, ".outcome-button", "Outcome: 6 deleted");
+  await shows(page, ".outcome-button", "6 deleted");
 }
 
 test("a cluster is read only on request, page by page, and as metadata only", async (t) => {

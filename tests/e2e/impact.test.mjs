@@ -35,10 +35,13 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
 
   const inUse = await previewDeletion(page, "kind:configmap web-config");
   await shows(page, ".data-loss", "Stops working 1 (Deployment store/web)");
+  await shows(inUse, ".forecast-verdict", /^Harmful /);
   await shows(inUse, ".outages", /still refers to ConfigMap store\/web-config/);
   await assertAccessible(page);
   await previewDeletion(page, "kind:node worker-2");
   await shows(page, ".forecast-warning", "Not simulated: node capacity");
+  await previewDeletion(page, "kind:deployment thumbnails");
+  await shows(page, ".outcome-button .harm-verdict", "No harm found");
   await previewDeletion(page, "kind:statefulset redis");
 
   await chooseSource(page, "Kubernetes version");

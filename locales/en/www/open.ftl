@@ -1,5 +1,6 @@
 open_title = Open a cluster
 open_lead = Open kubectl output in JSON or YAML. Lists, multi-document files, gzip, tar and zip files, and folders such as a must-gather are supported. You can also drop files anywhere on the page.
+open_copy_command = Copy command
 open_file = Choose files
 open_folder = Choose a folder
 open_samples = Samples

@@ -1,5 +1,6 @@
 open_title = 打开集群
 open_lead = 打开 JSON 或 YAML 格式的 kubectl 输出。支持列表、多文档文件、gzip、tar、zip 文件和文件夹（例如 must-gather）。也可以将文件拖放到页面的任意位置。
+open_copy_command = 复制命令
 open_file = 选择文件
 open_folder = 选择文件夹
 open_samples = 示例

@@ -62,7 +62,7 @@ export async function previewDeletion(page, query) {
 
 /** Waits for the toolbar's outcome, such as "4 deleted, 0 stuck". */
 export const hasOutcome = (page, totals) =>
-  eventuallyEqual(() => page.locator("[data-counts]").textContent(), `Outcome: ${totals}`);
+  eventuallyEqual(async () => (await page.locator(".outcome-totals").textContent()).replace("Outcome: ", ""), totals);
 
 /** Goes to the last step of the run, which must have started. */
 export async function seekEnd(page) {

@@ -1,6 +1,6 @@
 use super::open_files::{open_list, open_text};
 use super::workbench::use_workbench;
-use crate::components::SheetFrame;
+use crate::components::{CopyButton, SheetFrame};
 use crate::state::FILE_TYPES;
 use crate::ui::use_lang;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -28,10 +28,14 @@ pub fn OpenSheet() -> Html {
             None => stores.shell.report(tr!(lang, open_nothing_pasted)),
         }
     };
+    let command = || format!("{} > dump.json", kubeloupe_formats::forecast::dump_command());
     html! {
         <SheetFrame title={tr!(lang, open_title)}>
             <p>{tr!(lang, open_lead)}</p>
-            <pre>{format!("{} > dump.json", kubeloupe_formats::forecast::dump_command())}</pre>
+            <p class="dump-command">
+                <code>{command()}</code>
+                <CopyButton label={tr!(lang, open_copy_command)} text={move |()| command()} />
+            </p>
             <p class="sheet-row">
                 <label class="file primary">{tr!(lang, open_file)}<input type="file" multiple=true accept={FILE_TYPES} onchange={&on_files} /></label>
                 <label class="file ghost">{tr!(lang, open_folder)}<input type="file" webkitdirectory=true onchange={on_files} /></label>

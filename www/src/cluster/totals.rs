@@ -4,6 +4,7 @@ use super::outcomes::{Mark, Outcomes};
 use kubeloupe_core::analyse::{ObjectOutcome, Reason};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::World;
+use kubeloupe_formats::forecast::is_ephemeral;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -18,7 +19,7 @@ pub struct Totals {
     stuck_elsewhere: (Rc<[Arc<Object>]>, usize),
     /// Objects that are deleted only once operators remove their finalizers.
     pub deleted_later: usize,
-    /// Volumes whose data is destroyed, at once or later.
+    /// Volumes whose data is destroyed, at once or later, except for generic ephemeral volumes.
     pub volumes: usize,
     /// Objects that are deleted, changed or stuck regardless of the deletion.
     pub unrelated: usize,
@@ -57,7 +58,7 @@ impl Totals {
             .count();
         totals.volumes = impact
             .relevant_verdicts()
-            .filter(|verdict| verdict.destroys_data())
+            .filter(|verdict| verdict.destroys_data() && !is_ephemeral(impact, verdict))
             .count();
         totals
     }

@@ -1,5 +1,6 @@
 use super::outcome::{requested_outcomes, use_totals};
 use super::parts::{button, full_name, limited_list, object_link, run, sentence_list, styled_name};
+use super::verdict::{use_verdict, verdict_badge, verdict_of};
 use crate::cluster::{Mark, ObjectId, Outcomes, Source, Totals};
 use crate::components::FateMark;
 use crate::lenses::deletion::state::{use_deletion, use_forecast};
@@ -29,6 +30,7 @@ pub struct Props {
 pub fn Forecast(props: &Props) -> Html {
     let (lang, stores, forecast) = (use_lang(), use_deletion(), use_forecast());
     let (catalog, totals) = (&props.source.catalog, use_totals().unwrap_or_default());
+    let verdict = use_verdict();
     let target = |id: ObjectId| {
         let (stores, targets) = (stores.clone(), forecast.targets.clone());
         let remove =
@@ -59,7 +61,7 @@ pub fn Forecast(props: &Props) -> Html {
     let cards = Cascade::ALL.map(|cascade| {
         let outcomes = forecast.policies[cascade as usize].as_deref();
         Segment {
-            content: policy_card(lang, cascade, outcomes, forecast.cancelled),
+            content: policy_card(lang, cascade, &props.source, outcomes, forecast.cancelled),
             about: description(cascade).into(),
         }
     });
@@ -71,6 +73,9 @@ pub fn Forecast(props: &Props) -> Html {
         <>
             if !forecast.targets.is_empty() {
                 <p class="targets">{tr!(lang, forecast_targets)}for &id in forecast.targets.iter() { {target(id)} }</p>
+                if let Some((verdict, reasons)) = &*verdict {
+                    <p class="forecast-verdict">{verdict_badge(*verdict, lang)}{" "}{reasons}</p>
+                }
                 <Segments class="policy-cards" label={tr!(lang, policy_title)} choices={cards.to_vec()} chosen={forecast.cascade as usize} {on_choose} />
                 <p>{description(forecast.cascade)}</p>
                 if containers > 0 && !only_containers {
@@ -90,7 +95,13 @@ pub fn Forecast(props: &Props) -> Html {
     }
 }
 
-fn policy_card(lang: Lang, cascade: Cascade, outcomes: Option<&Outcomes>, cancelled: bool) -> Html {
+fn policy_card(
+    lang: Lang,
+    cascade: Cascade,
+    source: &Source,
+    outcomes: Option<&Outcomes>,
+    cancelled: bool,
+) -> Html {
     let body = match outcomes {
         None if cancelled => html! { <small>{tr!(lang, progress_cancelled)}</small> },
         None => html! { <small>{tr!(lang, progress_computing)}</small> },
@@ -98,6 +109,7 @@ fn policy_card(lang: Lang, cascade: Cascade, outcomes: Option<&Outcomes>, cancel
             let totals = Totals::of(outcomes);
             html! {
                 <>
+                    if let Some((verdict, _)) = verdict_of(outcomes, source, lang) { {verdict_badge(verdict, lang)} }
                     if totals.volumes > 0 {
                         <strong>{tr!(lang, policy_volumes_destroyed, count = totals.volumes)}</strong>
                     }

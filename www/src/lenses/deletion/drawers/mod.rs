@@ -16,6 +16,7 @@ mod scenario;
 mod search;
 mod suggestions;
 mod summary;
+mod verdict;
 
 pub use crate::cluster::outcome_note;
 pub use buttons::DrawerButtons;

@@ -5,10 +5,8 @@ use crate::components::MissingInput;
 use crate::lenses::deletion::state::use_forecast;
 use crate::store::use_cluster;
 use crate::ui::use_lang;
-use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::{
-    HarmVerdict, Summary, explain_verdict, external_data_headline, headline, limit_headline, outage_headline,
-    warnings,
+    Summary, external_data_headline, headline, limit_headline, outage_headline, warnings,
 };
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -16,59 +14,31 @@ use yew::prelude::*;
 /// The row has room for more names than the headline lists.
 const NAMED_CLAIMS: usize = 6;
 
-/// The verdict, data loss, outages, warnings and incomplete input, which stay visible while the drawers are closed.
+/// Data loss, outages, the forecast's limits and warnings, and incomplete input, which stay visible while the drawers are closed.
 #[component]
 pub fn Notices(DrawerProps { on_open, .. }: &DrawerProps) -> Html {
     let (lang, cluster, forecast, spoiler) = (use_lang(), use_cluster(), use_forecast(), use_spoiler());
-    let is_incomplete = cluster
-        .source
-        .iter()
-        .flat_map(|source| &source.notes)
-        .any(Note::is_missing_input);
-    let notices = use_memo(
-        (forecast.outcomes().cloned(), lang, is_incomplete),
-        |(outcomes, lang, _)| {
-            let notices = outcomes.as_ref().map(|outcomes| {
+    let notices = use_memo((forecast.outcomes().cloned(), lang), |(outcomes, lang)| {
+        outcomes
+            .as_ref()
+            .map(|outcomes| {
                 let (impact, mut harm) = (&outcomes.impact, data_loss(outcomes, *lang));
                 harm.extend(external_data_headline(impact, *lang));
                 harm.extend(outage_headline(impact, *lang));
-                // A drawing is not checked for harm.
-                let has_verdict = impact.is_assessed && !impact.forecast.question.delete.is_empty();
-                let verdict = has_verdict.then(|| match explain_verdict(impact, *lang) {
-                    (HarmVerdict::NoHarmFound, _) if is_incomplete => {
-                        (HarmVerdict::CannotTell, tr!(*lang, notes_incomplete).to_owned())
-                    }
-                    verdict => verdict,
-                });
-                (
-                    verdict,
-                    harm,
-                    limit_headline(impact, *lang),
-                    warnings(impact, *lang),
-                )
-            });
-            notices.unwrap_or_default()
-        },
-    );
-    let (verdict, harm, limits, warnings) = &*notices;
-    let badge = |verdict: HarmVerdict| html! { <strong class="verdict">{verdict.label(lang)}</strong> };
-    // "Cannot tell" shares the row of the warnings, which give its reasons.
-    let shares_row = matches!(verdict, Some((HarmVerdict::CannotTell, _))) && !warnings.is_empty();
+                (harm, limit_headline(impact, *lang), warnings(impact, *lang))
+            })
+            .unwrap_or_default()
+    });
+    let (harm, limits, warnings) = &*notices;
     html! {
         <div class="notices">
             if !harm.is_empty() {
                 <p class={classes!("data-loss", spoiler)} role="status">
-                    if let Some((verdict, _)) = verdict.as_ref() { {badge(*verdict)} }
                     for (label, value) in harm { <span><b>{*label}</b>{" "}{value}</span> }
-                </p>
-            } else if let Some((verdict, reasons)) = verdict.as_ref().filter(|_| !shares_row) {
-                <p class={classes!("forecast-verdict", spoiler)} data-verdict={format!("{verdict:?}")} role="status">
-                    {badge(*verdict)}{reasons}
                 </p>
             }
             if let Some(first) = warnings.first() {
                 <button type="button" class={classes!("forecast-warning", spoiler)} aria-haspopup="dialog" onclick={on_open.reform(|_| Some(DrawerKind::Forecast))}>
-                    if shares_row { {badge(HarmVerdict::CannotTell)} }
                     if let Some((_, names)) = limits {
                         <span class="limits"><b>{tr!(lang, forecast_not_simulated)}</b>{" "}{names}</span>
                     }

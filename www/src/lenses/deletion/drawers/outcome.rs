@@ -1,4 +1,5 @@
 use super::parts::{run, use_spoiler};
+use super::verdict::{use_verdict, verdict_badge};
 use super::{DrawerKind, DrawerProps};
 use crate::cluster::{Mark, Outcomes, Totals};
 use crate::lenses::deletion::state::{ForecastState, use_deletion, use_forecast, use_playback};
@@ -11,12 +12,16 @@ use yew::prelude::*;
 #[component]
 pub fn Outcome(DrawerProps { open, on_open }: &DrawerProps) -> Html {
     let (lang, stores, forecast, spoiler) = (use_lang(), use_deletion(), use_forecast(), use_spoiler());
-    let totals = use_totals();
+    let (totals, verdict) = (use_totals(), use_verdict());
     let is_open = *open == Some(DrawerKind::Forecast);
     let content = match totals {
         Some(totals) => html! {
             <button type="button" class={classes!("outcome-button", spoiler)} aria-haspopup="dialog" aria-expanded={is_open.to_string()} onclick={on_open.reform(move |_| (!is_open).then_some(DrawerKind::Forecast))}>
-                {tr!(lang, total_outcome, totals = totals.line(lang))}
+                if let Some((verdict, _)) = *verdict {
+                    {verdict_badge(verdict, lang)}{" "}<span class="outcome-totals">{totals.line(lang)}</span>
+                } else {
+                    <span class="outcome-totals">{tr!(lang, total_outcome, totals = totals.line(lang))}</span>
+                }
                 <Icon shape={Shape::Down} />
             </button>
         },
