@@ -134,18 +134,28 @@ pub(super) fn workload_reader(
     names: &mut Names,
     uid: Name,
 ) -> WorkloadReader<'_, impl TemplateHasher + use<>> {
-    let content_digest = names.hash_of(uid).into();
+    let hashes = HashedTemplate {
+        state: 0,
+        content: names.hash_of(uid).into(),
+    };
     WorkloadReader {
         names,
         epoch: Epoch::DEFAULT,
-        // The function that hashes a template. `state` is the FNV hasher's state after the template.
-        template: move |_: &Value| {
-            Some(HashedTemplate {
-                state: 0,
-                content: content_digest,
-            })
-        },
+        template: FixedHashes(hashes),
         keep_annotation: is_workload_annotation,
+    }
+}
+
+/// Gives every template the same hashes, without reading or copying it.
+struct FixedHashes(HashedTemplate);
+
+impl TemplateHasher for FixedHashes {
+    fn hash(&mut self, _: &Value) -> Option<HashedTemplate> {
+        Some(self.0)
+    }
+
+    fn hash_ignoring_label(&mut self, _: &Value) -> Option<HashedTemplate> {
+        Some(self.0)
     }
 }
 

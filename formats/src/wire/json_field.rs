@@ -22,11 +22,17 @@ impl<'a> JsonField<'a> {
     /// A field of this object. An absent field is `null`.
     pub(super) fn get(&self, name: &str) -> JsonField<'a> {
         let value = self.value.get(name).unwrap_or(NULL);
-        let path = if self.path.is_empty() {
-            name.to_owned()
-        } else {
-            [&self.path, ".", name].concat()
-        };
+        JsonField::child(&self.path, name, value)
+    }
+
+    /// Every field of every workload passes here, and `concat` and `format!` are slow in WebAssembly.
+    fn child(parent_path: &str, name: &str, value: &'a Value) -> JsonField<'a> {
+        let mut path = String::with_capacity(parent_path.len() + 1 + name.len());
+        if !parent_path.is_empty() {
+            path.push_str(parent_path);
+            path.push('.');
+        }
+        path.push_str(name);
         JsonField { value, path }
     }
 
@@ -118,14 +124,6 @@ impl<'a> JsonField<'a> {
         };
         let path = self.path.clone();
         let pairs = entries.into_iter().flat_map(Map::iter);
-        Ok(pairs.map(move |(key, value)| {
-            (
-                key.as_str(),
-                JsonField {
-                    value,
-                    path: format!("{path}.{key}"),
-                },
-            )
-        }))
+        Ok(pairs.map(move |(key, value)| (key.as_str(), JsonField::child(&path, key, value))))
     }
 }

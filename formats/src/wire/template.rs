@@ -28,6 +28,12 @@ pub struct HashedTemplate {
 pub trait TemplateHasher {
     /// Hashes a template that has no `pod-template-hash` label. Returns `None` if the API server could not decode it.
     fn hash(&mut self, template: &Value) -> Option<HashedTemplate>;
+
+    /// Like [`Self::hash`], for a template that may have the label.
+    #[doc(hidden)]
+    fn hash_ignoring_label(&mut self, template: &Value) -> Option<HashedTemplate> {
+        self.hash(&without_hash_label(template))
+    }
 }
 
 impl<F: FnMut(&Value) -> Option<HashedTemplate>> TemplateHasher for F {
@@ -63,7 +69,7 @@ pub fn read_template(
     let field = JsonField::new(template, path);
     let (meta, spec) = (field.get("metadata"), field.get("spec"));
     let hashes = hasher
-        .hash(&without_hash_label(template))
+        .hash_ignoring_label(template)
         .ok_or_else(|| field.error(WireProblem::Expected("a pod template")))?;
     let annotation = meta.get("annotations").get(POD_DELETION_COST);
     let deletion_cost = annotation.text()?.map_or(0, parse_deletion_cost);

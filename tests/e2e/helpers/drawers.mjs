@@ -35,7 +35,12 @@ export async function openFixture(page, path) {
 
 /** Opens the drawer of the toolbar button whose text starts with `name`, unless it is open. */
 export async function openDrawer(page, name) {
-  const button = page.locator("[data-main]:not([hidden]) .toolbar button", { hasText: new RegExp(`^${name}`) });
+  const toolbar = page.locator("[data-main]:not([hidden]) .toolbar");
+  // The outcome can start with a verdict.
+  const button =
+    name === "Outcome"
+      ? toolbar.locator(".outcome-button")
+      : toolbar.locator("button", { hasText: new RegExp(`^${name}`) });
   if ((await button.getAttribute("aria-expanded")) !== "true") {
     await button.click();
   }
