@@ -1,6 +1,6 @@
 use std::{
     fs,
-    io::{BufRead, BufReader, ErrorKind, Read, Write},
+    io::{ErrorKind, Read, Write},
     net::{Ipv4Addr, TcpListener, TcpStream},
     path::{Component, Path, PathBuf},
     thread,
@@ -14,7 +14,8 @@ pub(crate) const CONTENT_SECURITY_POLICY: &str =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; img-src 'self' blob:";
 
 /// The limit for the request line and headers together.
-const MAX_HEAD_BYTES: u64 = 64 * 1024;
+const MAX_HEAD_BYTES: usize = 64 * 1024;
+const MAX_HEADERS: usize = 100;
 
 /// A static file server on the loopback interface.
 pub(crate) struct Server {
@@ -64,27 +65,33 @@ impl Server {
     }
 }
 
-fn serve_connection(stream: &TcpStream, folder: &Path) -> std::io::Result<()> {
+fn serve_connection(mut stream: &TcpStream, folder: &Path) -> std::io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(30)))?;
     stream.set_nodelay(true)?;
-    let mut reader = BufReader::new(stream);
+    let mut received = Vec::new();
     loop {
-        let mut request_line = String::new();
-        let mut head = reader.by_ref().take(MAX_HEAD_BYTES);
-        if head.read_line(&mut request_line)? == 0 {
+        let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
+        let mut request = httparse::Request::new(&mut headers);
+        if let httparse::Status::Complete(length) = request.parse(&received).map_err(std::io::Error::other)? {
+            respond(
+                stream,
+                folder,
+                request.method.unwrap_or_default(),
+                request.path.unwrap_or_default(),
+            )?;
+            received.drain(..length);
+            continue;
+        }
+        let mut chunk = [0; 4096];
+        let length = stream.read(&mut chunk)?;
+        if length == 0 || received.len() > MAX_HEAD_BYTES {
             return Ok(());
         }
-        let mut line = String::new();
-        while head.read_line(&mut line)? > 2 {
-            line.clear();
-        }
-        respond(stream, folder, &request_line)?;
+        received.extend_from_slice(&chunk[..length]);
     }
 }
 
-fn respond(mut stream: impl Write, folder: &Path, request_line: &str) -> std::io::Result<()> {
-    let mut parts = request_line.split_whitespace();
-    let (method, target) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+fn respond(mut stream: impl Write, folder: &Path, method: &str, target: &str) -> std::io::Result<()> {
     let (status, content_type, body) = match (method, resolve_path(folder, target)) {
         ("GET" | "HEAD", Some(path)) => match fs::read(&path) {
             Ok(body) => ("200 OK", mime_type(&path), body),
@@ -164,7 +171,7 @@ mod tests {
     #[test]
     fn response_to_head_has_no_body() {
         let mut response = Vec::new();
-        respond(&mut response, Path::new("site"), "HEAD /missing HTTP/1.1").unwrap();
+        respond(&mut response, Path::new("site"), "HEAD", "/missing").unwrap();
         let response = String::from_utf8(response).unwrap();
         assert!(
             response.starts_with("HTTP/1.1 404") && response.ends_with("\r\n\r\n"),

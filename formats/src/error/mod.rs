@@ -253,28 +253,13 @@ pub fn closest_match<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
         return None;
     }
     let distance =
-        |candidate: &str| edit_distance(&word.to_ascii_lowercase(), &candidate.to_ascii_lowercase());
+        |candidate: &str| strsim::levenshtein(&word.to_ascii_lowercase(), &candidate.to_ascii_lowercase());
     let best = known
         .iter()
         .copied()
         .min_by_key(|candidate| distance(candidate))?;
     let max_distance = (best.len().max(word.len()) / 3).max(1);
     (distance(best) <= max_distance).then_some(best)
-}
-
-fn edit_distance(left: &str, right: &str) -> usize {
-    let right: Vec<char> = right.chars().collect();
-    let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (i, from) in left.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, to) in right.iter().enumerate() {
-            let substitution_cost = diagonal + usize::from(from != *to);
-            diagonal = row[j + 1];
-            row[j + 1] = substitution_cost.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[right.len()]
 }
 
 #[cfg(test)]

@@ -63,10 +63,10 @@ impl<'a> Changes<'a> {
         for pod in created {
             if let Some(workload) =
                 workload_of(cx, pod).and_then(|key| changes.disrupted_workloads.get_mut(&key))
-                && !workload
+                && workload
                     .replacement
                     .and_then(|earlier| cx.get_active(earlier.key()))
-                    .is_some_and(|earlier| !pods::is_healthy(earlier))
+                    .is_none_or(pods::is_healthy)
             {
                 workload.replacement = Some(pod);
             }
