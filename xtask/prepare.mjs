@@ -20,3 +20,4 @@ if (status !== 0) {
 }
 // The installed package has the same layout as the tarball.
 cpSync("web/npm/dist", "dist", { recursive: true });
+cpSync("web/npm/THIRD-PARTY-NOTICES.txt", "THIRD-PARTY-NOTICES.txt");

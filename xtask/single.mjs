@@ -46,6 +46,13 @@ export async function single(read, level = 9) {
   await replace(/<script type="module" src="\.\/([^"]*)"><\/script>/, async (name) =>
     [...packed, inline("script", ' type="module"', await text(name))].join("\n    "),
   );
+  // The manual stays on the site. The licence notices must travel with the code.
+  page = page.replace(/ *<link rel="help"[^>]*>\n/, "");
+  if (page.includes('<link rel="license"')) {
+    await replace(/<link rel="license" href="\.\/([^"]*)">/, async (name) =>
+      inline("script", ' type="text/plain" id="notices"', await text(name)),
+    );
+  }
   const policy = `default-src 'none'; script-src 'wasm-unsafe-eval' ${hashes.script.join(" ")}; style-src ${hashes.style.join(" ")}; img-src data: blob:`;
   return page.replace(/(http-equiv="Content-Security-Policy" content=")[^"]*/, (_, before) => before + policy);
 }

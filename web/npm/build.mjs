@@ -1,6 +1,8 @@
 // Bundles the package. `cargo xtask dist` has written the modules and their bindings into dist/wasm before.
 //
 // The entry points are what package.json exports and runs: dist/NAME.js is bundled from src/NAME.ts.
+//
+// `node build.mjs FOLDER` bundles only the CLI into that folder, from the modules in FOLDER/wasm.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -13,12 +15,14 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, transformSync } from "esbuild";
 import { optionalFluent, writeMessages } from "./bundler/message-script.mjs";
 
 const folder = fileURLToPath(new URL(".", import.meta.url));
+const [cliFolder] = process.argv.slice(2);
+const outdir = cliFolder ?? join(folder, "dist");
 const manifest = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
 
 const sources = (targets) =>
@@ -41,9 +45,14 @@ const options = {
   mainFields: ["module", "main"],
   minifySyntax: true,
   minifyWhitespace: true,
-  outdir: "dist",
+  outdir,
   target: "es2022",
   plugins: [
+    {
+      name: "bindings",
+      setup: (bundler) =>
+        bundler.onResolve({ filter: /\/dist\/wasm\// }, ({ path }) => ({ path: join(outdir, "wasm", basename(path)) })),
+    },
     {
       name: "external-frames",
       setup: (bundler) => bundler.onResolve({ filter: /^\.\/(frames|lessons|texts)\// }, () => ({ external: true })),
@@ -73,28 +82,32 @@ const options = {
 // element loads when it comes into view.
 const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", "./yaml.js"] };
 
-for (const schema of ["lesson.schema.json", "puzzle.schema.json"]) {
-  copyFileSync(join(folder, "src", schema), join(folder, "dist", schema));
-}
 writeMessages();
 const texts = writeTexts();
-// The element lists the built-in figures, which this entry point draws.
-await build({ ...lazy, entryPoints: ["src/figure.ts"], platform: "neutral" });
-const { figure } = await import("./dist/figure.js");
-writeElementData(writeFrames(figure), writeLessons(figure));
-const others = [...exported.filter((source) => source !== "src/define.ts"), "src/player.ts", "src/yaml.ts"];
-await build({ ...lazy, entryPoints: others, platform: "neutral" });
-// Every reader of a figure downloads this one.
-await build({ ...lazy, entryPoints: ["src/define.ts"], platform: "neutral", minifyIdentifiers: true });
+await build({ ...lazy, entryPoints: ["src/figure.ts", "src/yaml.ts"], platform: "neutral" });
 await build({ ...lazy, entryPoints: programs, platform: "node" });
-// But for the worker's, since some bundlers cannot split a worker.
-// Its errors reach the caller as data, so its classes need no names.
-await build({ ...options, minifyIdentifiers: true, entryPoints: ["src/worker-thread.ts"], platform: "neutral" });
-execFileSync(process.execPath, [fileURLToPath(new URL("node_modules/typescript/bin/tsc", import.meta.url))], {
-  cwd: folder,
-  stdio: "inherit",
-});
-shipReachableTypes();
+if (cliFolder === undefined) await buildLibrary();
+
+async function buildLibrary() {
+  for (const schema of ["lesson.schema.json", "puzzle.schema.json"]) {
+    copyFileSync(join(folder, "src", schema), join(folder, "dist", schema));
+  }
+  // The element lists the built-in figures, which this entry point draws.
+  const { figure } = await import("./dist/figure.js");
+  writeElementData(writeFrames(figure), writeLessons(figure));
+  const others = [...exported.filter((source) => source !== "src/define.ts"), "src/player.ts"];
+  await build({ ...lazy, entryPoints: others, platform: "neutral" });
+  // Every reader of a figure downloads this one.
+  await build({ ...lazy, entryPoints: ["src/define.ts"], platform: "neutral", minifyIdentifiers: true });
+  // The worker has no lazy parts, since some bundlers cannot split a worker. Its errors reach the caller as data, so its
+  // classes need no names.
+  await build({ ...options, minifyIdentifiers: true, entryPoints: ["src/worker-thread.ts"], platform: "neutral" });
+  execFileSync(process.execPath, [fileURLToPath(new URL("node_modules/typescript/bin/tsc", import.meta.url))], {
+    cwd: folder,
+    stdio: "inherit",
+  });
+  shipReachableTypes();
+}
 
 /**
  * Rewrites the function that restarts a module. wasm-bindgen instantiates the module synchronously there, which Chromium
@@ -189,7 +202,7 @@ function minifyCss(css) {
 
 /** Writes each text that the player loads on demand as a module. Returns their names. */
 function writeTexts() {
-  const [source, out] = [join(folder, "dist/wasm/texts"), join(folder, "dist/texts")];
+  const [source, out] = [join(outdir, "wasm/texts"), join(outdir, "texts")];
   mkdirSync(out, { recursive: true });
   return readdirSync(source).map((name) => {
     writeFileSync(

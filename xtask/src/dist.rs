@@ -6,7 +6,7 @@ use std::{
 };
 
 use crate::{
-    TaskResult, files, lessons,
+    TaskResult, files, lessons, manual,
     modules::{self, Profile},
     npm,
     process::{self, print_status},
@@ -16,6 +16,9 @@ use crate::{
 };
 
 const SINGLE_FILE_APP: &str = "dist/kubeloupe.html";
+/// The licences of the third-party code that is shipped.
+const NOTICES: &str = "THIRD-PARTY-NOTICES.txt";
+const LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 
 // The size ceilings of the artifacts in `report_sizes`, in kB after gzip. A build that exceeds one fails.
 //
@@ -39,9 +42,42 @@ pub(crate) fn check(workspace: &Workspace) -> TaskResult {
 }
 
 fn build(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
-    build_app_and_tarball(workspace)?;
-    build_single_file_app(workspace)?;
+    build_all(workspace)?;
     report_sizes(workspace, encodings)
+}
+
+/// Builds everything that is published, and returns the path of the npm package's tarball.
+pub(crate) fn build_all(workspace: &Workspace) -> TaskResult<PathBuf> {
+    files::recreate_folder(&workspace.path("dist"))?;
+    let tarball = build_app_and_tarball(workspace)?;
+    add_manual_and_notices(workspace)?;
+    build_single_file_app(workspace)?;
+    npm::run_tool(
+        workspace,
+        "checksums",
+        &[&tarball, &workspace.path(SINGLE_FILE_APP)],
+    )?;
+    Ok(tarball)
+}
+
+/// Completes the site. The service worker does not cache these files, and the app finds them through `link` elements.
+fn add_manual_and_notices(workspace: &Workspace) -> TaskResult {
+    let site = workspace.path("dist/app");
+    manual::build(workspace, &site.join("manual"))?;
+    for file in LICENCES.into_iter().chain([NOTICES]) {
+        files::write(
+            &site.join(file),
+            &files::read(&workspace.npm_package_dir().join(file))?,
+        )?;
+    }
+    let links = format!(
+        "    <link rel=\"help\" href=\"./manual/\">\n    <link rel=\"license\" href=\"./{NOTICES}\">\n  </head>"
+    );
+    let page = site.join("index.html");
+    files::write(
+        &page,
+        files::read_text(&page)?.replace("  </head>", &links).as_bytes(),
+    )
 }
 
 /// Builds `dist/app` and the npm package, and returns the path of the package's tarball.
@@ -76,9 +112,10 @@ pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResu
     files::recreate_folder(&modules)?;
     site::write_modules(workspace, &bindings, &modules)?;
     // npm packs the licence files in a package's root automatically.
-    for licence in ["LICENSE-MIT", "LICENSE-APACHE"] {
+    for licence in LICENCES {
         files::write(&package.join(licence), &files::read(&workspace.path(licence))?)?;
     }
+    npm::run_tool(workspace, "notices", &[&package.join(NOTICES)])?;
     print_status(
         "Bundling",
         match profile {

@@ -1,6 +1,6 @@
 //! File operations whose errors name the path.
 
-use std::{fs, path::Path};
+use std::{fs, path::Path, time::SystemTime};
 
 use crate::TaskResult;
 
@@ -42,4 +42,16 @@ pub(crate) fn recreate_folder(folder: &Path) -> TaskResult {
 pub(crate) fn is_newer(output: &Path, input: &Path) -> bool {
     let [output, input] = [output, input].map(|path| fs::metadata(path).and_then(|file| file.modified()));
     matches!((output, input), (Ok(output), Ok(input)) if output > input)
+}
+
+/// When a file, or the newest file below a folder, was modified.
+pub(crate) fn last_modified(path: &Path) -> Option<SystemTime> {
+    if !path.is_dir() {
+        return fs::metadata(path).and_then(|metadata| metadata.modified()).ok();
+    }
+    list(path)
+        .ok()?
+        .iter()
+        .filter_map(|entry| last_modified(entry))
+        .max()
 }

@@ -12,10 +12,22 @@ use std::{
 use crate::{TaskResult, process, workspace::Workspace};
 
 /// The names of generated files and folders, which the fingerprint skips at any depth.
-const GENERATED_NAMES: [&str; 4] = [".git", "dist", "node_modules", "target"];
+const GENERATED_NAMES: [&str; 5] = [
+    ".git",
+    "THIRD-PARTY-NOTICES.txt",
+    "dist",
+    "node_modules",
+    "target",
+];
 
 /// Paths that the WebAssembly modules do not depend on. Every other file counts, so a new crate cannot be missed.
-const UNRELATED_PATHS: [&str; 6] = [
+const UNRELATED_PATHS: [&str; 12] = [
+    ".github",
+    "CHANGELOG.md",
+    "CONTRIBUTING.md",
+    "README.md",
+    "SECURITY.md",
+    "deny.toml",
     "docs",
     "fuzz",
     "package-lock.json",

@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::{
-    TaskResult,
+    TaskResult, files,
     process::{self, print_status},
     tools,
     workspace::Workspace,
@@ -17,13 +17,14 @@ use crate::{
 const CARGO_FUZZ_VERSION: &str = "0.13.2";
 
 /// Each fuzz target, with the maximum size in bytes of the inputs that libFuzzer generates for it.
-const TARGETS: [(&str, u32); 7] = [
+const TARGETS: [(&str, u32); 8] = [
     ("quantity", 256),
     ("kubectl", 512),
     ("dot", 4_096),
     ("link", 8_192),
     ("yaml", 2_048),
     ("input", 4_096),
+    ("puzzle", 8_192),
     ("scenario", 12_288),
 ];
 
@@ -87,11 +88,31 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     ))
 }
 
+/// Compiles and lints every target without instrumenting it, which is several times faster than building it.
+pub(crate) fn lint(workspace: &Workspace) -> TaskResult {
+    copy_lock_file(workspace)?;
+    let mut clippy = process::cargo(
+        workspace,
+        &["clippy", "--manifest-path", "fuzz/Cargo.toml", "--target-dir"],
+    );
+    process::run(
+        clippy
+            .arg(workspace.target_dir().join("fuzz/lint"))
+            .args(["--", "-D", "warnings"]),
+    )
+}
+
+/// The fuzz crate has no lock file in Git. It starts from the workspace's, to test the same dependencies.
+fn copy_lock_file(workspace: &Workspace) -> TaskResult {
+    files::write(
+        &workspace.path("fuzz/Cargo.lock"),
+        &files::read(&workspace.path("Cargo.lock"))?,
+    )
+}
+
 fn build(workspace: &Workspace, name: &str) -> TaskResult<PathBuf> {
     let cargo_fuzz = tools::install_cargo_tool(workspace, "cargo-fuzz", CARGO_FUZZ_VERSION)?;
-    // The fuzz crate has no lock file in Git. It starts from the workspace's, to test the same dependencies.
-    fs::copy(workspace.path("Cargo.lock"), workspace.path("fuzz/Cargo.lock"))
-        .map_err(|error| format!("cannot copy Cargo.lock: {error}"))?;
+    copy_lock_file(workspace)?;
     let host = process::read_stdout(Command::new("rustc").args(["--print", "host-tuple"]))?;
     let target_dir = workspace.target_dir().join("fuzz/build");
     // The crates forbid unsafe code, so no sanitizer is needed, and stable Rust is enough.

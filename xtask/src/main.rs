@@ -1,6 +1,6 @@
 //! The project's build and test commands: `cargo xtask <command>`.
 //!
-//! This crate uses only the standard library, because every command waits for it to compile.
+//! This crate has almost no dependencies, because every command waits for it to compile.
 #![allow(clippy::disallowed_types, reason = "build tools need not be deterministic")]
 
 mod api;
@@ -9,14 +9,17 @@ mod bench;
 mod bindgen;
 mod bless;
 mod chromium;
+mod cli;
 mod conformance;
 mod context;
+mod dependencies;
 mod dist;
 mod files;
 mod fingerprint;
 mod fuzz;
 mod lessons;
 mod limits;
+mod manual;
 mod modules;
 mod native;
 mod node_tests;
@@ -38,6 +41,7 @@ mod test_counts;
 mod texts;
 mod tools;
 mod trunk;
+mod version;
 mod wasm_tests;
 mod workspace;
 
@@ -51,9 +55,10 @@ const HELP: &str = "\
 cargo xtask <command>
 
   serve [--port N] [--open] [--watch]   build the app and serve it at http://127.0.0.1:8080
+  cli [argument…]                       run the CLI from the same build as serve, which is not optimised
   test [--keep-going] [filter…]         run the lints and all test suites; a filter is a stage or part of a test's name
   release [--keep-going] [stage…]       check the optimised build, its size, the Rust API and the recipes
-  dist                                  the npm package and its tarball, the hosted app in dist/app, and their sizes
+  dist                                  what is published, in dist: the site, the npm tarball, the app in one file, checksums
   package [--quick]                     only the npm package, in web/npm/dist; --quick does not optimise it
   recipes [case…]                       test the site generators, Firefox and both ways to install
   replay PATH…                          replay recordings of the real controllers and compare
@@ -62,6 +67,8 @@ cargo xtask <command>
   bench [--dist FOLDER] [section…]      measure speed and memory, and print Markdown tables
   fuzz [--seconds N] [target…]          fuzz the readers, for ten minutes each
   limits [--dist FOLDER] [filter…]      try the CLI at and above each input limit
+  audit                                 look for security advisories about the dependencies
+  notes TAG                             print the release notes, if TAG names the current version
   bless                                 update generated files and expected output
   setup                                 find or install the tools that serve, test and dist need
 
@@ -73,8 +80,12 @@ type TaskResult<T = ()> = Result<T, String>;
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
-    match run(&args) {
-        Ok(()) => ExitCode::SUCCESS,
+    let outcome = Workspace::find().and_then(|workspace| match &args[..] {
+        ["cli", arguments @ ..] => cli::run(&workspace, arguments).map(ExitCode::from),
+        args => run(workspace, args).map(|()| ExitCode::SUCCESS),
+    });
+    match outcome {
+        Ok(code) => code,
         Err(message) => {
             eprintln!("\nxtask: {message}");
             ExitCode::FAILURE
@@ -82,8 +93,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(args: &[&str]) -> TaskResult {
-    let workspace = Workspace::find()?;
+fn run(workspace: Workspace, args: &[&str]) -> TaskResult {
     match args {
         ["setup"] => setup::run(&workspace),
         ["serve", options @ ..] => serve::run(&workspace, options),
@@ -102,6 +112,8 @@ fn run(args: &[&str]) -> TaskResult {
         ["bench", options @ ..] => bench::run(&workspace, options),
         ["fuzz", options @ ..] => fuzz::run(&workspace, options),
         ["limits", options @ ..] => limits::run(&workspace, options),
+        ["audit"] => dependencies::audit(&workspace),
+        ["notes", tag] => version::print_notes(&workspace, tag),
         ["bless", filters @ ..] => bless::run(&workspace, filters),
         [] | ["help" | "--help" | "-h"] => {
             println!("{HELP}");

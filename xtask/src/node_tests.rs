@@ -24,11 +24,12 @@ const APP_COMPAT_TEST: &str = "tests/compat/app.test.mjs";
 /// The tests that also run on the optimised build. Together they load each module and entry point, and compare
 /// digests (hashes of the simulation state) with the native build and with earlier releases. The search of the
 /// challenges runs only here, because it is too slow in the quick build.
-const SMOKE_TESTS: [&str; 8] = [
+const SMOKE_TESTS: [&str; 9] = [
     "tests/challenges/wins.test.mjs",
     "tests/compat/package.test.mjs",
     "tests/e2e/offline.test.mjs",
     "tests/e2e/robust.test.mjs",
+    "tests/site/site.test.mjs",
     "web/npm/test/digest.test.mjs",
     "web/npm/test/examples.test.mjs",
     "web/npm/test/pack.test.mjs",
@@ -38,10 +39,15 @@ const SMOKE_TESTS: [&str; 8] = [
 /// Builds and tests the npm package.
 pub(crate) fn test_package(context: &Context, counts: &mut TestCounts) -> TaskResult {
     let workspace = context.workspace;
-    for suite in [api::SUITE_FOLDER, conformance::SUITE_FOLDER, limits::SUITE_FOLDER] {
+    dist::build_package(workspace, context.profile)?;
+    for suite in [
+        api::SUITE_FOLDER,
+        conformance::SUITE_FOLDER,
+        limits::SUITE_FOLDER,
+        npm::TOOLS_FOLDER,
+    ] {
         suite::type_check(workspace, suite)?;
     }
-    dist::build_package(workspace, context.profile)?;
     let mut tests = test_files(&workspace.npm_package_dir().join("test"))?;
     tests.extend(PACKAGE_COMPAT_TESTS.map(|file| workspace.path(file)));
     run(context, &workspace.npm_package_dir(), &tests, None, counts)
@@ -77,7 +83,7 @@ pub(crate) fn test_app(context: &Context, counts: &mut TestCounts) -> TaskResult
 /// Tests the files that are shipped.
 pub(crate) fn test_smoke(context: &Context, counts: &mut TestCounts) -> TaskResult {
     let workspace = context.workspace;
-    dist::build_app_and_tarball(workspace)?;
+    dist::build_all(workspace)?;
     let tests = SMOKE_TESTS.map(|file| workspace.path(file));
     run(
         context,

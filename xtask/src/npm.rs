@@ -14,6 +14,9 @@ use crate::{
 /// The oldest supported major version of Node. Older ones lack test runner and WebAssembly features that the tests use.
 const MIN_NODE_MAJOR: u32 = 20;
 
+/// Build steps that are written in TypeScript.
+pub(crate) const TOOLS_FOLDER: &str = "web/npm/tools";
+
 /// A copy of the lock file from the last complete installation.
 const INSTALLED_LOCK_FILE: &str = "node_modules/.kubeloupe-installed.json";
 /// The same for an installation of only the bundler.
@@ -32,6 +35,35 @@ pub(crate) fn find_node() -> TaskResult<PathBuf> {
         return Err(format!("node is version {}. {remedy}", version.trim()));
     }
     Ok(node)
+}
+
+pub(crate) fn find_npm() -> TaskResult<PathBuf> {
+    tools::find_on_path("npm").ok_or_else(|| "there is no npm on the PATH".to_owned())
+}
+
+/// Compiles and runs the program `NAME.ts` in [`TOOLS_FOLDER`], from the root of the checkout.
+pub(crate) fn run_tool(workspace: &Workspace, name: &str, args: &[&Path]) -> TaskResult {
+    let package = workspace.npm_package_dir();
+    // Node looks for the program's dependencies above this path.
+    let program = package.join(format!("dist/tools/{name}.mjs"));
+    process::run(
+        Command::new(bin_path(&package, "esbuild"))
+            .arg(workspace.path(TOOLS_FOLDER).join(format!("{name}.ts")))
+            .args([
+                "--bundle",
+                "--platform=node",
+                "--format=esm",
+                "--packages=external",
+                "--log-level=warning",
+            ])
+            .arg(format!("--outfile={}", program.display())),
+    )?;
+    process::run(
+        Command::new(find_node()?)
+            .arg(program)
+            .args(args)
+            .current_dir(workspace.root()),
+    )
 }
 
 /// Sets the V8 flags that suit the unoptimised WebAssembly build, for a Node process and its children.
@@ -80,9 +112,8 @@ fn clean_install(package: &Path, installed_lock_file: &str, options: &[&str]) ->
         "Installing",
         &format!("the npm packages of {} (a few seconds)", relative_path.display()),
     );
-    let npm = tools::find_on_path("npm").ok_or("there is no npm on the PATH")?;
     process::run(
-        Command::new(npm)
+        Command::new(find_npm()?)
             .args([
                 "ci",
                 "--include=dev",

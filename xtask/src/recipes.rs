@@ -8,7 +8,8 @@ use std::{
 };
 
 use crate::{
-    TaskResult, apt, dist, files, node_tests, npm, process, server::Server, tools, workspace::Workspace,
+    TaskResult, apt, dist, files, manual, node_tests, npm, process, server::Server, tools,
+    workspace::Workspace,
 };
 
 /// The title of each test starts with one of these names and a colon.
@@ -23,8 +24,6 @@ const CASES: [&str; 9] = [
     "tarball",
     "git",
 ];
-
-const MDBOOK_VERSION: &str = "0.5.2";
 
 /// Runs the named cases, or all of them.
 pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
@@ -45,14 +44,14 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
         let program = match case {
             _ if env::var_os(&variable).is_some() => continue,
             "mkdocs" => install_mkdocs(workspace, &suite)?,
-            "mdbook" => tools::install_with_conda_or_cargo(workspace, case, MDBOOK_VERSION)?,
+            "mdbook" => manual::install_mdbook(workspace)?,
             "hugo" => find_or_install_program(case, "hugo", &variable)?,
             "firefox" => find_or_install_program(case, "firefox-esr", &variable)?,
             _ => continue,
         };
         tests.env(variable, program);
     }
-    tests.env("KUBELOUPE_TARBALL_PATH", dist::build_app_and_tarball(workspace)?);
+    tests.env("KUBELOUPE_TARBALL_PATH", dist::build_all(workspace)?);
     tests.env("KUBELOUPE_URL", Server::spawn(&workspace.path("dist/app"))?);
     process::run(tests.env("CARGO_TARGET_DIR", workspace.target_dir()))
 }

@@ -1,7 +1,6 @@
 //! Builds the app and serves it during development.
 
 use std::{
-    fs,
     path::Path,
     process::Command,
     thread,
@@ -18,14 +17,15 @@ use crate::{
     workspace::Workspace,
 };
 
-/// The paths that `--watch` polls.
-const WATCHED_PATHS: [&str; 12] = [
+/// The sources of the app and the CLI.
+const SOURCE_PATHS: [&str; 13] = [
     "locales",
     "engine",
     "puzzle",
     "core",
     "yaml",
     "formats",
+    "web/src",
     "web/yaml",
     "web/npm/src",
     "www",
@@ -89,11 +89,7 @@ fn watch(workspace: &Workspace, folder: &Path) -> TaskResult {
     let mut last_build_time = SystemTime::now();
     loop {
         thread::sleep(Duration::from_millis(400));
-        let newest = WATCHED_PATHS
-            .iter()
-            .filter_map(|source| last_modified(&workspace.path(source)))
-            .max();
-        if newest.is_some_and(|newest| newest > last_build_time) {
+        if last_source_change(workspace).is_some_and(|newest| newest > last_build_time) {
             last_build_time = SystemTime::now();
             match build(workspace, folder, Profile::Watch) {
                 Ok(()) => print_status("Rebuilt", "reload the page to see it"),
@@ -103,15 +99,11 @@ fn watch(workspace: &Workspace, folder: &Path) -> TaskResult {
     }
 }
 
-fn last_modified(path: &Path) -> Option<SystemTime> {
-    if !path.is_dir() {
-        return fs::metadata(path).and_then(|metadata| metadata.modified()).ok();
-    }
-    files::list(path)
-        .ok()?
+pub(crate) fn last_source_change(workspace: &Workspace) -> Option<SystemTime> {
+    let times = SOURCE_PATHS
         .iter()
-        .filter_map(|entry| last_modified(entry))
-        .max()
+        .filter_map(|source| files::last_modified(&workspace.path(source)));
+    times.max()
 }
 
 fn open_in_browser(url: &str) {

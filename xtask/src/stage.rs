@@ -5,7 +5,7 @@ use std::process::Command;
 use crate::{
     TaskResult, api, chromium,
     context::Context,
-    dist, native, node_tests, npm,
+    dependencies, dist, fuzz, native, node_tests, npm,
     process::{self, cargo},
     recipes,
     test_counts::TestCounts,
@@ -23,6 +23,8 @@ pub(crate) enum Stage {
     Doc,
     NoStd,
     Api,
+    Licences,
+    Fuzz,
     Dist,
     Wasm,
     Trunk,
@@ -34,7 +36,7 @@ pub(crate) enum Stage {
 
 impl Stage {
     /// All stages, in the order in which they run.
-    pub(crate) const ALL: [Self; 14] = [
+    pub(crate) const ALL: [Self; 16] = [
         Self::Format,
         Self::Biome,
         Self::Lint,
@@ -42,6 +44,8 @@ impl Stage {
         Self::Doc,
         Self::NoStd,
         Self::Api,
+        Self::Licences,
+        Self::Fuzz,
         Self::Dist,
         Self::Wasm,
         Self::Trunk,
@@ -61,10 +65,12 @@ impl Stage {
         Self::Browser,
     ];
 
-    pub(crate) const RELEASE: [Self; 7] = [
+    pub(crate) const RELEASE: [Self; 9] = [
         Self::Doc,
         Self::NoStd,
         Self::Api,
+        Self::Licences,
+        Self::Fuzz,
         Self::Dist,
         Self::Trunk,
         Self::Smoke,
@@ -81,6 +87,8 @@ impl Stage {
             Self::Doc => "doc",
             Self::NoStd => "no_std",
             Self::Api => "api",
+            Self::Licences => "licences",
+            Self::Fuzz => "fuzz",
             Self::Dist => "dist",
             Self::Wasm => "wasm",
             Self::Trunk => "trunk",
@@ -100,6 +108,8 @@ impl Stage {
             Self::Doc => "API documentation",
             Self::NoStd => "the core without a standard library",
             Self::Api => "the Rust API against earlier releases",
+            Self::Licences => "the licences of the dependencies",
+            Self::Fuzz => "compiling the fuzz targets",
             Self::Dist => "the optimised build and its size",
             Self::Wasm => "Rust tests in Chromium",
             Self::Trunk => "the app built with Trunk",
@@ -121,7 +131,7 @@ impl Stage {
     /// Finds or installs the tools that the stage shares with other stages.
     pub(crate) fn install_tools(self, workspace: &Workspace) -> TaskResult {
         match self {
-            Self::Format | Self::Lint | Self::Doc | Self::Native => Ok(()),
+            Self::Format | Self::Lint | Self::Doc | Self::Native | Self::Licences | Self::Fuzz => Ok(()),
             Self::Biome => npm::install(&workspace.lint_package_dir()),
             Self::NoStd => tools::install_rust_targets(&[NO_STD_TARGET]),
             Self::Api => npm::install_packages(workspace),
@@ -171,6 +181,8 @@ impl Stage {
                 &["build", "--package", "kubeloupe-core", "--target", NO_STD_TARGET],
             )),
             Self::Api => api::check(workspace),
+            Self::Licences => dependencies::check_licences(workspace),
+            Self::Fuzz => fuzz::lint(workspace),
             Self::Dist => dist::check(workspace),
             Self::Wasm => wasm_tests::run(context, counts),
             Self::Trunk => native::lint_bindgen(workspace).and_then(|()| trunk::check(workspace)),

@@ -1,7 +1,10 @@
 // Bundles the app's script, `boot.js`, and prints it.
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { optionalFluent, writeMessages } from "./message-script.mjs";
+
+const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
 
 writeMessages();
 await build({
@@ -10,6 +13,7 @@ await build({
   alias: { "kubeloupe-tab-keys": "../../www/tab-keys.json" },
   bundle: true,
   charset: "utf8",
+  define: { KUBELOUPE_VERSION: JSON.stringify(manifest.version) },
   format: "esm",
   loader: { ".css": "text" },
   // Types are not checked here, so this is what reports an unknown message id.

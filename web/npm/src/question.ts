@@ -9,7 +9,7 @@ export type Language = "en" | "zh";
 
 /** The simulated Kubernetes version and the language of messages. */
 export interface Version {
-  /** The minor version, such as `1.37`. By default it is inferred from a dump, or else the newest. */
+  /** The minor version, such as `1.37`. By default it is inferred from a dump, or else 1.37. */
   readonly kubernetes?: string | undefined;
   /** Overrides of the behaviours that `kubeloupe versions` lists, as an object or as `NAME=on` strings. */
   readonly switches?: Readonly<Record<string, boolean>> | readonly string[] | undefined;

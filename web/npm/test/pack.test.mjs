@@ -22,6 +22,7 @@ test("what is published is what is needed", () => {
       "LICENSE-APACHE",
       "LICENSE-MIT",
       "README.md",
+      "THIRD-PARTY-NOTICES.txt",
       "dist/cli.js",
       "dist/define.js",
       "dist/figure.js",

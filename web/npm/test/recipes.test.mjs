@@ -24,7 +24,8 @@ async function works(t, url) {
 }
 
 test("a page of its own, from an address with a version in it", async (t) => {
-  const { version } = JSON.parse(await readFile(join(packageFolder, "package.json"), "utf8"));
+  const manifest = JSON.parse(await readFile(join(packageFolder, "package.json"), "utf8"));
+  const version = manifest.version.replace(/\.\d+$/, "");
   const page = await example("cdn/index.html");
   assert.ok(page.includes(`/npm/kubeloupe@${version}/dist/`), `the page does not name version ${version}`);
   const folders = { [`/npm/kubeloupe@${version}/dist/`]: join(packageFolder, "dist/") };

@@ -1,4 +1,4 @@
-// What the page adds to the top bar: its links, the theme, and presentation mode.
+// What the page adds to the top bar: its links, the theme, the version and presentation mode.
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
 import type { AppShell } from "../shell/app-shell.js";
@@ -7,6 +7,9 @@ import { button, logo, menuItem } from "../shell/controls.js";
 import { language, setTheme, theme } from "./preferences.js";
 import { HOME, LEARN } from "./routes.js";
 import type { Screen } from "./screen.js";
+
+/** Defined by the bundler. */
+declare const KUBELOUPE_VERSION: string;
 
 const THEME_LABELS = {
   system: messages.site_theme_system,
@@ -55,5 +58,19 @@ export function themeItems(): HTMLElement[] {
     create("hr", {}),
     create("p", { class: "menu-heading" }, messages.site_theme(lang)),
     ...THEMES.map((one) => menuItem(THEME_LABELS[one](lang), () => setTheme(one), { checked: one === theme() })),
+  ];
+}
+
+/** The version, and the manual and licence notices if the site has them. */
+export function aboutItems(): HTMLElement[] {
+  const links = Object.entries({ help: messages.site_manual, license: messages.site_licences });
+  return [
+    create("hr", {}),
+    create("p", { class: "menu-heading" }, `kubeloupe ${KUBELOUPE_VERSION}`),
+    ...links.flatMap(([rel, label]) => {
+      const link = document.querySelector<HTMLLinkElement>(`link[rel="${rel}"]`);
+      // A new tab keeps the open cluster and its run.
+      return link === null ? [] : [menuItem(label(language()), () => open(link.href, "_blank", "noopener"))];
+    }),
   ];
 }

@@ -5,7 +5,7 @@ import { AppShell } from "../shell/app-shell.js";
 import { menuItem } from "../shell/controls.js";
 import { isInTextField } from "../shell/drops.js";
 import { prepare } from "./module.js";
-import { Navigation, themeItems } from "./navigation.js";
+import { aboutItems, Navigation, themeItems } from "./navigation.js";
 import { problem, report, withProgress } from "./notices.js";
 import { language, storeLanguage } from "./preferences.js";
 import { placeholder, Router } from "./router.js";
@@ -30,7 +30,7 @@ export class Site {
     },
     menuItems: (common) => {
       const present = menuItem(messages.present_start(language()), () => this.#present(true), { key: "P" });
-      return [...(this.#canPresent ? [present] : []), ...common, ...themeItems()];
+      return [...(this.#canPresent ? [present] : []), ...common, ...themeItems(), ...aboutItems()];
     },
   });
   readonly #workbench = new Workbench(this.#shell, (type, detail) => {

@@ -1,0 +1,50 @@
+// Runs in each page of the manual: links to the app, and makes mdBook's controls accessible.
+
+/** Defined by mdBook. */
+declare const path_to_root: string;
+
+const select = (selector: string) => document.querySelectorAll<HTMLElement>(selector);
+
+function setAttributes(selector: string, attributes: Record<string, string>): void {
+  for (const element of select(selector)) {
+    for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+  }
+}
+
+const link = Object.assign(document.createElement("a"), {
+  className: "open-app",
+  href: `${path_to_root}../`,
+  textContent: "Open the app",
+});
+select(".right-buttons")[0]?.append(link);
+
+// Only two themes have the app's palette.
+for (const item of select("#mdbook-theme-rust, #mdbook-theme-coal, #mdbook-theme-navy")) item.parentElement?.remove();
+select("#mdbook-theme-ayu")[0]?.replaceChildren("Dark");
+
+setAttributes("#mdbook-menu-bar", { role: "banner" });
+setAttributes("#mdbook-search-wrapper", { role: "search" });
+setAttributes("#mdbook-searchbar", { "aria-label": "Search the manual" });
+setAttributes(".nav-wide-wrapper", { "aria-label": "Previous and next page" });
+// These can scroll, so the keyboard must reach them.
+setAttributes("pre > code, .table-wrapper", { tabindex: "0" });
+
+// The sidebar's toggle is a label, which the keyboard cannot reach.
+for (const label of select("#mdbook-sidebar-toggle")) {
+  const { className, title, ariaExpanded } = label;
+  const button = Object.assign(document.createElement("button"), { className, title, ariaExpanded });
+  button.append(...label.childNodes);
+  button.addEventListener("click", () => {
+    label.click();
+    button.ariaExpanded = label.ariaExpanded;
+  });
+  label.after(button);
+  label.style.display = "none";
+}
+
+// mdBook turns the page on an arrow key, which must instead step a figure or scroll a block.
+for (const element of select("kube-loupe, pre > code, .table-wrapper")) {
+  element.addEventListener("keydown", (event) => event.key.startsWith("Arrow") && event.stopPropagation());
+}
+
+export {};

@@ -1,0 +1,102 @@
+// Prepares `docs` for mdBook in the folder that the argument names: makes the figures live, and adapts the links.
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { posix } from "node:path";
+import { pathToFileURL } from "node:url";
+import { buildSync } from "esbuild";
+import type { Nodes } from "mdast";
+import { remark } from "remark";
+import type { FigureOptions } from "../src/figure.js";
+
+const { dirname, join, relative } = posix;
+const PACKAGE = "web/npm/dist";
+const { figure }: typeof import("../src/figure.js") = await import(pathToFileURL(`${PACKAGE}/figure.js`).href);
+
+/** The files of the package that the element loads for a figure and for its "Try it yourself". */
+const ELEMENT_FILES = "define.js player.js yaml.js style.css texts wasm/player_bg.wasm wasm/yaml_bg.wasm".split(" ");
+
+const book = process.argv[2] ?? "";
+const read = (file: string) => readFileSync(file, "utf8");
+
+function write(file: string, text: string): void {
+  mkdirSync(dirname(join(book, file)), { recursive: true });
+  writeFileSync(join(book, file), text);
+}
+
+/** The path of each page in the book, by its path in the repository. */
+const pages = new Map([
+  ["CHANGELOG.md", "changelog.md"],
+  ["web/npm/README.md", "cli.md"],
+]);
+for (const file of readdirSync("docs", { recursive: true, encoding: "utf8" })) {
+  if (file.endsWith(".md")) pages.set(`docs/${file}`, file.replace("README.md", "index.md"));
+}
+
+/** The attributes of each figure's element, by the path of its image in the repository. */
+const figures = new Map<string, Readonly<Record<string, string>>>();
+const sources: Record<string, FigureOptions & { source: string }> = JSON.parse(read("docs/figures/figures.json"));
+for (const [name, { source, ...options }] of Object.entries(sources)) {
+  const { frames, svg, attributes } = figure(read(source), { name, ...options });
+  write(`src/figures/${name}.json`, frames);
+  write(`src/figures/${name}.svg`, svg);
+  // A figure with its own captions is a story that starts at its beginning. A sample opens at the frame of its still.
+  figures.set(
+    `docs/figures/${name}.svg`,
+    source.startsWith("docs/") ? attributes : { ...attributes, step: String(options.step) },
+  );
+}
+
+const htmlAttributes = (attributes: Record<string, string>) =>
+  Object.entries(attributes)
+    .map(([name, value]) => `${name}="${value.replace(/[&"]/g, (character) => `&#${character.charCodeAt(0)};`)}"`)
+    .join(" ");
+
+/** Replaces only the text of links and images, because remark would escape the syntax of tables if it wrote the page. */
+function convert(source: string, page: string): string {
+  const text = read(source);
+  const span = (node: Nodes | undefined) =>
+    [node?.position?.start.offset ?? 0, node?.position?.end.offset ?? 0] as const;
+  const replacement = (node: Nodes): string | undefined => {
+    if ((node.type !== "link" && node.type !== "image") || /^(\w+:|#)/.test(node.url)) return undefined;
+    const [path = "", fragment] = node.url.split("#");
+    const target = join(dirname(source), path);
+    const fail = (cause: string) => new Error(`${source}:${node.position?.start.line}: ${target} ${cause}`);
+    if (node.type === "image") {
+      const attributes = figures.get(target);
+      if (attributes === undefined) throw fail("is not a figure; add it to docs/figures/figures.json");
+      const still = htmlAttributes({ src: path, alt: node.alt ?? "" });
+      const element = htmlAttributes({ ...attributes, src: path.replace(/svg$/, "json") });
+      return `<div><kube-loupe ${element}><img ${still}></kube-loupe></div>`;
+    }
+    if (!existsSync(target)) throw fail("does not exist; correct the link");
+    const label = text.slice(span(node.children[0])[0], span(node.children.at(-1))[1]);
+    const targetPage = pages.get(target);
+    // The repository has no public address, so a link to its other files becomes their path.
+    if (targetPage === undefined) return label.includes(target) ? label : `${label} (\`${target}\`)`;
+    return `[${label}](${relative(dirname(page), targetPage)}${fragment ? `#${fragment}` : ""})`;
+  };
+  let [converted, end] = ["", 0];
+  const visit = (node: Nodes): void => {
+    const newText = replacement(node);
+    if (newText !== undefined) {
+      converted += text.slice(end, span(node)[0]) + newText;
+      end = span(node)[1];
+    } else if ("children" in node) {
+      node.children.forEach(visit);
+    }
+  };
+  visit(remark().parse(text));
+  return converted + text.slice(end);
+}
+
+for (const [source, page] of pages) write(`src/${page}`, convert(source, page));
+for (const file of ELEMENT_FILES) cpSync(join(PACKAGE, file), join(book, "src/kubeloupe", file), { recursive: true });
+for (const file of ["book.toml", "theme"]) cpSync(join("docs", file), join(book, file), { recursive: true });
+cpSync("www/icon.svg", join(book, "theme/favicon.svg"));
+cpSync("www/style/tokens.css", join(book, "theme/tokens.css"));
+write("theme/fonts/fonts.css", "/* This file replaces mdBook's web fonts. The manual uses those of the system. */\n");
+buildSync({
+  entryPoints: ["web/npm/tools/manual-page.ts"],
+  format: "iife",
+  outfile: join(book, "theme/manual.js"),
+  bundle: true,
+});
