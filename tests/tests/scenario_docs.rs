@@ -7,9 +7,9 @@ use std::fs;
 #[test]
 fn scenario_docs_mention_every_keyword() {
     let path = data_path("../docs/scenario.md");
-    // Search forecast.md too, because scenario.md refers to it for the controller names.
+    // Search controllers.md too, because scenario.md refers to it for the controller names.
     let page =
-        fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/forecast.md");
+        fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/controllers.md");
     let missing: Vec<&str> = keywords()
         .filter(|keyword| {
             let notations = [

@@ -1,0 +1,92 @@
+// The manual's Markdown. `UPDATE_EXPECT=1` regenerates its figures and counts. tests/site tests the built manual.
+import assert from "node:assert/strict";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { gunzipSync } from "node:zlib";
+import { figure } from "../dist/figure.js";
+import { program } from "./helpers/cli.mjs";
+import { node } from "./helpers/project.mjs";
+
+const path = (file) => fileURLToPath(new URL(`../../../${file}`, import.meta.url));
+const read = (file) => readFileSync(path(file), "utf8");
+const list = (folder, suffix) =>
+  readdirSync(path(folder), { recursive: true })
+    .filter((file) => file.endsWith(suffix))
+    .map((file) => `${folder}/${file}`);
+const links = (file) => [...read(file).matchAll(/\]\(([^)\s]+)\)/g)].map(([, link]) => link);
+const pages = list("docs", ".md");
+
+function assertGenerated(file, expected) {
+  if (process.env.UPDATE_EXPECT) writeFileSync(path(file), expected);
+  assert.ok(read(file) === expected, `${file} is outdated; run UPDATE_EXPECT=1 cargo xtask test node manual`);
+}
+
+test("the manual's images are stills of their scenarios, whose claims hold", async () => {
+  const sources = Object.entries(JSON.parse(read("docs/figures/figures.json")));
+  for (const [name, { source, ...options }] of sources) {
+    const { svg, warnings } = figure(read(source), { name, ...options });
+    assert.deepEqual(warnings, [], name);
+    assertGenerated(`docs/figures/${name}.svg`, svg);
+  }
+  const used = new Set(pages.flatMap(links).filter((link) => link.endsWith(".svg")));
+  assert.deepEqual([...used].sort(), sources.map(([name]) => `figures/${name}.svg`).sort());
+  for (const scenario of list("docs/figures", ".yaml")) await node([program, "run", path(scenario)]);
+});
+
+test("the manual's counts are those of the files", () => {
+  const lineCount = (file) =>
+    String(gunzipSync(readFileSync(path(file))))
+      .trimEnd()
+      .split("\n").length;
+  const sum = (numbers) => numbers.reduce((total, number) => total + number);
+  const counts = {
+    lessons: list("www/lessons", ".yaml").length,
+    puzzles: list("www/puzzles", ".yaml").length,
+    recordings: sum(list("tests/recordings", ".jsonl.gz").map(lineCount)),
+  };
+  for (const file of ["README.md", ...pages]) {
+    const update = (_, tag, name) => `${tag}${counts[name].toLocaleString("en")}<`;
+    assertGenerated(file, read(file).replace(/(<span data-count="(\w+)">)[\d,]*</g, update));
+  }
+  const [, results] = read("docs/recordings.md").split("\n## ");
+  const rows = [...results.matchAll(/ of ([\d,]+) \|/g)].map(([, count]) => Number(count.replace(",", "")));
+  assert.equal(sum(rows), counts.recordings);
+});
+
+test("the manual lists every page, and stays short", () => {
+  const listed = links("docs/SUMMARY.md").map((link) => join("docs", link));
+  assert.deepEqual(
+    pages.filter((page) => !listed.includes(page)),
+    ["docs/SUMMARY.md"],
+  );
+  const words = pages.filter((page) => !page.startsWith("docs/rules/")).flatMap((page) => read(page).match(/\S+/g));
+  assert.ok(words.length < 40_000, `${words.length} words`);
+});
+
+test("links in the manual and the READMEs lead to existing files and headings", () => {
+  const anchors = (file) =>
+    [...read(file).matchAll(/^#+ (.*)/gm)]
+      .map(([, title]) =>
+        title
+          .toLowerCase()
+          .replaceAll(" ", "-")
+          .replace(/[^\w-]/g, ""),
+      )
+      .concat([...read(file).matchAll(/ id="([^"]+)"/g)].map(([, id]) => id));
+  const others = ["", "web/npm/", "web/npm/examples/", "tests/compat/", "tests/conformance/", "tests/kubectl/"];
+  const files = [...pages, "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", ...others.map((one) => `${one}README.md`)];
+  const broken = files.flatMap((file) =>
+    links(file)
+      .filter((link) => {
+        const [relative, anchor] = link.split("#");
+        const target = relative ? join(dirname(file), relative) : file;
+        return !/^\w+:/.test(link) && (!existsSync(path(target)) || (anchor && !anchors(target).includes(anchor)));
+      })
+      .map((link) => `${file}: ${link}`),
+  );
+  assert.deepEqual(broken, []);
+  const leavesTarball = (link) => !link.startsWith("#") && !/^(LICENSE-|THIRD-PARTY)/.test(link);
+  assert.deepEqual(links("web/npm/README.md").filter(leavesTarball), []);
+});
