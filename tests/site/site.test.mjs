@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
 import { openApp } from "../e2e/helpers/app.mjs";
 import { assertAccessible } from "../e2e/helpers/axe.mjs";
@@ -98,9 +98,18 @@ test("the app shows its version, and links to the manual and the notices; the ma
   assert.equal(manual.url(), site.url + BASE);
 });
 
-test("the single file has the notices, and the checksums cover it and the tarball", () => {
-  const single = read("kubeloupe.html");
-  assert.ok(single.includes(read("app/THIRD-PARTY-NOTICES.txt")) && !single.includes('<link rel="help"'));
+test("the single file shows the notices, and offers no manual", async (t) => {
+  const page = await browser.newPage();
+  t.after(() => page.context().close());
+  await page.goto(pathToFileURL(join(dist, "kubeloupe.html")).href);
+  await page.locator(".more-menu > button").click();
+  assert.equal(await page.getByRole("menuitem", { name: "Manual" }).count(), 0);
+  const opened = page.context().waitForEvent("page");
+  await page.getByRole("menuitem", { name: "Licence notices" }).click();
+  assert.equal(await (await opened).locator("pre").textContent(), read("app/THIRD-PARTY-NOTICES.txt"));
+});
+
+test("the checksums cover the tarball and the single file", () => {
   const line = (file) =>
     `${createHash("sha256")
       .update(readFileSync(join(dist, file)))

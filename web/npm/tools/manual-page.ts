@@ -20,6 +20,7 @@ select(".right-buttons")[0]?.append(link);
 
 // Only two themes have the app's palette.
 for (const item of select("#mdbook-theme-rust, #mdbook-theme-coal, #mdbook-theme-navy")) item.parentElement?.remove();
+select("#mdbook-theme-default_theme")[0]?.replaceChildren("System");
 select("#mdbook-theme-ayu")[0]?.replaceChildren("Dark");
 
 setAttributes("#mdbook-menu-bar", { role: "banner" });

@@ -61,16 +61,26 @@ export function themeItems(): HTMLElement[] {
   ];
 }
 
-/** The version, and the manual and licence notices if the site has them. */
+/** The version, and the manual and licence notices if the page has them. */
 export function aboutItems(): HTMLElement[] {
-  const links = Object.entries({ help: messages.site_manual, license: messages.site_licences });
+  const lang = language();
+  const linked = (rel: string) => document.querySelector<HTMLLinkElement>(`link[rel="${rel}"]`)?.href;
+  // A new tab keeps the open cluster and its run.
+  const item = (label: string, url: string | undefined) =>
+    url === undefined ? [] : [menuItem(label, () => open(url, "_blank", "noopener"))];
   return [
     create("hr", {}),
     create("p", { class: "menu-heading" }, `kubeloupe ${KUBELOUPE_VERSION}`),
-    ...links.flatMap(([rel, label]) => {
-      const link = document.querySelector<HTMLLinkElement>(`link[rel="${rel}"]`);
-      // A new tab keeps the open cluster and its run.
-      return link === null ? [] : [menuItem(label(language()), () => open(link.href, "_blank", "noopener"))];
-    }),
+    ...item(messages.site_manual(lang), linked("help")),
+    ...item(messages.site_licences(lang), linked("license") ?? packedNotices()),
   ];
+}
+
+let packedNoticesUrl: string | undefined;
+
+/** The address of the notices that `xtask/single.mjs` packs into the page. */
+function packedNotices(): string | undefined {
+  const text = document.getElementById("notices")?.textContent;
+  if (text) packedNoticesUrl ??= URL.createObjectURL(new Blob([text], { type: "text/plain;charset=utf-8" }));
+  return packedNoticesUrl;
 }
