@@ -44,7 +44,9 @@ test("after the first visit the app works without a network, below any path, and
   const [files] = Object.values(cached);
   assert.equal(Object.keys(cached).length, 1);
   const expected = await page.evaluate(() => {
-    const tagged = [...document.querySelectorAll("link, script[src]")].map(({ href, src }) => href ?? src);
+    // The manual and the notices are only linked, so that a first visit does not download them.
+    const loaded = document.querySelectorAll('link:not([rel="help"], [rel="license"]), script[src]');
+    const tagged = [...loaded].map(({ href, src }) => href ?? src);
     const listed = Object.values(JSON.parse(document.getElementById("assets").textContent)).map(([path]) => path);
     return ["./", ...tagged, ...listed].map((path) => new URL(path, location.href).href);
   });
