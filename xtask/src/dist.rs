@@ -3,6 +3,7 @@
 use std::{
     path::{Path, PathBuf},
     process::Command,
+    sync::OnceLock,
 };
 
 use crate::{
@@ -46,8 +47,14 @@ fn build(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
     report_sizes(workspace, encodings)
 }
 
-/// Builds everything that is published, and returns the path of the npm package's tarball.
+/// Builds everything that is published, and returns the path of the npm package's tarball. Several release stages need
+/// this build, so it runs once.
 pub(crate) fn build_all(workspace: &Workspace) -> TaskResult<PathBuf> {
+    static TARBALL: OnceLock<TaskResult<PathBuf>> = OnceLock::new();
+    TARBALL.get_or_init(|| rebuild_all(workspace)).clone()
+}
+
+fn rebuild_all(workspace: &Workspace) -> TaskResult<PathBuf> {
     files::recreate_folder(&workspace.path("dist"))?;
     let tarball = build_app_and_tarball(workspace)?;
     add_manual_and_notices(workspace)?;
