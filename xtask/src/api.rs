@@ -24,6 +24,14 @@ const LIBRARIES: [&str; 4] = ["core", "yaml", "formats", "engine"];
 /// The commit of each release whose API must still be supported.
 const RELEASE_COMMITS: [&str; 3] = ["0a554b4", "ff55295", "b0935944"];
 
+/// Installs cargo-semver-checks and documents the releases, which [`check`] then reuses.
+pub(crate) fn prepare(workspace: &Workspace) -> TaskResult {
+    tools::install_cargo_tool(workspace, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?;
+    RELEASE_COMMITS
+        .iter()
+        .try_for_each(|commit| release_api_folder(workspace, commit).map(drop))
+}
+
 pub(crate) fn check(workspace: &Workspace) -> TaskResult {
     let work_folder = workspace.target_dir().join("api");
     let current_folder = work_folder.join("current");

@@ -71,6 +71,7 @@ cargo xtask <command>
   notes TAG                             print the release notes, if TAG names the current version
   bless                                 update generated files and expected output
   setup                                 find or install the tools that serve, test and dist need
+  setup release                         prepare the tools and optimised modules that release needs
 
 Each command sets up what it needs by itself.";
 
@@ -96,6 +97,7 @@ fn main() -> ExitCode {
 fn run(workspace: Workspace, args: &[&str]) -> TaskResult {
     match args {
         ["setup"] => setup::run(&workspace),
+        ["setup", "release"] => setup::prepare_release(&workspace),
         ["serve", options @ ..] => serve::run(&workspace, options),
         ["test", options @ ..] => runner::run(&workspace, &Stage::TEST, options),
         ["release", options @ ..] => runner::run(&workspace, &Stage::RELEASE, options),

@@ -12,8 +12,10 @@ use crate::{
     workspace::Workspace,
 };
 
+const SUITE_FOLDER: &str = "tests/recipes";
+
 /// The title of each test starts with one of these names and a colon.
-const CASES: [&str; 9] = [
+pub(crate) const CASES: [&str; 9] = [
     "docusaurus",
     "vitepress",
     "starlight",
@@ -34,11 +36,21 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
         ));
     }
     let cases = if cases.is_empty() { &CASES } else { cases };
-    let suite = workspace.path("tests/recipes");
+    let suite = workspace.path(SUITE_FOLDER);
     // Run one test file at a time, because a site build that runs alongside a browser test can make that test time out.
     let pattern = format!("^({}):", cases.join("|"));
     let mut tests = node_tests::command(&suite, &node_tests::test_files(&suite)?, &[&pattern], 1)?;
+    tests.envs(install_programs(workspace, cases)?);
+    tests.env("KUBELOUPE_TARBALL_PATH", dist::build_all(workspace)?);
+    tests.env("KUBELOUPE_URL", Server::spawn(&workspace.path("dist/app"))?);
+    process::run(tests.env("CARGO_TARGET_DIR", workspace.target_dir()))
+}
+
+/// Installs what `cases` need, and returns the environment variables that name the programs.
+pub(crate) fn install_programs(workspace: &Workspace, cases: &[&str]) -> TaskResult<Vec<(String, PathBuf)>> {
+    let suite = workspace.path(SUITE_FOLDER);
     npm::install(&suite)?;
+    let mut variables = Vec::new();
     for &case in cases {
         let variable = format!("KUBELOUPE_{}", case.to_uppercase());
         let program = match case {
@@ -49,11 +61,9 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
             "firefox" => find_or_install_program(case, "firefox-esr", &variable)?,
             _ => continue,
         };
-        tests.env(variable, program);
+        variables.push((variable, program));
     }
-    tests.env("KUBELOUPE_TARBALL_PATH", dist::build_all(workspace)?);
-    tests.env("KUBELOUPE_URL", Server::spawn(&workspace.path("dist/app"))?);
-    process::run(tests.env("CARGO_TARGET_DIR", workspace.target_dir()))
+    Ok(variables)
 }
 
 /// Finds a program on the PATH, or installs its Debian package.

@@ -178,7 +178,7 @@ impl Stage {
             ),
             Self::NoStd => process::run(&mut cargo(
                 workspace,
-                &["build", "--package", "kubeloupe-core", "--target", NO_STD_TARGET],
+                &["check", "--package", "kubeloupe-core", "--target", NO_STD_TARGET],
             )),
             Self::Api => api::check(workspace),
             Self::Licences => dependencies::check_licences(workspace),
