@@ -51,7 +51,7 @@ async function createPodsWithStatus(plane: ControlPlane, path: string): Promise<
   }
 }
 
-async function recordTranscript(plane: ControlPlane, path: string): Promise<void> {
+export async function recordTranscript(plane: ControlPlane, path: string): Promise<void> {
   let transcript = `${await plane.version()}\n`;
   for (const [, command = ""] of readFileSync(path, "utf8").matchAll(/^\$ (.*)/gm)) {
     if (command.startsWith("kubectl get")) await plane.settle(QUIET_SECONDS, 0);

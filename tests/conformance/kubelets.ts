@@ -18,11 +18,12 @@ export const microTime = () => new Date().toISOString().replace("Z", "000Z");
 function podStatus(pod: KubeObject, podIP: string, exitCode?: number): object {
   const now = new Date().toISOString();
   const startedAt = pod.status?.startTime ?? now;
-  const ready = exitCode === undefined;
+  const running = exitCode === undefined;
+  const ready = running && pod.spec?.containers?.[0]?.readinessProbe?.exec?.command[0] !== "false";
   const finalPhase = exitCode === 0 ? "Succeeded" : "Failed";
-  const state = ready ? { running: { startedAt } } : { terminated: { exitCode, startedAt, finishedAt: now } };
+  const state = running ? { running: { startedAt } } : { terminated: { exitCode, startedAt, finishedAt: now } };
   return {
-    phase: ready ? "Running" : finalPhase,
+    phase: running ? "Running" : finalPhase,
     podIP,
     podIPs: [{ ip: podIP }],
     startTime: startedAt,
@@ -31,7 +32,13 @@ function podStatus(pod: KubeObject, podIP: string, exitCode?: number): object {
       status: ready ? "True" : "False",
       lastTransitionTime: now,
     })),
-    containerStatuses: pod.spec?.containers?.map(({ name, image }) => ({ name, image, ready, started: ready, state })),
+    containerStatuses: pod.spec?.containers?.map(({ name, image }) => ({
+      name,
+      image,
+      ready,
+      started: running,
+      state,
+    })),
   };
 }
 

@@ -10,6 +10,7 @@ import { withCluster, withControlPlane } from "./cluster.ts";
 import { compare } from "./compare.ts";
 import { checkDiagnosis } from "./diagnosis.ts";
 import { recordKubectl } from "./kubectl.ts";
+import { recordKubectlDrains } from "./kubectl-drains.ts";
 import { checkLessons } from "./lessons.ts";
 import { prepareLive, runChecks } from "./live.ts";
 import { compareOutages } from "./nodes.ts";
@@ -82,6 +83,7 @@ async function main(): Promise<boolean> {
   if (options["record-kubectl"]) {
     const folder = resolve(process.env.KUBELOUPE_ROOT ?? ".", "tests/kubectl");
     await withControlPlane(findBinaries(), scratch("kubectl"), (plane) => recordKubectl(plane, folder));
+    await withControlPlane(findBinaries(), scratch("kubectl-drains"), (plane) => recordKubectlDrains(plane, folder));
     return true;
   }
   const binaries = options["compare-only"] ? undefined : findBinaries();

@@ -6,6 +6,8 @@ export const DRIVER = "disk.csi.example.com";
 export const ATTACHING_DRIVER = "san.csi.example.com";
 /** An image that the kubelets cannot pull. */
 export const MISSING_IMAGE = "example/missing:1";
+/** A readiness probe that never succeeds. */
+export const FAILING_PROBE = { exec: { command: ["false"] } };
 export const PRIORITY_CLASSES = ["gold", "silver"];
 /** A finalizer that no controller removes. */
 export const HOLD = "example.com/hold";

@@ -37,7 +37,12 @@ export interface KubeObject {
     nodeName?: string;
     taints?: { key: string; effect: string }[];
     restartPolicy?: string;
-    containers?: { name: string; image: string; command?: string[] }[];
+    containers?: {
+      name: string;
+      image: string;
+      command?: string[];
+      readinessProbe?: { exec?: { command: string[] } };
+    }[];
     volumeName?: string;
     storageClassName?: string;
     accessModes?: string[];
