@@ -96,19 +96,24 @@ async function runStandIns(api: ApiClient, stoppedNodes: ReadonlySet<string>): P
   );
 }
 
+/** Creates the Namespaces and waits until they can admit pods. */
+export async function createNamespaces(plane: ControlPlane, namespaces: string[]): Promise<void> {
+  await plane.create(namespaces.map((name) => manifest("v1", "Namespace", { name })));
+  for (const namespace of namespaces) {
+    await plane.kubectl(["wait", "--for=create", "serviceaccount/default", "-n", namespace, "--timeout=4m"]);
+  }
+}
+
 export async function createInfrastructure(plane: ControlPlane, crds: object[], namespaces: string[]): Promise<void> {
   await plane.create([
     ...crds,
-    ...namespaces.map((name) => manifest("v1", "Namespace", { name })),
     manifest("storage.k8s.io/v1", "CSIDriver", { name: DRIVER }, { spec: { attachRequired: false } }),
     storageClass("standard", "Delete", "Immediate"),
     storageClass("retained", "Retain", "Immediate"),
     storageClass("delayed", "Delete", "WaitForFirstConsumer"),
     ...["static-1", "static-2"].map(staticVolume),
   ]);
-  for (const namespace of namespaces) {
-    await plane.kubectl(["wait", "--for=create", "serviceaccount/default", "-n", namespace, "--timeout=4m"]);
-  }
+  await createNamespaces(plane, namespaces);
   await plane.kubectl(["wait", "--for=condition=Established", "crd", "--all"]);
 }
 

@@ -25,7 +25,14 @@ export async function forecastFromDump(npmPackage: string, dump: string, questio
   return parseForecast(await cli(npmPackage, ["forecast", dump, ...flags, "--json"]));
 }
 
-const LABELS = { agrees: "ok  ", announced: "note", fails: "FAIL" };
+export const LABELS = { agrees: "ok  ", announced: "note", fails: "FAIL" };
+
+/** The numbers of the recordings in `folder`, in order. */
+export function recordingNumbers(folder: string): string[] {
+  const files = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(".outcome.json")) : [];
+  if (files.length === 0) throw new Error(`${folder} has no recordings. Run without --compare-only first.`);
+  return files.sort().map((file) => basename(file, ".outcome.json"));
+}
 
 /** `stem` is the path of a recording's files, without their endings. */
 function readObservation(stem: string): Observation {
@@ -60,10 +67,7 @@ Verdicts: ${verdicts.join(", ")}`);
 export async function compare(npmPackage: string, folders: string[]): Promise<boolean> {
   const comparisons: Comparison[] = [];
   for (const folder of folders) {
-    const files = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(".outcome.json")) : [];
-    if (files.length === 0) throw new Error(`${folder} has no recordings. Run without --compare-only first.`);
-    for (const file of files.sort()) {
-      const number = basename(file, ".outcome.json");
+    for (const number of recordingNumbers(folder)) {
       const observation = readObservation(join(folder, number));
       const { recording } = observation;
       const comparison = await forecastFromDump(npmPackage, join(folder, `${number}.dump.json`), recording).then(

@@ -1,7 +1,7 @@
 // The cluster of tests/kubectl/drains.txt. Each situation has its own node, to which its pods are pinned.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { registerNodes } from "./cluster.ts";
+import { createNamespaces, registerNodes } from "./cluster.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import { recordTranscript } from "./kubectl.ts";
 import { FAILING_PROBE, HOLD, MISSING_IMAGE, manifest, type NewMetadata, node } from "./manifests.ts";
@@ -100,10 +100,7 @@ function situations(): { nodes: Set<string>; manifests: object[] } {
 export async function recordKubectlDrains(plane: ControlPlane, folder: string): Promise<void> {
   const { nodes, manifests } = situations();
   const version = await plane.version();
-  await plane.create(NAMESPACES.map((name) => manifest("v1", "Namespace", { name })));
-  for (const namespace of NAMESPACES) {
-    await plane.kubectl(["wait", "--for=create", "serviceaccount/default", "-n", namespace, "--timeout=4m"]);
-  }
+  await createNamespaces(plane, NAMESPACES);
   await registerNodes(
     plane,
     [...nodes].map((name) => node(name, version, name.startsWith("pool-") ? { pool: "old" } : {}, [])),

@@ -9,6 +9,8 @@ import { findBinaries } from "./binaries.ts";
 import { withCluster, withControlPlane } from "./cluster.ts";
 import { compare } from "./compare.ts";
 import { checkDiagnosis } from "./diagnosis.ts";
+import { recordDrains } from "./drain-record.ts";
+import { compareDrains } from "./drains.ts";
 import { recordKubectl } from "./kubectl.ts";
 import { recordKubectlDrains } from "./kubectl-drains.ts";
 import { checkLessons } from "./lessons.ts";
@@ -21,13 +23,16 @@ import { checkPuzzles } from "./puzzles.ts";
 import { record } from "./record.ts";
 import { ROUND } from "./targets.ts";
 
-const SUITES = ["deletions", "diagnosis", "nodes", "plugin", "app", "lessons", "puzzles"];
-const USAGE = `cargo xtask conformance [deletions] [diagnosis] [nodes] [plugin] [app] [lessons] [puzzles] [option…]
+const SUITES = ["deletions", "drains", "diagnosis", "nodes", "plugin", "app", "lessons", "puzzles"];
+const DEFAULT_DRAINS = 14;
+const MAX_DRAINS = 99;
+const USAGE = `cargo xtask conformance [deletions] [drains] [diagnosis] [nodes] [plugin] [app] [lessons] [puzzles] [option…]
 
 Runs all suites unless some are named.
 
-  --seeds A,B,…      one cluster for each seed, in parallel (default: 1,2,3)
+  --seeds A,B,…      one cluster for each seed (default: 1,2,3)
   --deletions N      deletions in each cluster (default and maximum: ${ROUND.length})
+  --drains N         drains in each cluster (default: ${DEFAULT_DRAINS}, maximum: ${MAX_DRAINS})
   --recordings DIR   where dumps and outcomes are saved (default: target/conformance/recordings)
   --compare-only     compare saved recordings; start no control plane
   --record-kubectl   record tests/kubectl again; run no suite
@@ -41,6 +46,7 @@ function parseOptions() {
     options: {
       seeds: { type: "string", default: "1,2,3" },
       deletions: { type: "string", default: String(ROUND.length) },
+      drains: { type: "string", default: String(DEFAULT_DRAINS) },
       recordings: { type: "string", default: join(__dirname, "recordings") },
       "compare-only": { type: "boolean" },
       "record-kubectl": { type: "boolean" },
@@ -48,7 +54,7 @@ function parseOptions() {
       help: { type: "boolean", short: "h" },
     },
   });
-  const available = values["compare-only"] ? ["deletions", "nodes"] : SUITES;
+  const available = values["compare-only"] ? ["deletions", "drains", "nodes"] : SUITES;
   const unknown = positionals.find((name) => !available.includes(name));
   if (unknown) throw new Error(`Cannot run the suite "${unknown}". Choose from: ${available.join(", ")}.`);
   if (!/^\w+(,\w+)*$/.test(values.seeds)) throw new Error("--seeds takes a comma-separated list, such as 1,2,3.");
@@ -56,8 +62,12 @@ function parseOptions() {
   if (!Number.isInteger(deletions) || deletions < 1 || deletions > ROUND.length) {
     throw new Error(`--deletions takes a number from 1 to ${ROUND.length}. For more deletions, add seeds.`);
   }
+  const drains = Number(values.drains);
+  if (!Number.isInteger(drains) || drains < 1 || drains > MAX_DRAINS) {
+    throw new Error(`--drains takes a number from 1 to ${MAX_DRAINS}. For more drains, add seeds.`);
+  }
   const suites = positionals.length > 0 ? positionals : values["compare-only"] ? ["deletions"] : SUITES;
-  return { ...values, deletions, suites, seeds: [...new Set(values.seeds.split(","))] };
+  return { ...values, deletions, drains, suites, seeds: [...new Set(values.seeds.split(","))] };
 }
 
 function locateProduct(built: string | undefined, suites: string[]) {
@@ -104,6 +114,18 @@ async function main(): Promise<boolean> {
       await Promise.all(seeds.map(recordSeed));
     }
     results.push(await compare(npmPackage, seeds.map(recordings)));
+  }
+  if (suites.includes("drains")) {
+    const folder = (seed: string) => resolve(options.recordings, "drains", `seed-${seed}`);
+    if (binaries) {
+      // One cluster at a time: under load, a slow controller could be mistaken for a cluster at rest.
+      for (const seed of seeds) {
+        await withControlPlane(binaries, scratch(`drains-${seed}`), (plane, api) =>
+          recordDrains(plane, api, { seed, count: options.drains, folder: folder(seed) }),
+        );
+      }
+    }
+    results.push(await compareDrains(npmPackage, seeds.map(folder)));
   }
   if (binaries && suites.includes("diagnosis")) {
     console.log("Building a cluster for the diagnosis");

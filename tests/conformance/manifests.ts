@@ -40,10 +40,11 @@ export function node(
   labels: Record<string, string>,
   taints: object[],
   annotations?: Record<string, string>,
+  capacity = { cpu: "16", memory: "64Gi", pods: "250" },
 ): object {
   const now = new Date().toISOString();
   const status = {
-    capacity: { cpu: "16", memory: "64Gi", pods: "250" },
+    capacity,
     addresses: [{ type: "InternalIP", address: "127.0.0.1" }],
     nodeInfo: { kubeletVersion: `v${version}.0` },
     conditions: [{ type: "Ready", status: "True", lastHeartbeatTime: now, lastTransitionTime: now }],

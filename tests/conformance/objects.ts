@@ -49,6 +49,7 @@ export interface KubeObject {
     resources?: { requests: object };
     persistentVolumeReclaimPolicy?: string;
     replicas?: number;
+    selector?: { matchLabels?: Record<string, string> };
     template?: PodTemplate;
     jobTemplate?: { spec: { template: PodTemplate } };
     resourceClaims?: object[];
