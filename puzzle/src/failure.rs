@@ -28,6 +28,9 @@ pub(crate) enum Failure {
     /// The API server refuses a write of the operator as invalid. It counts if it is the puzzle's goal, or if the
     /// puzzle has hazards and the operator adds a finalizer to a copy that is Terminating.
     InvalidWrite,
+    /// The operator cleans up a cluster-scoped child that still names a namespaced owner. It counts if the puzzle has
+    /// hazards.
+    InvalidOwner,
     /// A line uses the object, although it is missing or has not been read.
     MissingObject,
     /// The object never gets its bucket or its child.

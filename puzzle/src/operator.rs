@@ -9,7 +9,7 @@ use crate::program::{Condition, Exit, Program, ReadSource, Statement, WriteMetho
 use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{BucketId, ObjectSnapshot, Reconcile, State};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
-use kubeloupe_core::object::{Object, ObjectKey};
+use kubeloupe_core::object::{Name, Object, ObjectKey};
 use kubeloupe_core::sim::Actor;
 
 /// Makes one of the moves that run lines.
@@ -75,6 +75,7 @@ fn run_line(
         state,
         variables,
         call: None,
+        has_hazards: !level.spec.check.is_empty(),
     };
     let result = match next_move {
         Move::FailCloudCall => Some(LineResult::Error),
@@ -88,7 +89,7 @@ fn run_line(
     // A retry cures a refusal that comes from a stale copy, but not one that the operator's own copy predicts.
     let is_foreseeable = matches!(statement, Statement::AddFinalizer(_))
         && operator.evaluate(Condition::Terminating(true)) == Some(true)
-        && !level.spec.check.is_empty();
+        && operator.has_hazards;
     operator.fail_if(
         is_invalid && (is_foreseeable || level.spec.goal == Some(Failure::InvalidWrite)),
         Failure::InvalidWrite,
@@ -117,6 +118,8 @@ struct Operator<'a> {
     variables: Reconcile,
     /// The API call that the current line made.
     call: Option<Call>,
+    /// Whether the puzzle has `check`, which also makes some failures count.
+    has_hazards: bool,
 }
 
 /// Returns [`LineResult::Done`] if `is_done`, and otherwise [`LineResult::NoEffect`].
@@ -341,6 +344,7 @@ impl Operator<'_> {
         let is_needed = (self.state.api.get(&self.cluster.object_key)).is_some_and(|object| {
             !object.meta.is_deleting() && owner_uid.is_none_or(|uid| uid == object.meta.uid)
         });
+        let has_invalid_owner = self.has_hazards && key.namespace == Name::EMPTY && owner_uid.is_some();
         let response = self.send(
             key,
             Verb::Delete(DeleteOptions {
@@ -353,6 +357,7 @@ impl Operator<'_> {
         }
         self.fail_if(is_foreign, Failure::ForeignDeletion);
         self.fail_if(is_needed, Failure::EarlyCleanup);
+        self.fail_if(has_invalid_owner, Failure::InvalidOwner);
         Some(LineResult::Done)
     }
 

@@ -188,6 +188,8 @@ lesson:
         why:
           en: The claim is gone. It survives the Deployment only if it no longer has that owner.
           zh: PVC 已经消失。只有不再以这个 Deployment 为属主，它才能在 Deployment 删除后保留下来。
+      - say: { en: The claim has no owner, zh: PVC 没有属主 }
+        has: [{ ref: PersistentVolumeClaim shop/data, with: { metadata: { ownerReferences: [] } } }]
     hint:
       en: Select an object to see what you can do with it. One object needs an owner, and another must lose one.
       zh: 选择一个对象，查看可以对它做什么。一个对象需要添加属主，另一个则需要移除属主。

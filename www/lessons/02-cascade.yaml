@@ -185,6 +185,8 @@ lesson:
         why:
           en: An owner that still exists replaces the dependent that it has lost.
           zh: 只要属主还在，它就会为失去的依赖对象创建替代品。
+      - say: { en: The Pod has no owner, zh: Pod 没有属主 }
+        has: [{ ref: Pod shop/web-1-a, with: { metadata: { ownerReferences: [] } } }]
     hint:
       en: "`--cascade=orphan` cuts one level. What does a Deployment do when its ReplicaSet disappears?"
       zh: "`--cascade=orphan` 只断开一层关系。想一想：ReplicaSet 消失后，Deployment 会做什么？"
@@ -194,6 +196,8 @@ lesson:
     right:
       - [kubectl delete deployment web --cascade=orphan, kubectl delete replicaset web-1 --cascade=orphan]
     wrong:
+      - - kubectl patch pod web-1-a -p '{"metadata":{"ownerReferences":[{"apiVersion":"example.com/v1","kind":"Typo","name":"x","uid":"x"}]}}'
+        - kubectl delete deployment web
       - do: [kubectl delete deployment web --cascade=orphan, kubectl delete replicaset web-1]
         why:
           en: Orphaning the ReplicaSet did not change the Pod. It still belonged to the ReplicaSet.

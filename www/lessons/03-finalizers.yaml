@@ -139,8 +139,10 @@ lesson:
     set:
       finalizers: { example.com/dns: null }
     goals:
-      - say: { en: The Database is gone, zh: Database 已消失 }
-        expect: [{ ref: Database shop/orders, fate: deleted }]
+      - say: { en: The Database and its Secret are gone, zh: Database 及其 Secret 都已消失 }
+        expect:
+          - { ref: Database shop/orders, fate: deleted }
+          - { ref: Secret shop/password, fate: deleted }
       - say: { en: The backup finishes, zh: 备份已完成 }
         happens: cleanedUp Database shop/orders (example.com/backup)
         before: removed Database shop/orders
@@ -165,6 +167,10 @@ lesson:
         - wait 20s
       - [kubectl delete database orders --wait=false, wait 20s, *clear]
     wrong:
+      - do: [kubectl delete database orders --cascade=orphan --wait=false, wait 20s, *clear]
+        why:
+          en: Orphan deletion left the Secret behind, and nothing will delete it.
+          zh: 孤立删除把 Secret 留了下来，不会再有谁删除它。
       - do: [kubectl delete database orders --wait=false, *clear]
         why:
           en: The backup had not finished when you removed its finalizer. It needs 20 seconds.

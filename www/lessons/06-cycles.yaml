@@ -177,6 +177,11 @@ lesson:
         hint:
           en: The App is gone, but the ClusterRole still has an owner reference. It should have none.
           zh: App 已经消失，但 ClusterRole 仍然带有属主引用。它不应该有任何属主引用。
+      - say: { en: You do not force the deletion, zh: 你没有强行完成删除 }
+        never: request App shop/web (patch)
+        why:
+          en: Removing the App's finalizer hides the cause. Repair the reference, and the collector removes the finalizer itself.
+          zh: 移除 App 的 Finalizer 只会掩盖原因。修好引用，垃圾收集器就会自己移除这个 Finalizer。
     hint:
       en: The App waits for a dependent that the collector will never delete. What makes that object a dependent?
       zh: App 在等待一个垃圾收集器永远不会删除的依赖对象。是什么让那个对象成了依赖对象？
@@ -188,8 +193,6 @@ lesson:
       - - kubectl delete app web --cascade=orphan
     wrong:
       - [kubectl delete clusterrole reader]
-      - do:
-          - kubectl patch app web --type=merge -p '{"metadata":{"finalizers":[]}}'
-        why:
-          en: The App is gone, but the ClusterRole still has its invalid reference.
-          zh: App 消失了，但 ClusterRole 的无效引用还在。
+      - - &force kubectl patch app web --type=merge -p '{"metadata":{"finalizers":[]}}'
+      - - *force
+        - kubectl patch clusterrole reader --type=merge -p '{"metadata":{"ownerReferences":[]}}'

@@ -155,6 +155,11 @@ lesson:
         why:
           en: Every reclaim policy but `Retain` destroys the data once the claim is gone.
           zh: 除了 `Retain`，其他回收策略都会在 PVC 消失后销毁数据。
+      - say: { en: The claim keeps its protection, zh: PVC 始终受到保护 }
+        never: request PersistentVolumeClaim team/data (patch)
+        why:
+          en: The claim's finalizer protects a Pod that uses it. Its controller removes it once the Pod is gone.
+          zh: PVC 的 Finalizer 保护着正在使用它的 Pod。Pod 消失后，它的控制器会移除它。
     hint:
       en: The Pod blocks everything else, including the loss of the data. Change the volume before you free the Pod, and then wait for the controller's next pass.
       zh: Pod 挡住了其余的一切，包括数据丢失。先修改卷，再放行 Pod，然后等待控制器的下一轮处理。

@@ -248,6 +248,10 @@ lesson:
         why:
           en: "`db` runs on `node-2`, and `api` does not."
           zh: "`db` 运行在 `node-2` 上，而 `api` 不在那里。"
+      - say:
+          en: Both nodes are ready again
+          zh: 两个节点都重新就绪
+        has: [{ ref: Node *, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 2 }]
     hint:
       en: An eviction comes about 50 seconds plus the Pod's toleration after the failure. Only a running kubelet finishes it.
       zh: 驱逐发生在故障之后约 50 秒再加上 Pod 的容忍时间。只有运行中的 kubelet 才能完成它。
@@ -257,6 +261,7 @@ lesson:
     right:
       - [cut Node node-1, wait, wait, wait, wait, restore Node node-1, wait]
     wrong:
+      - [cut Node node-1, wait 150s, restore Node node-1, cut Node node-2, wait, cut Node node-1, wait]
       - do: [cut Node node-1, wait, wait, restore Node node-1, wait]
         why:
           en: The node was back before the toleration of `api` ran out, so nothing was evicted.

@@ -177,7 +177,7 @@ lesson:
       - say: { en: "`next` adopts `web-a`", zh: "`next` 收养了 `web-a`" }
         has:
           - { ref: Pod shop/web-a, with: { metadata: { ownerReferences: [{ name: next, controller: true }] } } }
-          - { ref: ReplicaSet shop/next, with: { spec: { replicas: 1 } } }
+          - { ref: ReplicaSet shop/next, with: { metadata: { deletionTimestamp: null }, spec: { replicas: 1 } } }
       - say: { en: No Pod is created, zh: 没有创建 Pod }
         never: created Pod *
         why:
@@ -197,6 +197,11 @@ lesson:
     right:
       - [relabel Pod shop/test, kubectl delete replicaset web --cascade=orphan, create]
     wrong:
+      - - relabel Pod shop/test
+        - kubectl delete replicaset web --cascade=orphan
+        - create
+        - kubectl patch replicaset next --type=merge -p '{"metadata":{"finalizers":["example.com/hold"]}}'
+        - kubectl delete replicaset next
       - do: [kubectl delete replicaset web --cascade=orphan, create]
         why:
           en: "`test` also matched and had no controller. `next` adopted both Pods, and deleted one."

@@ -176,6 +176,11 @@ lesson:
         why:
           en: Your program knows only the Job. Let the collector find the Pods.
           zh: 你的程序只知道 Job。请让垃圾收集器去找 Pod。
+      - say: { en: You do not edit the Job, zh: 你没有修改 Job }
+        never: request Job shop/report (patch)
+        why:
+          en: Your program would have to watch the Pods to know when to remove a finalizer. The collector can do that.
+          zh: 要知道何时移除 Finalizer，你的程序就得自己监视这些 Pod。垃圾收集器可以代劳。
     hint:
       en: It takes both the right policy and the right kind of reference.
       zh: 删除策略和引用的类型都要选对。
@@ -185,6 +190,10 @@ lesson:
     right:
       - [block Pod shop/upload, kubectl delete job report --cascade=foreground --wait=false, wait, wait]
     wrong:
+      - - kubectl patch job report --type=merge -p '{"metadata":{"finalizers":["example.com/hold"]}}'
+        - kubectl delete job report --cascade=foreground
+        - wait 2m
+        - kubectl patch job report --type=merge -p '{"metadata":{"finalizers":[]}}'
       - do: [kubectl delete job report --cascade=foreground --wait=false, wait]
         why:
           en: The reference of `upload` does not block, so the Job waited only for `report-a`.

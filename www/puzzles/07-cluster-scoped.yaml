@@ -97,3 +97,15 @@ puzzle:
           return
         api.Update(app, add finalizer)
         api.Create(ClusterRole, fixedName, unowned)
+    # The cleanup works, but the invalid reference remains.
+    - failure: invalidOwner
+      program: |
+        app = cache.Get(web)
+        if app is missing: return
+        if app is Terminating:
+          child = api.Find(ClusterRole)
+          api.Delete(ClusterRole, byUID)
+          api.Update(app, remove finalizer)
+          return
+        api.Update(app, add finalizer)
+        api.Create(ClusterRole, fixedName, owned)

@@ -9,6 +9,7 @@ failure_foreign_deletion = The operator deletes a { $child } that belongs to som
 failure_dropped_finalizer = The operator removes another controller's finalizer.
 failure_early_cleanup = The operator cleans up although the { $kind } is not being deleted.
 failure_invalid_write = The API server refuses a write of the operator as invalid.
+failure_invalid_owner = The { $child } still has an invalid owner reference, because the { $kind } is namespaced.
 failure_missing_object = A line uses { $variable }, which is missing or has not been read.
 failure_no_bucket = The { $kind } never gets its bucket.
 failure_no_child = The { $kind } never gets its { $child }.

@@ -9,6 +9,7 @@ failure_foreign_deletion = Operator 删除了属于别人的 { $child }。
 failure_dropped_finalizer = Operator 移除了另一个控制器的 Finalizer。
 failure_early_cleanup = { $kind } 并未被删除，Operator 却执行了清理。
 failure_invalid_write = API 服务器以请求无效为由拒绝了 Operator 的写入。
+failure_invalid_owner = { $kind } 属于某个命名空间，所以 { $child } 上的属主引用仍然是无效的。
 failure_missing_object = 某一行使用了 { $variable }，但它不存在或尚未读取。
 failure_no_bucket = { $kind } 永远得不到它的存储桶。
 failure_no_child = { $kind } 永远得不到它的 { $child }。

@@ -60,6 +60,7 @@ pub(crate) fn failure_message(level: &Level, failure: Failure, lang: Lang) -> St
         Failure::DroppedFinalizer => tr!(lang, failure_dropped_finalizer).to_owned(),
         Failure::EarlyCleanup => tr!(lang, failure_early_cleanup, kind = kind),
         Failure::InvalidWrite => tr!(lang, failure_invalid_write).to_owned(),
+        Failure::InvalidOwner => tr!(lang, failure_invalid_owner, kind = kind, child = child_kind),
         Failure::MissingObject => tr!(lang, failure_missing_object, variable = level.vocabulary.variable),
         Failure::NeverProvisioned if level.spec.child.is_none() => tr!(lang, failure_no_bucket, kind = kind),
         Failure::NeverProvisioned if level.spec.bucket.is_none() => {
