@@ -70,6 +70,7 @@ pub mod provenance;
 pub mod reference;
 pub mod result;
 pub mod scenario;
+mod selector;
 mod skipped_input;
 #[doc(hidden)]
 pub mod snapshot;

@@ -107,15 +107,16 @@ function growth(setup: Setup): void {
 function largest(setup: Setup): void {
   const file = join(setup.work, "largest.json");
   writeList(file, JSON_LIST, cluster(setup.root, JSON_LIST, LARGEST));
-  const [diagnose, forecast] = alternate(setup, 3, [
+  const [diagnose, drain, forecast] = alternate(setup, 3, [
     { ...cli(setup, "diagnose", file), watchTasks: true },
+    { ...cli(setup, "forecast", file, "--drain", "worker-7", "--json"), watchTasks: true },
     { ...cli(setup, "forecast", file, ...FORECAST), watchTasks: true },
   ]);
   assertDeleted(setup, LARGEST.replicas + 2);
   printTable(
     `5,000 nodes and 150,000 pods in ${size(file)} of JSON`,
     ["Command", "CPU time", "Peak memory", "Longest task"],
-    Object.entries({ forecast, diagnose }).map(([name, usage]) => [
+    Object.entries({ forecast, "forecast --drain": drain, diagnose }).map(([name, usage]) => [
       `\`${name}\``,
       seconds(usage.cpuSeconds),
       megabytes(usage.peakMegabytes),

@@ -8,6 +8,7 @@ use crate::memory::reserve_headroom;
 use crate::options::CommandOptions;
 use crate::sources::budget_bytes;
 use crate::value::to_js;
+use kubeloupe_core::analyse::Caveat;
 use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::job::{Job, WorkBudget};
@@ -15,6 +16,7 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun};
 use kubeloupe_formats::dump::{Dump, DumpReader, Note};
+use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::forecast::{
     DeletionAnalysisRun, Forecaster, Preparation, Selection, built_in_cluster, parse_cascade,
 };
@@ -202,6 +204,19 @@ impl DumpHandle {
         )))
     }
 
+    /// Starts a forecast of draining these Nodes in turn.
+    pub fn drain(&self, nodes: Vec<String>) -> Result<ForecastHandle, JsValue> {
+        let forecaster = self.forecaster()?;
+        let run = DeletionAnalysisRun::of_drains(forecaster, &nodes).map_err(|error| {
+            selection_error(
+                &SelectionError::Target(error),
+                forecaster.notes(),
+                self.options.lang,
+            )
+        })?;
+        self.forecast_handle(run, Vec::new())
+    }
+
     /// Starts a forecast of deleting `targets` (`KIND[.GROUP]/[NAMESPACE/]NAME`), in the given order.
     ///
     /// `cascade` is `background`, `foreground`, `orphan` or `default`. Without it, each policy is simulated.
@@ -343,9 +358,17 @@ impl DumpHandle {
         let (target_keys, caveats) = selection
             .resolve_with_caveats(forecaster)
             .map_err(|error| selection_error(&error, forecaster.notes(), self.options.lang))?;
+        self.forecast_handle(DeletionAnalysisRun::of_keys(target_keys, &cascades), caveats)
+    }
+
+    fn forecast_handle(
+        &self,
+        run: DeletionAnalysisRun,
+        caveats: Vec<Caveat>,
+    ) -> Result<ForecastHandle, JsValue> {
         Ok(ForecastHandle {
-            forecaster: forecaster.clone(),
-            analysis_run: Some(DeletionAnalysisRun::of_keys(target_keys, &cascades)),
+            forecaster: self.forecaster()?.clone(),
+            analysis_run: Some(run),
             analysis: None,
             harmless_kinds: Vec::new(),
             caveats,

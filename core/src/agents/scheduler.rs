@@ -52,24 +52,41 @@ impl Scheduler {
         self.cursor
     }
 
-    /// Chooses a node for the pod, or returns `None` if no node accepts it.
-    pub(super) fn choose_node(&mut self, cluster: &Cluster, pod: &PodFacts) -> Option<Name> {
-        if self.nodes.is_empty() {
-            return cluster.names.find(PLACEHOLDER_NODE);
-        }
+    /// The first node that accepts the pod, after skipping `skipped_count` nodes from the round-robin position, and the
+    /// number of nodes before it.
+    pub(super) fn next_candidate(
+        &self,
+        cluster: &Cluster,
+        pod: &PodFacts,
+        skipped_count: usize,
+    ) -> Option<(usize, Name)> {
         let count = self.nodes.len();
         let start = usize::try_from(self.cursor).unwrap_or(0);
         let names = names_if_comparison_operators_enabled(cluster);
-        let accepts = |info: &NodeInfo| {
-            !info.unschedulable
+        (skipped_count..count).find_map(|offset| {
+            let info = &self.nodes[(start + offset) % count];
+            let accepts = !info.unschedulable
                 && info
                     .taints
                     .iter()
-                    .all(|taint| is_schedulable_with(pod, taint, names))
-        };
-        let skipped_count = (0..count).find(|offset| accepts(&self.nodes[(start + offset) % count]))?;
-        self.cursor += 1 + skipped_count as u64;
-        Some(self.nodes[(start + skipped_count) % count].node)
+                    .all(|taint| is_schedulable_with(pod, taint, names));
+            accepts.then_some((offset, info.node))
+        })
+    }
+
+    /// Chooses a node for the pod after skipping `skipped_count` nodes, or returns `None` if no node accepts it.
+    pub(super) fn choose_node(
+        &mut self,
+        cluster: &Cluster,
+        pod: &PodFacts,
+        skipped_count: usize,
+    ) -> Option<Name> {
+        if self.nodes.is_empty() {
+            return cluster.names.find(PLACEHOLDER_NODE);
+        }
+        let (offset, node) = self.next_candidate(cluster, pod, skipped_count)?;
+        self.cursor += 1 + offset as u64;
+        Some(node)
     }
 }
 

@@ -3,12 +3,23 @@ use super::scheduler::Scheduler;
 use super::{crd_cleanup, finalizer_controller, kubelet, pod_start};
 use crate::Map;
 use crate::model::{Agent, Change, Cluster, Config, Digester, Request, Response, WatchEvent};
-use crate::object::{KindId, Name, Object, ObjectKey, Time};
+use crate::object::{Facts, KindId, Name, Object, ObjectKey, PodFacts, Time};
 use crate::sorted::SortedMap;
 use alloc::vec::Vec;
 
 /// A callback that sends a request to the API server and returns the response.
 pub type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
+
+/// The key of the suspended pods that wait for room on a node, or for a volume to be detached. It is no node's name.
+pub(crate) const AWAITS_RELEASE: Name = Name::POD;
+
+/// What other pods and volumes mean for the start of a pod.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct StartConstraints {
+    /// The number of nodes from the scheduler's position that cannot take the pod.
+    pub(crate) skipped_node_count: usize,
+    pub(crate) awaits_volume: bool,
+}
 
 /// The timers of all [`Agent`]s: simplified actors, such as a kubelet, that run when their timer fires. Each agent has
 /// at most one timer, set to the earliest time requested.
@@ -44,6 +55,12 @@ impl Agents {
         if config.pod_start.is_some() && is_node(cluster, object) {
             self.scheduler.observe(event.change, object);
             self.resume(Name::EMPTY, arrival_time);
+        }
+        if self.suspended.contains_key(&AWAITS_RELEASE) {
+            let has_finished = matches!(&object.facts, Facts::Pod(pod) if pod.phase.is_finished());
+            if event.change == Change::Deleted || has_finished || is_node(cluster, object) {
+                self.resume(AWAITS_RELEASE, arrival_time);
+            }
         }
         if event.change == Change::Deleted {
             if let Some(&crd_key) = self.terminating_crds.get(&object.kind) {
@@ -180,6 +197,35 @@ impl Agents {
         is_unresponsive: &dyn Fn(Name) -> bool,
         send: SendRequest<'_>,
     ) -> bool {
+        self.wake_constrained(
+            cluster,
+            agent,
+            now,
+            is_unresponsive,
+            StartConstraints::default(),
+            send,
+        )
+    }
+
+    /// See [`Scheduler::next_candidate`].
+    pub(crate) fn next_candidate_node(
+        &self,
+        cluster: &Cluster,
+        pod: &PodFacts,
+        skipped_count: usize,
+    ) -> Option<(usize, Name)> {
+        self.scheduler.next_candidate(cluster, pod, skipped_count)
+    }
+
+    pub(crate) fn wake_constrained(
+        &mut self,
+        cluster: &Cluster,
+        agent: Agent,
+        now: Time,
+        is_unresponsive: &dyn Fn(Name) -> bool,
+        constraints: StartConstraints,
+        send: SendRequest<'_>,
+    ) -> bool {
         let Some((due, sequence, uid)) = self.timers.remove(&agent) else {
             return false;
         };
@@ -192,12 +238,16 @@ impl Agents {
             Agent::CrdCleanup(key) => crd_cleanup::clean_up_crd(cluster, key, send),
             Agent::PodStart(key) => {
                 let node_hooks = NodeHooks {
-                    choose_node: &mut |pod| self.scheduler.choose_node(cluster, pod),
+                    choose_node: &mut |pod| {
+                        self.scheduler
+                            .choose_node(cluster, pod, constraints.skipped_node_count)
+                    },
                     is_unresponsive,
                 };
                 let awaited_node = match pod_start::start(cluster, key, uid, node_hooks, now, send) {
                     StartOutcome::Done => return true,
                     StartOutcome::Unschedulable => Name::EMPTY,
+                    StartOutcome::NodeDown(_) if constraints.awaits_volume => AWAITS_RELEASE,
                     StartOutcome::NodeDown(node) => node,
                 };
                 self.suspended.entry(awaited_node).or_default().push((agent, uid));

@@ -7,6 +7,7 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes};
 use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
+use crate::controllers::scheduling::{self, Shortage};
 use crate::controllers::startup::{self, StartupBlocker};
 use crate::controllers::{
     ControllerSet, ReconcileContext, RetentionReason, operators, pods, stateful_set, volumes,
@@ -105,6 +106,12 @@ pub enum Concern {
     SnapshotDestroyed,
     /// The storage system keeps the data of this VolumeSnapshot or VolumeSnapshotContent.
     SnapshotKept,
+    /// No node has room for the requests of the new pod.
+    NoRoom,
+    /// Anti-affinity keeps the new pod off every node that it could use.
+    AntiAffinity,
+    /// The new pod's volume stays attached to a node that is gone or unresponsive.
+    VolumeAttached,
 }
 
 impl Caveat {
@@ -145,6 +152,9 @@ impl Caveat {
                 | Concern::NodeUnresponsive
                 | Concern::VolumeUnreachable
                 | Concern::ConfigurationMissing
+                | Concern::NoRoom
+                | Concern::AntiAffinity
+                | Concern::VolumeAttached
                 | Concern::TemplateUnready,
                 pod,
             ) => Some(pod),
@@ -177,16 +187,20 @@ impl Caveat {
 
 /// Adds to `impact` the caveats and outages of a finished simulation run, and the limits of the simulation that affect
 /// the result.
-pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
+pub(super) fn assess_impact(world: &mut World, impact: &mut Impact, drained_nodes: &[ObjectKey]) {
     let mut concerns = Set::default();
     let (query, starts_pods) = (&impact.forecast.question, world.config().pod_start.is_some());
     let selected_controllers = world.config().selected().unwrap_or_default();
+    let mut unscheduled_pods = Vec::new();
     let (mut risks, mut ephemeral_claims) = (Vec::new(), Set::default());
     (impact.outages, impact.simulation_limits) = world.with_reconcile_context(|cx| {
         for verdict in impact.relevant_verdicts() {
             let key = verdict.object.key();
             if starts_pods && verdict.fate == ObjectOutcome::Created {
-                concerns.extend(startup_concern(cx, key).map(|concern| (concern, key)));
+                let concern = startup_concern(cx, key);
+                concerns.extend(concern.map(|concern| (concern, key)));
+                let has_no_node = cx.get(key).is_some_and(|pod| pods::node_name(pod) == Name::EMPTY);
+                unscheduled_pods.extend((concern.is_some() && has_no_node).then_some(key));
                 for (required_key, _) in required_objects(cx, &verdict.object, Some(Purpose::Startup)) {
                     if cx.is_absent(required_key)
                         && cx.known_absent_since(required_key).is_none()
@@ -248,7 +262,28 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
     // An ephemeral volume is meant to end with its pod, so it does not matter what the input shows of it.
     concerns.retain(|(_, key)| !ephemeral_claims.contains(key));
     (impact.admission_risks, impact.ephemeral_claims) = (risks, ephemeral_claims);
-    impact.is_assessed = true;
+    (impact.unscheduled_pods, impact.is_assessed) = (unscheduled_pods, true);
+    // A workload whose pods may get a node after all is not known to stop working.
+    let limits = impact.simulation_limits.iter();
+    let placement_limits =
+        Vec::from_iter(limits.filter(|(limit, _)| matches!(*limit, "node-capacity" | "preemption")));
+    let lacks_room = |namespace| {
+        concerns.iter().any(|(concern, key)| {
+            matches!(concern, Concern::NoRoom | Concern::AntiAffinity) && key.namespace == namespace
+        })
+    };
+    impact.outages.retain(|outage| match outage.reason {
+        "no-ready-pod" => {
+            !lacks_room(outage.object.namespace)
+                || placement_limits
+                    .iter()
+                    .all(|(_, keys)| !keys.contains(&outage.object))
+        }
+        "no-backend" if outage.missing.is_none() => {
+            !lacks_room(outage.object.namespace) || placement_limits.is_empty()
+        }
+        _ => true,
+    });
     let operators = Vec::from_iter(impact.caveats.iter().filter_map(|caveat| match caveat {
         Caveat::OperatorRemoved { object, .. } => Some(object.key()),
         _ => None,
@@ -260,9 +295,10 @@ pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
         !selected_controllers.contains(name) && !["nodelifecycle", "tainteviction"].contains(&name)
     };
     if ControllerSet::all().names().any(is_off) {
-        impact
-            .simulation_limits
-            .push(("controllers-off", impact.forecast.question.delete.to_vec()));
+        impact.simulation_limits.push((
+            "controllers-off",
+            [&impact.forecast.question.delete[..], drained_nodes].concat(),
+        ));
     }
     let ignores_node_controllers = !selected_controllers.is_wildcard()
         && (selected_controllers.contains("nodelifecycle") || selected_controllers.contains("tainteviction"));
@@ -279,7 +315,13 @@ fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Conc
         .filter(|pod| pods::phase(pod) == PodPhase::Pending)?;
     Some(match startup::startup_blocker(cx, pod) {
         None if pods::node_name(pod) != Name::EMPTY => Concern::NodeUnresponsive,
-        None | Some(StartupBlocker::Unschedulable) => Concern::Unschedulable,
+        None => match scheduling::shortage(cx, pod) {
+            Some(Shortage::Resources) => Concern::NoRoom,
+            Some(Shortage::AntiAffinity) => Concern::AntiAffinity,
+            None => Concern::Unschedulable,
+        },
+        Some(StartupBlocker::Unschedulable) => Concern::Unschedulable,
+        Some(StartupBlocker::VolumeAttached) => Concern::VolumeAttached,
         Some(StartupBlocker::VolumeUnreachable) => Concern::VolumeUnreachable,
         Some(StartupBlocker::ConfigurationMissing) => Concern::ConfigurationMissing,
         Some(StartupBlocker::TemplateUnready { .. }) => Concern::TemplateUnready,

@@ -46,6 +46,12 @@ pub struct Impact {
     /// The names that the user has declared harmless, but that match no kind.
     #[doc(hidden)]
     pub unknown_harmless_kinds: Vec<alloc::string::String>,
+    /// The outcome of each drain, if the forecast is of drains instead of a deletion.
+    #[doc(hidden)]
+    pub drains: Vec<super::drains::DrainOutcome>,
+    /// The new pods that get no node.
+    #[doc(hidden)]
+    pub unscheduled_pods: Vec<ObjectKey>,
 }
 
 impl Impact {
@@ -63,7 +69,22 @@ impl Impact {
             ephemeral_claims: crate::Set::default(),
             harmless_kinds: Vec::new(),
             unknown_harmless_kinds: Vec::new(),
+            drains: Vec::new(),
+            unscheduled_pods: Vec::new(),
         }
+    }
+
+    /// The objects that are deleted, or the nodes that are drained.
+    #[doc(hidden)]
+    pub fn targets(&self) -> Vec<ObjectKey> {
+        let nodes = self.drains.iter().map(|drain| drain.node);
+        self.forecast
+            .question
+            .delete
+            .iter()
+            .copied()
+            .chain(nodes)
+            .collect()
     }
 
     /// Whether the verdict is relevant to the deletion. It is relevant if the deletion causes the outcome, if the object is
@@ -225,13 +246,16 @@ impl ImpactRun {
             if_finalized,
             ..Impact::new(self.run.initial_cluster(), forecast)
         };
+        let nodes = self.run.drained_nodes.clone();
         if self.run.world().config().is_snapshot() {
             impact.caveats = removed_operator_caveats(self.run.view().initial_objects, &impact);
-            assess_impact(self.run.world_mut(), &mut impact);
+            assess_impact(self.run.world_mut(), &mut impact, &nodes);
             let gitops_caveats = super::gitops::caveats(self.run.world_mut(), &impact);
             impact.caveats.extend(gitops_caveats);
             impact.cluster = self.run.initial_cluster();
         }
+        impact.simulation_limits.append(&mut self.run.drain_limits);
+        super::drains::add_outcomes(self.run.world_mut(), &mut impact, &nodes);
         impact
             .cluster
             .discovery_failure

@@ -7,6 +7,8 @@ mod assumptions;
 mod caveats;
 mod derive_verdicts;
 pub mod diagnosis;
+#[doc(hidden)]
+pub mod drains;
 mod endangered_data;
 mod gitops;
 mod impact;

@@ -4,6 +4,7 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET, SERVICE_ACCOUNT};
 use crate::controllers::limits::{Changes, LIMIT_RANGE, Refusal, refusal, workload_of};
 use crate::controllers::references::{self, Purpose, WORKLOAD_KINDS};
+use crate::controllers::startup::{StartupBlocker, startup_blocker};
 use crate::controllers::{
     AdmissionRisk, ControllerSet, ReconcileContext, job, json_array, json_str, placement, pods, routes,
 };
@@ -65,6 +66,12 @@ impl Outage {
     }
 }
 
+/// Whether a new pod cannot start, because its volume stays attached to the node that has made its predecessor unready.
+fn waits_for_dead_node(cx: &mut ReconcileContext<'_>, replacement: Option<&Object>) -> bool {
+    let pod = replacement.and_then(|pod| cx.get_active(pod.key()));
+    pod.is_some_and(|pod| startup_blocker(cx, pod) == Some(StartupBlocker::VolumeAttached))
+}
+
 /// The outages at the end of a simulation run in which these `controllers` were enabled.
 pub(super) fn outages(
     cx: &mut ReconcileContext<'_>,
@@ -82,7 +89,7 @@ pub(super) fn outages(
             if has_new_failed_index || has_failed(&after) && !has_failed(&before) {
                 outages.push(Outage::new(key, "job-fails"));
             }
-        } else if workload.loses_ready_pod
+        } else if (workload.loses_ready_pod || waits_for_dead_node(cx, workload.replacement))
             && !workload.is_incomplete
             && is_pod_replacement_simulated(cx, key, controllers)
         {

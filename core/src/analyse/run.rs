@@ -6,9 +6,11 @@ use super::net_effect::{CreationKey, creation_key};
 use super::object_id::{ObjectId, Uids};
 use super::run_log::RunLog;
 use super::{Forecast, ForecastQuery, ObjectOutcome};
+use crate::controllers::eviction::{DrainEnd, DrainOptions};
 use crate::job::{SLICE_STEPS, WorkBudget, run_to_completion};
 use crate::model::{Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
+use crate::sim::ExtendedAction;
 use crate::sim::{Action, Effect, Effects, Fault, Schedule, World};
 use crate::{Map, Set};
 use alloc::boxed::Box;
@@ -39,6 +41,10 @@ pub struct ForecastRun {
     requested_at: Option<Time>,
     /// The targets that were already terminating and were not changed by their delete request.
     unchanged_targets: Vec<ObjectKey>,
+    /// The nodes to drain in turn, instead of deleting objects.
+    pub(super) drained_nodes: Vec<ObjectKey>,
+    /// The limits that come from what the snapshot lacks for these drains.
+    pub(super) drain_limits: Vec<(&'static str, Vec<ObjectKey>)>,
     /// `None` while the run continues.
     end: Option<RunEnd>,
     /// The number of large stores of the world that [`ForecastRun::unshare`] has copied since the last step.
@@ -129,6 +135,8 @@ impl ForecastRun {
             started_at: world.now(),
             requested_at: None,
             unchanged_targets: Vec::new(),
+            drained_nodes: Vec::new(),
+            drain_limits: Vec::new(),
             end: None,
             copied_store_count: 0,
             query,
@@ -170,7 +178,8 @@ impl ForecastRun {
     /// it copied one. The next step would otherwise copy all shared stores at once, so callers that work in
     /// [slices](crate::job) call this until it returns `false`.
     pub fn unshare(&mut self) -> bool {
-        let is_idle = self.end.is_some() || self.query.delete.is_empty() && self.world.is_quiescent();
+        let is_idle = self.end.is_some()
+            || self.query.delete.is_empty() && self.drained_nodes.is_empty() && self.world.is_quiescent();
         // Limit the number of copies between two steps. If the caller clones the run after each slice, the copied
         // stores become shared again, and the copying would never end.
         let has_copied = !is_idle && self.copied_store_count < 16 && self.world.unshare();
@@ -188,6 +197,41 @@ impl ForecastRun {
             query,
             ..self.clone()
         }
+    }
+
+    /// Makes the run drain these nodes with `--ignore-daemonsets --delete-emptydir-data`, each once the previous drain
+    /// has succeeded.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn draining(mut self, nodes: &[ObjectKey]) -> Self {
+        self.drained_nodes = nodes.to_vec();
+        self
+    }
+
+    /// Starts the next drain if it is due, and returns whether it did.
+    fn start_next_drain(&mut self) -> bool {
+        let drains = self.world.drains();
+        let has_succeeded = drains
+            .last()
+            .is_none_or(|drain| matches!(drain.end, Some((DrainEnd::Drained, _))));
+        let node = self
+            .drained_nodes
+            .get(drains.len())
+            .filter(|node| has_succeeded && self.world.api().get(node).is_some());
+        let Some(&node) = node.filter(|_| self.requested_at.is_some()) else {
+            return false;
+        };
+        if drains.is_empty() {
+            self.drain_limits = super::drains::input_limits(&mut self.world, &self.drained_nodes);
+        }
+        let options = DrainOptions {
+            ignore_daemon_sets: true,
+            delete_empty_dir_data: true,
+            ..DrainOptions::default()
+        };
+        let names = Arc::make_mut(&mut self.world.cluster_mut().names);
+        let action = ExtendedAction::Drain(options).to_action(Target::object(node, Name::V1), names);
+        self.apply(&action).is_some()
     }
 
     /// Replaces the run's interned strings with `names`, which must extend the current ones. If each run receives the
@@ -287,7 +331,7 @@ impl ForecastRun {
             }
             if self.requested_at.is_none() && self.world.is_settled() {
                 self.send_deletes();
-            } else {
+            } else if !self.start_next_drain() {
                 self.take_step();
             }
         }

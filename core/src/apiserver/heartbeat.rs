@@ -69,12 +69,27 @@ impl ApiServer {
     /// Posts the node's status (KL-3). All four conditions get a new `lastHeartbeatTime`, and those whose status
     /// changes also get a new `lastTransitionTime`.
     pub fn post_status(&mut self, heartbeat: &mut Heartbeat<'_>, node: &Object, ready: ConditionStatus) {
+        self.post_status_with_pressure(heartbeat, node, ready, false);
+    }
+
+    /// Like [`Self::post_status`]. With `keeps_memory_pressure`, the `MemoryPressure` condition stays as it is.
+    pub(crate) fn post_status_with_pressure(
+        &mut self,
+        heartbeat: &mut Heartbeat<'_>,
+        node: &Object,
+        ready: ConditionStatus,
+        keeps_memory_pressure: bool,
+    ) {
         let stored = match &node.facts {
             Facts::Node(facts) => NodeFacts::clone(facts),
             _ => NodeFacts::default(),
         };
-        let conditions =
-            with_kubelet_conditions(&stored.conditions, ready, heartbeat.at.truncate_to_seconds());
+        let conditions = with_kubelet_conditions(
+            &stored.conditions,
+            ready,
+            keeps_memory_pressure,
+            heartbeat.at.truncate_to_seconds(),
+        );
         let object = Object {
             facts: Facts::Node(Arc::new(NodeFacts { conditions, ..stored })),
             ..node.clone()
@@ -97,6 +112,7 @@ impl ApiServer {
 fn with_kubelet_conditions(
     stored: &List<NodeCondition>,
     ready: ConditionStatus,
+    keeps_memory_pressure: bool,
     at: Time,
 ) -> List<NodeCondition> {
     let ready_reason = if ready == ConditionStatus::True {
@@ -130,6 +146,9 @@ fn with_kubelet_conditions(
         };
         match conditions.iter_mut().find(|condition| condition.kind == kind) {
             None => conditions.push(new_condition),
+            Some(condition) if keeps_memory_pressure && kind == Name::MEMORY_PRESSURE => {
+                condition.last_heartbeat = Some(at)
+            }
             Some(condition) if condition.status == status => {
                 condition.last_heartbeat = Some(at);
                 condition.reason = reason;

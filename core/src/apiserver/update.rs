@@ -130,6 +130,13 @@ fn apply_patch(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
     if let (Some(phase), true, Facts::Pod(facts)) = (patch.pod_phase, patch.status, &mut object.facts) {
         facts.phase = phase;
     }
+    // A scenario without node controllers keeps no facts of its Nodes.
+    if patch.unschedulable == Some(true)
+        && object.facts == Facts::None
+        && cx.cluster.is_kind(object.kind, ("", "Node"))
+    {
+        object.facts = Facts::Node(Arc::default());
+    }
     node_facts::apply_patch(&mut object.facts, patch);
     if namespace::is_namespace(cx.cluster, object.kind) {
         namespace::set_name_label(cx.cluster, &mut object);

@@ -4,14 +4,16 @@
 //! |---|---|
 //! | [`ActionKind::Sync`] | [`Agent::Finalizer`] with the finalizer `controller:NAME`. A real finalizer has no colon. |
 //! | [`ActionKind::LoseNext`] | [`Fault::LoseEvents`] with the discriminant of an [`EventLoss`] as its count |
-//! | [`ActionKind::Extended`] | A PUT of `NAME/VERB` with the argument as its `generation`. A real name has no slash. |
+//! | [`ActionKind::Extended`] | A PUT of `NAME/VERB` with the arguments in its metadata. A real name has no slash. |
 //!
 //! Add no other encoding. To add an action, add a variant to [`ExtendedAction`].
 
 use crate::apiserver::intern;
+use crate::controllers::eviction::DrainOptions;
 use crate::controllers::reconciler_named;
 use crate::informer::{EventLoss, Informers};
 use crate::model::{Action, Agent, Cluster, Fault, InformerId, Request, Target, Verb};
+use crate::object::Duration;
 use crate::object::{Facts, KindId, Name, Names, Object, ObjectKey, ObjectMeta};
 use alloc::boxed::Box;
 use alloc::format;
@@ -34,7 +36,8 @@ pub enum ActionKind {
     /// The workload controllers will miss the next watch events of `kind` that match `loss`.
     #[non_exhaustive]
     LoseNext { kind: KindId, loss: EventLoss },
-    /// A scenario's action on one object. `kubeloupe_formats::scenario::resolve_action` resolves it before it is applied.
+    /// A scenario's action on one object. `kubeloupe_formats::scenario::resolve_action` resolves it before it is applied,
+    /// unless the world carries it out itself.
     #[non_exhaustive]
     Extended { action: ExtendedAction, target: Target },
 }
@@ -47,22 +50,49 @@ pub enum ExtendedAction {
     Scale(i32),
     /// Gives a Deployment the template of this revision, or of the previous one if it is 0.
     Rollback(i64),
+    /// Runs `kubectl drain` for a Node.
+    #[doc(hidden)]
+    Drain(DrainOptions),
+    /// Interrupts the drain of a Node.
+    StopDrain,
+    /// Sets the memory that a Pod uses, in bytes.
+    UseMemory(i64),
 }
 
 impl ExtendedAction {
     /// The [`Action`] that applies this extended action to `target`.
     pub fn to_action(self, target: Target, names: &mut Names) -> Action {
-        let (verb, generation) = match self {
+        let mut meta = ObjectMeta::default();
+        let verb;
+        (verb, meta.generation) = match self {
             Self::Scale(replicas) => ("scale", replicas.into()),
             Self::Rollback(revision) => ("rollback", revision),
+            Self::StopDrain => ("stop-drain", 0),
+            Self::UseMemory(bytes) => ("use-memory", bytes),
+            Self::Drain(options) => {
+                meta.deletion_grace_period_s = options.grace_period_s;
+                (meta.resource_version, meta.name) =
+                    (options.timeout.0.cast_unsigned(), options.pod_selector);
+                let flags = [
+                    options.ignore_daemon_sets,
+                    options.delete_empty_dir_data,
+                    options.force,
+                    options.disable_eviction,
+                    options.waits_for_previous,
+                ];
+                (
+                    "drain",
+                    flags
+                        .iter()
+                        .rev()
+                        .fold(0, |bits, &flag| bits << 1 | i64::from(flag)),
+                )
+            }
         };
         let name = names.intern(&format!("{}/{verb}", names.text(target.name)));
         let body = Object {
             kind: target.kind,
-            meta: ObjectMeta {
-                generation,
-                ..ObjectMeta::default()
-            },
+            meta,
             facts: Facts::None,
         };
         Action::Client(Box::new(Request {
@@ -79,6 +109,21 @@ impl ExtendedAction {
         let action = match verb {
             "scale" => Self::Scale(body.meta.generation.try_into().ok()?),
             "rollback" => Self::Rollback(body.meta.generation),
+            "stop-drain" => Self::StopDrain,
+            "use-memory" => Self::UseMemory(body.meta.generation),
+            "drain" => {
+                let flag = |bit: u32| body.meta.generation >> bit & 1 == 1;
+                Self::Drain(DrainOptions {
+                    ignore_daemon_sets: flag(0),
+                    delete_empty_dir_data: flag(1),
+                    force: flag(2),
+                    disable_eviction: flag(3),
+                    waits_for_previous: flag(4),
+                    grace_period_s: body.meta.deletion_grace_period_s,
+                    timeout: Duration(body.meta.resource_version.cast_signed()),
+                    pod_selector: body.meta.name,
+                })
+            }
             _ => return None,
         };
         let target = Target {

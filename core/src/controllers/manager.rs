@@ -1,4 +1,6 @@
 use super::Reconcilers;
+use super::eviction::drain::Drains;
+use super::eviction::memory::MemoryManagers;
 use crate::agents::Agents;
 use crate::gc::GarbageCollector;
 use crate::interface::{Controller, Workers};
@@ -25,6 +27,8 @@ pub(crate) struct Manager {
     pub(crate) agents: Agents,
     /// The level-triggered controllers that share one cache and queue.
     pub(crate) reconcilers: Reconcilers,
+    pub(crate) drains: Drains,
+    pub(crate) memory_managers: MemoryManagers,
 }
 
 impl Manager {
@@ -36,10 +40,12 @@ impl Manager {
             nodes: Nodes::new(config, cluster, Time::START),
             agents: Agents::default(),
             reconcilers: Reconcilers::new(config, cluster),
+            drains: Drains::default(),
+            memory_managers: MemoryManagers::default(),
         }
     }
 
-    pub(crate) fn all(&self) -> [&dyn Controller; 6] {
+    pub(crate) fn all(&self) -> [&dyn Controller; 8] {
         [
             &self.gc,
             &self.workloads,
@@ -47,10 +53,12 @@ impl Manager {
             &self.nodes,
             &self.agents,
             &self.reconcilers,
+            &self.drains,
+            &self.memory_managers,
         ]
     }
 
-    pub(crate) fn all_mut(&mut self) -> [&mut dyn Controller; 6] {
+    pub(crate) fn all_mut(&mut self) -> [&mut dyn Controller; 8] {
         [
             &mut self.gc,
             &mut self.workloads,
@@ -58,6 +66,8 @@ impl Manager {
             &mut self.nodes,
             &mut self.agents,
             &mut self.reconcilers,
+            &mut self.drains,
+            &mut self.memory_managers,
         ]
     }
 

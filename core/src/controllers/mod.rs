@@ -4,6 +4,8 @@
 //! themselves: they are a `Reconciler` in `builtin/`, a pair of functions that the runtime in `reconcile/` schedules.
 
 mod builtin;
+#[doc(hidden)]
+pub mod eviction;
 pub(crate) mod limits;
 mod manager;
 mod reconcile;
@@ -20,9 +22,9 @@ pub(crate) use builtin::resource_claims;
 pub use builtin::routes::is_reference_field;
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
-pub(crate) use builtin::{job, placement, pods, references, routes, startup};
+pub(crate) use builtin::{job, placement, pods, references, resources, routes, scheduling, startup};
 pub use limits::{AdmissionRisk, KindEffect, LIMITS, Limit, built_in_effect, rule_matches};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, kinds};
-pub(crate) use reconcile::{ReconcileContext, Reconcilers, json_array, json_str, values_at_path};
+pub(crate) use reconcile::{Plan, ReconcileContext, Reconcilers, json_array, json_str, values_at_path};
 pub use set::ControllerSet;

@@ -23,6 +23,7 @@ pub struct Kubelets {
     jitters_reports: bool,
     /// The nodes that are down from the start.
     initially_down_nodes: Set<Name>,
+    pub(super) nodes_under_memory_pressure: Set<Name>,
     by_node: SortedMap<Name, Kubelet>,
     /// The nodes by the time of their next heartbeat.
     nodes_by_due_time: SortedMap<Time, Vec<Name>>,
@@ -64,6 +65,7 @@ impl Kubelets {
             report_interval: config.nodes.report_interval,
             jitters_reports: config.switches().has(Switch::KubeletStatusOffset),
             initially_down_nodes: config.silent_nodes.clone(),
+            nodes_under_memory_pressure: Set::default(),
             by_node: SortedMap::new(),
             nodes_by_due_time: SortedMap::new(),
         }
@@ -256,7 +258,8 @@ impl Kubelets {
                             &mut discarded_effects
                         },
                     };
-                    api.post_status(&mut heartbeat, &node, kubelet.ready);
+                    let is_under_pressure = self.nodes_under_memory_pressure.contains(&name);
+                    api.post_status_with_pressure(&mut heartbeat, &node, kubelet.ready, is_under_pressure);
                     summary.status_count += 1;
                     summary.status_changed |= status_changed;
                     kubelet.next_report = now + self.report_interval;

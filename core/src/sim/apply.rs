@@ -5,6 +5,9 @@ use super::{
     Action, ActionKind, Actor, Agent, Call, Effect, EffectDetail, Effects, Fault, InformerId, Rejected, Rule,
     Step, Watcher, World,
 };
+use crate::agents::{AWAITS_RELEASE, StartConstraints};
+use crate::controllers::eviction::{DRAIN, NODE_PRESSURE};
+use crate::controllers::startup::StartupBlocker;
 use crate::model::{GraphChange, NodeEffect, Request, Response};
 use crate::object::{Name, Time};
 use alloc::boxed::Box;
@@ -35,13 +38,18 @@ impl World {
     pub fn apply_with(&mut self, action: &Action, effects: &mut Effects) -> Result<(), Rejected> {
         let first_effect_index = effects.as_slice().len();
         match action.kind(&self.cluster.names) {
-            ActionKind::Sync { controller, key } => self
-                .reconcile(controller, key, effects)
-                .ok_or(Rejected::AgentIdle)?,
+            ActionKind::Sync { controller, key } => match controller {
+                DRAIN => self.take_drain_step(key, effects),
+                NODE_PRESSURE => self.check_memory(key, effects),
+                _ => self.reconcile(controller, key, effects),
+            }
+            .ok_or(Rejected::AgentIdle)?,
             ActionKind::LoseNext { kind, loss } => {
                 self.informers.lose_matching_events(workload_informer(kind), loss)
             }
-            // An extended action (see `ExtendedAction`) is encoded as a placeholder client request, which the caller
+            ActionKind::Extended { action, target }
+                if self.apply_eviction_action(action, target, effects) => {}
+            // Any other extended action (see `ExtendedAction`) is encoded as a placeholder client request, which the caller
             // should have replaced with a real request. If the placeholder gets here, the API server rejects it.
             ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, effects)?,
         }
@@ -259,6 +267,14 @@ impl World {
             controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
+        let Some(skipped_node_count) = self.count_unfit_nodes(agent) else {
+            self.controllers.agents.suspend(agent, AWAITS_RELEASE);
+            return Ok(());
+        };
+        let constraints = StartConstraints {
+            skipped_node_count,
+            awaits_volume: startup_blocker == Some(StartupBlocker::VolumeAttached),
+        };
         let actor = match agent {
             Agent::Kubelet(_) => Actor::Kubelet,
             Agent::Finalizer { .. } => Actor::FinalizerController,
@@ -275,21 +291,28 @@ impl World {
         let is_unresponsive = |node: Name| {
             startup_blocker.is_some() || super::nodes::is_kubelet_unresponsive(nodes, config, node)
         };
-        agents.wake(&cluster, agent, self.now, &is_unresponsive, &mut |request| {
-            let response = self
-                .api
-                .handle(&mut self.cluster, self.now, actor, &request, effects);
-            events.extend(self.api.take_watch_events());
-            effects.push(|| {
-                Effect::Call(Box::new(Call {
-                    by: actor,
-                    request,
-                    response: response.clone(),
-                    injected: false,
-                }))
-            });
-            response
-        });
+        agents.wake_constrained(
+            &cluster,
+            agent,
+            self.now,
+            &is_unresponsive,
+            constraints,
+            &mut |request| {
+                let response = self
+                    .api
+                    .handle(&mut self.cluster, self.now, actor, &request, effects);
+                events.extend(self.api.take_watch_events());
+                effects.push(|| {
+                    Effect::Call(Box::new(Call {
+                        by: actor,
+                        request,
+                        response: response.clone(),
+                        injected: false,
+                    }))
+                });
+                response
+            },
+        );
         self.controllers.agents = agents;
         self.publish_events(&events);
         Ok(())

@@ -4,6 +4,7 @@ mod apply;
 mod discovery;
 mod discovery_state;
 mod event_log;
+mod eviction;
 mod history;
 mod injected_failures;
 mod metrics;

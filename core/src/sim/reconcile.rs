@@ -4,8 +4,13 @@
 use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
 use crate::compat::detach_fields;
+use crate::controllers::Plan;
+use crate::controllers::scheduling::Demand;
 use crate::controllers::{Gaps, ReconcileContext, kinds};
+use crate::interface::Controller;
+use crate::model::Agent;
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
+use crate::object::PodFacts;
 use crate::object::{
     DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason, merge_fields,
 };
@@ -63,6 +68,72 @@ impl World {
             .start_operators(unfinalizable_uids, &mut cx);
     }
 
+    /// Starts to maintain the reconcilers' cache, which budgets and the scheduler's filters also read.
+    pub(super) fn fill_reconciler_cache(&mut self) {
+        if self.controllers.reconcilers.is_enabled() {
+            return;
+        }
+        let (objects, at) = (Vec::from_iter(self.api.objects().cloned()), self.now);
+        let effects = &mut Effects::off();
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        controllers.reconcilers.is_cache_forced = true;
+        for object in objects {
+            let is_initial = cx.cluster.names.interned_fields(object.meta.uid).is_some();
+            let event = WatchEvent {
+                change: Change::Added,
+                object,
+                at,
+            };
+            controllers.reconcilers.on_write(&event, is_initial, &mut cx);
+        }
+    }
+
+    /// Whether a pod's node can depend on other pods. `#v1/` permalinks select no controllers, and keep their steps.
+    pub(super) fn has_placement_fields(&self, object: &Object) -> bool {
+        let fields = self.cluster.names.fields(object.meta.uid).unwrap_or_default();
+        self.config.selected().is_some()
+            && (fields.contains("\"allocatable\"") || fields.contains("podAntiAffinity"))
+    }
+
+    /// For the start of a pod that has no node: how many nodes from the scheduler's position cannot take it. `None` if
+    /// the scheduler has candidates, but none can.
+    pub(super) fn count_unfit_nodes(&mut self, agent: Agent) -> Option<usize> {
+        let effects = &mut Effects::off();
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        let mut cx = controllers.reconcilers.reconcile_context(0, &mut cx);
+        let pod = match agent {
+            Agent::PodStart(key) => cx.get_active(key),
+            _ => None,
+        };
+        let Some(
+            pod @ Object {
+                facts:
+                    Facts::Pod(
+                        facts @ PodFacts {
+                            node: Name::EMPTY, ..
+                        },
+                    ),
+                ..
+            },
+        ) = pod
+        else {
+            return Some(0);
+        };
+        let (demand, mut skipped_count) = (Demand::new(&mut cx, pod, &|_| true), 0);
+        while let Some((offset, name)) =
+            controllers
+                .agents
+                .next_candidate_node(cx.cluster, facts, skipped_count)
+        {
+            let node = cx.get(cx.key(kinds::NODE, Name::EMPTY, name)?)?;
+            if demand.matches(&mut cx, node, &[]) && demand.shortage_on(&mut cx, node).is_none() {
+                return Some(offset);
+            }
+            skipped_count = offset + 1;
+        }
+        (skipped_count == 0).then_some(0)
+    }
+
     pub(super) fn schedule_reconcilers(&mut self, effects: &mut Effects) {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         controllers.reconcilers.schedule(&mut cx);
@@ -71,6 +142,12 @@ impl World {
     /// Sends a client's request, and updates the [`World::fields`] of the object that it writes.
     pub(super) fn send_client_request(&mut self, mut request: Request, effects: &mut Effects) {
         let mut fields_json = detach_fields(&self.cluster.names, &mut request);
+        if self
+            .cluster
+            .is_kind(request.target.kind, crate::controllers::eviction::BUDGET)
+        {
+            self.fill_reconciler_cache();
+        }
         if let (Verb::Patch(_) | Verb::Update(_), Some(request_json)) = (&request.verb, fields_json) {
             let request_fields = self.parse_fields(request_json);
             let is_patch = matches!(request.verb, Verb::Patch(_));
@@ -180,6 +257,20 @@ impl World {
     ) -> Option<()> {
         let (controllers, mut cx) = self.controllers_and_context(effects);
         let (actor, plan, synced_object) = controllers.reconcilers.take_due_sync(controller, key, &mut cx)?;
+        self.run_plan(controller, actor, plan, synced_object, effects);
+        Some(())
+    }
+
+    /// Sends the requests of a plan. `synced_object` is recorded as the cause of the writes.
+    pub(super) fn run_plan(
+        &mut self,
+        controller: &'static str,
+        actor: Actor,
+        plan: Plan,
+        synced_object: Option<Arc<Object>>,
+        effects: &mut Effects,
+    ) {
+        let (controllers, mut cx) = self.controllers_and_context(effects);
         for (key, fields_json) in plan.field_updates {
             controllers.reconcilers.set_fields_json(key, fields_json, &mut cx);
         }
@@ -217,7 +308,6 @@ impl World {
         if let Some((group_version, fails)) = plan.discovery_change {
             self.set_discovery_failing(group_version, fails);
         }
-        Some(())
     }
 
     fn set_discovery_failing(&mut self, group_version: Name, fails: bool) {

@@ -3,6 +3,7 @@
 use super::World;
 use crate::Map;
 use crate::controllers::kinds::{DAEMON_SET, POD, STATEFUL_SET};
+use crate::controllers::scheduling::{self, Shortage};
 use crate::controllers::startup::{StartupBlocker, startup_blocker};
 use crate::controllers::{ReconcileContext, pods, stateful_set, volumes};
 use crate::hash::CONTROLLER_REVISION_HASH_LABEL;
@@ -47,6 +48,11 @@ pub enum PendingReason {
     ClaimTerminating(ObjectKey),
     Unschedulable,
     VolumeUnreachable,
+    /// A volume is still attached to a node that is gone or unresponsive.
+    VolumeAttached,
+    /// No node has room for the pod's requests.
+    NoRoom,
+    AntiAffinity,
     ConfigurationMissing,
     /// The kubelet of the pod's node does not respond.
     NodeUnresponsive,
@@ -211,7 +217,13 @@ fn pending_reason(cx: &mut ReconcileContext<'_>, pod: &Object) -> PendingReason 
     }
     match startup_blocker(cx, pod) {
         None if has_node => PendingReason::NodeUnresponsive,
-        None | Some(StartupBlocker::Unschedulable) => PendingReason::Unschedulable,
+        None => match scheduling::shortage(cx, pod) {
+            Some(Shortage::Resources) => PendingReason::NoRoom,
+            Some(Shortage::AntiAffinity) => PendingReason::AntiAffinity,
+            None => PendingReason::Unschedulable,
+        },
+        Some(StartupBlocker::Unschedulable) => PendingReason::Unschedulable,
+        Some(StartupBlocker::VolumeAttached) => PendingReason::VolumeAttached,
         Some(StartupBlocker::VolumeUnreachable) => PendingReason::VolumeUnreachable,
         Some(StartupBlocker::ConfigurationMissing) => PendingReason::ConfigurationMissing,
         Some(_) => PendingReason::Other,

@@ -142,6 +142,9 @@ impl World {
     ) {
         for object in objects {
             work_budget.record_work(16).await;
+            if !self.controllers.reconcilers.is_enabled() && self.has_placement_fields(&object) {
+                self.fill_reconciler_cache();
+            }
             self.api.insert(object.clone());
             let event = WatchEvent {
                 change: Change::Added,
@@ -331,6 +334,11 @@ impl World {
             .reconcilers
             .digest(&self.cluster, &mut digester, work_budget)
             .await;
+        for (due, index, key) in self.controllers.drains.steps() {
+            digester.signed(due.0);
+            digester.number(index as u64);
+            digester.key(&self.cluster, &key);
+        }
         for (worker, free_time) in &self.busy_until {
             digester.number(worker.queue as u64);
             digester.number(u64::from(worker.number));

@@ -1,6 +1,6 @@
 //! Assigns every finding to its root causes, and corrects the finding's outcome where the causes contradict it.
 
-use super::advice::eviction::{UnevictedPod, find_unevicted_pods};
+use super::advice::eviction::find_unevicted_pods;
 use super::advice::{Context, finalizers, references};
 use super::cause::{Message, RootCause};
 use super::command::missing_input_command;
@@ -9,6 +9,7 @@ use super::ids::problem_id;
 use super::roots;
 use crate::dump::is_redacted;
 use crate::snapshot::obstacles::{ObstacleKind, STUCK_THRESHOLD, deletion_age, true_conditions};
+use crate::text::{Lang, describe_hold};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Missing, Outcome, Problem};
 use kubeloupe_core::analyse::{Assumption, Reason};
 use kubeloupe_core::controllers::kinds::NAMESPACE;
@@ -18,15 +19,23 @@ use kubeloupe_core::object::{Name, Object, ObjectKey, Time};
 use kubeloupe_core::sim::Rule;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
+use std::sync::Arc;
 
 /// The problem of a pod that remains on a failed node.
-pub(super) const UNEVICTED_POD_PROBLEM: Problem = Problem::Follows(Reason::Evicted);
+const UNEVICTED_POD_PROBLEM: Problem = Problem::Follows(Reason::Evicted);
+/// The problem of a pod whose eviction a budget refuses.
+const REFUSED_EVICTION_PROBLEM: Problem = Problem::Follows(Reason::Refused);
+
+/// Whether the problem is that a pod stays on its node.
+pub(super) fn is_remaining_pod(problem: &Problem) -> bool {
+    [UNEVICTED_POD_PROBLEM, REFUSED_EVICTION_PROBLEM].contains(problem)
+}
 
 #[derive(Clone, Debug)]
 pub(super) struct Grouping {
     /// The most urgent first.
     pub(super) causes: Vec<RootCause>,
-    /// For each pod that remains on a failed node, why it has not been evicted.
+    /// For each pod that remains on a failed or drained node, why it has not been evicted.
     pub(super) non_eviction_reasons: Map<ObjectKey, Message>,
     /// The number of findings that are omitted because they are outside the selected namespace.
     pub(super) omitted_count: usize,
@@ -42,7 +51,25 @@ pub(super) async fn group_findings(
         find_unevicted_pods(cx, work_budget).await,
     );
     work_budget.record_work(cx.baseline.world().api().len()).await;
-    findings.extend(unevicted_by_node.values().flatten().map(unevicted_pod_finding));
+    findings.extend(unevicted_by_node.values().flatten().map(|unevicted| {
+        remaining_pod_finding(
+            &unevicted.pod,
+            &unevicted.node,
+            UNEVICTED_POD_PROBLEM,
+            unevicted.rule,
+        )
+    }));
+    let mut non_eviction_reasons = Map::default();
+    for drain in &cx.blocked_drains {
+        for (key, hold) in &drain.holds {
+            let describe = |lang| describe_hold(cx.baseline.world().cluster(), &[*key], hold, lang).into();
+            non_eviction_reasons.insert(*key, Message(Lang::ALL.map(describe)));
+            let pod = cx.input.get(*key);
+            findings.extend(
+                pod.map(|pod| remaining_pod_finding(pod, &drain.node, REFUSED_EVICTION_PROBLEM, "CTL-46")),
+            );
+        }
+    }
     let total_count = findings.len();
     if let Some(namespace) = &cx.options.namespace {
         let is_selected = |object: &Object| is_in_namespace(cx.input.cluster, object, namespace);
@@ -65,7 +92,7 @@ pub(super) async fn group_findings(
 
     let mut findings_by_object: Map<ObjectKey, Vec<usize>> = Map::default();
     for (index, finding) in findings.iter().enumerate() {
-        if finding.problem == UNEVICTED_POD_PROBLEM || !finding.chain.is_empty() {
+        if is_remaining_pod(&finding.problem) || !finding.chain.is_empty() {
             findings_by_object
                 .entry(finding.object.key())
                 .or_default()
@@ -100,6 +127,7 @@ pub(super) async fn group_findings(
             .into_values()
             .flatten()
             .map(|unevicted_pod| (unevicted_pod.pod.key(), unevicted_pod.reason))
+            .chain(non_eviction_reasons)
             .collect(),
         omitted_count: total_count - findings.len(),
     }
@@ -122,22 +150,22 @@ pub(super) fn is_in_namespace(
 /// The sort key of a cause. 0 is the most urgent.
 fn urgency_rank(cause: &RootCause) -> u8 {
     match (cause.outcome, cause.id) {
-        (Outcome::Stuck, _) | (_, "node-down") => 0,
+        (Outcome::Stuck, _) | (_, "node-down" | "disruption-budget") => 0,
         (Outcome::CannotVerify, _) => 3,
         (_, "in-progress" | "finalizing") => 2,
         _ => 1,
     }
 }
 
-fn unevicted_pod_finding(unevicted_pod: &UnevictedPod) -> Finding {
+fn remaining_pod_finding(pod: &Arc<Object>, node: &Object, problem: Problem, rule: &'static str) -> Finding {
     Finding {
-        object: unevicted_pod.pod.clone(),
-        problem: UNEVICTED_POD_PROBLEM,
-        rule: Rule(unevicted_pod.rule),
+        object: pod.clone(),
+        problem,
+        rule: Rule(rule),
         outcome: Outcome::Stays,
         at: None,
         // The only related object is the node. Nothing blocks the pod, so its chain of blockers is empty.
-        others: vec![Identity::of(&unevicted_pod.node, Name::V1, Name::NODE)],
+        others: vec![Identity::of(node, Name::V1, Name::NODE)],
         chain: Vec::new(),
         more_links: 0,
         why: Vec::new(),

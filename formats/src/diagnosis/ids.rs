@@ -12,6 +12,7 @@ pub(super) fn problem_id(problem: &Problem) -> &'static str {
         Problem::Follows(Reason::DefinitionDeleted) => "follows-definition",
         Problem::Follows(Reason::ServiceRemoved) => "follows-service",
         Problem::Follows(Reason::Evicted) => "pod-on-failed-node",
+        Problem::Follows(Reason::Refused) => "eviction-refused",
         Problem::Follows(_) => "follows-owner",
         Problem::Reference { fault, .. } => fault_id(*fault),
         Problem::TwoControllers => "two-controllers",

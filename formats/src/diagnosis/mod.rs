@@ -109,7 +109,7 @@ impl Findings {
             .grouping
             .non_eviction_reasons
             .get(&finding.object.key())
-            .filter(|_| finding.problem == grouping::UNEVICTED_POD_PROBLEM);
+            .filter(|_| grouping::is_remaining_pod(&finding.problem));
         non_eviction_reason.map_or_else(
             || crate::text::problem(finding, &self.cluster, lang),
             |reason| reason.text(lang),

@@ -35,6 +35,8 @@ enum Root {
     SpecFinalizer(Name),
     /// This node has failed, or its kubelet does not finish terminating pods.
     Node(Name),
+    /// Budgets block a drain, given by its index in `Context::blocked_drains`.
+    Drain(usize),
     /// This Job keeps its finalizer on a failed pod until it has retried the pod's completion index.
     JobRetry(ObjectKey),
     /// This pod uses a terminating PersistentVolumeClaim or ResourceClaim. If several pods use the claim, this is the
@@ -131,6 +133,9 @@ pub(super) fn find_causes(
     for node in unevicted_by_node.keys() {
         waits_by_root.entry(Root::Node(*node)).or_default();
     }
+    for index in 0..cx.blocked_drains.len() {
+        waits_by_root.entry(Root::Drain(index)).or_default();
+    }
     let causes = waits_by_root.into_iter().map(|(root, waits)| {
         let unevicted_pods = match root {
             Root::Node(node) => unevicted_by_node.get(&node).map_or(&[][..], Vec::as_slice),
@@ -138,6 +143,9 @@ pub(super) fn find_causes(
         };
         let mut blocked_objects = graph.transitive_waiters(waits.iter().map(|wait| wait.object.key()));
         blocked_objects.extend(unevicted_pods.iter().map(|unevicted_pod| unevicted_pod.pod.key()));
+        if let Root::Drain(index) = root {
+            blocked_objects.extend(cx.blocked_drains[index].holds.iter().map(|(pod, _)| *pod));
+        }
         (build_cause(cx, root, &waits, unevicted_pods), blocked_objects)
     });
     causes.collect()
@@ -168,7 +176,17 @@ fn find_root(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Roo
             .iter()
             .any(|finalizer| cx.input.text(*finalizer) == VOLUME_FINALIZER)
     };
+    let drain_index = cx
+        .blocked_drains
+        .iter()
+        .position(|drain| drain.machine == Some(object.key()));
     Some(match wait.blocker {
+        Blocker::Finalizer(finalizer)
+            if let Some(index) = drain_index
+                && cx.input.text(finalizer).contains("cluster.x-k8s.io") =>
+        {
+            Root::Drain(index)
+        }
         Blocker::Finalizer(finalizer) => match cx.input.text(finalizer) {
             CLAIM_FINALIZER | DEVICE_FINALIZER if pods.next().is_some() => return None,
             DEVICE_FINALIZER => Root::DeviceUsersUnknown,
@@ -259,6 +277,9 @@ fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], unevicted_pods: &[
         Root::ArgoCdBlocked(finalizer, _) => operators::argo_cd_blocker_cause(cx, finalizer, &objects),
         Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer_cause(cx, finalizer, &objects),
         Root::Node(node) => nodes::failed_node_cause(cx, node, &objects, unevicted_pods),
+        Root::Drain(index) => {
+            super::advice::drains::blocked_drain_cause(cx, &cx.blocked_drains[index], waits)
+        }
         Root::JobRetry(job) => {
             jobs::job_retry_cause(cx, cx.input.get(job).expect("the Job is in the input"), &objects)
         }

@@ -211,6 +211,7 @@ async fn analyse(
     let mut diagnosis = run.diagnosis_in_slices(options.coverage, work_budget).await;
     work_budget.record_work(object_count).await;
     let cx = Context {
+        blocked_drains: super::advice::drains::find_blocked_drains(&view, run.world()),
         input: view,
         baseline: run,
         options: &options,

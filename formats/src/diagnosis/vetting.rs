@@ -2,7 +2,7 @@
 //! simulation on a copy of the cluster, and some after.
 
 use super::cause::{Message, Remedy, RootCause, message};
-use super::grouping::UNEVICTED_POD_PROBLEM;
+use super::grouping::is_remaining_pod;
 use crate::dump::is_redacted;
 use crate::snapshot::view::SnapshotView;
 use kubeloupe_core::Set;
@@ -60,7 +60,7 @@ pub(super) fn vet_before_trials(
         let mut affected_findings = cause.finding_indexes.iter().map(|index| &findings[*index]);
         let (has_started_in_input, is_webhook) = (
             affected_findings.any(|finding| {
-                finding.problem == UNEVICTED_POD_PROBLEM || deletion_has_started(finding.object.key())
+                is_remaining_pod(&finding.problem) || deletion_has_started(finding.object.key())
             }),
             cause.id == "webhook",
         );

@@ -344,8 +344,10 @@ mod tests {
             let survives = crate::input::markers(collection, is_template)
                 .iter()
                 .any(|marker| path.contains(marker))
-                || kept_keys
-                    .is_some_and(|kept_keys| keys.all(|key| kept_keys.contains(&key.trim_end_matches('!'))));
+                || kept_keys.is_some_and(|kept_keys| {
+                    keys.next()
+                        .is_some_and(|key| kept_keys.contains(&key.trim_end_matches('!')))
+                });
             assert!(survives, "{path}");
         }
     }

@@ -82,9 +82,12 @@ impl DeletionAnalysis {
     pub fn policies_meeting_condition(&self, condition: &str) -> Vec<&'static str> {
         let meets_condition = |impact: &&Impact| match condition {
             "data-loss" => Summary::of(impact).loses_data(),
-            "stuck" => impact
-                .relevant_verdicts()
-                .any(|verdict| verdict.fate == ObjectOutcome::Stuck),
+            "stuck" => {
+                super::drains::has_stuck_drain(impact)
+                    || impact
+                        .relevant_verdicts()
+                        .any(|verdict| verdict.fate == ObjectOutcome::Stuck)
+            }
             "outage" => !impact.outages.is_empty(),
             "not-simulated" => !open_limits(impact).is_empty(),
             "unsafe" => Summary::of(impact).verdict != HarmVerdict::NoHarmFound,
@@ -181,6 +184,8 @@ pub struct DeletionAnalysisRun {
     targets: Vec<ObjectKey>,
     /// The policies that remain to be simulated, in reverse order.
     remaining_cascades: Vec<Cascade>,
+    /// The nodes to drain in turn, instead of deleting `targets`.
+    drained_nodes: Vec<ObjectKey>,
     current_run: Option<ImpactRun>,
     impacts: Vec<Impact>,
 }
@@ -204,9 +209,26 @@ impl DeletionAnalysisRun {
         DeletionAnalysisRun {
             targets: keys,
             remaining_cascades: cascades.iter().rev().copied().collect(),
+            drained_nodes: Vec::new(),
             current_run: None,
             impacts: Vec::new(),
         }
+    }
+
+    /// Forecasts `kubectl drain --ignore-daemonsets --delete-emptydir-data` for each of these Nodes in turn, until one
+    /// drain does not succeed. A Node is given as `NAME` or `node/NAME`.
+    pub fn of_drains(forecaster: &Forecaster, nodes: &[String]) -> Result<Self, TargetError> {
+        let mut run = Self::of_keys(Vec::new(), &[Cascade::ApiDefault]);
+        for node in nodes {
+            let name = node
+                .strip_prefix("node/")
+                .or(node.strip_prefix("nodes/"))
+                .unwrap_or(node);
+            let key = forecaster.resolve_target(&format!("node/{name}"), None)?;
+            run.drained_nodes
+                .extend((!run.drained_nodes.contains(&key)).then_some(key));
+        }
+        Ok(run)
     }
 
     /// Takes up to `steps` steps. Returns whether every policy has been simulated.
@@ -221,7 +243,9 @@ impl DeletionAnalysisRun {
                 self.impacts.push(impact);
                 return self.remaining_cascades.is_empty();
             }
-            let mut run = forecaster.start_run(&self.targets, cascade);
+            let mut run = forecaster
+                .start_run(&self.targets, cascade)
+                .draining(&self.drained_nodes);
             if let Some(previous) = self.impacts.last() {
                 run = run.with_names(previous.cluster.names.clone());
             }
@@ -260,9 +284,10 @@ impl DeletionAnalysisRun {
         for impact in &mut self.impacts {
             super::unread::mark_forbidden_volumes(&mut impact.caveats, forecaster.notes());
             if forecaster.notes().iter().any(Note::is_missing_input) {
-                impact
-                    .simulation_limits
-                    .push(("incomplete-input", self.targets.clone()));
+                impact.simulation_limits.push((
+                    "incomplete-input",
+                    [&self.targets[..], &self.drained_nodes].concat(),
+                ));
             }
         }
         let stored_object = |key: &ObjectKey| forecaster.world().api().get(key).cloned();

@@ -40,7 +40,7 @@ pub(super) fn open_limits(impact: &Impact) -> Vec<(&'static str, Vec<ObjectKey>)
     }
     limits.retain(|(_, keys)| !keys.is_empty());
     if !impact.forecast.quiescent {
-        limits.push(("unfinished-simulation", impact.forecast.question.delete.to_vec()));
+        limits.push(("unfinished-simulation", impact.targets()));
     }
     limits
 }

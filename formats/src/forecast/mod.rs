@@ -2,6 +2,7 @@
 
 mod analysis;
 mod columns;
+mod drains;
 mod dry_run;
 mod dump_command;
 mod escape;
@@ -15,7 +16,6 @@ mod outages;
 mod render;
 mod report;
 mod selection;
-mod selector;
 mod short_names;
 mod summary;
 mod symbol;
@@ -25,9 +25,11 @@ mod unread;
 mod verdict;
 
 pub use crate::compat::renamed::forecast::*;
+pub use crate::selector::Selector;
 pub use analysis::{
     DeletionAnalysis, DeletionAnalysisRun, forecast_markdown, impact_markdown, parse_cascade,
 };
+pub use drains::describe_drains;
 pub use dump_command::dump_command;
 pub use escape::sanitize;
 pub use forecaster::{Forecaster, Preparation, built_in_cluster};
@@ -40,7 +42,6 @@ pub use render::with_skipped_input;
 pub use report::{ExplanationStepReport, ForecastReport, ObjectReport, Report, forecast_report};
 pub(crate) use report::{explanation_step_report, outcome_id};
 pub use selection::{Selection, SelectionError};
-pub use selector::Selector;
 pub use summary::{Summary, Totals, assumptions, external_data_headline, headline, is_ephemeral, warnings};
 pub use target::{TargetError, describe_target_error};
 pub use tree::format_rounded_time;

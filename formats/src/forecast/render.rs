@@ -38,7 +38,8 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
     let Some(first_impact) = impacts.first() else {
         return writer.text;
     };
-    if targets.is_empty() {
+    let is_drain = !first_impact.drains.is_empty();
+    if targets.is_empty() && !is_drain {
         writer.write_paragraph("", tr!(lang, forecast_no_targets));
         writer.write_section(
             tr!(lang, forecast_warnings),
@@ -50,16 +51,24 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
         .iter()
         .map(|object| object_display_name(&first_impact.cluster, object))
         .collect();
-    writer.write_paragraph(
-        "## ",
-        &tr!(
+    let minor = first_impact.cluster.minor.to_string();
+    let title = if is_drain {
+        let nodes = abbreviated_list(
+            &super::drains::display_names(first_impact, &first_impact.targets()),
+            lang,
+        );
+        tr!(lang, drain_title, nodes = nodes, minor = minor)
+    } else {
+        let objects = abbreviated_list(&target_names, lang);
+        tr!(
             lang,
             forecast_title,
-            objects = abbreviated_list(&target_names, lang),
-            minor = first_impact.cluster.minor.to_string(),
+            objects = objects,
+            minor = minor,
             cascade = policy_id(first_impact)
-        ),
-    );
+        )
+    };
+    writer.write_paragraph("## ", &title);
     let (verdict, reasons) = explain_verdict(first_impact, lang);
     writer.write_paragraph(
         "",
@@ -70,6 +79,10 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
             reasons = reasons
         ),
     );
+    if is_drain {
+        writer.write_list(super::describe_drains(first_impact, lang).into_iter());
+        writer.end_block();
+    }
     writer.write_list(
         headline(first_impact, lang)
             .iter()
@@ -99,11 +112,14 @@ pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, ma
             group.iter().map(|impact| policy_id(impact)).collect::<Vec<_>>(),
         );
         writer.write_tree(
-            &tr!(
-                lang,
-                forecast_tree_title_built_in,
-                policies = policies.join(lang.comma())
-            ),
+            &match is_drain {
+                true => tr!(lang, drain_tree_title).to_owned(),
+                false => tr!(
+                    lang,
+                    forecast_tree_title_built_in,
+                    policies = policies.join(lang.comma())
+                ),
+            },
             &tree_rows(impact, &impact.forecast.verdicts, lang),
         );
         writer.write_tree(

@@ -2,12 +2,12 @@
 
 use super::dry_run::read_pruned_objects;
 use super::manifest::{ManifestEntry, read_manifest};
-use super::selector::Selector;
 use super::target::resolve_kinds;
 use super::{Forecaster, TargetError, describe_target_error};
 use crate::dump::note::{Note, Skipped};
 use crate::error::message::describe_error;
 use crate::live::Access;
+use crate::selector::Selector;
 use crate::snapshot::view::manifest_fields;
 use crate::text::Lang;
 use crate::{LoadError, Source};

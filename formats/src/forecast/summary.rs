@@ -3,6 +3,7 @@
 //! A forecast has two stages. In the first, only the built-in controllers act. In the second, operators are assumed to
 //! remove their finalizers, and the simulation continues.
 
+use super::drains::{DrainReport, display_names, drain_reports};
 use super::limits::{
     SimulationLimitReport, cleanups, limit_headline, limit_reports, limit_warnings, vouched_objects,
 };
@@ -141,6 +142,12 @@ pub struct Summary {
     /// The new pods that do not become ready.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     not_ready: Vec<String>,
+    /// The new pods that get no node.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pending: Vec<String>,
+    /// The drains, in order. Absent for a deletion.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    drains: Vec<DrainReport>,
     /// What stops working.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     outages: Vec<OutageReport>,
@@ -176,6 +183,8 @@ impl Summary {
             if_finalized: Totals::new(impact, &impact.if_finalized),
             claims_at_risk: object_names(Caveat::claim_at_risk),
             not_ready: object_names(Caveat::unready_pod),
+            pending: display_names(impact, &impact.unscheduled_pods),
+            drains: drain_reports(impact),
             outages,
             broken_references,
             not_simulated: limit_reports(impact),
@@ -338,6 +347,12 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
             ),
         );
     }
+    if !summary.pending.is_empty() && !impact.drains.is_empty() {
+        lines.push((
+            tr!(lang, drain_unscheduled),
+            with_names(summary.pending.len().to_string(), summary.pending),
+        ));
+    }
     lines.extend(external_data_headline(impact, lang));
     lines.extend(outage_headline(impact, lang));
     lines.extend(limit_headline(impact, lang));
@@ -458,6 +473,12 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
                 .iter()
                 .map(|kind| tr!(lang, harm_unknown_kind, kind = kind)),
         )
+        .chain(
+            impact
+                .drains
+                .first()
+                .map(|_| tr!(lang, drain_assumption).to_owned()),
+        )
         .chain(describe_cleanups(impact, false, lang))
         .chain(
             distinct_assumptions
@@ -512,6 +533,9 @@ fn describe_caveat(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<Strin
                 Concern::ClaimsNotDumped => tr!(lang, forecast_claims_not_in_input, object = object),
                 Concern::VolumeNotReclaimed => tr!(lang, forecast_volume_not_reclaimed, object = object),
                 Concern::Unschedulable => tr!(lang, forecast_unschedulable, object = object),
+                Concern::NoRoom => tr!(lang, outage_no_room, object = object),
+                Concern::AntiAffinity => tr!(lang, outage_anti_affinity, object = object),
+                Concern::VolumeAttached => tr!(lang, outage_volume_attached, object = object),
                 Concern::NodeUnresponsive => tr!(lang, outage_node_unresponsive, object = object),
                 Concern::VolumeUnreachable => tr!(lang, outage_volume_unreachable, object = object),
                 Concern::ConfigurationMissing => tr!(lang, outage_configuration_missing, object = object),

@@ -3,6 +3,7 @@
 //! "No harm found" is not the default. It requires that no [limit](kubeloupe_core::controllers::LIMITS) applies, and the
 //! limits include every object whose kind or finalizer is not known to be modelled or harmless.
 
+use super::drains::has_stuck_drain;
 use super::limits::{limit_headline, open_limits};
 use super::outages::objects_with_outage;
 use super::summary::{Summary, final_stuck_count};
@@ -17,7 +18,7 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastVerdict"))]
 #[non_exhaustive]
 pub enum HarmVerdict {
-    /// Data is lost or at risk, something stops working, or an object is stuck even after operators have acted.
+    /// Data is lost or at risk, something stops working, a drain does not succeed, or an object is stuck even after operators have acted.
     Harmful,
     /// No harm was found, but the deletion touches something that is not simulated.
     CannotTell,
@@ -27,7 +28,11 @@ pub enum HarmVerdict {
 
 impl HarmVerdict {
     pub(super) fn new(impact: &Impact, loses_data: bool) -> Self {
-        if loses_data || !impact.outages.is_empty() || final_stuck_count(impact) > 0 {
+        if loses_data
+            || !impact.outages.is_empty()
+            || final_stuck_count(impact) > 0
+            || has_stuck_drain(impact)
+        {
             HarmVerdict::Harmful
         } else if impact.is_assessed && open_limits(impact).is_empty() {
             HarmVerdict::NoHarmFound
@@ -54,6 +59,7 @@ pub fn explain_verdict(impact: &Impact, lang: Lang) -> (HarmVerdict, String) {
     let sentences = match summary.verdict {
         HarmVerdict::Harmful => vec![
             summary.loses_data().then(|| tr!(lang, harm_data).to_owned()),
+            has_stuck_drain(impact).then(|| tr!(lang, drain_harm).to_owned()),
             (outage_count > 0).then(|| tr!(lang, harm_outage, count = outage_count)),
             (stuck_count > 0).then(|| tr!(lang, harm_stuck, count = stuck_count)),
         ],

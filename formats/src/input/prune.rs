@@ -11,7 +11,7 @@ pub(crate) fn markers(collection: &str, is_template: bool) -> &'static [&'static
     }
 }
 
-/// The keys that are read, at any depth, in a list of containers or of their statuses.
+/// The keys that are read in a list of containers or of their statuses. Each is kept with its whole value.
 pub(crate) fn kept_keys(list: &str, is_template: bool) -> Option<&'static [&'static str]> {
     const STATUS_KEYS: [&str; 12] = [
         "name",
@@ -28,12 +28,8 @@ pub(crate) fn kept_keys(list: &str, is_template: bool) -> Option<&'static [&'sta
         "finishedAt",
     ];
     match list {
-        "containers" | "initContainers" if is_template => {
-            Some(&["name", "resources", "limits", "requests", "cpu", "memory"])
-        }
+        "containers" | "initContainers" => Some(&["name", "resources", "restartPolicy"]),
         _ if is_template => None,
-        "containers" => Some(&["name"]),
-        "initContainers" => Some(&["name", "restartPolicy"]),
         // Only an init container's status needs `name` and `started`.
         "containerStatuses" => Some(&STATUS_KEYS[2..]),
         "initContainerStatuses" => Some(&STATUS_KEYS),

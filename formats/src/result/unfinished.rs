@@ -105,6 +105,9 @@ impl UnfinishedWork {
                 PendingReason::VolumeUnreachable => ("volume-unreachable", None),
                 PendingReason::ConfigurationMissing => ("configuration-missing", None),
                 PendingReason::NodeUnresponsive => ("node-unresponsive", None),
+                PendingReason::VolumeAttached => ("volume-attached", None),
+                PendingReason::NoRoom => ("no-room", None),
+                PendingReason::AntiAffinity => ("anti-affinity", None),
                 PendingReason::Other => ("other", None),
             };
             PendingPod {

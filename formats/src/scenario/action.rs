@@ -1,6 +1,7 @@
 //! The entries of `actions`.
 
 use super::derive::{Record, Variants, deserialize_record, fail, readers, with_context, wrong_type};
+use super::drain::{Drain, NodeName, UseMemory};
 use super::fault::{DraftFault, OneFault};
 use super::fields::{
     GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, first_empty_field,
@@ -11,6 +12,7 @@ use crate::error::{Expected, Problem, Vocabulary};
 use crate::input::{MapReader, ReadError, Seed, Token};
 use kubeloupe_core::apiserver::{DeleteOptions, PatchForm, Policy};
 use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::sim::ExtendedAction;
 use serde::Deserialize;
 use serde::de::{Error, IgnoredAny};
 use serde_json::{Map, Value};
@@ -30,7 +32,8 @@ pub(super) enum DraftVerb {
     Delete(DraftTarget, DeleteOptions),
     Patch(DraftTarget, DraftPatch),
     Scale(DraftTarget, i32),
-    Rollback(DraftTarget, i64),
+    /// The key of the action in the file, and what it does to the target.
+    Extended(&'static str, DraftTarget, ExtendedAction),
     Finalize(DraftTarget, Vec<Name>),
     Fault(DraftFault),
 }
@@ -66,6 +69,11 @@ enum ActionField {
     Scale(#[serde(deserialize_with = "deserialize_record")] Scale),
     Rollback(#[serde(deserialize_with = "deserialize_record")] Rollback),
     Finalize(#[serde(deserialize_with = "deserialize_record")] Finalize),
+    Cordon(#[serde(deserialize_with = "deserialize_record")] NodeName),
+    Uncordon(#[serde(deserialize_with = "deserialize_record")] NodeName),
+    Drain(#[serde(deserialize_with = "deserialize_record")] Drain),
+    StopDrain(#[serde(deserialize_with = "deserialize_record")] NodeName),
+    UseMemory(#[serde(deserialize_with = "deserialize_record")] UseMemory),
     Fault(#[serde(with = "OneFault")] DraftFault),
 }
 
@@ -90,6 +98,11 @@ readers! {
                 ActionField::Scale(scale) => verbs.push(scale.into_verb()),
                 ActionField::Rollback(rollback) => verbs.push(rollback.into_verb()),
                 ActionField::Finalize(finalize) => verbs.push(finalize.into_verb()),
+                ActionField::Cordon(node) => verbs.push(node.set_unschedulable(true)),
+                ActionField::Uncordon(node) => verbs.push(node.set_unschedulable(false)),
+                ActionField::Drain(drain) => verbs.push(drain.into_verb()),
+                ActionField::StopDrain(node) => verbs.push(node.stop_drain()),
+                ActionField::UseMemory(memory) => verbs.push(memory.into_verb()),
                 ActionField::Fault(fault) => verbs.push(DraftVerb::Fault(fault)),
             }
             Ok(())
@@ -262,7 +275,7 @@ impl Rollback {
             namespace: self.namespace,
             name: self.name,
         };
-        DraftVerb::Rollback(target, self.to_revision)
+        DraftVerb::Extended("rollback", target, ExtendedAction::Rollback(self.to_revision))
     }
 }
 

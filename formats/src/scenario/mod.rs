@@ -3,6 +3,7 @@
 mod action;
 mod amend;
 mod derive;
+mod drain;
 mod duration;
 mod expectation;
 mod fault;
@@ -26,6 +27,7 @@ pub use crate::compat::as_scale;
 pub use crate::compat::renamed::scenario::*;
 pub use crate::result::run::{RunOptions, ScenarioRun, run_scenario};
 pub use amend::with_actions;
+pub use drain::is_budget_amount;
 pub use duration::parse_duration;
 pub use expectation::{Comparison, Expectation, ExpectedWait, Operator};
 pub use generate::Topology;

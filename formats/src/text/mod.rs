@@ -7,6 +7,7 @@ mod decision;
 mod diagnosis;
 mod effect;
 mod event_message;
+mod hold;
 mod node_effect;
 mod note;
 mod part;
@@ -29,6 +30,7 @@ pub use diagnosis::{
 };
 pub use effect::{sentence, sentence_parts};
 pub use event_message::{event_message, workload_event};
+pub use hold::{describe_hold, describe_holds};
 pub use node_effect::{node_effect_id, zone_name};
 pub use note::{describe_note, describe_notes, rejection_note};
 pub use part::{Part, join};

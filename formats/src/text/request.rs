@@ -3,18 +3,36 @@
 use super::Lang;
 use super::part::{Part, identifier, join, object_part, parts, text};
 use crate::wire;
-use kubeloupe_core::apiserver::{Body, DeleteOptions, Request, Response, Verb};
+use kubeloupe_core::apiserver::{Body, DeleteOptions, Request, Response, Target, Verb};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Kinds, Name, Names};
+use kubeloupe_core::sim::{Action, ActionKind, ExtendedAction};
 
 /// Describes a request in one line: `DELETE Pod shop/web-1 (Background, uid …)`. It is not translated.
 pub fn describe_request(names: &Names, kinds: &Kinds, request: &Request) -> String {
     join(&request_parts(names, kinds, request))
 }
 
+/// The name and the target of an action that is encoded as a request, but is not sent as one.
+fn eviction_action(names: &Names, request: &Request) -> Option<(&'static str, Target)> {
+    let is_update = matches!(request.verb, Verb::Update(_));
+    let ActionKind::Extended { action, target, .. } = is_update
+        .then(|| Action::Client(Box::new(request.clone())))?
+        .kind(names)
+    else {
+        return None;
+    };
+    match action {
+        ExtendedAction::Drain(_) => Some(("drain", target)),
+        ExtendedAction::StopDrain => Some(("stopDrain", target)),
+        ExtendedAction::UseMemory(_) => Some(("useMemory", target)),
+        _ => None,
+    }
+}
+
 pub(super) fn request_parts(names: &Names, kinds: &Kinds, request: &Request) -> Vec<Part> {
-    let (target, kind) = (&request.target, kinds.get(request.target.kind));
-    let mut parts = vec![identifier(method(&request.verb)), text(" ")];
+    let (verb, target) = eviction_action(names, request).unwrap_or((method(&request.verb), request.target));
+    let (kind, mut parts) = (kinds.get(target.kind), vec![identifier(verb), text(" ")]);
     let name = match &request.verb {
         Verb::Create(create) => create.object.meta.name,
         _ => target.name,

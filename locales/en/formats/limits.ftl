@@ -19,6 +19,10 @@ limit_name = { $limit ->
     [system-priority-class] the protection of system PriorityClasses
     [default-priority-class] the default priority
     [node-capacity] node capacity
+    [preemption] preemption
+    [unseen-budgets] budgets that the input may lack
+    [budget-status] the status of a budget
+    [partial-cluster] pods that the input may lack
     [pod-placement] constraints between pods
     [pod-affinity] affinity to deleted pods
     [custom-scheduling] custom scheduling
@@ -66,7 +70,11 @@ limit_effect = { $limit ->
     [pod-security] Whether new pods meet the level that the namespace enforces depends on its version or on a mutating webhook, so they may be refused.
     [system-priority-class] A real API server refuses to delete a system PriorityClass.
     [default-priority-class] New pods that name no PriorityClass get priority 0 instead, which changes what they can preempt and what can preempt them.
-    [node-capacity] Pods from a deleted or cordoned Node request resources. If the other nodes have no room, their replacements stay Pending, or preempt pods of lower priority.
+    [node-capacity] Whether the new pods get a node depends on which nodes the scheduler chooses, or the input lacks the requests or the nodes' allocatable resources.
+    [preemption] A new pod has no room, so the scheduler may delete pods of lower priority on other nodes.
+    [unseen-budgets] The input has no PodDisruptionBudget, so it may omit one that blocks the drain. Add poddisruptionbudgets to the dump.
+    [budget-status] The budget's status cannot be reproduced from the input. Some of its pods or their controller may be missing.
+    [partial-cluster] The input has pods of at most one namespace, so the node may have other pods, and the other nodes less room. Dump all namespaces with -A.
     [pod-placement] Pod affinity, topology spread or a host port may keep the pods of a deleted or cordoned Node off the other nodes.
     [pod-affinity] Its pods must run near other pods. If those are the deleted ones, its next pod stays Pending.
     [custom-scheduling] New pods wait for another scheduler, or for the removal of a scheduling gate.
@@ -100,7 +108,7 @@ limit_effect = { $limit ->
     [unfinished-simulation] The simulation stopped before the cluster was at rest.
     [controllers-off] Some controllers were not selected, so their reactions are missing.
     [cluster-service] This appears to serve the cluster, as an add-on, an operator or a part of the control plane does. What depends on it is not simulated.
-    [lost-with-node] Nothing replaces the pod, or its hostPath files stay on the deleted Node.
+    [lost-with-node] Nothing replaces the pod, or its hostPath files stay on the deleted or cordoned Node.
     [operator-removed] The operator that must remove its finalizer is deleted too.
    *[permissions] Any users, workloads and controllers to which this applies lose the permissions that it grants.
 }

@@ -20,3 +20,4 @@ worker_terminated = the kubeloupe worker was terminated
 worker_failed = kubeloupe: the worker failed: { $cause }
 worker_freed = this dump or simulation cannot be used after free()
 element_unknown_scenario = unknown scenario "{ $name }"; valid values: { $names }
+api_drain_with_deletion = A drain cannot be combined with objects to delete or a cascading policy. Forecast them separately.

@@ -170,6 +170,7 @@ option_all_namespaces = look for targets in all namespaces
 option_cascade = simulate only this cascading deletion policy
 option_fail_on = the conditions that set exit code 1
 option_assume_harmless = custom kinds whose deletion you know to be harmless
+option_drain = forecast kubectl drain instead of a deletion; repeat it to drain nodes in turn
 option_diagnose_namespace = report only this namespace and what blocks its objects
 option_diagnose_all_namespaces = report all namespaces
 option_events = list the events that a lesson's steps can refer to

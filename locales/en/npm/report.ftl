@@ -48,6 +48,9 @@ run_pod_pending = { $reason ->
     [volume-unreachable] { $ref } stays Pending, because no node that can run it can reach its volume.
     [configuration-missing] { $ref } stays Pending, because a ConfigMap or Secret that it needs is gone.
     [node-unresponsive] { $ref } stays Pending, because the kubelet of its node does not respond.
+    [volume-attached] { $ref } stays Pending, because its volume is still attached to a node that is down.
+    [no-room] { $ref } stays Pending, because no node has room for its requests.
+    [anti-affinity] { $ref } stays Pending, because anti-affinity keeps it off every node.
    *[other] { $ref } stays Pending.
     }
 hash_heading = Template hashes

@@ -17,6 +17,10 @@ limit_name = { $limit ->
     [system-priority-class] 系统 PriorityClass 的保护
     [default-priority-class] 默认优先级
     [node-capacity] 节点容量
+    [preemption] 抢占
+    [unseen-budgets] 输入中可能缺少的预算
+    [budget-status] 预算的状态
+    [partial-cluster] 输入中可能缺少的 Pod
     [pod-placement] Pod 之间的调度约束
     [pod-affinity] 对被删除 Pod 的亲和性
     [custom-scheduling] 自定义调度
@@ -63,7 +67,11 @@ limit_effect = { $limit ->
     [pod-security] 新的 Pod 是否符合命名空间强制的级别，取决于该级别的版本或变更性 Webhook，因此它们可能被拒绝。
     [system-priority-class] 真实的 API 服务器会拒绝删除系统 PriorityClass。
     [default-priority-class] 未指定 PriorityClass 的新 Pod 的优先级将变为 0，这会改变它们能抢占谁，以及谁能抢占它们。
-    [node-capacity] 来自被删除或被封锁节点的 Pod 请求了资源。如果其他节点没有空间，替换的 Pod 会保持 Pending，或者抢占优先级更低的 Pod。
+    [node-capacity] 新的 Pod 能否获得节点取决于调度器选择哪些节点，或者输入中缺少资源请求或节点的可分配资源。
+    [preemption] 有新的 Pod 没有空间，因此调度器可能删除其他节点上优先级更低的 Pod。
+    [unseen-budgets] 输入中没有 PodDisruptionBudget，因此可能遗漏了会阻塞排空的预算。请在转储中加入 poddisruptionbudgets。
+    [budget-status] 无法根据输入重现该预算的状态。它的部分 Pod 或其控制器可能缺失。
+    [partial-cluster] 输入中的 Pod 至多来自一个命名空间，因此该节点上可能还有其他 Pod，其他节点的空间也可能更少。请用 -A 转储所有命名空间。
     [pod-placement] Pod 亲和性、拓扑分布或主机端口可能使被删除或被封锁节点上的 Pod 无法调度到其他节点。
     [pod-affinity] 它的 Pod 必须与其他 Pod 就近运行。如果那些 Pod 正是被删除的，它的下一个 Pod 将保持 Pending。
     [custom-scheduling] 新建的 Pod 要等待其他调度器，或等待调度门控被移除。
@@ -97,7 +105,7 @@ limit_effect = { $limit ->
     [unfinished-simulation] 模拟在集群稳定下来之前就停止了。
     [controllers-off] 有些控制器没有被选中，因此结果中缺少它们的反应。
     [cluster-service] 它似乎在为集群提供服务，例如插件、Operator 或控制平面的一部分。依赖它的内容没有被模拟。
-    [lost-with-node] 没有控制器会替换这个 Pod，或者它的 hostPath 文件会留在被删除的节点上。
+    [lost-with-node] 没有控制器会替换这个 Pod，或者它的 hostPath 文件会留在被删除或被封锁的节点上。
     [operator-removed] 必须移除其终结器的 Operator 也被删除了。
    *[permissions] 它所适用的用户、工作负载和控制器会失去它授予的权限。
 }

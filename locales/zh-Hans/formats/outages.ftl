@@ -29,6 +29,9 @@ outage_missing_reference = { $objects } 仍引用 { $missing_object }，{ $is_de
 
 outage_created_count_with_unready = { $count }（{ $unready_count } 个 Pod 无法就绪）
 outage_node_unresponsive = 新建的 { $object } 将保持 Pending：它被分配到的节点上 kubelet 没有响应。
+outage_no_room = 新的 { $object } 保持 Pending：它可用的节点都无法满足其资源请求。
+outage_anti_affinity = 新的 { $object } 保持 Pending：必需的反亲和性使它无法使用任何本可使用的节点。
+outage_volume_attached = 新的 { $object } 无法启动：它的 ReadWriteOnce 卷仍挂接在已宕机的节点上。旧 Pod 被移除 6 分钟后卷才会分离；如果该节点被标记为停止服务，则立即分离。
 outage_volume_unreachable = 新建的 { $object } 将保持 Pending：剩余的合适节点都不满足其卷的节点亲和性。
 outage_configuration_missing = 新建的 { $object } 无法启动：它需要的 ConfigMap 或 Secret 将被删除或不存在。
 outage_configuration_assumed = 新建的 Pod 需要 { $object }，而输入中没有该对象。假定它存在；否则该 Pod 无法启动。

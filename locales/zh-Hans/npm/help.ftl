@@ -166,6 +166,7 @@ option_all_namespaces = 在所有命名空间中查找目标
 option_cascade = 只模拟这一种级联删除策略
 option_fail_on = 使退出码为 1 的条件
 option_assume_harmless = 你确定删除后无害的自定义类别
+option_drain = 预测 kubectl drain 而不是删除；重复使用可依次排空多个节点
 option_diagnose_namespace = 只报告此命名空间及阻塞其中对象的原因
 option_diagnose_all_namespaces = 报告所有命名空间
 option_events = 列出课程步骤可以引用的事件

@@ -49,6 +49,9 @@ run_pod_pending = { $reason ->
     [volume-unreachable] { $ref } 保持 Pending 状态，因为能运行它的节点都无法访问它的卷。
     [configuration-missing] { $ref } 保持 Pending 状态，因为它需要的 ConfigMap 或 Secret 已不存在。
     [node-unresponsive] { $ref } 保持 Pending 状态，因为其节点上的 kubelet 没有响应。
+    [volume-attached] { $ref } 保持 Pending 状态，因为它的卷仍挂接在已宕机的节点上。
+    [no-room] { $ref } 保持 Pending 状态，因为没有节点能满足它的资源请求。
+    [anti-affinity] { $ref } 保持 Pending 状态，因为反亲和性使它无法使用任何节点。
    *[other] { $ref } 保持 Pending 状态。
     }
 hash_heading = 模板哈希

@@ -76,3 +76,33 @@ fn daemon_set_pods_on_a_failed_node_are_not_reported() {
         []
     );
 }
+
+#[test]
+fn the_budget_that_holds_a_machine_is_named_before_any_bypass() {
+    let report = diagnose_input("159-what-blocks-a-drain-is-not-named.yaml");
+    let cause = serde_json::to_string(&report.causes[0]).expect("JSON");
+    for text in [
+        "PodDisruptionBudget shop/orders-primary",
+        "Pod shop/orders-0",
+        "Add a replica",
+        "not drained",
+    ] {
+        assert_contains(&cause, text);
+    }
+    assert!(cause.find("Add a replica") < cause.find("not drained"), "{cause}");
+}
+
+#[test]
+fn the_unready_pod_behind_a_cordoned_node_is_named() {
+    let yaml = String::from_utf8(read_data("forecasts/160-a-drain-cannot-be-forecast.yaml")).expect("UTF-8");
+    let cordoned = yaml.replacen("  spec: {}", "  spec: {unschedulable: true}", 1);
+    let report = diagnose_dump(&load_dump(cordoned.as_bytes()), None);
+    let cause = serde_json::to_string(&report.causes[0]).expect("JSON");
+    for text in [
+        "PodDisruptionBudget infra/resolver-budget",
+        "Not ready: Pod infra/resolver-",
+        "Make the unready pods ready",
+    ] {
+        assert_contains(&cause, text);
+    }
+}

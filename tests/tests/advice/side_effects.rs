@@ -105,20 +105,22 @@ fn step_is_not_charged_with_a_deletion_that_only_shares_its_finalizer() {
 
 #[test]
 fn conditions_of_a_terminating_custom_resource_are_quoted() {
-    for (input, expected) in [
+    for (input, expected, fix) in [
         (
             STORAGE_CLUSTER,
             r#"StorageCluster storage/main reports DeletionIsBlocked=True (InUse): "Volumes still use this cluster.""#,
+            "resolve what the conditions",
         ),
         (
             "159-what-blocks-a-drain-is-not-named.yaml",
             "PodDisruptionBudget orders-primary refuses the eviction of Pod shop/orders-0.",
+            "Add a replica",
         ),
     ] {
         let cause = &diagnose_input(input).causes[0];
         assert_contains(&cause.evidence.concat(), expected);
         assert_contains(&cause.steps[0].commands.concat(), ".status.conditions");
-        assert_contains(&cause.steps[1].what, "resolve what the conditions");
+        assert_contains(&cause.steps[1].what, fix);
     }
 }
 

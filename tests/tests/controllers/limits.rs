@@ -218,12 +218,7 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
             "priorityclass/usual",
             "default-priority-class",
         ),
-        (
-            no_objects(),
-            anti_affinity,
-            "node/w2",
-            "pod-placement unready-replacement",
-        ),
+        (no_objects(), anti_affinity, "node/w2", "unready-replacement"),
         (no_objects(), anti_affinity, POD, ""),
         (
             no_objects(),
@@ -407,7 +402,7 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
             "api-server-object protection-finalizer cluster-configuration",
         ),
         (&driver_target, "storage-driver"),
-        ("node/worker-2", "node-capacity job-deadline lost-with-node"),
+        ("node/worker-2", "job-deadline lost-with-node"),
     ] {
         check(&full_dump, targets, expected);
     }
@@ -437,6 +432,8 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
 
     // No built-in kind is unclassified, as another test shows.
     reported_ids.insert("unclassified-kind");
+    // The tests of drains cover these.
+    reported_ids.insert("node-capacity preemption partial-cluster unseen-budgets budget-status");
     let reported_ids: Set<&str> = reported_ids
         .iter()
         .flat_map(|ids| ids.split_whitespace())

@@ -2,6 +2,7 @@
 
 mod changes_in_1_38;
 mod devices;
+mod drains;
 mod gitops;
 mod inferred_version;
 mod jobs;

@@ -346,10 +346,10 @@ fn pod_security_checks_every_container() {
 }
 
 #[test]
-fn a_cordon_makes_placement_uncertain() {
+fn a_cordon_and_anti_affinity_leave_the_replacement_pending() {
     assert_eq!(
         verdict(&load_json("cordoned-anti-affinity"), "pod/web-6695886674-kk55n"),
-        "cannot-tell; node-capacity; pod-placement"
+        "cannot-tell; unready-replacement"
     );
 }
 
@@ -374,9 +374,12 @@ fn a_replacement_that_may_preempt_is_reported() {
         load_case("188-replacement-preempts-another-workload"),
         "node/spot-1",
     );
-    assert_eq!(verdict(&dump, node), "cannot-tell; node-capacity");
+    assert_eq!(
+        verdict(&dump, node),
+        "cannot-tell; preemption; unready-replacement"
+    );
     let warnings = forecast(&dump, node)["warnings"].to_string();
-    assert!(warnings.contains("preempt pods of lower priority"), "{warnings}");
+    assert!(warnings.contains("delete pods of lower priority"), "{warnings}");
 }
 
 #[test]

@@ -2,7 +2,7 @@ import * as messages from "../dist/locales/messages.js";
 import type { DumpHandle, Question, RunHandle, Sources } from "../dist/wasm/engine.js";
 import { chunkedSources } from "./chunks.js";
 import { release } from "./disposable.js";
-import { Dump, type Deletion, type DiagnosisScope, type TextForm } from "./dump.js";
+import { Dump, type Deletion, type DiagnosisScope, type DrainQuestion, type TextForm } from "./dump.js";
 import { InputError } from "./errors.js";
 import { type Inputs, feed } from "./feed.js";
 import { type Bindings, type Host, using, withEngine } from "./host.js";
@@ -59,8 +59,8 @@ export interface HashOptions extends LongCall {
 /** The functions that the package exports. */
 export interface Api {
   load(input: DumpInput, options?: LoadOptions): Promise<Dump>;
-  forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
-  forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport>;
+  forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions & TextForm): Promise<string>;
+  forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions): Promise<ForecastReport>;
   diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope & TextForm): Promise<string>;
   diagnose(input: DumpInput | Dump, options?: LoadOptions & DiagnosisScope): Promise<Diagnosis>;
   podTemplateHash(input: DumpInput, options?: HashOptions): Promise<HashReport>;
@@ -85,9 +85,9 @@ export function api(host: Host): Api {
     return dump;
   }
 
-  function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
-  function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport>;
-  function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport | string> {
+  function forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions & TextForm): Promise<string>;
+  function forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions): Promise<ForecastReport>;
+  function forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions): Promise<ForecastReport | string> {
     return once("forecast", input, question, FORECAST, (dump, own) => dump.forecast(own));
   }
 

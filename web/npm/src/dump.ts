@@ -38,6 +38,12 @@ export interface ManifestQuestion extends Partial<ForecastQuestion> {
   readonly manifests: DumpInput;
 }
 
+/** The drain of Nodes, as with `kubectl drain --ignore-daemonsets --delete-emptydir-data`. It takes no deletion. */
+export interface DrainQuestion extends Partial<ForecastQuestion> {
+  /** The names of the Nodes. Each is drained once the previous drain has succeeded. */
+  readonly drain: string | readonly string[];
+}
+
 /** The objects to delete: by name, by label or by manifest. */
 export type Deletion = ForecastQuestion | ManifestQuestion;
 
@@ -96,9 +102,9 @@ export class Dump {
   }
 
   /** Predicts the effects of a deletion. Rejects with a `TargetError` if a target is missing or ambiguous. */
-  forecast(question: Deletion & TextForm): Promise<string>;
-  forecast(question: Deletion): Promise<ForecastReport>;
-  async forecast(question: Deletion & Partial<TextForm>): Promise<ForecastReport | string> {
+  forecast(question: (Deletion | DrainQuestion) & TextForm): Promise<string>;
+  forecast(question: Deletion | DrainQuestion): Promise<ForecastReport>;
+  async forecast(question: (Deletion | DrainQuestion) & Partial<TextForm>): Promise<ForecastReport | string> {
     reportUnknown("Dump.forecast", question, FORECAST);
     const lang = question.lang ?? this.#parts.options.lang ?? "en";
     return this.withForecast(question, (handle) => {
@@ -117,9 +123,14 @@ export class Dump {
    * Runs a forecast and passes its handle to `read`.
    * @internal
    */
-  async withForecast<T>(question: Deletion, read: (handle: ForecastHandle) => T): Promise<T> {
+  async withForecast<T>(question: Deletion | DrainQuestion, read: (handle: ForecastHandle) => T): Promise<T> {
     const { namespace, cascade, selector, helmUninstall, ignoreNotFound = false } = question;
-    if (question.delete === undefined && question.manifests === undefined) {
+    const nodes = "drain" in question ? [question.drain ?? []].flat() : [];
+    const selectsDeletion = [question.delete, question.manifests, selector, cascade].some((part) => part !== undefined);
+    if (nodes.length > 0 && (selectsDeletion || helmUninstall)) {
+      throw new OptionError(messages.api_drain_with_deletion(this.#parts.options.lang ?? "en"), "option");
+    }
+    if (nodes.length === 0 && question.delete === undefined && question.manifests === undefined) {
       throw new OptionError(messages.api_missing_target(this.#parts.options.lang ?? "en"), "option");
     }
     const targets = typeof question.delete === "string" ? [question.delete] : [...(question.delete ?? [])];
@@ -130,6 +141,7 @@ export class Dump {
     const manifests = await Promise.all(files.map(readWhole));
     const select = async (engine: Bindings) =>
       this.#with((dump) =>
+        nodes.length > 0 ? dump.drain(nodes) :
         helmUninstall
           ? dump.uninstall(namespace, cascade, handed(engine, manifests), ignoreNotFound)
           : dump.select(targets, namespace, cascade, selector, handed(engine, manifests), ignoreNotFound),

@@ -1,6 +1,6 @@
 // The options of each function, for `reportUnknown`. The objects have no spreads, so that bundlers can drop them.
 import type { HashOptions, LoadOptions, ScenarioOptions } from "./api.js";
-import type { DiagnosisScope, ForecastQuestion, TextForm } from "./dump.js";
+import type { DiagnosisScope, DrainQuestion, ForecastQuestion, TextForm } from "./dump.js";
 import type { OptionNames } from "./options.js";
 import type { Order, Version } from "./question.js";
 import type { RunOptions, SimulationOptions } from "./simulation.js";
@@ -38,7 +38,8 @@ export const LOAD: OptionNames<Omit<LoadOptions, keyof SimulationOptions>> = {
 };
 
 /** @internal */
-export const FORECAST: OptionNames<ForecastQuestion & TextForm> = {
+export const FORECAST: OptionNames<ForecastQuestion & DrainQuestion & TextForm> = {
+  drain: true,
   delete: true,
   selector: true,
   manifests: true,

@@ -1,5 +1,5 @@
 export type { Api, HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
-export { type Deletion, type DiagnosisScope, Dump, type ForecastQuestion, type ManifestQuestion, type TextForm } from "./dump.js";
+export { type Deletion, type DiagnosisScope, type DrainQuestion, Dump, type ForecastQuestion, type ManifestQuestion, type TextForm } from "./dump.js";
 export {
   type ErrorCode,
   InputError,

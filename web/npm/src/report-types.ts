@@ -281,6 +281,36 @@ export interface ForecastBrokenReference {
   readonly missing?: string,
 }
 
+/** What `kubectl drain --ignore-daemonsets --delete-emptydir-data` does to one node. */
+export interface ForecastDrain {
+  /** The name of the Node. */
+  readonly node: string,
+  /**
+   * `blocked` waits forever, `refused` evicts nothing, and `failed` exits after an eviction that is not retried.
+   * `unknown` is blocked in the simulation, but depends on something that is not simulated.
+   */
+  readonly end: "drained" | "blocked" | "refused" | "failed" | "not-started" | "unknown",
+  /** How long kubectl runs, or `null` if it does not exit. */
+  readonly time: string | null,
+  /** The pods whose eviction is accepted. */
+  readonly evicted: ReadonlyArray<string>,
+  /** The evicted pods whose `emptyDir` volumes are discarded. */
+  readonly discardsEmptyDir: ReadonlyArray<string>,
+  /** The pods that keep the drain from succeeding. */
+  readonly held: ReadonlyArray<ForecastHeldPod>,
+}
+
+/** A pod that a drain does not remove. */
+export interface ForecastHeldPod {
+  readonly ref: string,
+  /** `budget`, `several-budgets`, `terminating` or `unmanaged`. Later releases may add values. */
+  readonly reason: string,
+  /** The PodDisruptionBudgets that hold the pod. */
+  readonly budgets: ReadonlyArray<string>,
+  /** The budget's pods that are not ready. */
+  readonly unready: ReadonlyArray<string>,
+}
+
 /** Something that can change the outcome of the deletion, but is not simulated. */
 export interface ForecastLimit {
   /** The id of the limit, such as `resource-quota`. */
@@ -336,6 +366,10 @@ export interface ForecastSummary {
   readonly assumedHarmless?: ReadonlyArray<string>,
   /** The new pods that do not become ready. */
   readonly notReady?: ReadonlyArray<string>,
+  /** The new pods that get no node. */
+  readonly pending?: ReadonlyArray<string>,
+  /** The drains, in order. Absent for a deletion. */
+  readonly drains?: ReadonlyArray<ForecastDrain>,
   /** What stops working. */
   readonly outages?: ReadonlyArray<ForecastOutage>,
   /** The routes, and the pods without a workload, that stop working. */

@@ -106,7 +106,29 @@ export interface TimedRequest {
   readonly scale?: ScaleRequest | undefined;
   readonly rollback?: RollbackRequest | undefined;
   readonly finalize?: { readonly name: string; readonly finalizers?: readonly string[] } | undefined;
+  readonly cordon?: { readonly node: string } | undefined;
+  readonly uncordon?: { readonly node: string } | undefined;
+  readonly drain?: DrainRequest | undefined;
+  readonly stopDrain?: { readonly node: string } | undefined;
+  /** Sets the memory that a Pod uses, such as `512Mi`. */
+  readonly useMemory?:
+    | { readonly namespace: string; readonly pod: string; readonly quantity: string | number }
+    | undefined;
   readonly fault?: FaultRequest | undefined;
+}
+
+/** Runs `kubectl drain`. The fields are its flags. */
+export interface DrainRequest {
+  readonly node: string;
+  readonly ignoreDaemonSets?: boolean | undefined;
+  readonly deleteEmptyDirData?: boolean | undefined;
+  readonly force?: boolean | undefined;
+  readonly disableEviction?: boolean | undefined;
+  readonly gracePeriodSeconds?: number | undefined;
+  readonly timeout?: string | undefined;
+  readonly podSelector?: string | undefined;
+  /** Starts only when the previous drain has ended. */
+  readonly afterPrevious?: boolean | undefined;
 }
 
 /** Sets the replicas of a workload. */

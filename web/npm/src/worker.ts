@@ -1,6 +1,6 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import * as messages from "../dist/locales/messages.js";
-import type { Dump as LocalDump, Deletion, DiagnosisScope, TextForm } from "./dump.js";
+import type { Dump as LocalDump, Deletion, DiagnosisScope, DrainQuestion, TextForm } from "./dump.js";
 import type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
 import { openStream } from "./chunks.js";
 import { withKinds } from "./client-objects.js";
@@ -14,7 +14,7 @@ import type { LongCall } from "./slices.js";
 import type * as types from "./types.js";
 
 export type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
-export type { Deletion, DiagnosisScope, ForecastQuestion, ManifestQuestion, TextForm } from "./dump.js";
+export type { Deletion, DiagnosisScope, DrainQuestion, ForecastQuestion, ManifestQuestion, TextForm } from "./dump.js";
 export {
   type ErrorCode,
   InputError,
@@ -85,9 +85,9 @@ export async function load(input: DumpInput, options: LoadOptions = {}): Promise
 }
 
 /** Predicts the effects of a deletion. To query the same input repeatedly, use `load`. */
-export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
-export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<types.ForecastReport>;
-export function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<types.ForecastReport | string> {
+export function forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions & TextForm): Promise<string>;
+export function forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions): Promise<types.ForecastReport>;
+export function forecast(input: DumpInput | Dump, question: (Deletion | DrainQuestion) & LoadOptions): Promise<types.ForecastReport | string> {
   return call(undefined, "forecast", [input, question]);
 }
 
@@ -156,9 +156,9 @@ export class Dump extends Remote implements Asynchronous<LocalDump> {
   leftOut(): Promise<readonly types.LeftOut[]> {
     return this.call("leftOut");
   }
-  forecast(question: Deletion & TextForm): Promise<string>;
-  forecast(question: Deletion): Promise<types.ForecastReport>;
-  forecast(question: Deletion): Promise<types.ForecastReport | string> {
+  forecast(question: (Deletion | DrainQuestion) & TextForm): Promise<string>;
+  forecast(question: Deletion | DrainQuestion): Promise<types.ForecastReport>;
+  forecast(question: Deletion | DrainQuestion): Promise<types.ForecastReport | string> {
     return this.call("forecast", question);
   }
   diagnose(question: LongCall & DiagnosisScope & TextForm): Promise<string>;

@@ -2,9 +2,11 @@
 //! CSI driver's external-attacher. A driver is assumed to require attachment only if the cluster has or had a
 //! VolumeAttachment for that driver.
 
+use super::startup;
 use super::{placement, pod_gc, pods, volumes};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::Rule;
+use crate::object::{ConditionStatus, Facts, Time};
 use crate::object::{Duration, Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
@@ -51,9 +53,18 @@ fn driver_key(cx: &mut ReconcileContext<'_>, driver: &Value) -> Option<ObjectKey
     cx.key_named(VOLUME_ATTACHMENT, Name::EMPTY, driver.as_str()?)
 }
 
-/// Maps a scheduled pod or a new claim to its volumes. This controller does not index pods, so that loading them costs
+/// Maps a scheduled pod, a new claim or a node to its volumes. This controller does not index pods, so that loading them costs
 /// nothing.
 fn related_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+    if cx.is_kind(object.kind, NODE) {
+        let attachments = cx.list(VOLUME_ATTACHMENT, None);
+        let on_node =
+            Vec::from_iter(attachments.filter(|attachment| node_of(cx, attachment) == Some(object.key())));
+        return on_node
+            .into_iter()
+            .flat_map(|attachment| (ATTACH_DETACH.index_keys)(cx, attachment))
+            .collect();
+    }
     let is_relevant = pods::node_name(object) != Name::EMPTY
         || cx.is_kind(object.kind, CLAIM) && !cx.is_from_snapshot(object);
     if !is_relevant
@@ -123,6 +134,53 @@ fn node_of(cx: &mut ReconcileContext<'_>, attachment: &Object) -> Option<ObjectK
     cx.key_named(NODE, Name::EMPTY, json_str(&fields["spec"]["nodeName"]))
 }
 
+/// Whether the node's kubelet cannot report that it has unmounted a volume, and nobody has marked the node out of
+/// service.
+fn awaits_unmount(cx: &mut ReconcileContext<'_>, node: &Object) -> bool {
+    let is_unknown = |condition: &Value| condition["type"] == "Ready" && condition["status"] == "Unknown";
+    let ready = match &node.facts {
+        Facts::Node(facts) => facts.condition(Name::READY),
+        _ => None,
+    };
+    let is_unresponsive = match ready {
+        Some(ready) => ready.status == ConditionStatus::Unknown,
+        None => json_array(&cx.fields(node)["status"]["conditions"])
+            .iter()
+            .any(is_unknown),
+    };
+    is_unresponsive
+        && !placement::taints(node)
+            .iter()
+            .any(|taint| cx.text(taint.key) == pod_gc::OUT_OF_SERVICE_TAINT)
+}
+
+/// Whether a volume of the pod allows one attachment, and has it on a node that is gone or unresponsive.
+pub(super) fn is_attached_to_dead_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
+    volumes::mounts(cx, pod).iter().any(|mount| {
+        let Some(volume) = cx
+            .get(mount.claim)
+            .and_then(|claim| startup::volume_of(cx, claim))
+        else {
+            return false;
+        };
+        !allows_multi_attach(&cx.fields(volume)["spec"])
+            && cx
+                .indexed_by_reconciler(ATTACH_DETACH.name, volume.key())
+                .iter()
+                .any(|attachment| {
+                    let node = node_of(cx, attachment).filter(|node| node.name != pods::node_name(pod));
+                    let node = node.and_then(|node| cx.last_known(node));
+                    node.is_some_and(|node| cx.get(node.key()).is_none() || awaits_unmount(cx, node))
+                })
+    })
+}
+
+fn allows_multi_attach(volume_spec: &Value) -> bool {
+    json_array(&volume_spec["accessModes"])
+        .iter()
+        .any(|mode| json_str(mode).ends_with("Many"))
+}
+
 /// Syncs the attachments of one volume.
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if !cx.is_kind(key.kind, VOLUME) {
@@ -158,6 +216,26 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let node_deleted_at = node
             .filter(|node| cx.last_known(*node).is_some())
             .and_then(|node| cx.known_absent_since(node));
+        if let Some(node) = node.and_then(|node| cx.get(node))
+            && !attachment.meta.is_deleting()
+            && awaits_unmount(cx, node)
+        {
+            // Upstream keeps this time in memory.
+            let requested_at = cx.fields(attachment)["status"]["detachRequestedAt"].as_i64();
+            if requested_at.is_none() {
+                cx.update_fields(
+                    None,
+                    attachment,
+                    &json!({ "status": { "detachRequestedAt": cx.now.0 } }),
+                );
+            }
+            if cx
+                .wait_until(requested_at.map_or(cx.now, Time) + UNMOUNT_TIMEOUT)
+                .is_none()
+            {
+                continue;
+            }
+        }
         // If the node was deleted, wait for the unmount timeout. `wait_until` returns `Some` once the time has passed.
         if node_deleted_at.is_none_or(|deleted_at| {
             cx.wait_until(deleted_at + pod_gc::ORPHAN_DELETION_DELAY + UNMOUNT_TIMEOUT)
@@ -166,10 +244,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             cx.delete(Rule("CTL-32"), attachment);
         }
     }
-    let allows_multi_attach = json_array(&spec["accessModes"])
-        .iter()
-        .any(|mode| json_str(mode).ends_with("Many"));
-    if !allows_multi_attach && cx.objects_indexed_under(key).next().is_some() {
+    if !allows_multi_attach(spec) && cx.objects_indexed_under(key).next().is_some() {
         return None;
     }
     // A snapshot may omit VolumeAttachments, so for a pod from the snapshot, attach the volume only if it was

@@ -61,11 +61,12 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let pods_per_node = pods_by_node(cx, daemon_set, &template["spec"])?;
     let strategy = &fields["spec"]["updateStrategy"];
     let is_rolling = hash.is_some() && strategy["type"] != "OnDelete";
-    let max_surge = scaled_int_or_percent(&strategy["rollingUpdate"]["maxSurge"], pods_per_node.len(), 0);
+    let max_surge =
+        pods::scaled_int_or_percent(&strategy["rollingUpdate"]["maxSurge"], pods_per_node.len(), 0);
     let max_disruptions = if max_surge > 0 {
         max_surge
     } else {
-        scaled_int_or_percent(
+        pods::scaled_int_or_percent(
             &strategy["rollingUpdate"]["maxUnavailable"],
             pods_per_node.len(),
             1,
@@ -174,16 +175,6 @@ fn daemon_pod_template(template: &Value, hash: Option<&str>) -> Value {
         );
     }
     template
-}
-
-/// A count, or a percentage of `total` rounded up.
-fn scaled_int_or_percent(value: &Value, total: usize, default: usize) -> usize {
-    let percent = value
-        .as_str()
-        .and_then(|text| text.strip_suffix('%')?.parse::<u8>().ok());
-    percent.map_or(pods::count_or(value, default), |percent| {
-        (total * usize::from(percent)).div_ceil(100)
-    })
 }
 
 /// Returns the newest ControllerRevision of a DaemonSet in a snapshot, and recreates that revision if it was deleted.

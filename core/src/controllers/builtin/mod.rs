@@ -19,7 +19,9 @@ mod printed_fields;
 pub(crate) mod references;
 mod replication_controller;
 pub(crate) mod resource_claims;
+pub(crate) mod resources;
 pub(crate) mod routes;
+pub(crate) mod scheduling;
 pub(crate) mod startup;
 pub(crate) mod stateful_set;
 mod volume_matching;
@@ -56,10 +58,11 @@ fn all_reconcilers() -> impl Iterator<Item = &'static Reconciler> {
     RECONCILERS.iter().chain([&operators::OPERATORS])
 }
 
-/// Returns `name` with a static lifetime, if a reconciler has that name.
+/// Returns `name` with a static lifetime, if a reconciler has that name, or another actor whose steps are syncs.
 pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
     all_reconcilers()
         .map(|reconciler| reconciler.name)
+        .chain([super::eviction::DRAIN, super::eviction::NODE_PRESSURE])
         .find(|known_name| *known_name == name)
 }
 
@@ -75,6 +78,8 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
         .chain(diagnosis_fields::READS)
         .chain(printed_fields::READS)
         .chain(references::READS)
+        .chain(resources::READS)
+        .chain(super::eviction::READS)
         .chain(routes::READS)
         .chain(startup::READS)
         .chain(super::limits::reads());
@@ -89,7 +94,10 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
         .flat_map(|reconciler| reconciler.annotations)
         .chain(pods::ANNOTATIONS)
         .chain(diagnosis_fields::ANNOTATIONS)
-        .chain(&[super::limits::AUTO_UPDATE_ANNOTATION])
+        .chain(&[
+            super::limits::AUTO_UPDATE_ANNOTATION,
+            super::eviction::MIRROR_ANNOTATION,
+        ])
         .copied()
 }
 

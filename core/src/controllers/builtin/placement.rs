@@ -52,6 +52,18 @@ pub(crate) fn label_selector(
     .filter(|selector| !selector.is_empty() && selector.invalid_expression().is_none())
 }
 
+/// Whether the JSON of a label selector matches the object. An empty selector matches all objects, and `null` none.
+pub(crate) fn selects(cx: &ReconcileContext<'_>, selector: &Value, object: &Object) -> bool {
+    let mut labels = selector["matchLabels"].as_object().into_iter().flatten();
+    selector.is_object()
+        && labels.all(|(key, value)| cx.label(object, key) == value.as_str())
+        && json_array(&selector["matchExpressions"])
+            .iter()
+            .all(|requirement| {
+                matches_requirement(cx.label(object, json_str(&requirement["key"])), requirement)
+            })
+}
+
 pub(super) fn tolerations(cx: &mut ReconcileContext<'_>, spec: &Value) -> List<Toleration> {
     let parse_toleration = |entry: &Value| Toleration {
         key: cx.intern(json_str(&entry["key"])),
@@ -80,9 +92,17 @@ pub(super) fn pod_fits_node(
     node: &Object,
     effects: &[Name],
 ) -> bool {
+    // The scheduler treats a cordoned node as tainted, even before the taint is added.
+    let cordon = matches!(&node.facts, Facts::Node(facts) if facts.unschedulable).then_some(Taint {
+        key: Name::TAINT_UNSCHEDULABLE,
+        value: Name::EMPTY,
+        effect: Name::NO_SCHEDULE,
+        time_added: None,
+    });
     let taints: Vec<Taint> = taints(node)
         .iter()
         .copied()
+        .chain(cordon)
         .filter(|taint| effects.contains(&taint.effect))
         .collect();
     let tolerations = if taints.is_empty() {

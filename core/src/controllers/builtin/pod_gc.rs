@@ -12,6 +12,8 @@ use alloc::vec::Vec;
 /// `gcCheckPeriod` of 20 s.
 pub(super) const ORPHAN_DELETION_DELAY: Duration = Duration::from_secs(60);
 
+pub(super) const OUT_OF_SERVICE_TAINT: &str = "node.kubernetes.io/out-of-service";
+
 pub(super) const POD_GC: Reconciler = Reconciler {
     name: "podgc",
     // Map a Node to itself, and a pod to its Node.
@@ -32,7 +34,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         let taints = placement::taints(node);
         taints
             .iter()
-            .find(|taint| cx.text(taint.key) == "node.kubernetes.io/out-of-service")?;
+            .find(|taint| cx.text(taint.key) == OUT_OF_SERVICE_TAINT)?;
         taints
             .iter()
             .find(|taint| [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE].contains(&taint.key))?;

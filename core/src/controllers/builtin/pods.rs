@@ -74,6 +74,34 @@ pub(crate) fn node_name(pod: &Object) -> Name {
     }
 }
 
+/// The pod's Node, if it exists.
+pub(crate) fn node_of<'a>(cx: &ReconcileContext<'a>, pod: &Object) -> Option<&'a Object> {
+    cx.get(cx.key(NODE, Name::EMPTY, node_name(pod))?)
+}
+
+/// The pods that are bound to a node.
+pub(crate) fn on_node<'a>(cx: &ReconcileContext<'a>, node: &Object) -> Vec<&'a Object> {
+    let pods = cx.pods_indexed_by_reconciler(super::pod_gc::POD_GC.name, node.key());
+    pods.filter(|pod| node_name(pod) == node.meta.name).collect()
+}
+
+/// A status patch that adds the `DisruptionTarget` condition.
+pub(crate) fn disruption_patch(cx: &mut ReconcileContext<'_>, reason: &str, message: &str) -> Patch {
+    let condition = crate::object::PodCondition {
+        kind: Name::DISRUPTION_TARGET,
+        status: ConditionStatus::True,
+        reason: cx.intern(reason),
+        message: cx.intern(message),
+        last_transition: Some(cx.now.truncate_to_seconds()),
+        observed_generation: 0,
+    };
+    Patch {
+        status: true,
+        pod_condition: Some(condition),
+        ..Patch::default()
+    }
+}
+
 pub(crate) fn phase(pod: &Object) -> PodPhase {
     match &pod.facts {
         Facts::Pod(facts) => facts.phase,
@@ -256,8 +284,18 @@ pub(super) fn create(
 }
 
 /// Reads a non-negative count from a spec or status field, or returns `default` if the field is not an integer.
-pub(super) fn count_or(value: &Value, default: usize) -> usize {
+pub(crate) fn count_or(value: &Value, default: usize) -> usize {
     value
         .as_i64()
         .map_or(default, |count| count.clamp(0, i32::MAX.into()) as usize)
+}
+
+/// A count, or a percentage of `total` rounded up.
+pub(crate) fn scaled_int_or_percent(value: &Value, total: usize, default: usize) -> usize {
+    let percent = value
+        .as_str()
+        .and_then(|text| text.strip_suffix('%')?.parse::<u8>().ok());
+    percent.map_or(count_or(value, default), |percent| {
+        total.saturating_mul(percent.into()).div_ceil(100)
+    })
 }

@@ -25,6 +25,8 @@ pub(crate) enum StartupBlocker {
     Unschedulable,
     /// None of the nodes that the pod could run on matches the node affinity of the pod's volumes.
     VolumeUnreachable,
+    /// A volume is still attached to a node that is gone or unresponsive.
+    VolumeAttached,
     /// A ConfigMap or Secret is gone.
     ConfigurationMissing,
     /// In the snapshot (a dump of a running cluster), no pod of the same template is ready.
@@ -39,7 +41,9 @@ impl StartupBlocker {
     pub(crate) fn allows_binding(self) -> bool {
         matches!(
             self,
-            StartupBlocker::ConfigurationMissing | StartupBlocker::TemplateUnready { scheduled: true }
+            StartupBlocker::VolumeAttached
+                | StartupBlocker::ConfigurationMissing
+                | StartupBlocker::TemplateUnready { scheduled: true }
         )
     }
 }
@@ -50,6 +54,13 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
     if !placement::is_schedulable(cx, pod) {
         return Some(StartupBlocker::Unschedulable);
     }
+    let blocker = snapshot_blocker(cx, pod);
+    blocker.or_else(|| {
+        super::attachments::is_attached_to_dead_node(cx, pod).then_some(StartupBlocker::VolumeAttached)
+    })
+}
+
+fn snapshot_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {
     let stalled_pods = &cx.snapshot_gaps?.stalled_pods_by_controller;
     let mounts = volumes::mounts(cx, pod);
     let mounted_claims = mounts.iter().filter_map(|mount| cx.get(mount.claim));

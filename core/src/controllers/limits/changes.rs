@@ -18,6 +18,8 @@ pub(crate) struct Changes<'a> {
     pub(crate) permanently_deleted: Vec<&'a Object>,
     /// The initial state of each object that remains, but is changed or orphaned.
     pub(crate) changed: Vec<&'a Object>,
+    /// The new pods, as they were created.
+    pub(crate) created_pods: Vec<&'a Object>,
     /// The deleted objects whose dependents the snapshot may lack.
     pub(crate) with_unseen_dependents: Vec<ObjectKey>,
     /// The APIServices that lose their backend.
@@ -60,7 +62,8 @@ impl<'a> Changes<'a> {
                 .extend(cx.get_active(object.key()).is_none().then_some(object));
             changes.add_deleted_pod(cx, object);
         }
-        for pod in created {
+        for pod in created.filter(|object| matches!(object.facts, Facts::Pod(_))) {
+            changes.created_pods.push(pod);
             if let Some(workload) =
                 workload_of(cx, pod).and_then(|key| changes.disrupted_workloads.get_mut(&key))
                 && workload

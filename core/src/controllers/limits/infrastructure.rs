@@ -68,12 +68,17 @@ pub(super) fn with_unseen_users(cx: &mut ReconcileContext<'_>, changes: &Changes
     objects.map(|object| object.key()).collect()
 }
 
-/// Whether a pod of a deleted Node has no owner to replace it, or leaves files behind on that Node.
+/// Whether a pod of a deleted Node has no owner to replace it, or a pod leaves files behind on a deleted or
+/// cordoned Node.
 pub(super) fn is_lost_with_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     let node = cx
         .key(NODE, Name::EMPTY, pods::node_name(pod))
         .filter(|_| pods::is_healthy(pod));
-    if node.and_then(|node| cx.known_absent_since(node)).is_none() {
+    let is_node_deleted = node.and_then(|node| cx.known_absent_since(node)).is_some();
+    let stored_node = node.and_then(|node| cx.get(node)).map(|node| &node.facts);
+    if !is_node_deleted
+        && !matches!(stored_node, Some(crate::object::Facts::Node(facts)) if facts.unschedulable)
+    {
         return false;
     }
     let workload = super::workload_of(cx, pod).filter(|key| !cx.is_kind(key.kind, DAEMON_SET));
@@ -81,6 +86,6 @@ pub(super) fn is_lost_with_node(cx: &mut ReconcileContext<'_>, pod: &Object) -> 
         .and_then(|key| cx.get(key))
         .map(|workload| cx.fields(workload))
         .unwrap_or_default();
-    pod.meta.owner_references.is_empty()
+    is_node_deleted && pod.meta.owner_references.is_empty()
         || !values_at_path(&fields, "spec.template.spec.volumes.hostPath").is_empty()
 }

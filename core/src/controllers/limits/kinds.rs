@@ -64,14 +64,12 @@ const EFFECTS: [(KindEffect, &str); 6] = [
 ];
 
 const AUTOSCALER: GroupKind = ("autoscaling", "HorizontalPodAutoscaler");
-const BUDGET: GroupKind = ("policy", "PodDisruptionBudget");
 const NETWORK_POLICY: GroupKind = ("networking.k8s.io", "NetworkPolicy");
 const SNAPSHOT: GroupKind = ("snapshot.storage.k8s.io", "VolumeSnapshot");
 const SNAPSHOT_CONTENT: GroupKind = (SNAPSHOT.0, "VolumeSnapshotContent");
 
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (AUTOSCALER, &["spec.scaleTargetRef"]),
-    (BUDGET, &["spec.selector"]),
     (NETWORK_POLICY, &["spec.podSelector"]),
 ];
 

@@ -10,6 +10,7 @@ mod changes;
 mod dependents;
 mod infrastructure;
 mod kinds;
+mod placement;
 mod pod_security;
 mod recreation;
 mod refusal;
@@ -144,27 +145,24 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "node-capacity",
-        "A pod's `status.qosClass`",
+        "Requests and `podAntiAffinity`; a Node's `status.allocatable`",
         "pkg/scheduler/framework/plugins/noderesources",
-        Check::WorkloadsWithNewPod(|cx, workload| {
-            let pod_fields = workload.displaced_pod.map(|pod| cx.initial_fields(pod));
-            pod_fields.is_some_and(|fields| {
-                matches!(
-                    json_str(&fields["status"]["qosClass"]),
-                    "Burstable" | "Guaranteed"
-                )
-            })
-        }),
+        Check::Search(placement::uncertain_workloads),
+    ),
+    limit(
+        "preemption",
+        "A pod's `priority`",
+        "pkg/scheduler/framework/plugins/defaultpreemption",
+        Check::Search(placement::preempting_workloads),
     ),
     limit(
         "pod-placement",
-        "`podAffinity`, `podAntiAffinity`, `topologySpreadConstraints`, `hostPort`",
+        "`podAffinity`, `topologySpreadConstraints`, `hostPort`",
         "pkg/scheduler/framework/plugins/{interpodaffinity,podtopologyspread,nodeports}",
         Check::WorkloadsWithNewPod(|cx, workload| {
             let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
             let paths = [
                 "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution",
-                "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
                 "containers.ports.hostPort",
             ];
             let mut spread_actions =
@@ -441,10 +439,11 @@ const FINALIZERS_WITH_LIMIT: [&str; 4] = [
 /// The fields of a pod template that the checks read. See [`fields_read`](super::fields_read) for the path syntax.
 const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
-    "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
+    "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
     "spec.template.spec.schedulerName",
     "spec.template.spec.schedulingGates!",
     "spec.template.spec.topologySpreadConstraints.whenUnsatisfiable",
+    "spec.template.spec.volumes.emptyDir!",
 ];
 
 /// The fields that the checks read, by kind.

@@ -10,9 +10,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde_json::Value;
 
-/// The fields of a pod template that quotas require.
+/// The fields of a pod template that quotas require, and from which its requests follow.
 pub(super) const TEMPLATE_FIELDS: &[&str] = &[
-    "spec.template.spec.resources!",
+    "spec.template.spec.resources",
+    "spec.template.spec.initContainers.restartPolicy",
     "spec.template.spec.containers.resources.limits.cpu",
     "spec.template.spec.containers.resources.limits.memory",
     "spec.template.spec.containers.resources.requests.cpu",

@@ -40,6 +40,9 @@ pub(super) struct Cache {
     /// For each task, the objects that the task's reconciler maps to the task's key, except the object that has that
     /// key. The first map indexes the existing objects, and the second the deleted ones.
     pub(super) objects_by_task: [Map<Task, Set<ObjectKey>>; 2],
+    /// The pods that have or had required anti-affinity, by namespace. Those whose terms can select other namespaces
+    /// are under the empty name.
+    pub(super) pods_with_anti_affinity: Map<Name, Set<ObjectKey>>,
 }
 
 #[derive(Clone, Debug)]

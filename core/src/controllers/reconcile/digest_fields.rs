@@ -11,7 +11,12 @@ pub(super) fn hash_of_fields(
     fields_json: Name,
     added_paths: impl Iterator<Item = &'static str>,
 ) -> u64 {
-    let text = Some(names.text(fields_json)).filter(|text| text.contains("ontainers\""));
+    let has_added_fields = |text: &&str| {
+        ["ontainers\"", "emptyDir", "AntiAffinity"]
+            .iter()
+            .any(|key| text.contains(key))
+    };
+    let text = Some(names.text(fields_json)).filter(has_added_fields);
     let Some(mut fields) = text.and_then(|text| serde_json::from_str::<Value>(text).ok()) else {
         return names.hash_of(fields_json);
     };
@@ -20,6 +25,19 @@ pub(super) fn hash_of_fields(
         remove(&mut fields, path, false);
         // A new pod's fields are those of its template.
         remove(&mut fields, path.trim_start_matches("spec.template."), false);
+    }
+    for spec_path in ["/spec", "/spec/template/spec"] {
+        let Some(spec) = fields.pointer_mut(spec_path) else {
+            continue;
+        };
+        if let Some(terms) =
+            spec.pointer_mut("/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution")
+        {
+            *terms = Value::Array(alloc::vec::Vec::new());
+        }
+        if let Some(Value::Array(volumes)) = spec.get_mut("volumes") {
+            volumes.retain(|volume| volume.get("emptyDir").is_none());
+        }
     }
     let mut hasher = fnv::FnvHasher::default();
     hasher.write(fields.to_string().as_bytes());

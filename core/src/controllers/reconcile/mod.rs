@@ -13,7 +13,7 @@ mod sync;
 pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;
-pub(crate) use sync::{ReconcileContext, json_array, json_str, values_at_path};
+pub(crate) use sync::{Plan, ReconcileContext, json_array, json_str, values_at_path};
 
 use crate::model::Actor;
 use crate::object::{Object, ObjectKey};

@@ -35,6 +35,10 @@ pub(crate) struct Reconcilers {
     cache: Arc<Cache>,
     /// The parsed form of each interned JSON string that was read.
     parsed_fields: Map<Name, Arc<Value>>,
+    /// See [`ReconcileContext::requests_by_fields`].
+    requests_by_fields: Map<(Name, Name), List<(Name, i64)>>,
+    /// Whether the cache is maintained although no reconciler needs it.
+    pub(crate) is_cache_forced: bool,
     /// The tasks that the writes of the current step affect. [`Reconcilers::schedule`] decides whether to queue them.
     dirty: Set<Task>,
     /// The queued tasks, ordered by due time and then by sequence number.
@@ -80,9 +84,9 @@ impl Reconcilers {
         reconcilers
     }
 
-    /// Whether the cache is maintained: a reconciler runs, or the simulation started from a snapshot.
+    /// Whether the cache is maintained: a reconciler runs, the simulation started from a snapshot, or it was forced.
     pub(crate) fn is_enabled(&self) -> bool {
-        !self.running.is_empty() || self.snapshot_gaps.is_some()
+        !self.running.is_empty() || self.snapshot_gaps.is_some() || self.is_cache_forced
     }
 
     /// Copies the cache if it is large and shared with a clone, and returns whether it did.
@@ -122,6 +126,7 @@ impl Reconcilers {
             snapshot_gaps: self.snapshot_gaps.as_deref(),
             unfinalizable_uids: &self.unfinalizable_uids,
             argo_tracked_objects: &mut self.argo_tracked_objects,
+            requests_by_fields: &mut self.requests_by_fields,
             plan: Plan::default(),
             cache: &self.cache,
             frequent_kinds: &self.frequent_kinds,
@@ -156,7 +161,23 @@ impl Reconcilers {
         let (object, key) = (entry.object.clone(), entry.object.key());
         // `Cache::objects_by_task` has one map for existing objects (index 0) and one for deleted objects (index 1).
         let new_index = usize::from(entry.deleted_at.is_some());
-        let previous = Arc::make_mut(&mut self.cache).insert(entry);
+        let cache = Arc::make_mut(&mut self.cache);
+        if cx.cluster.kinds.get(key.kind).graceful
+            && let fields = cx.cluster.names.text(entry.fields_json)
+            && fields.contains("podAntiAffinity")
+        {
+            let scope = if fields.contains("\"namespace") {
+                Name::EMPTY
+            } else {
+                key.namespace
+            };
+            cache
+                .pods_with_anti_affinity
+                .entry(scope)
+                .or_default()
+                .insert(key);
+        }
+        let previous = cache.insert(entry);
         let old_index = previous
             .as_ref()
             .map_or(new_index, |previous| usize::from(previous.deleted_at.is_some()));

@@ -23,6 +23,8 @@ pub(crate) struct ReconcileContext<'a> {
     pub(crate) unfinalizable_uids: &'a Set<Name>,
     /// For each Argo CD Application, the objects whose `tracking-id` annotation names it. Built on first use.
     pub(crate) argo_tracked_objects: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
+    /// Caches what pods request, by their interned fields and, for a new pod, its controller.
+    pub(crate) requests_by_fields: &'a mut Map<(Name, Name), List<(Name, i64)>>,
     pub(crate) plan: Plan,
     pub(super) cache: &'a Cache,
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],
@@ -306,7 +308,7 @@ impl<'a> ReconcileContext<'a> {
     }
 
     /// The pods that another reconciler maps to `key`, which saves indexing them twice. If that reconciler does not
-    /// run, returns every pod in the key's namespace.
+    /// run, returns every pod in the key's namespace, or in all if it has none.
     pub(crate) fn pods_indexed_by_reconciler(
         &self,
         reconciler: &str,
@@ -321,8 +323,30 @@ impl<'a> ReconcileContext<'a> {
                 self.objects_for_task((reconciler_index, key), false)
                     .filter(|object| matches!(object.facts, Facts::Pod(_))),
             ),
-            None => Box::new(self.list(POD, Some(key.namespace))),
+            None => Box::new(self.list(POD, Some(key.namespace).filter(|name| *name != Name::EMPTY))),
         }
+    }
+
+    /// The objects that another reconciler maps to `key`, or none if that reconciler does not run.
+    pub(crate) fn indexed_by_reconciler(&self, reconciler: &str, key: ObjectKey) -> Vec<&'a Object> {
+        let index = self
+            .running
+            .iter()
+            .position(|(candidate, _)| candidate.name == reconciler);
+        index
+            .map(|index| self.objects_for_task((index, key), false).collect())
+            .unwrap_or_default()
+    }
+
+    /// The pods whose required anti-affinity can apply to a pod in `namespace`.
+    pub(crate) fn pods_with_anti_affinity(&self, namespace: Name) -> Vec<&'a Object> {
+        let scopes = [namespace, Name::EMPTY].map(|scope| self.cache.pods_with_anti_affinity.get(&scope));
+        scopes
+            .into_iter()
+            .flatten()
+            .flatten()
+            .filter_map(|key| self.get(*key))
+            .collect()
     }
 
     fn objects_for_task(&self, task: Task, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
@@ -336,17 +360,21 @@ impl<'a> ReconcileContext<'a> {
     /// The object's fields that [`fields_read`](crate::controllers::fields_read) lists; `null` if only its metadata is
     /// known.
     pub(crate) fn fields(&mut self, object: &Object) -> Arc<Value> {
+        self.parse_fields(self.fields_json(object))
+    }
+
+    /// The interned form of [`ReconcileContext::fields`].
+    pub(crate) fn fields_json(&self, object: &Object) -> Name {
         let entry = self
             .cache
             .entries
             .get(&object.key())
             .filter(|entry| entry.object.meta.uid == object.meta.uid);
         let names = &self.cluster.names;
-        let json = entry
+        entry
             .map(|entry| entry.fields_json)
             .or_else(|| names.interned_fields(object.meta.uid))
-            .unwrap_or_default();
-        self.parse_fields(json)
+            .unwrap_or_default()
     }
 
     /// The [`ReconcileContext::fields`] that the object had when it was loaded.
@@ -519,7 +547,7 @@ impl ReconcileContext<'_> {
         }
     }
 
-    fn request(&mut self, rule: Rule, key: ObjectKey, verb: Verb, fields_json: Option<Name>) {
+    pub(crate) fn request(&mut self, rule: Rule, key: ObjectKey, verb: Verb, fields_json: Option<Name>) {
         let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred_api_version());
         self.plan.writes.push(Write {
             rule,

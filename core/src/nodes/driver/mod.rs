@@ -390,6 +390,15 @@ impl Nodes {
         self.eviction.as_ref()
     }
 
+    /// Sets whether the node's heartbeats report memory pressure.
+    pub(crate) fn set_memory_pressure(&mut self, node: Name, is_under_pressure: bool) {
+        if let Some(kubelets) = &mut self.kubelets {
+            let nodes = &mut kubelets.nodes_under_memory_pressure;
+            nodes.retain(|other| *other != node);
+            nodes.extend(is_under_pressure.then_some(node));
+        }
+    }
+
     /// The kubelets, if heartbeats are simulated.
     pub fn kubelets(&self) -> Option<&Kubelets> {
         self.kubelets.as_ref()

@@ -1,6 +1,7 @@
 //! Builds each kind of root cause, with its evidence and remedies.
 
 pub(super) mod backends;
+pub(super) mod drains;
 pub(super) mod eviction;
 pub(super) mod finalizers;
 pub(super) mod jobs;
@@ -39,6 +40,7 @@ pub(super) struct Context<'a> {
     pub(super) options: &'a DiagnosisOptions,
     /// The problems found in the input that make API requests fail, such as an unreachable webhook.
     pub(super) obstacles: &'a [Obstacle],
+    pub(super) blocked_drains: Vec<drains::BlockedDrain>,
     /// Caches [`ForecastRun::inventories`]: for each terminating Argo CD or Flux object, the deletions that its
     /// operator will make, and whether that list is complete.
     pub(super) inventories: OnceLock<Map<ObjectKey, (Vec<Edit>, bool)>>,

@@ -91,9 +91,9 @@ impl Resolver<'_> {
                     Verb::Patch(Box::new(self.resolve_patch(&action_path, target.kind, patch)?)),
                 )
             }
-            DraftVerb::Rollback(target, revision) => {
-                let target = self.resolve_target(&format!("{path_prefix}rollback"), target)?;
-                return Ok(ExtendedAction::Rollback(revision).to_action(target, self.names));
+            DraftVerb::Extended(key, target, action) => {
+                let target = self.resolve_target(&format!("{path_prefix}{key}"), target)?;
+                return Ok(action.to_action(target, self.names));
             }
             DraftVerb::Finalize(target, finalizers) => {
                 let finalize = Finalize {
@@ -234,6 +234,15 @@ impl Resolver<'_> {
                 {
                     if !matches!(value.as_str(), Some("Delete" | "Recycle" | "Retain")) {
                         let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
+                        return Err(
+                            self.error_at(&format!("{action_path}.spec.{key}"), Problem::Patch(detail))
+                        );
+                    }
+                    self.attach_spec_field(&mut patch, key, value);
+                }
+                ("PodDisruptionBudget", "minAvailable" | "maxUnavailable") if !is_status => {
+                    if !crate::scenario::is_budget_amount(value) {
+                        let detail = "must be null, an integer from 0, or a percentage up to 100%".to_owned();
                         return Err(
                             self.error_at(&format!("{action_path}.spec.{key}"), Problem::Patch(detail))
                         );

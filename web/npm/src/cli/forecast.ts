@@ -14,11 +14,12 @@ const CONDITIONS = ["data-loss", "stuck", "outage", "not-simulated", "unsafe"];
 /** The `forecast` command. */
 export const forecast = (source: SnapshotSource): Command => ({
   name: "forecast",
-  synopsis: `${source.takesFiles ? "DUMP… " : ""}(KIND/NAME… | KIND NAME… | KIND -l SELECTOR | -f FILE) [-n NS] [options]`,
+  synopsis: `${source.takesFiles ? "DUMP… " : ""}(KIND/NAME… | KIND NAME… | KIND -l SELECTOR | -f FILE | --drain NODE) [-n NS] [options]`,
   summary: tr("forecast_summary"),
   details: tr("forecast_details", { input: source.details }),
   options: {
     delete: { value: "KIND/NAME", help: tr("option_delete") },
+    drain: { value: "NODE", help: tr("option_drain") },
     selector: { value: "SELECTOR", short: "l", help: tr("option_selector") },
     all: { help: tr("option_all") },
     ...KUBECTL_DELETE_OPTIONS,
@@ -41,7 +42,8 @@ export const forecast = (source: SnapshotSource): Command => ({
   async run(given, terminal) {
     const { dumps, targets } = splitTargets(given, source.takesFiles);
     const files = given.values("filename");
-    if (targets.length === 0 && files.length === 0 && !given.has("kustomize")) {
+    const drain = given.values("drain");
+    if (drain.length === 0 && targets.length === 0 && files.length === 0 && !given.has("kustomize")) {
       throw new Failure(tr("cli_missing_target"), tr("cli_add_target"));
     }
     if (dumps.includes("-") && files.includes("-")) {
@@ -63,7 +65,8 @@ export const forecast = (source: SnapshotSource): Command => ({
     const manifests = await readManifests(given);
     const { dump, namespace } = await source.open(dumps, given, terminal);
     const question = {
-      delete: targets,
+      drain,
+      delete: drain.length > 0 && targets.length === 0 ? undefined : targets,
       selector: given.has("all") ? "" : given.value("selector"),
       manifests,
       helmUninstall,
@@ -82,7 +85,7 @@ export const forecast = (source: SnapshotSource): Command => ({
       })),
     );
     const failures = met.map(({ condition, policies }) =>
-      question.cascade !== undefined || policies.includes("background")
+      question.cascade !== undefined || drain.length > 0 || policies.includes("background")
         ? `kubeloupe: ${tr("cli_fail_on", { condition })}`
         : `kubeloupe: ${tr("cli_fail_on_policy", { condition, policies })}`,
     );

@@ -1,5 +1,7 @@
 //! Label selectors in the syntax of `kubectl --selector`.
 
+use serde_json::json;
+
 const SYMBOLS: [&str; 9] = ["!=", "==", "!", "=", ",", "(", ")", "<", ">"];
 
 /// Label keys, each with the requirement that it must meet.
@@ -23,6 +25,22 @@ impl<'t> Selector<'t> {
         parser
             .selector()
             .ok_or_else(|| text[..text.len() - parser.rest.len()].chars().count() + 1)
+    }
+
+    /// The selector as the `matchExpressions` of a manifest.
+    pub(crate) fn to_json(&self) -> serde_json::Value {
+        let expressions = self.0.iter().map(|(key, requirement)| {
+            let (operator, values) = match requirement {
+                Requirement::Exists => ("Exists", json!([])),
+                Requirement::DoesNotExist => ("DoesNotExist", json!([])),
+                Requirement::In(values) => ("In", values.iter().copied().collect()),
+                Requirement::NotIn(values) => ("NotIn", values.iter().copied().collect()),
+                Requirement::GreaterThan(bound) => ("Gt", json!([bound.to_string()])),
+                Requirement::LessThan(bound) => ("Lt", json!([bound.to_string()])),
+            };
+            json!({ "key": key, "operator": operator, "values": values })
+        });
+        json!({ "matchExpressions": serde_json::Value::from_iter(expressions) })
     }
 
     /// Whether an object meets every requirement. `label_value` returns the value of the object's label with a given key.

@@ -1,0 +1,42 @@
+//! Evictions other than those for a taint: the Eviction API with its budgets, `kubectl drain`, and a kubelet under
+//! memory pressure.
+
+pub(crate) mod budget;
+pub(crate) mod drain;
+pub(crate) mod memory;
+
+pub use budget::{Answer, Budget, BudgetStatus, EvictionOutcome};
+pub use drain::{
+    Drain, DrainEnd, DrainEntry, DrainOptions, DrainedPod, Hold, PodFilter, PodState, RETRY_INTERVAL,
+};
+pub use memory::MemoryUse;
+
+use super::reconcile::GroupKind;
+
+pub const BUDGET: GroupKind = ("policy", "PodDisruptionBudget");
+/// Cluster API drains the node of a Machine before it removes the Machine's finalizer.
+pub const MACHINE: GroupKind = ("cluster.x-k8s.io", "Machine");
+
+/// The name under which `kubectl drain` takes its steps; see [`ActionKind::Sync`](crate::sim::ActionKind::Sync).
+pub const DRAIN: &str = "drain";
+/// The same for the kubelet's eviction manager.
+pub const NODE_PRESSURE: &str = "node-pressure";
+
+pub(crate) const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+
+/// The paths of the fields, by kind. See [`fields_read`](super::fields_read) for the syntax.
+pub(super) const READS: &[(GroupKind, &[&str])] = &[
+    (
+        BUDGET,
+        &[
+            "spec.maxUnavailable",
+            "spec.minAvailable",
+            "spec.selector",
+            "spec.unhealthyPodEvictionPolicy",
+            "status.currentHealthy",
+            "status.desiredHealthy",
+            "status.expectedPods",
+        ],
+    ),
+    (MACHINE, &["status.nodeRef.name"]),
+];

@@ -1,0 +1,194 @@
+//! Connects drains and the kubelets' eviction managers to the world.
+
+use super::World;
+use crate::apiserver::{Body, Create, Request, Response, Target, Verb, intern};
+use crate::compat::ExtendedAction;
+use crate::controllers::eviction::{
+    Answer, BUDGET, Budget, DRAIN, Drain, EvictionOutcome, Hold, MemoryUse, NODE_PRESSURE, budget, drain,
+};
+use crate::model::{Actor, Call, Effect, EffectDetail, Effects};
+use crate::object::{Facts, Name, Object, ObjectKey, ObjectMeta, Reason};
+use alloc::boxed::Box;
+use alloc::format;
+use alloc::vec::Vec;
+
+impl World {
+    /// Every drain so far, in the order of the commands.
+    #[doc(hidden)]
+    pub fn drains(&self) -> &[Drain] {
+        &self.controllers.drains.all
+    }
+
+    /// The pods that the drain with this index could not remove, each with the reason. Takes no step.
+    #[doc(hidden)]
+    pub fn drain_holds(&mut self, index: usize) -> Vec<(ObjectKey, Hold)> {
+        let pods = self.drains()[index].pods.clone();
+        self.with_reconcile_context(|cx| {
+            pods.iter()
+                .filter_map(|pod| Some((pod.key, pod.hold(cx)?)))
+                .collect()
+        })
+    }
+
+    /// The pods of a node whose eviction would be refused now because of a budget. Takes no step.
+    #[doc(hidden)]
+    pub fn refused_evictions(&mut self, node: &Object) -> Vec<(ObjectKey, Hold)> {
+        self.fill_reconciler_cache();
+        self.with_reconcile_context(|cx| drain::refused_evictions(cx, node))
+    }
+
+    /// The state of the PodDisruptionBudgets in a namespace, or in all. Takes no step.
+    #[doc(hidden)]
+    pub fn budgets(&mut self, namespace: Option<Name>) -> Vec<Budget> {
+        self.fill_reconciler_cache();
+        self.with_reconcile_context(|cx| {
+            cx.list(BUDGET, namespace)
+                .map(|object| budget::evaluate(cx, object))
+                .collect()
+        })
+    }
+
+    /// The running pods of a node, in the order in which its kubelet would evict them. Takes no step.
+    #[doc(hidden)]
+    pub fn memory_ranking(&mut self, node: &Object) -> Vec<MemoryUse> {
+        self.fill_reconciler_cache();
+        let managers = self.controllers.memory_managers.clone();
+        self.with_reconcile_context(|cx| managers.ranking(cx, node))
+    }
+
+    /// Applies an extended action that the world itself carries out. Returns `false` for any other.
+    pub(super) fn apply_eviction_action(
+        &mut self,
+        action: ExtendedAction,
+        target: Target,
+        effects: &mut Effects,
+    ) -> bool {
+        let key = target.key();
+        match action {
+            ExtendedAction::Scale(_) | ExtendedAction::Rollback(_) => return false,
+            ExtendedAction::StopDrain => self.controllers.drains.stop(key, self.now),
+            _ if self.api.get(&key).is_none() => drop(self.call(
+                Actor::Client,
+                Request {
+                    target,
+                    verb: Verb::Get,
+                },
+                effects,
+            )),
+            ExtendedAction::Drain(options) => {
+                self.fill_reconciler_cache();
+                let drains = &mut self.controllers.drains;
+                drains.id = self.cluster.reconciler_id(DRAIN);
+                drains.stop(key, self.now);
+                drains.all.push(Drain::new(key, options));
+                self.take_drain_step(key, effects);
+            }
+            ExtendedAction::UseMemory(bytes) => {
+                self.fill_reconciler_cache();
+                let (controllers, mut cx) = self.controllers_and_context(effects);
+                controllers.memory_managers.id = cx.cluster.reconciler_id(NODE_PRESSURE);
+                let mut cx = controllers.reconcilers.reconcile_context(0, &mut cx);
+                controllers.memory_managers.set_use(&mut cx, key, bytes);
+                let plan = cx.plan;
+                self.run_plan(NODE_PRESSURE, Actor::Kubelet, plan, None, effects);
+            }
+        }
+        true
+    }
+
+    /// Starts or ends the drain of the node `key`, or requests the eviction of the pod `key`. Returns `None` if no such
+    /// step is due.
+    pub(super) fn take_drain_step(&mut self, key: ObjectKey, effects: &mut Effects) -> Option<()> {
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        let steps = controllers.drains.steps();
+        let &(_, index, _) = steps
+            .iter()
+            .find(|&&(due, _, other)| other == key && due <= cx.now)?;
+        let (drain, mut cx) = (
+            &mut controllers.drains.all[index],
+            controllers.reconcilers.reconcile_context(0, &mut cx),
+        );
+        let node = drain.node;
+        let answer = if key == node {
+            drain.advance(&mut cx);
+            None
+        } else {
+            drain.evict(&mut cx, key)
+        };
+        let (plan, node) = (cx.plan, self.api.get(&node).cloned());
+        match answer.filter(|answer| answer.outcome != EvictionOutcome::Deleted) {
+            None => self.run_plan(DRAIN, Actor::Client, plan, node, effects),
+            Some(answer) => {
+                // The API server makes these writes itself, so the client's only request is the eviction.
+                let mut inner_effects = Effects::default();
+                self.run_plan(DRAIN, Actor::Client, plan, node, &mut inner_effects);
+                for effect in inner_effects.take() {
+                    if !matches!(effect, Effect::Call(_)) {
+                        effects.push(|| effect);
+                    }
+                }
+                let call = self.eviction_call(key, answer);
+                effects.push_detail(EffectDetail::Caller(DRAIN));
+                effects.push(|| Effect::Call(Box::new(call)));
+            }
+        }
+        Some(())
+    }
+
+    fn eviction_call(&mut self, pod: ObjectKey, answer: Answer) -> Call {
+        let path = format!("{}/eviction", self.cluster.names.text(pod.name));
+        let meta = ObjectMeta {
+            name: pod.name,
+            namespace: pod.namespace,
+            ..ObjectMeta::default()
+        };
+        let body = Object {
+            kind: pod.kind,
+            meta,
+            facts: Facts::None,
+        };
+        let mut response = match answer.outcome {
+            EvictionOutcome::Refused => Response::failure(Reason::TooManyRequests),
+            EvictionOutcome::SeveralBudgets => Response::failure(Reason::InternalError),
+            EvictionOutcome::NamespaceTerminating => Response::failure(Reason::Forbidden),
+            _ => Response::removed(Name::EMPTY),
+        };
+        response.code = answer.outcome.code();
+        if let Body::Status(status) = &mut response.body {
+            status.code = response.code;
+            status.message = intern(&mut self.cluster, answer.outcome.message());
+        }
+        let target = Target {
+            name: intern(&mut self.cluster, &path),
+            ..Target::object(pod, Name::V1)
+        };
+        let request = Request {
+            target,
+            verb: Verb::Create(Box::new(Create::new(body))),
+        };
+        Call {
+            by: Actor::Client,
+            request,
+            response,
+            injected: false,
+        }
+    }
+
+    /// Lets the kubelet of `node` check its memory. Returns `None` if no check is due.
+    pub(super) fn check_memory(&mut self, node: ObjectKey, effects: &mut Effects) -> Option<()> {
+        self.controllers
+            .memory_managers
+            .is_due(node, self.now)
+            .then_some(())?;
+        let is_kubelet_down = self.is_kubelet_down(node.name);
+        let (controllers, mut cx) = self.controllers_and_context(effects);
+        let mut cx = controllers.reconcilers.reconcile_context(0, &mut cx);
+        let is_under_pressure = controllers.memory_managers.check(&mut cx, node, is_kubelet_down);
+        if let Some(nodes) = &mut controllers.nodes {
+            nodes.set_memory_pressure(node.name, is_under_pressure == Some(true));
+        }
+        let (plan, node) = (cx.plan, self.api.get(&node).cloned());
+        self.run_plan(NODE_PRESSURE, Actor::Kubelet, plan, node, effects);
+        Some(())
+    }
+}
