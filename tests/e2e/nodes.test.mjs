@@ -213,3 +213,33 @@ test("zones stack on a phone, in Chinese and in the dark, and respond to touch",
   await outcomeIs(lens, "18");
   await button(lens, "重新开始").waitFor({ state: "detached" });
 });
+
+test("a budget's gate holds a drain until a replacement is ready", async (t) => {
+  const { page, lens } = await openLens(t);
+  await chooseExample(lens, "A blocked drain");
+  await outcomeIs(lens, "does not end, because web-budget allows no disruption");
+  await stepThrough(lens, "web-c is not ready");
+  await lens.locator('[data-key="check:0"]', { hasText: "web-a is ready" }).waitFor();
+  await lens.locator('[data-key="check:2"]', { hasText: "429" }).waitFor();
+  await assertAccessible(page);
+  await lens.locator(".prompt input").fill("kubectl delete pod web-c");
+  await page.keyboard.press("Enter");
+  await outcomeIs(lens, "The drain of node-1 ends");
+  await page.keyboard.press("Escape");
+  await button(lens, "Stop node-1").click();
+  await outcomeIs(lens, "The drain of node-1 is stopped");
+  await lens.getByRole("button", { name: /^node-1: .*Cordoned/ }).press("Enter");
+  await lens.getByRole("menuitem", { name: "Uncordon" }).click();
+  await button(lens, "node-1: Ready").waitFor();
+});
+
+test("a drain of the open cluster is a forecast with its budgets", async (t) => {
+  const { page, lens } = await openLens(t);
+  await openFiles(page, new URL("../forecasts/160-a-drain-cannot-be-forecast.yaml", import.meta.url).pathname);
+  await page.evaluate(() => (location.hash = "#/nodes"));
+  await lens.getByRole("button", { name: /^w1: / }).press("Enter");
+  await lens.getByRole("menuitem", { name: "Forecast a drain" }).click();
+  await lens.locator(".harm-verdict", { hasText: "Harmful" }).waitFor();
+  await lens.getByText(/infra\/resolver-budget needs 1 ready/).waitFor();
+  await assertAccessible(page);
+});

@@ -6,6 +6,8 @@ pub(super) const NAMES: &[&str] = &[
     "heartbeat", "nodeDown", "nodeUp", "heartbeatMissed", "nodeNotReady", "nodeReady", "podNotReady", "zoneState",
     "allZonesDown", "tainted", "untainted", "evictionScheduled", "evictionCancelled", "evicted", "cacheStalled",
     "cacheBehind", "cacheResumed", "breakerOpened", "breakerClosed",
+    "cordoned", "uncordoned", "evictionRefused", "podReady", "drainEnded", "memoryUsed", "containerRestarted",
+    "budgetViolated",
     // Nodes in the deletion view
     "poweredOff", "secondCopy",
     // Expectations

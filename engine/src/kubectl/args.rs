@@ -14,6 +14,9 @@ pub(super) enum Verb {
     Scale,
     Label,
     Taint,
+    Cordon,
+    Uncordon,
+    Drain,
     SetImage,
     Restart,
     Undo,
@@ -21,11 +24,15 @@ pub(super) enum Verb {
     Create,
 }
 
-use Verb::{Create, Delete, Get, History, Label, Patch, Restart, Scale, SetImage, Taint, Undo};
+use Verb::{
+    Cordon, Create, Delete, Drain, Get, History, Label, Patch, Restart, Scale, SetImage, Taint, Uncordon,
+    Undo,
+};
 
 impl Verb {
-    pub(super) const ALL: [Verb; 11] = [
-        Get, Delete, Patch, Scale, Label, Taint, SetImage, Restart, Undo, History, Create,
+    pub(super) const ALL: [Verb; 14] = [
+        Get, Delete, Patch, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage, Restart, Undo, History,
+        Create,
     ];
 
     fn synopsis(self) -> &'static str {
@@ -38,6 +45,11 @@ impl Verb {
             Scale => "scale TYPE NAME --replicas=N",
             Label => "label TYPE NAME KEY=VALUE|KEY- [--overwrite]",
             Taint => "taint node NAME KEY=VALUE:EFFECT|KEY- [--overwrite]",
+            Cordon => "cordon NODE",
+            Uncordon => "uncordon NODE",
+            Drain => {
+                "drain NODE [--ignore-daemonsets] [--delete-emptydir-data] [--force] [--timeout=DURATION]"
+            }
             SetImage => "set image deployment/NAME CONTAINER=IMAGE",
             Restart => "rollout restart deployment/NAME",
             Undo => "rollout undo deployment/NAME [--to-revision=N]",
@@ -94,8 +106,19 @@ const fn flag(long: &'static str, short: Option<char>, value_type: FlagType, ver
 
 const FLAGS: &[Flag] = &[
     flag("cascade", None, FlagType::Optional("background"), &[Delete]),
-    flag("force", None, FlagType::Bool, &[Delete]),
-    flag("grace-period", None, FlagType::Integer, &[Delete]),
+    flag("force", None, FlagType::Bool, &[Delete, Drain]),
+    flag("grace-period", None, FlagType::Integer, &[Delete, Drain]),
+    flag("ignore-daemonsets", None, FlagType::Bool, &[Drain]),
+    flag("delete-emptydir-data", None, FlagType::Bool, &[Drain]),
+    flag("disable-eviction", None, FlagType::Bool, &[Drain]),
+    flag("pod-selector", None, FlagType::Text, &[Drain]),
+    flag("timeout", None, FlagType::Text, &[Drain]),
+    flag(
+        "dry-run",
+        None,
+        FlagType::Optional("client"),
+        &[Cordon, Uncordon, Drain],
+    ),
     flag("output", Some('o'), FlagType::Text, &[Get]),
     flag("show-labels", None, FlagType::Bool, &[Get]),
     flag("patch", Some('p'), FlagType::Text, &[Patch]),
@@ -109,7 +132,9 @@ const FLAGS: &[Flag] = &[
         "selector",
         Some('l'),
         FlagType::Text,
-        &[Get, Delete, Scale, Label, Taint, SetImage, Restart, Undo, History],
+        &[
+            Get, Delete, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage, Restart, Undo, History,
+        ],
     ),
     flag("field-selector", None, FlagType::Text, &[Get]),
     flag("sort-by", None, FlagType::Text, &[Get]),

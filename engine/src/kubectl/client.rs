@@ -3,6 +3,7 @@
 use super::{Context, Error, Outcome, Result};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Cluster, Reason, Request, Status, Verb};
+use kubeloupe_core::controllers::eviction::{Budget, BudgetStatus};
 use kubeloupe_core::object::{KindId, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use kubeloupe_core::workloads::controller_of;
@@ -22,6 +23,8 @@ pub(super) struct Client<'a> {
     pub(super) updated_world: Cow<'a, World>,
     /// The objects that each controller owns, by its uid. Built on first use.
     controlled_objects: OnceCell<Map<Name, Vec<&'a Object>>>,
+    /// Computed on first use.
+    budgets: OnceCell<Vec<Budget>>,
     outcome: Outcome,
     output: Vec<String>,
     /// Error messages, which kubectl prints after all other output.
@@ -34,6 +37,7 @@ impl<'a> Client<'a> {
             context,
             updated_world: Cow::Borrowed(context.world),
             controlled_objects: OnceCell::new(),
+            budgets: OnceCell::new(),
             outcome: Outcome::default(),
             output: Vec::new(),
             errors: Vec::new(),
@@ -161,6 +165,22 @@ impl<'a> Client<'a> {
     /// Leaves the last accepted request out of the outcome, because it changed nothing.
     pub(super) fn discard_last_action(&mut self) {
         self.outcome.actions.pop();
+    }
+
+    /// Leaves all requests out of the outcome, for a dry run.
+    pub(super) fn discard_actions(&mut self) {
+        self.outcome.actions.clear();
+    }
+
+    /// The status of a PodDisruptionBudget.
+    pub(super) fn budget_status(&self, budget: &Object) -> Option<BudgetStatus> {
+        let budgets = self
+            .budgets
+            .get_or_init(|| self.context.world.clone().budgets(None));
+        budgets
+            .iter()
+            .map(|found| found.status)
+            .find(|status| status.key == budget.key())
     }
 
     pub(super) fn finish(mut self, result: Result) -> Outcome {

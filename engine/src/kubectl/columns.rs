@@ -92,6 +92,15 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
             ),
             age,
         ],
+        kubeloupe_core::controllers::eviction::BUDGET => {
+            let limit = |field| scalar_text(&spec[field]).or(Some("N/A".into()));
+            vec![
+                ("MIN AVAILABLE", limit("minAvailable")),
+                ("MAX UNAVAILABLE", limit("maxUnavailable")),
+                ("ALLOWED DISRUPTIONS", scalar_text(&status["disruptionsAllowed"])),
+                age,
+            ]
+        }
         CRD => vec![(
             "CREATED AT",
             scalar_text(&manifest["metadata"]["creationTimestamp"]),

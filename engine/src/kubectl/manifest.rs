@@ -24,17 +24,37 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
             merge_fields(&mut manifest[section], &stored_fields[section]);
         }
     }
+    if client.group_kind(object.kind) == kubeloupe_core::controllers::eviction::BUDGET
+        && let Some(status) = client.budget_status(object)
+    {
+        manifest["status"] = json!({
+            "currentHealthy": status.healthy,
+            "desiredHealthy": status.desired_healthy,
+            "disruptionsAllowed": status.allowed,
+        });
+    }
     // `facts` holds the parsed fields that the simulated controllers read and update.
     let simulated_fields = match &object.facts {
         Facts::Pod(pod) => {
-            // Only the number of containers is kept.
-            manifest["spec"]["containers"] = Value::Null;
+            // Without resources, only the number of containers is kept.
+            if array_items(&manifest["spec"]["containers"])
+                .iter()
+                .all(|container| container["resources"].is_null())
+            {
+                manifest["spec"]["containers"] = Value::Null;
+            }
             if pod_status::current_fields(client, object, pod)["status"].is_null() {
                 manifest["status"] = json!({ "phase": manifest["status"]["phase"] });
             }
             let conditions = pod.detail.iter().flat_map(|detail| detail.conditions.iter());
             let conditions: Value = conditions
-                .map(|condition| condition_json(condition.kind, condition.status))
+                .map(|condition| {
+                    let mut json = condition_json(condition.kind, condition.status);
+                    if condition.kind == Name::DISRUPTION_TARGET {
+                        json["reason"] = text(condition.reason).into();
+                    }
+                    json
+                })
                 .collect();
             json!({ "spec": { "nodeName": text(pod.node) }, "status": { "conditions": conditions } })
         }

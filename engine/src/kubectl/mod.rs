@@ -1,5 +1,5 @@
-//! A subset of kubectl for a simulated cluster: `get`, `delete`, `patch`, `scale`, `label`, `taint`, `set image`,
-//! `rollout` and `create`.
+//! A subset of kubectl for a simulated cluster: `get`, `delete`, `patch`, `scale`, `label`, `taint`, `cordon`,
+//! `uncordon`, `drain`, `set image`, `rollout` and `create`.
 //!
 //! [`run`] never changes the world (the simulated cluster) that it is given. It sends the command's requests to a copy,
 //! and returns the accepted ones as scenario actions, which the caller can play, share and export.
@@ -12,6 +12,7 @@ mod columns;
 mod complete;
 mod create;
 mod delete;
+mod drain;
 mod equivalent;
 mod events;
 mod field_selector;
@@ -101,6 +102,7 @@ pub fn run_with_files(context: Context<'_>, line: &str, files: &[ManifestFile]) 
         Verb::Scale => scale::run(&mut client, &args),
         Verb::Label => label::run(&mut client, &args),
         Verb::Taint => taint::run(&mut client, &args),
+        Verb::Cordon | Verb::Uncordon | Verb::Drain => drain::run(&mut client, &args),
         Verb::SetImage => set_image::run(&mut client, &args),
         Verb::Restart => rollout::run(&mut client, &args, rollout::restart),
         Verb::Undo => rollout::run(&mut client, &args, rollout::undo),

@@ -9,10 +9,11 @@ use super::manifest::{array_items, manifest, omit_empty};
 use super::select::select;
 use super::{Error, Result, scale, strategic, template, usage_error};
 use kubeloupe_core::apiserver::PatchForm;
+use kubeloupe_core::controllers::eviction::BUDGET;
 use kubeloupe_core::controllers::kinds::VOLUME;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
-use kubeloupe_formats::scenario::is_template_patch_applied;
+use kubeloupe_formats::scenario::{is_budget_amount, is_template_patch_applied};
 use serde_json::{Map, Value, json};
 
 pub(super) const TYPES: [&str; 3] = ["strategic", "merge", "json"];
@@ -179,6 +180,7 @@ fn patchable_spec_fields(world: &World, object: &Object) -> &'static [&'static s
         _ if world.cluster().is_kind(object.kind, VOLUME) && world.config().runs_reconcilers() => {
             &["spec.persistentVolumeReclaimPolicy"]
         }
+        _ if world.cluster().is_kind(object.kind, BUDGET) => &["spec.minAvailable", "spec.maxUnavailable"],
         _ => &[],
     }
 }
@@ -271,6 +273,14 @@ fn send_diff(client: &mut Client<'_>, object: &Object, before: &Value, after: &V
                 return reject(format!(
                     r#"Unsupported value: {new}: supported values: "Delete", "Recycle", "Retain""#
                 ));
+            }
+            ("minAvailable" | "maxUnavailable", _) if !is_budget_amount(new) => {
+                return Err(wrong_type_error(client, field));
+            }
+            ("minAvailable" | "maxUnavailable", _)
+                if !after["spec"]["minAvailable"].is_null() && !after["spec"]["maxUnavailable"].is_null() =>
+            {
+                return reject("minAvailable and maxUnavailable cannot be both set".to_owned());
             }
             ("unschedulable", Value::Bool(false)) if old.is_null() => continue,
             ("unschedulable", Value::Null | Value::Bool(_)) => (*new == true).into(),

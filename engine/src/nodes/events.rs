@@ -1,5 +1,6 @@
 //! Records the [`KeyEvent`](crate::events::KeyEvent)s of the app's nodes view.
 
+use super::eviction_events::EvictionEvents;
 use super::faults::FaultEvents;
 use super::{Mark, NodeStateFlags, describe_rate, evicted_pod_node, taint_rate};
 use crate::events::{Importance, Timeline, subject_of};
@@ -21,6 +22,7 @@ type PodCaption = Box<dyn Fn(Lang, &str, usize) -> String>;
 pub(crate) struct NodeEvents {
     pub(crate) timeline: Timeline,
     faults: FaultEvents,
+    pub(super) evictions: EvictionEvents,
     /// Whether the Lease circuit breaker is open, which pauses health checks.
     is_breaker_open: bool,
     /// Whether to omit the events for heartbeats and for Pods that become not ready.
@@ -56,7 +58,8 @@ impl NodeEvents {
         }
     }
 
-    pub(crate) fn record(&mut self, step: &RecordedStep<'_>) {
+    /// Returns whether the step is a drain's or changes memory use.
+    pub(crate) fn record(&mut self, step: &RecordedStep<'_>) -> bool {
         if step.position == 1 {
             let nodes = step
                 .world
@@ -66,6 +69,7 @@ impl NodeEvents {
             nodes.for_each(|node| self.count_node(node, true));
         }
         let timeline = &mut self.timeline;
+        let has_own_event = self.evictions.record(timeline, step, !self.is_condensed);
         match step.action {
             Action::Fault(Fault::Nodes(fault)) => {
                 self.faults.record_fault(timeline, step, *fault);
@@ -77,7 +81,7 @@ impl NodeEvents {
                     .detail("restartControllers")
                     .caption(|lang, _, _| tr!(lang, node_event_restart).into());
             }
-            Action::Client(request) => {
+            Action::Client(request) if !has_own_event => {
                 let cluster = step.world.cluster();
                 let text = describe_request(&cluster.names, &cluster.kinds, request);
                 let event = timeline.add(step, "request", "", Importance::StartsPhase);
@@ -120,6 +124,7 @@ impl NodeEvents {
                 event.caption(move |lang, name, _| caption(lang, name, count));
             }
         }
+        has_own_event
     }
 
     fn add_pod_event(

@@ -1,8 +1,9 @@
 //! What a run did to its nodes, zones and Pods: enough to draw any moment without the simulated `World`.
 
+use super::evictions::EvictionSample;
 use super::{NodeStateFlags, Roster};
 use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
-use kubeloupe_core::object::{Duration, Name, Time};
+use kubeloupe_core::object::{Duration, Name, ObjectKey, Time};
 use std::rc::Rc;
 
 /// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
@@ -27,8 +28,13 @@ pub struct NodeHistory {
     /// its Lease, this is the first skipped renewal.
     pub(super) skipped_renewals: Vec<Option<Time>>,
     pub(super) renew_interval: Duration,
+    /// How long a new Pod takes to become ready.
+    pub(super) pod_start: Duration,
     /// Empty if the cluster is too large to sample its Pods individually.
     pub(crate) pods: Vec<PodHistory>,
+    pub(crate) evictions: TimeSeries<EvictionSample>,
+    /// How the last drain or shortage of memory ends, in each language.
+    pub(super) eviction_outcome: Option<[String; 2]>,
     pub(crate) cache: TimeSeries<CacheSample>,
     /// A bit set of the [`Mark`](super::Mark)s that occur in the run.
     pub(crate) mark_bits: u16,
@@ -99,6 +105,7 @@ pub(crate) struct CacheSample {
 
 #[derive(Clone, Debug)]
 pub(crate) struct PodHistory {
+    pub key: ObjectKey,
     pub namespace: String,
     pub name: String,
     /// The UID of its controller.

@@ -48,6 +48,10 @@ impl NodeStateFlags {
     pub const DEGRADED: u16 = 1 << 7;
     /// The Node does not exist.
     pub const ABSENT: u16 = 1 << 8;
+    /// The node is unschedulable.
+    #[doc(hidden)]
+    pub const CORDONED: u16 = 1 << 9;
+    pub(crate) const MEMORY_PRESSURE: u16 = 1 << 10;
 
     /// The state of a node and its kubelet. `has_evicted_pods` is whether Pods were evicted from it, and `is_skipped`
     /// whether the last health check skipped it.
@@ -90,6 +94,13 @@ impl NodeStateFlags {
             .any(|key| facts.has_taint(key, Name::NO_EXECUTE));
         NodeStateFlags::of_status(facts.condition(Name::READY).map(|ready| ready.status))
             .with(NodeStateFlags::TAINTED, tainted)
+            .with(NodeStateFlags::CORDONED, facts.unschedulable)
+            .with(
+                NodeStateFlags::MEMORY_PRESSURE,
+                facts
+                    .condition(Name::MEMORY_PRESSURE)
+                    .is_some_and(|pressure| pressure.status == ConditionStatus::True),
+            )
             .with(NodeStateFlags::EXCLUDED, excluded)
     }
 
@@ -110,6 +121,10 @@ impl NodeStateFlags {
             .filter(|&(bit, mark)| self.has(bit) && mark != self.mark());
         let mut labels = vec![self.mark().label(lang)];
         labels.extend(secondary_marks.map(|(_, mark)| mark.label(lang)));
+        labels.extend(
+            self.has(NodeStateFlags::CORDONED)
+                .then(|| tr!(lang, eviction_node_cordoned)),
+        );
         labels.extend(
             (self.has(NodeStateFlags::DEGRADED) && !self.has(NodeStateFlags::SILENT))
                 .then(|| tr!(lang, nodes_mark_degraded)),

@@ -4,6 +4,8 @@
 //! the *key steps* (the steps at which playback stops) and their captions.
 
 mod events;
+mod eviction_events;
+pub(crate) mod evictions;
 mod faults;
 pub(crate) mod history;
 mod mark;
@@ -14,6 +16,7 @@ mod roster;
 
 pub use crate::compat::renamed::nodes::*;
 pub(crate) use events::NodeEvents;
+pub(crate) use eviction_events::{end_id, format_bytes};
 pub use history::{NodeCounts, NodeHistory, ZoneSample};
 pub use mark::{Mark, NodeStateFlags};
 pub use recorder::NodeRecorder;

@@ -25,6 +25,10 @@ impl PodTracker {
         }
     }
 
+    pub(super) fn index_of(&self, uid: Name) -> Option<usize> {
+        self.indexes.get(&uid).copied()
+    }
+
     /// Samples every Pod. Returns whether any Pod has changed, or `None` once there are more than `max_pods` Pods.
     pub(super) fn sample(
         &mut self,
@@ -98,6 +102,7 @@ impl PodTracker {
 fn new_pod_history(world: &World, pod: &Object, is_new: bool) -> PodHistory {
     let (names, mut owners) = (&world.cluster().names, pod.meta.owner_references.iter());
     PodHistory {
+        key: pod.key(),
         namespace: names.text(pod.meta.namespace).to_owned(),
         name: names.text(pod.meta.name).to_owned(),
         owner: owners

@@ -1,5 +1,6 @@
 //! Samples a run into a [`NodeHistory`].
 
+use super::evictions::EvictionSample;
 use super::history::{CacheSample, Moment, NodeCounts, TimeSeries, layer};
 use super::pods::PodTracker;
 use super::{Mark, NodeEvents, NodeHistory, NodeStateFlags, Roster, ZoneSample, evicted_pod_node};
@@ -64,7 +65,7 @@ impl Recorder for NodeRecorder {
             position: step.position,
             time,
         };
-        self.events.record(step);
+        let is_eviction_step = self.events.record(step);
         // `Sleep` moves the clock forward without simulating the heartbeats in between.
         if matches!(step.action, Action::Fault(Fault::Sleep(_))) {
             self.record_skipped_renewals(step.world);
@@ -75,6 +76,11 @@ impl Recorder for NodeRecorder {
         self.dirty.leases |= !matches!(step.action, Action::Advance);
         for effect in step.effects {
             self.observe(effect);
+        }
+        // A drain sends many requests at one time, and the picture shows each.
+        if is_eviction_step {
+            self.dirty.pods = true;
+            self.sample(step.world);
         }
     }
 }
@@ -116,7 +122,10 @@ impl NodeRecorder {
                 lease_renewals: vec![Default::default(); lease_count],
                 skipped_renewals: vec![None; lease_count],
                 renew_interval: config.nodes.renew_interval,
+                pod_start: config.pod_start.unwrap_or_default(),
                 pods: Vec::new(),
+                evictions: TimeSeries::default(),
+                eviction_outcome: None,
                 cache: TimeSeries::default(),
                 mark_bits: 0,
                 moments: Vec::new(),
@@ -163,6 +172,12 @@ impl NodeRecorder {
                 Some(is_changed) => changed_layers |= layer::PODS * u8::from(is_changed),
                 None => (self.pods, self.history.pods) = (None, Vec::new()),
             }
+        }
+        if dirty.pods {
+            let (events, history) = (&self.events.evictions, &mut self.history);
+            let sample = EvictionSample::of(world, &history.roster, self.pods.as_ref(), events.memory_node);
+            history.evictions.record(self.moment.position, sample);
+            history.eviction_outcome.clone_from(&events.outcome);
         }
         self.history.moments.push(self.moment);
         if changed_layers != 0 {

@@ -20,8 +20,8 @@ const MAX_CAPTION_BYTES: usize = 230;
 /// The priority of events for a key step's caption, highest first. An event that is not listed has a higher priority
 /// than any listed event.
 #[rustfmt::skip]
-const CAPTION_ORDER: [&str; 14] = [
-    "allZonesDown", "breakerOpened", "breakerClosed", "zoneState", "tainted", "evicted", "evictionScheduled",
+const CAPTION_ORDER: [&str; 15] = [
+    "allZonesDown", "breakerOpened", "breakerClosed", "zoneState", "tainted", "evicted", "cordoned", "evictionScheduled",
     "nodeNotReady", "nodeReady", "untainted", "queued", "created", "removed", "evictionCancelled",
 ];
 
@@ -43,7 +43,7 @@ pub struct NodeReport {
 impl NodeHistory {
     /// Summarizes a run with these numbers of tainted nodes and evicted Pods.
     pub(crate) fn end_caption(&self, tainted_count: usize, evicted_count: usize, lang: Lang) -> String {
-        match tainted_count > 0 && !self.has_taint_eviction {
+        let caption = match tainted_count > 0 && !self.has_taint_eviction {
             true => tr!(lang, node_event_end_eviction_disabled).to_owned(),
             false => tr!(
                 lang,
@@ -51,6 +51,22 @@ impl NodeHistory {
                 tainted_count = tainted_count,
                 evicted_count = evicted_count
             ),
+        };
+        match self.eviction_outcome(lang) {
+            None => caption,
+            Some(outcome) if tainted_count == 0 => outcome.to_owned(),
+            Some(outcome) => tr!(lang, node_caption_pair, first = caption, second = outcome),
+        }
+    }
+
+    pub(crate) fn start_caption(&self, lang: Lang) -> String {
+        let has_budgets = self
+            .evictions
+            .at(usize::MAX)
+            .is_some_and(|sample| !sample.budgets.is_empty());
+        match has_budgets && self.shows_evictions() {
+            true => tr!(lang, eviction_start).to_owned(),
+            false => tr!(lang, node_event_start).to_owned(),
         }
     }
 }
@@ -120,7 +136,7 @@ impl NodeReport {
     pub fn caption(&self, time: Time, lang: Lang) -> String {
         let past_count = self.key_events.partition_point(|event| event.time <= time);
         let Some(last_event) = self.key_events[..past_count].last() else {
-            return tr!(lang, node_event_start).to_owned();
+            return self.history.start_caption(lang);
         };
         let step = self
             .key_steps
@@ -169,6 +185,12 @@ impl NodeReport {
                 node_wait_toleration,
                 time = format_countdown(lang, due - time)
             )
+        } else if history
+            .evictions
+            .at(position)
+            .is_some_and(|sample| !sample.draining_nodes.is_empty())
+        {
+            tr!(lang, eviction_wait).into()
         } else if cache.is_stalled {
             tr!(lang, node_wait_stale_cache).into()
         } else if not_ready_count + tainted_count > 0 {

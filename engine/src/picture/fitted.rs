@@ -1,4 +1,5 @@
 use super::{Layered, Layout, Placement, Point, Rect, Size, find_root, route};
+use kubeloupe_core::sorted::sort_by_key;
 
 /// The [`Layered`] layout within a fixed width, for small graphs. A layer that is too wide is wrapped into several
 /// rows.
@@ -33,7 +34,7 @@ impl Layout for Fitted {
             components[find_root(&mut parents, node)].push(node);
         }
         components.retain(|nodes| !nodes.is_empty());
-        components.sort_by_key(|nodes| nodes.len() == 1);
+        sort_by_key(&mut components, |nodes| nodes.len() == 1);
 
         let mut placement = Placement {
             nodes: vec![Rect::default(); sizes.len()],
@@ -132,7 +133,7 @@ impl Fitted {
         let x_scale = (self.width / bounds.width).min(1.0);
         let layer_of = |rect: &Rect| (rect.y + rect.height / 2.0).round() as i64;
         let mut nodes: Vec<&mut Rect> = nodes.iter_mut().collect();
-        nodes.sort_by_key(|rect| (layer_of(rect), rect.x as i64));
+        sort_by_key(&mut nodes, |rect| (layer_of(rect), rect.x as i64));
         let row_width =
             |row: &[&mut Rect]| row.iter().map(|rect| rect.width + COLUMN_GAP).sum::<f64>() - COLUMN_GAP;
         let mut y = 0.0;
@@ -169,7 +170,7 @@ impl Fitted {
             [nodes[owner], nodes[dependent]].map(|rect| Point::new(rect.x + rect.width / 2.0, rect.y));
         let is_between = |rect: &&Rect| from.y.min(to.y) < rect.y && rect.y < from.y.max(to.y);
         let mut nodes_between: Vec<&Rect> = nodes.iter().filter(is_between).collect();
-        nodes_between.sort_by_key(|rect| (rect.y as i64, rect.x as i64));
+        sort_by_key(&mut nodes_between, |rect| (rect.y as i64, rect.x as i64));
         let preferred_x = f64::midpoint(from.x, to.x);
         let mut bends = Vec::new();
         for row in nodes_between.chunk_by(|a, b| a.y == b.y) {

@@ -198,3 +198,40 @@ fn create_reads_the_files_that_it_is_given() {
         assert!(action_count == 0 && text.contains(expected), "{line}: {text}");
     }
 }
+
+#[test]
+fn a_blocked_drain_continues_once_its_budget_is_relaxed() {
+    let mut file: Value = include_str!("../../../www/samples/nodes/blocked-drain.json")
+        .parse()
+        .unwrap();
+    file["actions"] = json!([]);
+    let start = Shell::open(&super::read(&file, &[]), "shop");
+    let (drain, relax) = (
+        "kubectl drain node-1 --ignore-daemonsets",
+        r#"kubectl patch pdb web-budget -p '{"spec":{"minAvailable":1}}'"#,
+    );
+    for commands in [[drain, relax], [relax, drain]] {
+        let mut shell = start.clone();
+        for command in commands {
+            assert!(shell.run("kubectl get pods").output.contains("web-a"));
+            assert!(!shell.run(command).failed, "{command}");
+        }
+        assert!(
+            !shell.run("kubectl get pods").output.contains("web-a"),
+            "{commands:?}"
+        );
+    }
+    for spec in [
+        r#"{"maxUnavailable":1}"#,
+        r#"{"minAvailable":-1}"#,
+        r#"{"minAvailable":"101%"}"#,
+    ] {
+        assert!(
+            start
+                .clone()
+                .run(&format!(r#"kubectl patch pdb web-budget -p '{{"spec":{spec}}}'"#))
+                .failed,
+            "{spec}"
+        );
+    }
+}

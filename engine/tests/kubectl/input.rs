@@ -64,7 +64,10 @@ fn unsupported_commands_are_reported_and_change_nothing() {
 fn completes_the_last_word() {
     let shell = Shell::new();
     for (line, expected) in [
-        ("", "get delete patch scale label taint set rollout create"),
+        (
+            "",
+            "get delete patch scale label taint cordon uncordon drain set rollout create",
+        ),
         ("rollout ", "restart undo history"),
         ("kubectl set i", "image"),
         ("rollout undo ", "deployment"),
@@ -75,7 +78,7 @@ fn completes_the_last_word() {
         ("get ev", "event"),
         ("get events --field-selector re", "reason= reportingComponent="),
         ("ku", "kubectl"),
-        ("k -n shop d", "delete"),
+        ("k -n shop de", "delete"),
         ("kubectl -n sh", "shop"),
         ("get p", "pod persistentvolume persistentvolumeclaim"),
         ("get dep", "deployment"),

@@ -79,6 +79,58 @@ fn rollouts_and_their_events_match_real_kubectl() {
     assert_matches(Shell::with_templates(), ROLLOUT_TRANSCRIPT);
 }
 
+/// Concurrent evictions are printed in any order, so the words of a drain are compared regardless of order.
+#[test]
+fn drains_and_budgets_match_real_kubectl() {
+    const TRANSCRIPT: &str = include_str!("../../../tests/kubectl/drains.txt");
+    let file = serde_json::json!({
+        "kubeloupe": "v1", "kubernetes": TRANSCRIPT.lines().next(), "snapshot": true, "controllers": ["*"],
+        "files": ["drains.json"],
+    });
+    // The stand-in for the kubelet stopped pods at once.
+    let dump = include_str!("../../../tests/kubectl/drains.json")
+        .replace(r#"GracePeriodSeconds":30"#, r#"GracePeriodSeconds":1"#);
+    let mut shell = Shell::open(&super::read(&file, dump.as_bytes()), "shop");
+    let mut differences = Vec::new();
+    for (command, real) in recorded_commands(TRANSCRIPT) {
+        let (outcome, error_output) = (shell.run(command), real.strip_suffix("\n[exit code 1]"));
+        let [simulated, real] =
+            [&outcome.output, error_output.unwrap_or(real)].map(|text| comparable_text(command, text));
+        if outcome.failed != error_output.is_some() || !outputs_match(command, &simulated, &real) {
+            differences.push(format!(
+                "$ {command}\n{real}\n-- simulated ({:?}):\n{simulated}",
+                outcome.notes
+            ));
+        }
+    }
+    assert!(differences.is_empty(), "{}", differences.join("\n\n"));
+}
+
+fn comparable_text(command: &str, text: &str) -> String {
+    let mut words = Vec::from_iter(
+        text.split([' ', '\n', ',', ';', '[', ']'])
+            .filter(|word| !word.is_empty()),
+    );
+    if command.contains("get p") && !command.contains("get pods") {
+        // The real status of this budget is stale.
+        Vec::from_iter(text.lines().filter(|line| !line.contains("overlap "))).join("\n")
+    } else if command.contains("get pods") {
+        // Replacements have random names.
+        let count = |status: &str| words.iter().filter(|word| **word == status).count();
+        format!("{} Running, {} Pending", count("Running"), count("Pending"))
+    } else if command.contains(" drain") {
+        // A random one of the pods that share the budget `partial` is evicted.
+        words
+            .iter_mut()
+            .filter(|word| word.contains("partial-"))
+            .for_each(|word| *word = "partial-POD");
+        words.sort_unstable();
+        words.join(" ")
+    } else {
+        text.to_owned()
+    }
+}
+
 fn assert_matches(mut shell: Shell, transcript: &'static str) {
     assert_eq!(default_namespace(&shell.world), shell.namespace);
     let mut differences = Vec::new();

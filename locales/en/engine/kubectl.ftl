@@ -25,3 +25,5 @@ kubectl_input_events = The Events in the input keep only their metadata.
 kubectl_sort_field_missing = No selected object has a string or integer at { $path } among the fields that the simulation keeps. Use a dotted path such as .metadata.name.
 kubectl_no_files = This prompt has no files. Only a lesson's challenge can provide them.
 kubectl_available_files = You can use these files: { $files }.
+kubectl_drain_waits = kubectl keeps waiting. The drain continues if you remove the cause.
+kubectl_drain_retries_omitted = Further retries are not shown.

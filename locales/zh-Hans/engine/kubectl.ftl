@@ -25,3 +25,5 @@ kubectl_input_events = 输入中的事件只保留了元数据。
 kubectl_sort_field_missing = 在模拟所保留的字段中，所选对象的 { $path } 都不是字符串或整数。请使用 .metadata.name 这样以点分隔的路径。
 kubectl_no_files = 此提示符没有文件。只有课程的挑战才能提供文件。
 kubectl_available_files = 可以使用这些文件：{ $files }。
+kubectl_drain_waits = kubectl 仍在等待。消除原因后，排空会继续。
+kubectl_drain_retries_omitted = 后续的重试没有显示。

@@ -1,5 +1,6 @@
 //! A uniform grid that finds the rectangles near a place.
 
+use kubeloupe_core::sorted::sort;
 use kubeloupe_engine::picture::Rect;
 
 const RECTS_PER_CELL: f64 = 4.0;
@@ -58,7 +59,7 @@ impl SpatialIndex {
             .chain(&self.large);
         let mut found: Vec<usize> = near.copied().collect();
         found.retain(|&index| self.rects[index].is_some_and(|rect| rect.intersects(area)));
-        found.sort_unstable();
+        sort(&mut found);
         found.dedup();
         found
     }

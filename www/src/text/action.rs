@@ -8,7 +8,7 @@ use kubeloupe_core::sim::{
     Action, ActionKind, Agent, Fault, InformerId, Item, QueueName, Watcher, WorkerId, World,
 };
 use kubeloupe_formats::result::choice_subject;
-use kubeloupe_formats::text::{Lang, zone_name};
+use kubeloupe_formats::text::{Lang, describe_request, zone_name};
 
 /// Describes an action. `since_start` converts simulation time to the displayed time.
 pub fn describe_action(
@@ -107,6 +107,11 @@ pub fn describe_action(
             action_advance,
             time = format_clock(lang, since_start(*until))
         ),
+        Action::Client(request)
+            if matches!(action.kind(&world.cluster().names), ActionKind::Extended { .. }) =>
+        {
+            describe_request(&world.cluster().names, &world.cluster().kinds, request)
+        }
         Action::Client(request) => {
             format!(
                 "{} {}",

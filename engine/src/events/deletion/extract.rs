@@ -146,6 +146,13 @@ fn synced_object(step: &RecordedStep<'_>) -> Option<Identity> {
 }
 
 fn user_action_event(step: &RecordedStep<'_>) -> Option<Event> {
+    // These actions send no request, and their writes have events of their own.
+    if matches!(
+        step.action.kind(&step.world.cluster().names),
+        ActionKind::Extended { .. }
+    ) {
+        return None;
+    }
     let request = match step.action {
         Action::Client(request) => request,
         Action::Fault(fault) => {

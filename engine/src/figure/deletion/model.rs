@@ -8,6 +8,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, NODE, POD, VOLUME};
 use kubeloupe_core::object::{Facts, Name, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::World;
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::reference::ObjectRef;
 
 /// The width of a countdown or a status at a font size of 1.
@@ -197,7 +198,7 @@ impl Model {
     /// Orders the objects like `uids`. Others come last.
     pub(super) fn sort_objects_by_uids(&mut self, uids: &[Name]) {
         let rank = |uid| uids.iter().position(|&other| other == uid).unwrap_or(usize::MAX);
-        self.records.sort_by_key(|record| rank(record.object.meta.uid));
+        sort_by_key(&mut self.records, |record| rank(record.object.meta.uid));
     }
 
     pub(super) fn entity_index(&self, uid: Name) -> Option<usize> {

@@ -16,6 +16,7 @@ use crate::lens::Lens;
 use crate::nodes::NodeEvents;
 use crate::picture::{Clip, Drawing, text_width};
 use kubeloupe_core::object::Time;
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 
@@ -164,7 +165,7 @@ fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError
         "evictionCancelled",
     ];
     let mut node_recorder = NodeEvents::default();
-    finished_run.replay(|step| node_recorder.record(step))?;
+    finished_run.replay(|step| _ = node_recorder.record(step))?;
     let node_events: Vec<KeyEvent> = node_recorder
         .timeline
         .events()
@@ -179,7 +180,7 @@ fn merge_events(events: &mut Vec<KeyEvent>, new_events: Vec<KeyEvent>) {
     events
         .retain(|event| event.name != "fault" || new_events.iter().all(|new| new.position != event.position));
     events.extend(new_events);
-    events.sort_by_key(|event| (event.position, event.name == "end"));
+    sort_by_key(events, |event| (event.position, event.name == "end"));
 }
 
 impl StoryPainter {

@@ -12,6 +12,7 @@ use kubeloupe_core::hash::{
 };
 use kubeloupe_core::object::{DeploymentFacts, Facts, Name, Object, ObjectKey, PodTemplate, ReplicaSetFacts};
 use kubeloupe_core::sim::{Action, Effect, World};
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::workloads::controller_of;
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
@@ -276,7 +277,9 @@ impl HashEvents {
             controller_of(replica_set).is_some_and(|reference| reference.uid == owner.meta.uid)
         });
         let mut owned_objects: Vec<_> = owned_objects.collect();
-        owned_objects.sort_by_key(|replica_set| replica_set.meta.creation_timestamp);
+        sort_by_key(&mut owned_objects, |replica_set| {
+            replica_set.meta.creation_timestamp
+        });
         let image = |replica_set: &ReplicaSetFacts| {
             let containers = self
                 .find_template(&replica_set.spec.template)?

@@ -5,6 +5,7 @@ use super::steps::{Progress, draw_steps};
 use crate::figure::{Viewport, Width};
 use crate::picture::Drawing;
 use kubeloupe_core::hash::{Template, Value};
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
@@ -49,7 +50,7 @@ impl HashPipeline {
         let is_changed = |field: &(&str, String)| old.as_ref().is_some_and(|old| !old.contains(field));
         let mut fields = scalars("", template.value());
         let field_count = fields.len();
-        fields.sort_by_key(|field| (!is_changed(field), field.0 != "image"));
+        sort_by_key(&mut fields, |field| (!is_changed(field), field.0 != "image"));
         fields.truncate(MAX_FIELDS);
         let highlight = fields
             .iter()

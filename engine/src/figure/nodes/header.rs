@@ -6,6 +6,7 @@ use crate::nodes::NodeHistory;
 use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Stroke};
 use crate::text::format_time;
 use kubeloupe_core::object::Time;
+use kubeloupe_formats::text::Lang;
 
 const ROW_HEIGHT: f64 = 26.0;
 /// In a picture narrower than this, the circuit breaker has its own row and the API server is omitted.
@@ -24,26 +25,13 @@ pub(super) fn height(history: &NodeHistory, is_interactive: bool, width: f64) ->
 pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     let (layout, lang, history) = (scene.layout, scene.lang, scene.history);
     if !layout.is_interactive {
-        // Show whole seconds, so that the number can be animated while time elapses.
-        let seconds = scene.frame.moment.time.0 / Time::from_secs(1).0;
-        let time = match seconds {
-            ..60 => format_time(lang, Time::from_secs(seconds)),
-            _ => tr!(
-                lang,
-                node_clock,
-                minutes = (seconds / 60).to_string(),
-                seconds = (seconds % 60).to_string()
-            ),
-        };
-        drawing
-            .group("clock", layout.width - layout.margin - 2.0, 17.0)
-            .describe("", tr!(lang, figure_time, time = time))
-            .text(
-                Line::new(&time, 0.0, 0.0, Ink::Text)
-                    .size(layout.font_size + 1.0)
-                    .bold()
-                    .right(),
-            );
+        draw_clock(
+            drawing,
+            layout.width - layout.margin - 2.0,
+            layout.font_size,
+            scene.frame.moment.time,
+            lang,
+        );
     }
     if !history.has_stale_cache() {
         return;
@@ -101,4 +89,27 @@ fn draw_arrow(pen: &mut impl Pen, x: f64, is_broken: bool) {
         ];
         pen.path(cross.as_flattened(), None, Some(Stroke::new(Ink::Deleted, 2.5)));
     }
+}
+
+pub(super) fn draw_clock(drawing: &mut Drawing, right: f64, font_size: f64, time: Time, lang: Lang) {
+    // Show whole seconds, so that the number can be animated while time elapses.
+    let seconds = time.0 / Time::from_secs(1).0;
+    let time = match seconds {
+        ..60 => format_time(lang, Time::from_secs(seconds)),
+        _ => tr!(
+            lang,
+            node_clock,
+            minutes = (seconds / 60).to_string(),
+            seconds = (seconds % 60).to_string()
+        ),
+    };
+    drawing
+        .group("clock", right, 17.0)
+        .describe("", tr!(lang, figure_time, time = time))
+        .text(
+            Line::new(&time, 0.0, 0.0, Ink::Text)
+                .size(font_size + 1.0)
+                .bold()
+                .right(),
+        );
 }

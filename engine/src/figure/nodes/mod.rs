@@ -1,6 +1,7 @@
 //! The picture of the nodes view: every zone with its nodes, their Leases and Pods, its taint queue and its rate
 //! limiter.
 
+mod evictions;
 mod header;
 mod layout;
 mod legend;
@@ -19,6 +20,7 @@ use crate::nodes::history::Moment;
 use crate::nodes::{NodeEvents, NodeHistory, NodeRecorder, Roster};
 use crate::picture::{Clip, Drawing};
 use crate::recorder::Recorder;
+use evictions::EvictionPicture;
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use layout::Layout;
@@ -28,6 +30,8 @@ use scene::{Frame, Scene};
 pub struct ZonePicture<'a> {
     history: &'a NodeHistory,
     layout: Layout,
+    /// Replaces the zones in a small cluster with budgets, a drain or memory pressure.
+    evictions: Option<EvictionPicture<'a>>,
     lang: Lang,
 }
 
@@ -73,6 +77,9 @@ impl<'a> ZonePicture<'a> {
         ZonePicture {
             history,
             layout,
+            evictions: history
+                .shows_evictions()
+                .then(|| EvictionPicture::new(history, viewport, lang)),
             lang,
         }
     }
@@ -97,7 +104,11 @@ impl<'a> ZonePicture<'a> {
             history,
             ref layout,
             lang,
+            ..
         } = self;
+        if let Some(picture) = &self.evictions {
+            return picture.draw(frame.moment);
+        }
         let mut drawing = Drawing::new(layout.width, layout.height);
         let scene = Scene {
             history,
@@ -149,9 +160,14 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
     })?;
     recorder.sample(finished_run.run.world());
     let timeline = &recorder.events.timeline;
-    let (tainted_count, evicted_count) = (timeline.count("tainted"), timeline.count("evicted"));
+    let evicted_count = recorder
+        .history
+        .last_zone_samples()
+        .map(|zone| zone.evicted_count)
+        .sum();
+    let tainted_count = timeline.count("tainted");
     finished_run.replace_events(
-        |lang| tr!(lang, node_event_start).into(),
+        |lang| recorder.history.start_caption(lang),
         timeline.events(),
         |lang| recorder.history.end_caption(tainted_count, evicted_count, lang),
     );

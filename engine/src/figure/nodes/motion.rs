@@ -36,6 +36,9 @@ pub(super) fn animate(
     [from, to]: [Moment; 2],
     position: &dyn Fn(Moment) -> usize,
 ) {
+    if let Some(evictions) = &picture.evictions {
+        return evictions.animate(clip, [from, to], position);
+    }
     let mut plan = Plan {
         history: picture.history,
         keyframes: Vec::new(),

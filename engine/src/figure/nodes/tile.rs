@@ -102,8 +102,11 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
     let ((size, baseline), label) = (layout.title, &layout.labels[node]);
     let mut title = Line::new(label, left, baseline, Ink::Text).size(size);
     title.bold = layout.detail != Detail::Small;
+    let is_cordoned = flags.has(NodeStateFlags::CORDONED) && flags.mark() == Mark::Ready;
     let state = match layout.detail {
+        Detail::Small if is_cordoned => "⊘",
         Detail::Small => flags.mark().symbol(),
+        _ if is_cordoned => tr!(scene.lang, eviction_node_cordoned),
         _ if flags.has(NodeStateFlags::TAINTED) => "NoExecute",
         _ => flags.status_mark().label(scene.lang),
     };

@@ -2,6 +2,7 @@
 
 use crate::cluster::{Catalog, ObjectId};
 use kubeloupe_core::object::Name;
+use kubeloupe_core::sorted::sort;
 use kubeloupe_engine::figure::DeletionPicture;
 
 /// A cluster with more objects opens on the objects that are related to the deletion or the selection.
@@ -69,7 +70,7 @@ impl Focus {
                 roots.extend(catalog.objects().filter(|id| !is_namespace(id)));
             }
         }
-        roots.sort_unstable();
+        sort(&mut roots);
         roots.dedup();
         roots
     }

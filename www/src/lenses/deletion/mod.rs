@@ -14,4 +14,5 @@ mod palette;
 mod presenter;
 pub mod state;
 
+pub use drawers::DrainForecast;
 pub use lens::DeletionLens;

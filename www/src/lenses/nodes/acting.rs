@@ -1,6 +1,7 @@
 //! The parts of the picture that a caption describes.
 
 use kubeloupe_core::object::Time;
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_engine::nodes::NodeReport;
 use kubeloupe_formats::text::Lang;
 
@@ -15,7 +16,7 @@ pub fn acting_groups(report: &NodeReport, time: Time, caption: &str, lang: Lang)
             .rev()
             .filter_map(|event| Some((caption.find(event.caption(lang))?, event))),
     );
-    quoted.sort_by_key(|&(offset, _)| offset);
+    sort_by_key(&mut quoted, |&(offset, _)| offset);
     quoted.dedup_by_key(|&mut (offset, _)| offset);
     let mut groups = Vec::new();
     for (_, event) in quoted {

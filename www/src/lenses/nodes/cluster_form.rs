@@ -1,7 +1,6 @@
 use super::StateProps;
 use super::fault_form::number;
 use super::state::{Preset, check_topology};
-use crate::state::LensSource;
 use crate::ui::use_lang;
 use kubeloupe_formats::scenario::Topology;
 use web_sys::HtmlInputElement;
@@ -16,7 +15,10 @@ pub fn ClusterForm(StateProps { state }: &StateProps) -> Html {
         use_state_eq(|| None),
     );
     let (preset, inputs, set_problem) = (
-        state.preset().unwrap_or(Preset::DEFAULT),
+        state
+            .preset()
+            .filter(|preset| preset.is_generated())
+            .unwrap_or(Preset::DEFAULT),
         fields.clone(),
         problem.setter(),
     );
@@ -83,7 +85,7 @@ pub fn ClusterForm(StateProps { state }: &StateProps) -> Html {
                 }
                 <button type="submit" class="ghost">{tr!(lang, nodes_generate)}</button>
             </form>
-            if !matches!(state.source, LensSource::Scenario(_)) {
+            if state.script().is_none() {
                 <label class="check"><input type="checkbox" checked={replaces} onchange={state.callback(move |state, _| state.set_replaces(!replaces))} />{tr!(lang, nodes_replaces)}</label>
             }
         </>

@@ -1,5 +1,6 @@
 use super::state::{FaultKind, FaultTarget};
 use super::{StateProps, text};
+use crate::state::LensSource;
 use crate::ui::{Menu, MenuItem, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::ZoneControl;
@@ -17,6 +18,7 @@ pub struct Props {
     /// A node, or the name of a zone.
     pub control: ZoneControl,
     pub anchor: Rect,
+    pub on_drain: Callback<usize>,
     pub on_close: Callback<()>,
 }
 
@@ -53,6 +55,10 @@ pub fn FaultMenu(props: &Props) -> Html {
             <p class="menu-heading">{tr!(lang, nodes_menu_heading, name = name, time = format_time(lang, time))}</p>
             {item(FaultKind::Down, tr!(lang, nodes_menu_fail).into())}
             {item(FaultKind::Recovers, tr!(lang, nodes_menu_recover).into())}
+            if let FaultTarget::Node(node) = target {
+                <hr />
+                {drain_items(lang, props, history, node)}
+            }
             <hr />
             {for others.map(|kind| item(kind, text::fault_kind(lang, kind)))}
             if let FaultTarget::Node(node) = target {
@@ -62,6 +68,29 @@ pub fn FaultMenu(props: &Props) -> Html {
                 }
             }
         </Menu>
+    }
+}
+
+fn drain_items(lang: Lang, props: &Props, history: &NodeHistory, node: usize) -> Html {
+    let state = &props.nodes.state;
+    let drain_label = match history.is_draining(node, state.cursor()) {
+        _ if state.source == LensSource::Cluster => tr!(lang, drain_forecast),
+        true => tr!(lang, nodes_menu_stop_drain),
+        false => tr!(lang, nodes_menu_drain),
+    };
+    let (verb, cordon_label) = match history
+        .node_at(node, state.cursor())
+        .has(NodeStateFlags::CORDONED)
+    {
+        true => ("uncordon", tr!(lang, nodes_menu_uncordon)),
+        false => ("cordon", tr!(lang, nodes_menu_cordon)),
+    };
+    let action = serde_json::json!({ verb: { "node": history.roster.nodes[node].name } });
+    html! {
+        <>
+            <MenuItem label={drain_label} on_select={props.on_drain.reform(move |()| node)} />
+            <MenuItem label={cordon_label} on_select={state.callback(move |state, ()| state.add_requests(vec![action.clone()]))} />
+        </>
     }
 }
 

@@ -7,6 +7,7 @@ use super::state::{NodesState, Options, Preset, load, scenario_file, simulate};
 use super::toolbar::{DrawerKind, Toolbar};
 use crate::components::{MissingInput, use_source_name};
 use crate::hooks::use_main_tag;
+use crate::lenses::deletion::DrainForecast;
 use crate::lenses::{LensProps, use_lens_state};
 use crate::state::{Lens, LensSource, LensState};
 use crate::store::{use_cluster, use_store, use_stores};
@@ -29,13 +30,28 @@ pub fn NodesLens(&LensProps { hidden }: &LensProps) -> Html {
     let setter = drawer.setter();
     let on_open = Callback::from(move |kind| setter.set(kind));
     let on_close = on_open.reform(|()| None);
+    // Each node that is chosen while the forecast is open is drained after the earlier ones.
+    let drained_nodes = use_store(Vec::<String>::new);
+    let (store, open) = (drained_nodes.clone(), on_open.clone());
+    let on_forecast = move |node: String| {
+        store.update(|nodes| nodes.extend((!nodes.contains(&node)).then_some(node)));
+        open.emit(Some(DrawerKind::Drain));
+    };
+    let store = drained_nodes.clone();
+    use_effect_with(
+        (*drawer == Some(DrawerKind::Drain), state.generation),
+        move |&(is_open, _)| move || store.update(|nodes| nodes.retain(|_| !is_open)),
+    );
     let faults = state.loaded.as_ref().map_or(0, |loaded| loaded.scripted.len()) + state.faults().len();
     html! {
         <@{main} data-main="" class="workspace nodes-lens" {hidden} lang={lang.tag()} data-until={state.until().0.to_string()} data-faults={faults.to_string()}>
             <h2 class="unseen">{Lens::Nodes.label(lang)}</h2>
             <Toolbar nodes={props.clone()} open={*drawer} {on_open} />
             <MissingInput source={state.cluster.clone().filter(|_| state.source == LensSource::Cluster)} />
-            <Picture nodes={props.clone()}>
+            <Picture nodes={props.clone()} {on_forecast}>
+                if *drawer == Some(DrawerKind::Drain) && !drained_nodes.is_empty() {
+                    <Drawer title={tr!(lang, drain_forecast)} on_close={on_close.clone()}><DrainForecast nodes={(*drained_nodes).clone()} /></Drawer>
+                }
                 if *drawer == Some(DrawerKind::Settings) {
                     <Drawer title={tr!(lang, nodes_settings)} on_close={on_close.clone()}><SettingsForm ..props.clone() /></Drawer>
                 }

@@ -5,7 +5,7 @@ use super::prompt::NodesPrompt;
 use super::state::{FaultKind, FaultTarget, NodesState, Report};
 use super::text;
 use crate::lenses::Dock;
-use crate::state::Lens;
+use crate::state::{Lens, LensSource};
 use crate::ui::{Activation, Stage, Timeline, use_lang, use_playhead};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::{Viewport, ZoneControl, ZonePicture};
@@ -17,6 +17,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub nodes: StateProps,
+    /// Opens the forecast of draining a node of the open cluster.
+    pub on_forecast: Callback<String>,
     /// The open drawer.
     pub children: Html,
 }
@@ -50,9 +52,24 @@ pub fn Picture(props: &Props) -> Html {
     // A menu belongs to the cluster in which it was opened.
     let menu = use_state_eq(|| None::<(u32, ZoneControl, Rect)>);
     let (generation, open) = (state.generation, menu.filter(|menu| menu.0 == state.generation));
+    // This lens reads too little of the open cluster to tell what a drain does to it.
+    let (store, on_forecast) = (state.clone(), props.on_forecast.clone());
+    let on_drain = Callback::from(move |node: usize| {
+        match store
+            .loaded
+            .as_ref()
+            .filter(|_| store.source == LensSource::Cluster)
+        {
+            Some(loaded) => on_forecast.emit(loaded.roster.nodes[node].name.clone()),
+            None => store.update(|state| state.toggle_drain(node)),
+        }
+    });
     let on_activate = {
-        let (menu, store) = (menu.setter(), state.clone());
+        let (menu, store, on_drain) = (menu.setter(), state.clone(), on_drain.clone());
         move |Activation { control, anchor }| {
+            if let Some(node) = control.strip_prefix("drain:").and_then(|node| node.parse().ok()) {
+                on_drain.emit(node);
+            }
             let inject = |kind, zone| {
                 store.update(|state| state.inject(kind, FaultTarget::Zone(zone)));
                 None
@@ -102,7 +119,7 @@ pub fn Picture(props: &Props) -> Html {
                 <p class="nodes-placeholder" role="status">{state.error.as_deref().unwrap_or(tr!(lang, nodes_loading))}</p>
             }
             if let Some((_, control, anchor)) = open {
-                <FaultMenu key={control.id()} nodes={props.nodes.clone()} {control} {anchor} {on_close} />
+                <FaultMenu key={control.id()} nodes={props.nodes.clone()} {control} {anchor} {on_drain} {on_close} />
             }
             {props.children.clone()}
         </Stage>
@@ -111,7 +128,7 @@ pub fn Picture(props: &Props) -> Html {
             caption={html! { {caption} }} describe_wait={move |time| Some(report.as_ref()?.wait_caption(time, lang))}
         >
             if state.loaded.as_ref().is_some_and(|loaded| loaded.is_small()) {
-                <NodesPrompt key={state.generation} ..props.nodes.clone() />
+                <NodesPrompt key={state.generation} nodes={props.nodes.clone()} on_forecast={&props.on_forecast} />
             }
         </Dock>
         </>

@@ -1,5 +1,6 @@
 use super::StateProps;
 use super::state::RunRequest;
+use crate::state::LensSource;
 use crate::ui::{Prompt, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
@@ -7,10 +8,17 @@ use kubeloupe_engine::kubectl::{self, Context};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub nodes: StateProps,
+    /// Opens the forecast of draining a node of the open cluster.
+    pub on_forecast: Callback<String>,
+}
+
 /// The simulated kubectl. Runs keep no worlds, so a command simulates up to the shown time again.
 #[component]
-pub fn NodesPrompt(StateProps { state }: &StateProps) -> Html {
-    let lang = use_lang();
+pub fn NodesPrompt(props: &Props) -> Html {
+    let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let (request, time) = (state.request(state.options.side), state.cursor());
     // Completion uses the world of the last command, or the initial one.
     let world = use_mut_ref(|| {
@@ -36,10 +44,22 @@ pub fn NodesPrompt(StateProps { state }: &StateProps) -> Html {
         }
     };
     let run = {
-        let (namespace, store) = (namespace.clone(), state.clone());
+        let (namespace, store, on_forecast) = (namespace.clone(), state.clone(), props.on_forecast.clone());
         move |command: String| {
             let current = request.world_at(time, lang)?;
-            let outcome = kubectl::run(context(&current, &request, &namespace, lang), &command);
+            let mut outcome = kubectl::run(context(&current, &request, &namespace, lang), &command);
+            // This lens has not read the open cluster's budgets.
+            if store.source == LensSource::Cluster
+                && outcome.actions.iter().any(|action| action["drain"].is_object())
+            {
+                for action in std::mem::take(&mut outcome.actions) {
+                    action["drain"]["node"]
+                        .as_str()
+                        .inspect(|node| on_forecast.emit((*node).to_owned()));
+                }
+                (outcome.output, outcome.failed) = (String::new(), false);
+                outcome.notes = vec![tr!(lang, nodes_drain_is_forecast).to_owned()];
+            }
             world.replace(Some(current));
             store.update(|state| state.add_requests(outcome.actions.clone()));
             Some(outcome)

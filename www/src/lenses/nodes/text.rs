@@ -111,6 +111,9 @@ pub fn outcome(lang: Lang, history: &NodeHistory) -> String {
         _ if zones.len() > MAX_NAMED_ZONES => tr!(lang, nodes_zone_count, count = zones.len()),
         _ => tr!(lang, nodes_two_zones, first = zones[0], second = zones[1]),
     };
+    if let Some(outcome) = history.eviction_outcome(lang).filter(|_| count == 0) {
+        return outcome.to_owned();
+    }
     let outcome = match (evicted.is_empty(), spared.is_empty()) {
         (true, _) => tr!(lang, nodes_outcome_none, count = history.peak_not_ready),
         (false, true) => tr!(lang, nodes_outcome_evicted, count = count, zones = list(&evicted)),

@@ -10,6 +10,8 @@ use yew::prelude::*;
 pub enum DrawerKind {
     Settings,
     Charts,
+    /// The forecast of a drain in the open cluster.
+    Drain,
 }
 
 #[derive(Properties, PartialEq)]

@@ -4,6 +4,7 @@
 mod advanced;
 mod buttons;
 mod details;
+mod drain;
 mod findings;
 mod forecast;
 mod metrics;
@@ -22,6 +23,7 @@ pub use crate::cluster::outcome_note;
 pub use buttons::DrawerButtons;
 #[cfg(test)]
 pub use details::short_reason;
+pub use drain::DrainForecast;
 pub use notices::Notices;
 pub use open_drawer::Drawers;
 pub use outcome::Outcome;

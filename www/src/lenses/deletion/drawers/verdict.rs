@@ -14,7 +14,8 @@ use yew::prelude::*;
 /// none.
 pub fn verdict_of(outcomes: &Outcomes, source: &Source, lang: Lang) -> Option<(HarmVerdict, String)> {
     let impact = &outcomes.impact;
-    let has_verdict = impact.is_assessed && !impact.forecast.question.delete.is_empty();
+    let has_verdict =
+        impact.is_assessed && !(impact.forecast.question.delete.is_empty() && impact.drains.is_empty());
     has_verdict.then(|| match explain_verdict(impact, lang) {
         (HarmVerdict::NoHarmFound, _) if source.notes.iter().any(Note::is_missing_input) => {
             (HarmVerdict::CannotTell, tr!(lang, notes_incomplete).to_owned())

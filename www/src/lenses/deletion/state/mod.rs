@@ -29,7 +29,7 @@ use std::rc::Rc;
 use workspace::WorkspaceStore;
 
 /// The number of simulation steps between two checks for the end of a time slice.
-const BATCH_STEPS: u32 = 64;
+pub(super) const BATCH_STEPS: u32 = 64;
 
 /// A handle to the lens's stores and to the shared ones. It stays equal when their contents change.
 #[derive(Clone)]

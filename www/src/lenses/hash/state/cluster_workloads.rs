@@ -2,6 +2,7 @@ use crate::cluster::{ObjectId, Source};
 use crate::text::kind_and_name;
 use kubeloupe_core::Map;
 use kubeloupe_core::hash::HASH_LABEL;
+use kubeloupe_core::sorted::sort;
 use kubeloupe_formats::template::TemplateObject;
 use std::rc::Rc;
 
@@ -93,7 +94,7 @@ impl ClusterWorkloads {
     /// The names of the workloads that are in no file, because the user drew them.
     pub fn without_template(&self) -> Vec<String> {
         let mut ids: Vec<ObjectId> = self.by_name.values().copied().collect();
-        ids.sort_unstable();
+        sort(&mut ids);
         let catalog = &self.source.catalog;
         let display_name = |id: &ObjectId| kind_and_name(catalog.names(), &catalog.get(*id).identity);
         ids.iter().map(display_name).collect()

@@ -9,7 +9,7 @@ use crate::cluster::Source;
 use crate::state::{LensSource, LensState};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Topology;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::rc::Rc;
 
 /// A run continues for at least this long after the user acts, which is enough for a default toleration to expire.
@@ -36,7 +36,7 @@ impl NodesState {
     }
 
     pub fn generate(&mut self, topology: Topology) {
-        if self.preset().is_none() {
+        if !self.preset().is_some_and(Preset::is_generated) {
             self.open_preset(Preset::DEFAULT);
         }
         self.change_source(|state| state.options.generate = Some(topology));
@@ -82,6 +82,21 @@ impl NodesState {
             let at = self.extend_run().0;
             self.options.requests.push(TimedRequest { at, action });
         }
+    }
+
+    /// Starts a drain at the shown time, or stops the one that is running.
+    pub fn toggle_drain(&mut self, node: usize) {
+        let Some(history) = self.report(self.options.side).map(|report| &report.history) else {
+            return;
+        };
+        let name = &history.roster.nodes[node].name;
+        let action = match history.is_draining(node, self.cursor()) {
+            true => json!({ "stopDrain": { "node": name } }),
+            false => {
+                json!({ "drain": { "node": name, "ignoreDaemonSets": true, "deleteEmptyDirData": true, "force": true } })
+            }
+        };
+        self.add_requests(vec![action]);
     }
 
     pub fn remove_request(&mut self, index: usize) {

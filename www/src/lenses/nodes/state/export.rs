@@ -1,7 +1,7 @@
 //! Writes the state of the lens as a scenario file.
 
 use super::{NodesState, Options};
-use crate::state::{LensSource, ScenarioSource};
+use crate::state::ScenarioSource;
 use kubeloupe_core::object::{Time, merge_fields};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limit;
@@ -22,7 +22,7 @@ pub(super) fn base_document(state: &NodesState) -> Value {
         }
         document["generate"]["replicaSets"] = state.replaces_pods().into();
     }
-    if let LensSource::Scenario(script) = &state.source {
+    if let Some(script) = state.script() {
         let source = Source {
             name: &script.name,
             bytes: script.text.as_bytes(),
@@ -41,10 +41,9 @@ pub(super) fn base_document(state: &NodesState) -> Value {
 
 /// The run that is shown. An unchanged file keeps its `expect`.
 pub fn scenario_file(state: &NodesState) -> String {
-    let original = match &state.source {
-        LensSource::Scenario(script) => Some(script.clone()),
-        _ => state.preset().map(|preset| super::load::script(preset.file())),
-    };
+    let original = state
+        .script()
+        .or(state.preset().map(|preset| super::load::script(preset.file())));
     if let Some(script) = original.filter(|_| state.options == Options::default()) {
         return ScenarioSource {
             minor: Some(state.minor),

@@ -20,17 +20,17 @@ pub async fn load(
     lang: Lang,
     job: &mut impl Checkpoint,
 ) -> Result<LoadedScenario, String> {
-    match &state.source {
-        LensSource::Preset(_) => from_preset(state, lang, job).await,
-        LensSource::Cluster => from_cluster(state, lang, job).await,
-        LensSource::Scenario(script) => LoadedScenario::new(
+    match state.script() {
+        Some(script) => LoadedScenario::new(
             lang,
             ScenarioSource {
                 minor: Some(state.minor),
-                ..script.clone()
+                ..script
             }
             .read(lang)?,
         ),
+        None if state.source == LensSource::Cluster => from_cluster(state, lang, job).await,
+        None => from_preset(state, lang, job).await,
     }
 }
 

@@ -50,7 +50,7 @@ impl TimedRequest {
             [
                 Some(verb.as_str()),
                 target["kind"].as_str(),
-                target["name"].as_str(),
+                target["name"].as_str().or(target["node"].as_str()),
             ]
         });
         words.flatten().collect::<Vec<_>>().join(" ")

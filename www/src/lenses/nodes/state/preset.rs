@@ -21,7 +21,7 @@ macro_rules! preset {
 
 impl Preset {
     pub const DEFAULT: Preset = Preset::ALL[0];
-    pub const ALL: [Preset; 8] = [
+    pub const ALL: [Preset; 11] = [
         preset!("three-zones", nodes_preset_three_zones),
         preset!("one-node", nodes_preset_one_node),
         preset!("half-zone", nodes_preset_half_zone),
@@ -30,6 +30,9 @@ impl Preset {
         preset!("all-zones", nodes_preset_all_zones),
         preset!("stale-breaker", nodes_preset_stale_breaker),
         preset!("stale-no-breaker", nodes_preset_stale_no_breaker),
+        preset!("drain", nodes_preset_drain),
+        preset!("blocked-drain", nodes_preset_blocked_drain),
+        preset!("memory-pressure", nodes_preset_memory_pressure),
     ];
 
     pub fn find(slug: &str) -> Option<Self> {
@@ -49,6 +52,11 @@ impl Preset {
         };
         options.changes[1].breaker = breaker.map(|enabled| !enabled);
         options
+    }
+
+    /// Whether its cluster is generated, and so can be resized. Otherwise it is played like a user's file.
+    pub fn is_generated(self) -> bool {
+        self.file().contains("\"generate\"")
     }
 
     pub fn topology(self) -> Topology {

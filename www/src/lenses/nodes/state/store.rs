@@ -2,7 +2,7 @@
 
 use super::{FaultPlan, LoadedScenario, Options, Preset, Report, RunRequest, Settings};
 use crate::cluster::Source;
-use crate::state::{LensSource, LensState};
+use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Until;
 use std::rc::Rc;
@@ -73,6 +73,16 @@ impl NodesState {
         match &self.source {
             LensSource::Preset(slug) => Preset::find(slug),
             _ => None,
+        }
+    }
+
+    /// The scenario file, unless the cluster is generated or is the open one.
+    pub fn script(&self) -> Option<ScenarioSource> {
+        match &self.source {
+            LensSource::Scenario(script) => Some(script.clone()),
+            _ => Some(super::load::script(
+                self.preset().filter(|preset| !preset.is_generated())?.file(),
+            )),
         }
     }
 

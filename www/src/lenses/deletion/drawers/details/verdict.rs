@@ -5,6 +5,7 @@ use crate::components::{FateMark, RuleLink};
 use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
 use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::object::DiscoveryFailure;
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::text::{Lang, assumption};
 use yew::prelude::*;
 
@@ -121,7 +122,7 @@ fn explanation(
     // The steps lead from the object up to its owners. At equal times, the owner's step comes first.
     let chunks = verdict.why.chunk_by(|step, next| step.of == next.of);
     let mut steps: Vec<_> = chunks.rev().flatten().collect();
-    steps.sort_by_key(|step| step.at);
+    sort_by_key(&mut steps, |step| step.at);
     let step = |index: usize| {
         let step = steps[index];
         html! {

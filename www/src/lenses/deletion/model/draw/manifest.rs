@@ -4,6 +4,7 @@ use super::Document;
 use super::required_fields::required_fields;
 use super::yaml::emit;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope};
+use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::wire::metadata;
@@ -78,7 +79,7 @@ fn owners_first(document: &Document) -> Vec<&Arc<Object>> {
         _ => 2,
     };
     let mut roots: Vec<usize> = (0..document.objects.len()).collect();
-    roots.sort_by_key(|&index| rank(&document.objects[index]));
+    sort_by_key(&mut roots, |&index| rank(&document.objects[index]));
     for root in roots {
         // A depth-first search. An object is emitted after all of its owners.
         let mut waiting = vec![(root, 0)];

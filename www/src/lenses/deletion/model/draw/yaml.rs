@@ -1,5 +1,6 @@
 //! Writes JSON values as block YAML.
 
+use kubeloupe_core::sorted::sort_by_key;
 use serde_json::{Value, json};
 use std::fmt::Write;
 
@@ -46,7 +47,9 @@ fn after(value: &Value, indent: usize, text: &mut String) {
 fn in_order(fields: &serde_json::Map<String, Value>) -> Vec<(&String, &Value)> {
     const FIRST: [&str; 5] = ["apiVersion", "kind", "metadata", "name", "namespace"];
     let mut ordered: Vec<(&String, &Value)> = fields.iter().collect();
-    ordered.sort_by_key(|(key, _)| FIRST.iter().position(|first| first == key).unwrap_or(FIRST.len()));
+    sort_by_key(&mut ordered, |(key, _)| {
+        FIRST.iter().position(|first| first == key).unwrap_or(FIRST.len())
+    });
     ordered
 }
 

@@ -50,7 +50,7 @@ fn assert_matches_run(state: &NodesState, text: &str) {
         let changes = result
             .zones
             .iter()
-            .filter(|change| change.zone.ends_with(zone.name(Lang::En)));
+            .filter(|change| history.roster.zones.len() == 1 || change.zone.ends_with(zone.name(Lang::En)));
         let expected: Vec<Option<&str>> = changes.map(|change| change.state).collect();
         let mut states: Vec<_> = history
             .zone_samples(index)
@@ -90,6 +90,9 @@ fn presets_match_the_command_line_and_show_their_subject() {
         "all-zones [60, 41, 0] Outcome: up to 60 nodes not ready, no Pods evicted",
         "stale-breaker [0, 0, 0] Outcome: all nodes stay ready",
         "stale-no-breaker [44, 14, 0] Outcome: up to 44 nodes not ready, no Pods evicted",
+        "drain [0, 0, 0] The drain of node-1 ends. The node stays cordoned.",
+        "blocked-drain [0, 0, 0] The drain of node-1 does not end, because web-budget allows no disruption.",
+        "memory-pressure [0, 0, 0] The kubelet evicts 1 Pod for lack of memory.",
     ];
     assert_eq!(outcomes, expected);
 }

@@ -1,0 +1,93 @@
+### Cordons, drains and memory pressure in the nodes view.
+
+eviction_cordoned = { $cordons ->
+    [yes] { $name } is cordoned, so no new Pod is scheduled on it.
+   *[no] { $name } is uncordoned, and takes new Pods again.
+    }
+eviction_accepted = { $reason ->
+    [within-budget] { $budget } allows a disruption, so { $name } is evicted.
+    [unhealthy] { $name } is evicted. It is not ready, so it uses none of { $budget }'s disruptions.
+    [not-running] { $name } is not running, so it is evicted whatever its budget says.
+    [deleted] kubectl deletes { $name } without consulting a budget.
+   *[no-budget] No budget selects { $name }, so it is evicted.
+    }
+eviction_refused = { $has_unready ->
+    [yes] { $budget } refuses the eviction of { $name }: it needs { $desired } ready and has { $healthy }, because { $unready } is not ready.
+   *[no] { $budget } refuses the eviction of { $name }: it needs { $desired } ready and has { $healthy }.
+    }
+eviction_pod_ready = Pod { $name } is ready, and counts towards any budget that selects it.
+eviction_budget_violated = { $budget } needs { $desired } ready and has only { $healthy }. A budget restrains only the Eviction API.
+eviction_drain_end = { $end ->
+    [drained] The drain of { $node } ends. The node stays cordoned.
+    [refused] kubectl refuses to drain { $node }.
+    [failed] The drain of { $node } fails.
+    [timedOut] The drain of { $node } times out. The node stays cordoned.
+    [stopped] The drain of { $node } is stopped. The node stays cordoned.
+    [blocked] The drain of { $node } does not end, because { $budget } allows no disruption.
+   *[waits] The drain of { $node } does not end, because a Pod is not removed.
+    }
+eviction_memory_use = { $restarts ->
+    [yes] { $name } exceeds its memory limit at { $quantity }. Its container is killed and restarts in the same Pod.
+   *[no] { $name } now uses { $quantity } of memory.
+    }
+eviction_for_memory = The node is short of memory, so its kubelet evicts { $name } without consulting a budget. The Pod remains as Failed.
+eviction_outcome_memory = { $count ->
+    [one] The kubelet evicts 1 Pod for lack of memory.
+   *[other] The kubelet evicts { $count } Pods for lack of memory.
+    }
+eviction_wait = kubectl repeats each refused eviction every 5 seconds, and waits for evicted Pods to be removed.
+eviction_start = A PodDisruptionBudget says how many of its Pods must stay ready. An eviction needs one to spare.
+
+## Picture
+
+eviction_node_cordoned = Cordoned
+eviction_node_pressure = Low memory
+eviction_no_node = No node
+eviction_drain = Drain
+eviction_stop = Stop
+eviction_pod_starting = Starting
+eviction_pod_starts_in = Starting, { $time }
+eviction_pod_restarts = { $count ->
+    [one] 1 restart
+   *[other] { $count } restarts
+    }
+eviction_budgets = { $hidden ->
+    [0] Disruption budgets
+   *[other] Disruption budgets ({ $hidden } not shown)
+    }
+eviction_budget_counts = { $healthy } ready, { $desired } needed
+eviction_budget_opens = { $counts }; waits for { $pod }
+eviction_budget_allowed = { $count } allowed
+eviction_idle = { $interactive ->
+    [yes] No drain has started. Select a node to drain it.
+   *[no] No drain has started.
+    }
+eviction_request_cordon = Cordon { $node }
+eviction_request_evict = Evict { $pod }
+eviction_check_pod = { $ready ->
+    [yes] { $pod } is ready
+   *[no] { $pod } is not ready
+    }
+eviction_check_budget = { $budget } selects it
+eviction_check_not_running = It is not running
+eviction_check_no_budget = No budget selects it
+eviction_check_unhealthy = Unready Pods may go
+eviction_check_bypassed = No budget is consulted
+eviction_check_several = Several budgets select it
+eviction_check_namespace = The namespace is Terminating
+eviction_retries = kubectl tries again every 5 s
+eviction_refusals = { $count ->
+    [one] Refused once so far
+   *[other] Refused { $count } times so far
+    }
+eviction_drain_state = { $end ->
+    [drained] The node is drained.
+    [refused] kubectl needs another flag to evict these Pods.
+    [failed] kubectl exits with an error.
+    [timedOut] kubectl gives up after its timeout.
+    [stopped] The drain was stopped.
+   *[running] kubectl waits until the evicted Pods are gone.
+    }
+eviction_memory_title = { $node } uses { $used } of { $allocatable }
+eviction_memory_pod = uses { $used }, requests { $requested }
+eviction_memory_rule = When memory runs out, the kubelet evicts from the top. It ignores budgets.

@@ -1,0 +1,84 @@
+### Cordons, drains and memory pressure in the nodes view.
+
+eviction_cordoned = { $cordons ->
+    [yes] { $name } 被封锁，新的 Pod 不会再调度到它上面。
+   *[no] { $name } 解除封锁，可以再次接收新的 Pod。
+    }
+eviction_accepted = { $reason ->
+    [within-budget] { $budget } 允许一次干扰，因此 { $name } 被驱逐。
+    [unhealthy] { $name } 被驱逐。它未就绪，因此不占用 { $budget } 允许的干扰次数。
+    [not-running] { $name } 没有在运行，因此无论预算如何都会被驱逐。
+    [deleted] kubectl 不检查预算，直接删除 { $name }。
+   *[no-budget] 没有预算选中 { $name }，因此它被驱逐。
+    }
+eviction_refused = { $has_unready ->
+    [yes] { $budget } 拒绝驱逐 { $name }：它需要 { $desired } 个就绪的 Pod，而 { $unready } 未就绪，所以只有 { $healthy } 个。
+   *[no] { $budget } 拒绝驱逐 { $name }：它需要 { $desired } 个就绪的 Pod，现在有 { $healthy } 个。
+    }
+eviction_pod_ready = Pod { $name } 已就绪，会计入选中它的预算。
+eviction_budget_violated = { $budget } 需要 { $desired } 个就绪的 Pod，现在只有 { $healthy } 个。预算只约束 Eviction API。
+eviction_drain_end = { $end ->
+    [drained] { $node } 排空完成。节点保持封锁。
+    [refused] kubectl 拒绝排空 { $node }。
+    [failed] { $node } 排空失败。
+    [timedOut] { $node } 排空超时。节点保持封锁。
+    [stopped] { $node } 的排空被中止。节点保持封锁。
+    [blocked] { $node } 的排空不会结束，因为 { $budget } 不允许任何干扰。
+   *[waits] { $node } 的排空不会结束，因为有 Pod 没有被移除。
+    }
+eviction_memory_use = { $restarts ->
+    [yes] { $name } 的内存用量达到 { $quantity }，超过了上限。容器被杀死，并在同一个 Pod 中重启。
+   *[no] { $name } 现在使用 { $quantity } 内存。
+    }
+eviction_for_memory = 节点内存不足，kubelet 不检查预算就驱逐了 { $name }。该 Pod 以 Failed 状态保留。
+eviction_outcome_memory = kubelet 因内存不足驱逐了 { $count } 个 Pod。
+eviction_wait = kubectl 每 5 秒重试一次被拒绝的驱逐，并等待已驱逐的 Pod 被移除。
+eviction_start = PodDisruptionBudget 规定了必须保持就绪的 Pod 数量。有富余时才能驱逐。
+
+## Picture
+
+eviction_node_cordoned = 已封锁
+eviction_node_pressure = 内存不足
+eviction_no_node = 未调度
+eviction_drain = 排空
+eviction_stop = 中止
+eviction_pod_starting = 启动中
+eviction_pod_starts_in = 启动中，{ $time }
+eviction_pod_restarts = 重启 { $count } 次
+eviction_budgets = { $hidden ->
+    [0] 干扰预算
+   *[other] 干扰预算（另有 { $hidden } 个未显示）
+    }
+eviction_budget_counts = { $healthy } 个就绪，需要 { $desired } 个
+eviction_budget_opens = { $counts }；等待 { $pod }
+eviction_budget_allowed = 允许 { $count } 次
+eviction_idle = { $interactive ->
+    [yes] 尚未开始排空。选择一个节点来排空它。
+   *[no] 尚未开始排空。
+    }
+eviction_request_cordon = 封锁 { $node }
+eviction_request_evict = 驱逐 { $pod }
+eviction_check_pod = { $ready ->
+    [yes] { $pod } 已就绪
+   *[no] { $pod } 未就绪
+    }
+eviction_check_budget = { $budget } 选中了它
+eviction_check_not_running = 它没有在运行
+eviction_check_no_budget = 没有预算选中它
+eviction_check_unhealthy = 允许驱逐未就绪的 Pod
+eviction_check_bypassed = 不检查预算
+eviction_check_several = 多个预算选中了它
+eviction_check_namespace = 命名空间正在终止
+eviction_retries = kubectl 每 5 秒重试一次
+eviction_refusals = 已被拒绝 { $count } 次
+eviction_drain_state = { $end ->
+    [drained] 节点已排空。
+    [refused] kubectl 需要额外的参数才会驱逐这些 Pod。
+    [failed] kubectl 报错退出。
+    [timedOut] kubectl 超时后放弃。
+    [stopped] 排空已中止。
+   *[running] kubectl 等待已驱逐的 Pod 消失。
+    }
+eviction_memory_title = { $node } 已用 { $used }，共 { $allocatable }
+eviction_memory_pod = 使用 { $used }，请求 { $requested }
+eviction_memory_rule = 内存耗尽时，kubelet 从上往下驱逐，并且不考虑预算。
