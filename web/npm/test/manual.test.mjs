@@ -56,6 +56,7 @@ test("the manual's counts are those of the files", () => {
 });
 
 test("the manual lists every page, and stays short", () => {
+  assert.doesNotMatch(read("docs/SUMMARY.md"), /-->/);
   const listed = links("docs/SUMMARY.md").map((link) => join("docs", link));
   assert.deepEqual(
     pages.filter((page) => !listed.includes(page)),
