@@ -95,10 +95,15 @@ async function buildLibrary() {
   // The element lists the built-in figures, which this entry point draws.
   const { figure } = await import("./dist/figure.js");
   writeElementData(writeFrames(figure), writeLessons(figure));
-  const others = [...exported.filter((source) => source !== "src/define.ts"), "src/player.ts"];
+  const others = exported.filter((source) => source !== "src/define.ts");
   await build({ ...lazy, entryPoints: others, platform: "neutral" });
-  // Every reader of a figure downloads this one.
-  await build({ ...lazy, entryPoints: ["src/define.ts"], platform: "neutral", minifyIdentifiers: true });
+  // Readers of a page download these.
+  await build({
+    ...lazy,
+    entryPoints: ["src/define.ts", "src/player.ts"],
+    platform: "neutral",
+    minifyIdentifiers: true,
+  });
   // The worker has no lazy parts, since some bundlers cannot split a worker. Its errors reach the caller as data, so its
   // classes need no names.
   await build({ ...options, minifyIdentifiers: true, entryPoints: ["src/worker-thread.ts"], platform: "neutral" });

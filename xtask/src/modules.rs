@@ -27,13 +27,11 @@ pub(crate) const ENGINE_MODULE: &str = "kubeloupe_web";
 const WASM_OPT_VERSION: &str = "132";
 
 /// Inlining functions that have one caller makes a module 2% smaller, but 8% larger after compression, so it is off.
-/// Sorting by name puts the instances of a generic function side by side, which compresses 6% better.
-const WASM_OPT_FLAGS: [&str; 4] = [
-    "-Os",
-    "--one-caller-inline-max-function-size",
-    "0",
-    "--reorder-functions-by-name",
-];
+/// `-g` keeps the names, by which `order-functions.ts` then sorts the functions.
+const WASM_OPT_FLAGS: [&str; 4] = ["-Os", "--one-caller-inline-max-function-size", "0", "-g"];
+
+/// LLVM also inlines every function that has one caller. This flag excludes those with a large stack frame.
+const OPTIMISED_RUSTFLAGS: [&str; 1] = ["-Cllvm-args=-inline-max-stacksize=32"];
 
 /// The WebAssembly features that the compiler uses.
 const WASM_FEATURES: [&str; 8] = [
@@ -81,12 +79,14 @@ impl Profile {
         if self == Self::Quick {
             command.arg(process::NO_INCREMENTAL_FLAG);
         }
-        if self != Self::Optimised {
-            command.args([
-                "--config",
-                &format!("target.{WASM_TARGET}.rustflags={:?}", quick_rustflags()),
-            ]);
-        }
+        let rustflags = match self {
+            Self::Quick | Self::Watch => quick_rustflags(),
+            Self::Optimised => OPTIMISED_RUSTFLAGS.to_vec(),
+        };
+        command.args([
+            "--config",
+            &format!("target.{WASM_TARGET}.rustflags={rustflags:?}"),
+        ]);
         for package in ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"] {
             command.args(["--package", package]);
         }
@@ -196,13 +196,15 @@ fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
         Profile::Optimised,
         &[APP_MODULE, YAML_MODULE, ENGINE_MODULE],
     )?;
-    let optimise_module = |name: &str| optimise(workspace, &folder.join(format!("{name}_bg.wasm")));
+    let [app, engine, yaml] =
+        [APP_MODULE, ENGINE_MODULE, YAML_MODULE].map(|name| folder.join(format!("{name}_bg.wasm")));
     thread::scope(|scope| {
-        let app_thread = scope.spawn(|| optimise_module(APP_MODULE));
-        optimise_module(ENGINE_MODULE)?;
-        optimise_module(YAML_MODULE)?;
+        let app_thread = scope.spawn(|| optimise(workspace, &app));
+        optimise(workspace, &engine)?;
+        optimise(workspace, &yaml)?;
         app_thread.join().map_err(|_| "wasm-opt panicked")?
     })?;
+    npm::run_tool(workspace, "order-functions", &[&app, &engine, &yaml])?;
     // Record the fingerprint only if no source changed during the build. An edit may or may not be in the modules.
     if fingerprint::compute(workspace)? == source_fingerprint {
         files::write(&fingerprint_path, source_fingerprint.as_bytes())?;
