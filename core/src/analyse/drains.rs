@@ -70,6 +70,7 @@ pub(super) fn input_limits(world: &mut World, nodes: &[ObjectKey]) -> Vec<(&'sta
         if !cx.knows_kind(BUDGET) {
             limits.push(("unseen-budgets", nodes.to_vec()));
         }
+        limits.extend(crate::controllers::limits::drain_limits(cx, nodes));
         let pods = nodes
             .iter()
             .filter_map(|node| cx.get(*node))
@@ -95,6 +96,10 @@ pub(super) fn input_limits(world: &mut World, nodes: &[ObjectKey]) -> Vec<(&'sta
             };
             let is_doubtful = fields["spec"].is_null()
                 || status.is_estimated
+                || ["minAvailable", "maxUnavailable"].iter().any(|field| {
+                    let text = fields["spec"][field].as_str();
+                    text.is_some_and(|text| !text.ends_with('%'))
+                })
                 || differs("currentHealthy", status.healthy)
                 || differs("desiredHealthy", status.desired_healthy);
             doubtful_budgets.extend(is_doubtful.then_some(status.key));

@@ -67,6 +67,9 @@ pub fn explain_verdict(impact: &Impact, lang: Lang) -> (HarmVerdict, String) {
             Some((_, limits)) => tr!(lang, harm_unknown, limits = limits),
             None => tr!(lang, harm_not_assessed).to_owned(),
         })],
+        HarmVerdict::NoHarmFound if impact.drains.iter().any(|drain| !drain.discarded.is_empty()) => {
+            vec![Some(tr!(lang, harm_understood_with_discards).to_owned())]
+        }
         HarmVerdict::NoHarmFound => vec![Some(tr!(lang, harm_understood).to_owned())],
     };
     let separator = if lang == Lang::En { " " } else { "" };

@@ -17,6 +17,7 @@ harm_stuck = { $count ->
 harm_unknown = The outcome depends on what is not simulated: { $limits }.
 harm_not_assessed = Only the dump of a cluster is checked for harm.
 harm_understood = Nothing in the input loses data, stops working or stays stuck.
+harm_understood_with_discards = Apart from the emptyDir data that the drain discards, nothing in the input loses data, stops working or stays stuck.
 harm_external_data = External data destroyed
 harm_ephemeral = ephemeral { $name }
 harm_cleanup = { $destroys ->

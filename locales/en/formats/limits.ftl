@@ -24,6 +24,9 @@ limit_name = { $limit ->
     [budget-status] the status of a budget
     [partial-cluster] pods that the input may lack
     [pod-placement] constraints between pods
+    [volume-placement] where a volume can be used
+    [eviction-admission] admission control of evictions
+    [returning-pod] pods that may return to the node
     [pod-affinity] affinity to deleted pods
     [custom-scheduling] custom scheduling
     [device-claims] device allocation
@@ -72,10 +75,13 @@ limit_effect = { $limit ->
     [default-priority-class] New pods that name no PriorityClass get priority 0 instead, which changes what they can preempt and what can preempt them.
     [node-capacity] Whether the new pods get a node depends on which nodes the scheduler chooses, or the input lacks the requests or the nodes' allocatable resources.
     [preemption] A new pod has no room, so the scheduler may delete pods of lower priority on other nodes.
-    [unseen-budgets] The input has no PodDisruptionBudget, so it may omit one that blocks the drain. Add poddisruptionbudgets to the dump.
-    [budget-status] The budget's status cannot be reproduced from the input. Some of its pods or their controller may be missing.
+    [unseen-budgets] The input has no PodDisruptionBudget, so it may omit one that blocks the drain. Add poddisruptionbudgets to the dump, or use the kubectl plugin, which can tell that there are none.
+    [budget-status] The budget's status cannot be reproduced from the input. Its spec may be invalid, or some of its pods or their controller may be missing.
     [partial-cluster] The input has pods of at most one namespace, so the node may have other pods, and the other nodes less room. Dump all namespaces with -A.
-    [pod-placement] Pod affinity, topology spread or a host port may keep the pods of a deleted or cordoned Node off the other nodes.
+    [pod-placement] Pod affinity, topology spread, a host port or a RuntimeClass may keep the pods of a deleted or cordoned Node off the other nodes.
+    [volume-placement] A volume may not follow the pod to another node. Its claim or PersistentVolume is not in the input, it has a hostPath or a zone label instead of node affinity, or several pods share it although it allows one node.
+    [eviction-admission] This matches evictions, so it may refuse them and hold the drain.
+    [returning-pod] The template names a node or tolerates a cordon, so the new pod may start on the drained node again.
     [pod-affinity] Its pods must run near other pods. If those are the deleted ones, its next pod stays Pending.
     [custom-scheduling] New pods wait for another scheduler, or for the removal of a scheduling gate.
     [device-claims] New pods may be unable to take over the devices of the deleted pods, and stay Pending if no other device is free.

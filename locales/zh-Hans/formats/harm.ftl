@@ -11,6 +11,7 @@ harm_stuck = { $count } 个对象会一直卡住。
 harm_unknown = 结果取决于未模拟的内容：{ $limits }。
 harm_not_assessed = 只有集群的转储才会接受危害检查。
 harm_understood = 输入中没有对象会丢失数据、停止工作或一直卡住。
+harm_understood_with_discards = 除了排空会丢弃的 emptyDir 数据之外，输入中没有对象会丢失数据、停止工作或一直卡住。
 harm_external_data = 被销毁的外部数据
 harm_ephemeral = 临时卷 { $name }
 harm_cleanup = { $destroys ->

@@ -196,6 +196,70 @@ fn a_budget_whose_status_disagrees_leaves_the_drain_open() {
 }
 
 #[test]
+fn what_may_keep_a_pod_from_moving_leaves_the_drain_open() {
+    let mount = json!({ "volumes": [{ "name": "data", "persistentVolumeClaim": { "claimName": "data" } }] });
+    let claim = json!({
+        "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": { "name": "data", "namespace": "shop" },
+        "spec": { "volumeName": "data" }, "status": { "phase": "Bound" },
+    });
+    let storage = |patch: Value| {
+        let mut volume = json!({
+            "apiVersion": "v1", "kind": "PersistentVolume", "metadata": { "name": "data" },
+            "spec": { "accessModes": ["ReadWriteOnce"], "claimRef": { "namespace": "shop", "name": "data" } },
+        });
+        kubeloupe_core::object::merge_fields(&mut volume, &patch);
+        vec![claim.clone(), volume]
+    };
+    let webhook = |resource: &str| {
+        vec![json!({
+            "apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": { "name": "guard" },
+            "webhooks": [{ "rules": [{ "apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": [resource] }] }],
+        })]
+    };
+    let zone = json!({ "metadata": { "labels": { "topology.kubernetes.io/zone": "a" } } });
+    let (host_path, many) = (
+        json!({ "spec": { "hostPath": { "path": "/d" } } }),
+        json!({ "spec": { "accessModes": ["ReadWriteMany"] } }),
+    );
+    for (pods, spec, others, expected) in [
+        ("n0", &mount, storage(json!({})), "no-harm-found"),
+        ("n0", &mount, vec![], "volume-placement"),
+        ("n0", &mount, vec![claim.clone()], "volume-placement"),
+        ("n0", &mount, storage(zone), "volume-placement"),
+        ("n0", &mount, storage(host_path), "volume-placement"),
+        ("n0 n0", &mount, storage(json!({})), "volume-placement"),
+        ("n0 n0", &mount, storage(many), "no-harm-found"),
+        ("n0", &json!({}), webhook("pods/eviction"), "eviction-admission"),
+        ("n0", &json!({}), webhook("pods/exec"), "no-harm-found"),
+        ("n0", &json!({ "hostNetwork": true }), vec![], "pod-placement"),
+        (
+            "n0",
+            &json!({ "runtimeClassName": "gvisor" }),
+            vec![],
+            "pod-placement",
+        ),
+        ("n0", &json!({ "nodeName": "n0" }), vec![], "returning-pod"),
+        (
+            "n0",
+            &json!({ "tolerations": [{ "operator": "Exists" }] }),
+            vec![],
+            "returning-pod",
+        ),
+    ] {
+        let outcome = drain(
+            &dump_of(&[cluster(2, pods, spec, Value::Null), others].concat()),
+            "n0",
+        );
+        assert!(outcome.ends_with(expected), "{spec} {expected}: {outcome}");
+    }
+    let mut objects = cluster(2, "n0", &json!({}), Value::Null);
+    objects[1]["status"]["conditions"][0]["status"] = "False".into();
+    assert!(drain(&dump_of(&objects), "n0").ends_with("cannot-tell; node-capacity"));
+    let invalid_budget = cluster(2, "n0", &json!({}), json!({ "minAvailable": "1" }));
+    assert!(drain(&dump_of(&invalid_budget), "n0").ends_with("cannot-tell; budget-status"));
+}
+
+#[test]
 fn requests_are_read_from_block_yaml() {
     let yaml = read_data("forecasts/188-replacement-preempts-another-workload.yaml");
     let dump = load_dump(&yaml);

@@ -434,6 +434,7 @@ fn each_limit_is_reported_only_if_it_affects_the_deletion() {
     reported_ids.insert("unclassified-kind");
     // The tests of drains cover these.
     reported_ids.insert("node-capacity preemption partial-cluster unseen-budgets budget-status");
+    reported_ids.insert("volume-placement");
     let reported_ids: Set<&str> = reported_ids
         .iter()
         .flat_map(|ids| ids.split_whitespace())

@@ -175,7 +175,7 @@ pub(super) fn is_attached_to_dead_node(cx: &mut ReconcileContext<'_>, pod: &Obje
     })
 }
 
-fn allows_multi_attach(volume_spec: &Value) -> bool {
+pub(crate) fn allows_multi_attach(volume_spec: &Value) -> bool {
     json_array(&volume_spec["accessModes"])
         .iter()
         .any(|mode| json_str(mode).ends_with("Many"))

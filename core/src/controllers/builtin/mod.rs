@@ -2,7 +2,7 @@
 //! outcome of a deletion. Upstream paths are relative to `pkg/controller` in kubernetes/kubernetes.
 
 mod api_services;
-mod attachments;
+pub(crate) mod attachments;
 mod binder;
 mod daemon_set;
 pub(super) mod diagnosis_fields;

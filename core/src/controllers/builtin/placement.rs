@@ -93,12 +93,7 @@ pub(super) fn pod_fits_node(
     effects: &[Name],
 ) -> bool {
     // The scheduler treats a cordoned node as tainted, even before the taint is added.
-    let cordon = matches!(&node.facts, Facts::Node(facts) if facts.unschedulable).then_some(Taint {
-        key: Name::TAINT_UNSCHEDULABLE,
-        value: Name::EMPTY,
-        effect: Name::NO_SCHEDULE,
-        time_added: None,
-    });
+    let cordon = matches!(&node.facts, Facts::Node(facts) if facts.unschedulable).then_some(CORDON);
     let taints: Vec<Taint> = taints(node)
         .iter()
         .copied()
@@ -129,6 +124,19 @@ pub(super) fn pod_fits_node(
                 )
             })
         })
+}
+
+const CORDON: Taint = Taint {
+    key: Name::TAINT_UNSCHEDULABLE,
+    value: Name::EMPTY,
+    effect: Name::NO_SCHEDULE,
+    time_added: None,
+};
+
+pub(crate) fn tolerates_cordon(cx: &mut ReconcileContext<'_>, spec: &Value) -> bool {
+    tolerations(cx, spec)
+        .iter()
+        .any(|toleration| tolerates(toleration, &CORDON, None))
 }
 
 /// Whether the node matches a `NodeSelector`. An absent selector matches every node.

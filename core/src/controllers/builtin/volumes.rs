@@ -14,7 +14,7 @@ use serde_json::Value;
 pub(crate) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
 pub(crate) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
 
-pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
+pub(crate) const PVC_PROTECTION: Reconciler = Reconciler {
     name: "pvc-protection",
     // `controllers::fields_read` describes the path suffixes `!` and `?`.
     reads: &[(

@@ -291,7 +291,7 @@ fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, o
 
 /// Whether `object` matches the `namespaceSelector` and `objectSelector` of `matcher`. If the object's Namespace is not
 /// in the snapshot, the `namespaceSelector` is assumed to match.
-fn selectors_match(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
+pub(super) fn selectors_match(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
     let selector_targets = [
         ("namespaceSelector", namespace_of(cx, object)),
         ("objectSelector", Some(object)),

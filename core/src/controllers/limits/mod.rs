@@ -14,6 +14,7 @@ mod placement;
 mod pod_security;
 mod recreation;
 mod refusal;
+mod relocation;
 
 pub(crate) use admission::LIMIT_RANGE;
 pub use admission::{AdmissionRisk, rule_matches};
@@ -21,6 +22,7 @@ pub(crate) use changes::{Changes, DisruptedWorkload, workload_of};
 pub(crate) use kinds::destroys_snapshot;
 pub use kinds::{KindEffect, built_in_effect};
 pub(crate) use refusal::{Refusal, refusal};
+pub(crate) use relocation::drain_limits;
 
 use super::reconcile::{ReconcileContext, json_str, kinds::*, values_at_path};
 use crate::object::{Object, ObjectKey};
@@ -157,20 +159,15 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "pod-placement",
-        "`podAffinity`, `topologySpreadConstraints`, `hostPort`",
+        "`podAffinity`, `topologySpreadConstraints`, `hostPort`, `hostNetwork`, `runtimeClassName`",
         "pkg/scheduler/framework/plugins/{interpodaffinity,podtopologyspread,nodeports}",
-        Check::WorkloadsWithNewPod(|cx, workload| {
-            let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
-            let paths = [
-                "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution",
-                "containers.ports.hostPort",
-            ];
-            let mut spread_actions =
-                values_at_path(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
-            workload.displaced_pod.is_some()
-                && (paths.iter().any(|path| !values_at_path(spec, path).is_empty())
-                    || spread_actions.any(|action| action == "DoNotSchedule"))
-        }),
+        Check::WorkloadsWithNewPod(relocation::has_unsimulated_rule),
+    ),
+    limit(
+        "volume-placement",
+        "Claims; a volume's zone labels, `hostPath` and `accessModes`",
+        "pkg/scheduler/framework/plugins/volumezone; pkg/controller/volume/attachdetach",
+        Check::WorkloadsWithNewPod(relocation::has_uncertain_volume),
     ),
     limit(
         "pod-affinity",

@@ -5,9 +5,9 @@
 
 use super::changes::{Changes, workload_of};
 use crate::controllers::builtin::scheduling::{self, Demand};
-use crate::controllers::reconcile::{ReconcileContext, json_str};
+use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
 use crate::controllers::{pods, resources};
-use crate::object::{Name, Object, ObjectKey};
+use crate::object::{ConditionStatus, Facts, Name, Object, ObjectKey};
 use crate::sorted::sort_by_key;
 use crate::workloads::controller_of;
 use crate::{Map, Set};
@@ -77,7 +77,8 @@ pub(super) fn uncertain_workloads(cx: &mut ReconcileContext<'_>, changes: &Chang
             && nodes
                 .iter()
                 .any(|node| cx.fields(node)["status"].get("allocatable").is_none());
-        nodes.retain(|node| demand.shortage_on(cx, node).is_none());
+        // A node that is not ready is about to get its taint.
+        nodes.retain(|node| demand.shortage_on(cx, node).is_none() && !is_unready(cx, node));
         let is_uncertain = match nodes[..] {
             _ if lacks_requests || lacks_allocatable && displaced_pod.is_some() => true,
             // The pod may have found a node that was cordoned later.
@@ -93,6 +94,19 @@ pub(super) fn uncertain_workloads(cx: &mut ReconcileContext<'_>, changes: &Chang
         workloads.extend(is_uncertain.then_some(key));
     }
     workloads
+}
+
+fn is_unready(cx: &mut ReconcileContext<'_>, node: &Object) -> bool {
+    let ready = match &node.facts {
+        Facts::Node(facts) => facts.condition(Name::READY),
+        _ => None,
+    };
+    match ready {
+        Some(ready) => ready.status != ConditionStatus::True,
+        None => json_array(&cx.fields(node)["status"]["conditions"])
+            .iter()
+            .any(|condition| condition["type"] == "Ready" && condition["status"] != "True"),
+    }
 }
 
 fn controller_uid(pod: &Object) -> Option<Name> {
