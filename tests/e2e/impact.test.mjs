@@ -39,7 +39,7 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
   await shows(inUse, ".outages", /still refers to ConfigMap store\/web-config/);
   await assertAccessible(page);
   await previewDeletion(page, "kind:node worker-2");
-  await shows(page, ".forecast-warning", "Not simulated: node capacity");
+  await shows(page, ".forecast-warning", "Not simulated: pods and files that go with a Node");
   await previewDeletion(page, "kind:deployment thumbnails");
   await shows(page, ".outcome-button .harm-verdict", "No harm found");
   await previewDeletion(page, "kind:statefulset redis");

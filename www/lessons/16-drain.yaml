@@ -201,8 +201,8 @@ lesson:
       en: A budget that needs every replica blocks every drain. A second replica gives it one to spare.
       zh: 需要全部副本的预算会阻塞每一次排空。第二个副本让它有了富余。
     right:
-      - [drain, scale, wait, wait]
-      - [scale, wait, drain, wait, wait]
+      - [drain, scale, wait]
+      - [scale, wait, drain, wait]
     wrong:
       - do: [drain, wait, wait]
         why:

@@ -60,7 +60,7 @@ eviction_budget_opens = { $counts }; waits for { $pod }
 eviction_budget_allowed = { $count } allowed
 eviction_idle = { $interactive ->
     [yes] No drain has started. Select a node to drain it.
-   *[no] No drain has started.
+   *[no] No eviction has started.
     }
 eviction_request_cordon = Cordon { $node }
 eviction_request_evict = Evict { $pod }

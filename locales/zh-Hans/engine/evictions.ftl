@@ -54,7 +54,7 @@ eviction_budget_opens = { $counts }；等待 { $pod }
 eviction_budget_allowed = 允许 { $count } 次
 eviction_idle = { $interactive ->
     [yes] 尚未开始排空。选择一个节点来排空它。
-   *[no] 尚未开始排空。
+   *[no] 尚未开始驱逐。
     }
 eviction_request_cordon = 封锁 { $node }
 eviction_request_evict = 驱逐 { $pod }

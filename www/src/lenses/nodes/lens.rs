@@ -50,7 +50,9 @@ pub fn NodesLens(&LensProps { hidden }: &LensProps) -> Html {
             <MissingInput source={state.cluster.clone().filter(|_| state.source == LensSource::Cluster)} />
             <Picture nodes={props.clone()} {on_forecast}>
                 if *drawer == Some(DrawerKind::Drain) && !drained_nodes.is_empty() {
-                    <Drawer title={tr!(lang, drain_forecast)} on_close={on_close.clone()}><DrainForecast nodes={(*drained_nodes).clone()} /></Drawer>
+                    <div class="deletion-drawer">
+                        <Drawer title={tr!(lang, drain_forecast)} on_close={on_close.clone()}><DrainForecast nodes={(*drained_nodes).clone()} /></Drawer>
+                    </div>
                 }
                 if *drawer == Some(DrawerKind::Settings) {
                     <Drawer title={tr!(lang, nodes_settings)} on_close={on_close.clone()}><SettingsForm ..props.clone() /></Drawer>

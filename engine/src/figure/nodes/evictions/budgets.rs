@@ -8,14 +8,14 @@ use crate::nodes::history::PodSample;
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke};
 
 /// A narrower row has its sentence on a second line.
-const ONE_LINE_WIDTH: f64 = 560.0;
+const ONE_LINE_WIDTH: f64 = 680.0;
 const MAX_ROWS: usize = 6;
 /// `minAvailable` can be any number.
 const MAX_SLOTS: usize = 72;
 
 fn row_height(width: f64, font_size: f64) -> f64 {
     if width < ONE_LINE_WIDTH {
-        52.0
+        58.0
     } else {
         11.0 * font_size - 96.0
     }
@@ -102,7 +102,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         let right = area.width - 10.0;
         let pill_width = scene.draw_pill(group, right, 0.0, &allowed, colours);
         let (x, text_y, end) = match is_narrow {
-            true => (12.0, 28.0, right),
+            true => (12.0, 34.0, right),
             false => (
                 name_width + track_width + 8.0,
                 0.36 * size,
