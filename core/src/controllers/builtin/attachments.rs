@@ -6,7 +6,7 @@ use super::startup;
 use super::{placement, pod_gc, pods, volumes};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, json_array, json_str, kinds::*};
 use crate::model::Rule;
-use crate::object::{ConditionStatus, Facts, Time};
+use crate::object::{ConditionStatus, Time};
 use crate::object::{Duration, Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
@@ -137,18 +137,7 @@ fn node_of(cx: &mut ReconcileContext<'_>, attachment: &Object) -> Option<ObjectK
 /// Whether the node's kubelet cannot report that it has unmounted a volume, and nobody has marked the node out of
 /// service.
 fn awaits_unmount(cx: &mut ReconcileContext<'_>, node: &Object) -> bool {
-    let is_unknown = |condition: &Value| condition["type"] == "Ready" && condition["status"] == "Unknown";
-    let ready = match &node.facts {
-        Facts::Node(facts) => facts.condition(Name::READY),
-        _ => None,
-    };
-    let is_unresponsive = match ready {
-        Some(ready) => ready.status == ConditionStatus::Unknown,
-        None => json_array(&cx.fields(node)["status"]["conditions"])
-            .iter()
-            .any(is_unknown),
-    };
-    is_unresponsive
+    placement::ready_status(cx, node) == Some(ConditionStatus::Unknown)
         && !placement::taints(node)
             .iter()
             .any(|taint| cx.text(taint.key) == pod_gc::OUT_OF_SERVICE_TAINT)

@@ -4,7 +4,8 @@ use super::{pods, volume_matching, volumes};
 use crate::controllers::reconcile::{ReconcileContext, json_array, json_str, kinds::*};
 use crate::nodes::{names_if_comparison_operators_enabled, tolerates};
 use crate::object::{
-    Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration, TolerationOperator,
+    ConditionStatus, Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration,
+    TolerationOperator,
 };
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -124,6 +125,23 @@ pub(super) fn pod_fits_node(
                 )
             })
         })
+}
+
+/// The status of the node's Ready condition: the simulated one, or else that in the input.
+pub(crate) fn ready_status(cx: &mut ReconcileContext<'_>, node: &Object) -> Option<ConditionStatus> {
+    if let Facts::Node(facts) = &node.facts
+        && let Some(ready) = facts.condition(Name::READY)
+    {
+        return Some(ready.status);
+    }
+    let fields = cx.fields(node);
+    let mut conditions = json_array(&fields["status"]["conditions"]).iter();
+    let ready = conditions.find(|condition| condition["type"] == "Ready")?;
+    Some(match json_str(&ready["status"]) {
+        "True" => ConditionStatus::True,
+        "Unknown" => ConditionStatus::Unknown,
+        _ => ConditionStatus::False,
+    })
 }
 
 const CORDON: Taint = Taint {

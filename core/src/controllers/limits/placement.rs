@@ -5,9 +5,9 @@
 
 use super::changes::{Changes, workload_of};
 use crate::controllers::builtin::scheduling::{self, Demand};
-use crate::controllers::reconcile::{ReconcileContext, json_array, json_str};
-use crate::controllers::{pods, resources};
-use crate::object::{ConditionStatus, Facts, Name, Object, ObjectKey};
+use crate::controllers::reconcile::{ReconcileContext, json_str};
+use crate::controllers::{placement, pods, resources};
+use crate::object::{ConditionStatus, Name, Object, ObjectKey};
 use crate::sorted::sort_by_key;
 use crate::workloads::controller_of;
 use crate::{Map, Set};
@@ -97,16 +97,7 @@ pub(super) fn uncertain_workloads(cx: &mut ReconcileContext<'_>, changes: &Chang
 }
 
 fn is_unready(cx: &mut ReconcileContext<'_>, node: &Object) -> bool {
-    let ready = match &node.facts {
-        Facts::Node(facts) => facts.condition(Name::READY),
-        _ => None,
-    };
-    match ready {
-        Some(ready) => ready.status != ConditionStatus::True,
-        None => json_array(&cx.fields(node)["status"]["conditions"])
-            .iter()
-            .any(|condition| condition["type"] == "Ready" && condition["status"] != "True"),
-    }
+    placement::ready_status(cx, node).is_some_and(|status| status != ConditionStatus::True)
 }
 
 fn controller_uid(pod: &Object) -> Option<Name> {
