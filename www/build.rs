@@ -43,7 +43,7 @@ fn list_lessons() -> Result<()> {
 /// A file's id, after `prefix`, with its content as JSON, and its entry in the list.
 fn read(path: &Path, section: &str, prefix: &str) -> Result<((String, String), Value)> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-    let (_, id) = stem.split_once('-').ok_or("name the file NN-id.yaml")?;
+    let (_, id) = stem.split_once('-').ok_or("name the file NNN-id.yaml")?;
     let id = format!("{prefix}{id}");
     let file: Value = serde_saphyr::from_str(&fs::read_to_string(path)?)?;
     let plain = |text: &str| text.trim().replace(['`', '*'], "");

@@ -61,11 +61,11 @@ fn built_in_lessons_agree_with_the_simulation() {
         if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
             report("the challenge needs a wrong solution".into());
         }
-        // A file name starts with a number, such as `01-`.
+        // A file name starts with a number, such as `201-`.
         let expected_pictures = Vec::from_iter(
             EXPECTED_IN_PICTURES
                 .iter()
-                .filter(|(lesson_name, ..)| name[3..] == **lesson_name),
+                .filter(|(lesson_name, ..)| name[4..] == **lesson_name),
         );
         let [english, chinese] = ["en", "zh"].map(|lang_tag| {
             // Drawing is slow, so request a layout only if a picture will be checked.

@@ -9,7 +9,7 @@ import { type Checkpoint, describeState, KINDS, Replay, type Scenario, seconds }
 import { runChecks } from "./live.ts";
 import type { KubeObject } from "./objects.ts";
 
-const LESSONS = ["13-adoption", "14-jobs", "15-dead-node"];
+const LESSONS = ["103-adoption", "209-jobs", "305-dead-node"];
 /** The state is compared in the middle of each pause of at least this length. Real timers differ by less than half. */
 const PAUSE_SECONDS = 25;
 /** The last comparison comes this long after the last change, which leaves time for a grace period. */
