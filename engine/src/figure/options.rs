@@ -87,6 +87,8 @@ pub(crate) struct Appearance {
     pub extra_details: Vec<Detail>,
     /// Whether the deletion view draws the garbage collector even in a run that gives it no work.
     pub always_shows_collector: bool,
+    /// Whether the picture shows only symptoms, because the reader has to find their cause.
+    pub conceals_causes: bool,
     pub outages: Vec<Outage>,
 }
 

@@ -43,6 +43,10 @@ pub struct Challenge {
     /// With `wait`, the time at which the reader starts.
     pub(super) start_at: Option<Time>,
     pub(super) has_kubectl: bool,
+    /// Whether the reader has to find a fault with kubectl, without generic moves or causes in the picture.
+    pub(super) is_incident: bool,
+    /// The id of the built-in lesson that explains the solution.
+    pub(super) debrief: Option<String>,
     pub(super) moves: Vec<AuthoredMove>,
     /// For each entry of `wrong`, the author's explanation of why it fails.
     pub(super) failure_reasons: Vec<Option<Text>>,
@@ -87,6 +91,7 @@ impl Challenge {
     pub(super) fn new(spec: ChallengeSpec, mut base: ScenarioDraft) -> Result<Self, LessonError> {
         base.remove("actions");
         base.remove("expect");
+        base.appearance.conceals_causes = spec.is_incident;
         base.apply_overrides(format!("{CHALLENGE_FIELD}.set"), &spec.overrides)?;
         let read_time = |key, text: &Option<String>| {
             text.as_ref()
@@ -105,6 +110,8 @@ impl Challenge {
             return Err(one_of_error(CHALLENGE_FIELD, "moves, settings"));
         } else if start_at.is_some() && wait.is_none() {
             return Err(requires_error(format!("{CHALLENGE_FIELD}.startAt"), "wait"));
+        } else if spec.is_incident && (has_settings || spec.kubectl == Some(false)) {
+            return Err(requires_error(format!("{CHALLENGE_FIELD}.incident"), "kubectl"));
         }
         check_length(
             &format!("{CHALLENGE_FIELD}.moves"),
@@ -127,6 +134,8 @@ impl Challenge {
             wait,
             start_at: start_at.map(|time| Time::START + time),
             has_kubectl: !has_settings && spec.kubectl != Some(false),
+            is_incident: spec.is_incident,
+            debrief: spec.debrief,
             moves: moves.collect::<Result<_, _>>()?,
             failure_reasons: Vec::new(),
             base,

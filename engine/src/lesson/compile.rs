@@ -9,7 +9,6 @@ use super::{Attempt, LessonError, Prediction, Script};
 use crate::figure::{Frame, FrameFile, Sheet, Viewport, Width, to_json};
 use crate::picture::{Clip, synchronize};
 use kubeloupe_formats::text::Lang;
-use std::rc::Rc;
 
 /// The gap in pixels between variants, the runs that a lesson shows side by side.
 const VARIANT_GAP: f64 = 16.0;
@@ -72,7 +71,8 @@ impl Script {
             .map(|challenge| challenge.start())
             .transpose();
         let attempt = attempt.map_err(|error| error.locate(self.source()))?;
-        let task_scene = attempt.as_ref().map(|attempt| self.task_scene(attempt));
+        let task_scene = (attempt.as_ref().filter(|_| self.has_steps))
+            .map(|attempt| Scene::of_task(attempt, self.top_level_scenes().count()));
         let scenes: Vec<&Scene> = self.scenes.iter().chain(&task_scene).collect();
         let compile_json = |is_animated| {
             let draw_sheet = |layout: Option<Layout>| {
@@ -145,25 +145,6 @@ impl Script {
         frames.collect()
     }
 
-    /// The scene that introduces the challenge.
-    fn task_scene(&self, attempt: &Attempt) -> Scene {
-        let mut cursor = attempt.cursor.clone();
-        cursor.reset_animation();
-        Scene {
-            assertions: Vec::new(),
-            text: attempt.challenge.task.clone(),
-            step: Some(self.top_level_scenes().count()),
-            cursors: vec![cursor],
-            variant: None,
-            goals: Rc::default(),
-            prediction: None,
-            options: Vec::new(),
-            next_scene: None,
-            return_scene: None,
-            field: String::new(),
-        }
-    }
-
     /// Draws all scenes at one size.
     fn draw_sheet(&self, scenes: &[&Scene], layout: Layout, lang: Lang, is_animated: bool) -> SceneSheet {
         let mut clip = Clip::default();
@@ -177,7 +158,7 @@ impl Script {
         };
         for (index, scene) in scenes.iter().enumerate() {
             let (mut viewport, columns) = layout.variant_viewport(scene.cursors.len());
-            if index == self.scenes.len() && self.challenge.iter().any(|challenge| challenge.has_kubectl) {
+            if index == scenes.len() - 1 && self.challenge.iter().any(|challenge| challenge.has_kubectl) {
                 viewport.height = viewport.height.map(|height| (height - PROMPT_HEIGHT).max(0.0));
             }
             let clips = scene.cursors.iter().map(|cursor| {
@@ -219,7 +200,7 @@ impl Script {
             .map(|scene| self.compile_scene(scene, language))
             .collect();
         let challenge = attempt.map(|attempt| {
-            let (challenge, scene) = (&attempt.challenge, self.scenes.len());
+            let (challenge, scene) = (&attempt.challenge, scenes.len() - 1);
             compiled_scenes[scene].goals = attempt.goal_states(None, language);
             ChallengeIntro {
                 scene,
@@ -228,6 +209,8 @@ impl Script {
                 kubectl: challenge.has_kubectl,
                 namespace: attempt.namespace().to_owned(),
                 wait: challenge.wait.map(|wait| wait.0 as f64 / 1e9),
+                incident: challenge.is_incident,
+                debrief: challenge.debrief.clone(),
             }
         });
         let mut strings = std::collections::BTreeMap::new();

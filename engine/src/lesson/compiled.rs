@@ -237,6 +237,12 @@ pub(super) struct ChallengeIntro {
     /// The virtual seconds that the Wait button skips. Absent if each move runs the cluster until it is idle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait: Option<f64>,
+    /// Whether the reader has to find a fault with kubectl.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub incident: bool,
+    /// The id of the built-in lesson that explains the solution.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub debrief: Option<String>,
 }
 
 /// The state of a challenge after the reader's input.

@@ -1,8 +1,10 @@
 //! Runs a challenge for the npm package's lesson player. Each input returns the new state, a `Turn`, as JSON.
 
 use super::compiled::{Layout, Outlook, Output, Turn};
+use super::cursor::Cursor;
 use super::feedback::feedback;
 use super::prospect::{Prospect, ProspectSearch};
+use super::scenario_draft::ScenarioDraft;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Script, Text};
 use crate::picture::Clip;
@@ -63,7 +65,10 @@ impl Exercise {
     /// The current state. If `layout` is given, it replaces the current layout.
     pub fn view(&mut self, layout: Option<Layout>) -> String {
         self.layout = layout.unwrap_or(self.layout);
-        let (cursor, mut clip) = (&self.attempt.cursor, Clip::default());
+        let cursor = self
+            .revealed_cursor()
+            .unwrap_or_else(|| self.attempt.cursor.clone());
+        let mut clip = Clip::default();
         let viewport = self.layout.variant_viewport(1).0;
         cursor.append_static_drawing(&mut clip, viewport, self.language.generated_text_lang);
         self.turn_json(clip, false, None)
@@ -89,7 +94,11 @@ impl Exercise {
         let has_changed =
             !Rc::ptr_eq(&before.cursor.story, &cursor.story) || before.cursor.moment != cursor.moment;
         if has_changed {
-            cursor.animate(&mut clip, self.layout.variant_viewport(1).0, lang);
+            let viewport = self.layout.variant_viewport(1).0;
+            cursor.animate(&mut clip, viewport, lang);
+            if let Some(cursor) = self.revealed_cursor() {
+                cursor.append_static_drawing(&mut clip, viewport, lang);
+            }
             if self.history.len() == MAX_UNDO {
                 self.history.remove(1);
             }
@@ -125,6 +134,21 @@ impl Exercise {
             .get_or_insert_with(|| ProspectSearch::new(&self.attempt));
         self.prospect = search.step(&self.attempt);
         None
+    }
+
+    /// The current state with its causes drawn, if it solves an incident.
+    fn revealed_cursor(&self) -> Option<Cursor> {
+        let attempt = &self.attempt;
+        if !attempt.challenge.is_incident || !attempt.is_solved() {
+            return None;
+        }
+        let mut draft = ScenarioDraft::clone(&attempt.cursor.draft);
+        draft.appearance.conceals_causes = false;
+        let cursor = Cursor::start(draft).ok()?;
+        Some(Cursor {
+            moment: attempt.cursor.moment,
+            ..cursor
+        })
     }
 
     /// `None` if it takes a search that has not ended.
@@ -176,7 +200,7 @@ impl Exercise {
             goals,
             solved: attempt.is_solved(),
             can_undo: !self.history.is_empty(),
-            moves: attempt.moves(language),
+            moves: attempt.offered_moves(language),
             message: previous
                 .map(|(previous, _)| feedback(attempt, previous, &self.wrong_solutions, language)),
             output,

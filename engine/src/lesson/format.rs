@@ -209,6 +209,11 @@ pub(super) struct ChallengeSpec {
     pub(super) start_at: Option<String>,
     /// If `false`, there is no prompt, and only `moves` are offered.
     pub(super) kubectl: Option<bool>,
+    /// If `true`, the reader must find a fault with kubectl: the picture shows only symptoms, and has no generic moves.
+    #[serde(rename = "incident", default)]
+    pub(super) is_incident: bool,
+    /// The id of a built-in lesson that explains the solution, such as `finalizers`. The app links to it on success.
+    pub(super) debrief: Option<String>,
     /// What the reader can do, besides kubectl commands.
     #[serde(default)]
     pub(super) moves: Vec<OptionSpec>,

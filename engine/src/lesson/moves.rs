@@ -89,7 +89,7 @@ impl Attempt {
             for input in std::mem::replace(&mut unplayed, inputs) {
                 attempt.apply_input(input, lang);
             }
-            let mut offered_moves = attempt.moves(language).into_iter();
+            let mut offered_moves = attempt.offered_moves(language).into_iter();
             let offered_move = offered_moves.find(|offered_move| offered_move.id == inputs[0]);
             // Show the move's label, except for a delete command, which is short enough to show as it is typed.
             match offered_move.filter(|offered_move| {
@@ -121,7 +121,13 @@ impl Attempt {
         lines.collect()
     }
 
-    pub(super) fn moves(&self, language: &ReaderLanguage) -> Vec<Move> {
+    /// The moves in the reader's menus.
+    pub(super) fn offered_moves(&self, language: &ReaderLanguage) -> Vec<Move> {
+        self.moves(language, !self.challenge.is_incident)
+    }
+
+    /// The author's moves and settings, and with `includes_generic` those that every object has.
+    pub(super) fn moves(&self, language: &ReaderLanguage, includes_generic: bool) -> Vec<Move> {
         let (challenge, subjects, mut moves) = (&self.challenge, self.cursor.subjects(), Vec::new());
         for (setting, &chosen_option) in challenge.settings.iter().zip(self.chosen_options()) {
             moves.extend(setting.options.iter().enumerate().map(|(index, option)| Move {
@@ -149,7 +155,7 @@ impl Attempt {
                 selected: None,
             }));
         }
-        if challenge.has_kubectl && self.story().lens() == Lens::Deletion {
+        if includes_generic && challenge.has_kubectl && self.story().lens() == Lens::Deletion {
             let objects: Vec<_> = subjects
                 .iter()
                 .filter_map(|subject| self.object(subject))

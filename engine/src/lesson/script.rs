@@ -4,7 +4,7 @@ use super::cursor::Cursor;
 use super::error::{check_length, check_unique, invalid_value_error};
 use super::format::{self, LessonSpec, VariantSpec};
 use super::scenario_draft::{ScenarioDraft, files_not_allowed_error};
-use super::steps::{self, Branch, Scene};
+use super::steps::{self, Branch, ResolvedSteps, Scene};
 use super::text::is_language_tag;
 use super::{Challenge, LessonError, Text};
 use crate::figure::{Appearance, StoryOptions};
@@ -37,6 +37,8 @@ pub struct Script {
     pub(super) variant_names: Vec<String>,
     /// The pages of all branches. There is at least one.
     pub(super) scenes: Vec<Scene>,
+    /// If `false`, the only scene is the task of an incident.
+    pub(super) has_steps: bool,
     /// One for each entry in the `options` of any step.
     pub(super) branches: Vec<Branch>,
     pub(super) challenge: Option<Challenge>,
@@ -125,12 +127,20 @@ impl Script {
         };
         let cursors = simulate_variants(&draft, &spec.variants)?;
         let challenge = spec.challenge.map(|spec| Challenge::new(spec, draft.clone()));
-        let resolved_steps = steps::resolve(
-            spec.steps.as_deref(),
-            &spec.variants,
-            cursors,
-            challenge.is_some(),
-        )?;
+        let incident =
+            (challenge.iter().flatten()).find(|challenge| challenge.is_incident && spec.steps.is_none());
+        let resolved_steps = match incident {
+            Some(incident) => ResolvedSteps {
+                scenes: vec![Scene::of_task(&incident.start()?, 0)],
+                ..ResolvedSteps::default()
+            },
+            None => steps::resolve(
+                spec.steps.as_deref(),
+                &spec.variants,
+                cursors,
+                challenge.is_some(),
+            )?,
+        };
         Ok(Script {
             source: ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)),
             title: spec.title,
@@ -140,6 +150,7 @@ impl Script {
             view,
             variant_labels: spec.variants.iter().map(variant_label).collect(),
             variant_names: spec.variants.into_iter().map(|spec| spec.name).collect(),
+            has_steps: incident.is_none(),
             scenes: resolved_steps.scenes,
             branches: resolved_steps.branches,
             warnings: resolved_steps.warnings,

@@ -211,7 +211,7 @@ impl Search {
         }
         let offered = Vec::from_iter(
             attempt
-                .moves(&self.language)
+                .moves(&self.language, true)
                 .into_iter()
                 .map(|offered| offered.id),
         );

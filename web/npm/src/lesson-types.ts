@@ -23,6 +23,10 @@ export interface ChallengeIntro {
   readonly namespace: string,
   /** The virtual seconds that the Wait button skips. Absent if each move runs the cluster until it is idle. */
   readonly wait?: number,
+  /** Whether the reader has to find a fault with kubectl. */
+  readonly incident?: boolean,
+  /** The id of the built-in lesson that explains the solution. */
+  readonly debrief?: string,
 }
 
 

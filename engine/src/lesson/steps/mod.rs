@@ -8,12 +8,13 @@ mod seek;
 
 use super::action::{UserAction, parse_duration_field};
 use super::assertion::Assertion;
+use super::challenge::CHALLENGE_FIELD;
 use super::cursor::Cursor;
 use super::error::{check_length, not_allowed_error, one_of_error, requires_error, unknown_name_error};
 use super::format::{OptionSpec, StepSpec, VariantSpec};
 use super::goal::{Goal, read_expectations};
 use super::pattern::EventOrTime;
-use super::{LessonError, Prediction, Text};
+use super::{Attempt, LessonError, Prediction, Text};
 use crate::figure::{FigureError, Moment};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Expectation;
@@ -48,6 +49,34 @@ pub(super) struct Scene {
 }
 
 impl Scene {
+    /// The scene that introduces a challenge, as step `step` of the main line.
+    pub(super) fn of_task(attempt: &Attempt, step: usize) -> Self {
+        let mut cursor = attempt.cursor.clone();
+        cursor.reset_animation();
+        Scene::new(
+            CHALLENGE_FIELD.to_owned(),
+            attempt.challenge.task.clone(),
+            Some(step),
+            vec![cursor],
+        )
+    }
+
+    fn new(field: String, text: Text, step: Option<usize>, cursors: Vec<Cursor>) -> Self {
+        Scene {
+            text,
+            step,
+            cursors,
+            variant: None,
+            goals: Rc::default(),
+            assertions: Vec::new(),
+            prediction: None,
+            options: Vec::new(),
+            next_scene: None,
+            return_scene: None,
+            field,
+        }
+    }
+
     /// The cursor of the variant that the scene is about.
     pub(super) fn cursor(&self) -> &Cursor {
         &self.cursors[self.variant.unwrap_or(0)]
@@ -238,17 +267,8 @@ impl Resolver<'_> {
         let cursors = state.cursors.iter_mut().zip(moments);
         let cursors = cursors.map(|(cursor, &moment)| cursor.show(moment)).collect();
         self.result.scenes.push(Scene {
-            text,
-            step: (state.depth == 0).then_some(step),
-            cursors,
-            variant: None,
             goals: state.goals.clone(),
-            assertions: Vec::new(),
-            prediction: None,
-            options: Vec::new(),
-            next_scene: None,
-            return_scene: None,
-            field,
+            ..Scene::new(field, text, (state.depth == 0).then_some(step), cursors)
         });
         Ok(self.result.scenes.len() - 1)
     }

@@ -100,6 +100,8 @@ const challenge = object({
   kubectl: flag,
   namespace: string,
   wait: optional(moment.seconds),
+  incident: flag,
+  debrief: optional(string),
 });
 const sceneSheet = optional(
   object({ ...sheet, columns: oneOf(1, 2, 3), scenes: list(list(list(keyframe, 1), 1, MAX_VARIANTS)) }),
