@@ -25,14 +25,18 @@ pub fn terms(lang: Lang) -> Vec<Term> {
     }
     terms! {
         glossary_absent_owner_cache: glossary_absent_owner_cache_about,
+        glossary_api_server: glossary_api_server_about,
         glossary_attempt_to_delete: glossary_attempt_to_delete_about,
         glossary_attempt_to_orphan: glossary_attempt_to_orphan_about,
         glossary_background: glossary_background_about,
         glossary_block_owner_deletion: glossary_block_owner_deletion_about,
         glossary_circuit_breaker: glossary_circuit_breaker_about,
         glossary_collision_count: glossary_collision_count_about,
+        glossary_controller: glossary_controller_about,
         glossary_dangling: glossary_dangling_about,
         glossary_dependent: glossary_dependent_about,
+        glossary_discovery: glossary_discovery_about,
+        glossary_drain: glossary_drain_about,
         glossary_eviction: glossary_eviction_about,
         glossary_expectations: glossary_expectations_about,
         glossary_finalizer: glossary_finalizer_about,
@@ -44,15 +48,20 @@ pub fn terms(lang: Lang) -> Vec<Term> {
         glossary_graph_changes: glossary_graph_changes_about,
         glossary_heartbeat: glossary_heartbeat_about,
         glossary_informer: glossary_informer_about,
+        glossary_kubelet: glossary_kubelet_about,
         glossary_lease: glossary_lease_about,
+        glossary_operator: glossary_operator_about,
         glossary_orphan: glossary_orphan_about,
         glossary_owner: glossary_owner_about,
         glossary_owner_reference: glossary_owner_reference_about,
         glossary_partial_disruption: glossary_partial_disruption_about,
+        glossary_pod_disruption_budget: glossary_pod_disruption_budget_about,
         glossary_pod_template: glossary_pod_template_about,
         glossary_rate_limiter: glossary_rate_limiter_about,
         glossary_reclaim_policy: glossary_reclaim_policy_about,
+        glossary_reconcile: glossary_reconcile_about,
         glossary_resource_version: glossary_resource_version_about,
+        glossary_selector: glossary_selector_about,
         glossary_slow_start: glossary_slow_start_about,
         glossary_solid: glossary_solid_about,
         glossary_sync: glossary_sync_about,
@@ -60,10 +69,13 @@ pub fn terms(lang: Lang) -> Vec<Term> {
         glossary_template_hash: glossary_template_hash_about,
         glossary_terminating: glossary_terminating_about,
         glossary_toleration: glossary_toleration_about,
+        glossary_ttl: glossary_ttl_about,
         glossary_uid: glossary_uid_about,
         glossary_virtual_node: glossary_virtual_node_about,
         glossary_waiting: glossary_waiting_about,
+        glossary_watch: glossary_watch_about,
         glossary_watch_event: glossary_watch_event_about,
+        glossary_work_queue: glossary_work_queue_about,
         glossary_zone: glossary_zone_about,
     }
 }
@@ -77,7 +89,13 @@ pub fn annotate(text: &str, lang: Lang) -> Vec<(&str, Option<Term>)> {
     // ordinary word. In English, it counts as the term only if it is the whole text, or if the text also mentions
     // "dangling".
     let waiting_is_term = lang != Lang::En || text == "waiting" || text.contains("dangling");
+    // "Watch" is also an instruction to the reader, so it needs an article or a possessive.
+    let watch_is_term = text.len() == "watch".len()
+        || ["a watch", "he watch", "s watch"]
+            .iter()
+            .any(|noun| text.contains(noun));
     let phrases: Vec<_> = phrases
+        .filter(|(phrase, _)| watch_is_term || *phrase != "Watch")
         .filter(|(phrase, _)| waiting_is_term || *phrase != "waiting")
         .collect();
     let (mut parts, mut emitted_end, mut match_end) = (Vec::new(), 0, 0);
@@ -148,8 +166,24 @@ mod tests {
     }
 
     #[test]
+    fn a_general_term_leaves_longer_phrases_and_names_whole() {
+        assert_eq!(
+            bracket_terms(
+                "In kube-controller-manager, watch events reach a controller that watches.",
+                Lang::En
+            ),
+            "In kube-controller-manager, [watch events] reach a [controller] that [watches]."
+        );
+        assert_eq!(
+            bracket_terms("监视事件来自控制器的监视。", Lang::ALL[1]),
+            "[监视事件]来自[控制器]的[监视]。"
+        );
+    }
+
+    #[test]
     fn ignores_names_and_parts_of_words() {
-        let text = "Release zone-a, shop/owner and the independent finalizer.example.com, waiting for it";
+        let text =
+            "Release zone-a, shop/owner and the independent finalizer.example.com, waiting for it, and watch";
         assert_eq!(bracket_terms(text, Lang::En), text);
     }
 
