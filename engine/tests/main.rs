@@ -7,6 +7,7 @@ mod events;
 mod expectations_picture;
 mod figures;
 mod hash_picture;
+mod incident_picture;
 mod kubectl;
 mod lesson_challenges;
 mod lesson_mistakes;

@@ -57,6 +57,15 @@ pub(super) struct FinishedRun<'a> {
 }
 
 impl FinishedRun<'_> {
+    /// Lends the run to one view, so that another can use it afterwards.
+    pub(super) fn reborrow(&mut self) -> FinishedRun<'_> {
+        FinishedRun {
+            run: self.run,
+            events: self.events,
+            ..*self
+        }
+    }
+
     /// Passes every step of the run to `record`.
     pub(super) fn replay(&mut self, mut record: impl FnMut(&RecordedStep<'_>)) -> Result<(), FigureError> {
         for position in 1..=self.run.length() {

@@ -69,19 +69,24 @@ impl Story {
         }
         let mut events = run.recorder.events().to_vec();
         events.push(run.recorder.end_event(run.world(), run.length()));
-        let finished_run = FinishedRun {
+        let mut finished_run = FinishedRun {
             scenario: &scenario,
             options,
             appearance,
             run: &mut run,
             events: &mut events,
         };
-        let painter: Rc<dyn Painter> = match options.lens {
-            Lens::Deletion => Rc::new(deletion::new_painter(finished_run, &appearance.extra_details)?),
-            Lens::Nodes => Rc::new(nodes::painter(finished_run)?),
-            Lens::Expectations => Rc::new(workloads::painter(finished_run)?),
-            Lens::Hash => Rc::new(hash::painter(finished_run)?),
+        let details = &appearance.extra_details;
+        let mut painter: Rc<dyn Painter> = match options.lens {
+            Lens::Deletion => Rc::new(deletion::new_painter(finished_run.reborrow(), details)?),
+            Lens::Nodes => Rc::new(nodes::painter(finished_run.reborrow())?),
+            Lens::Expectations => Rc::new(workloads::painter(finished_run.reborrow())?),
+            Lens::Hash => Rc::new(hash::painter(finished_run.reborrow())?),
         };
+        // These views draw nothing but a controller's reasoning, so an incident gets the deletion view's boxes.
+        if appearance.conceals_causes && matches!(options.lens, Lens::Expectations | Lens::Hash) {
+            painter = Rc::new(deletion::new_painter(finished_run, details)?);
+        }
         run.seek(run.length())?;
         Ok(Story {
             file: file.into(),

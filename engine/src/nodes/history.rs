@@ -3,7 +3,7 @@
 use super::evictions::EvictionSample;
 use super::{NodeStateFlags, Roster};
 use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
-use kubeloupe_core::object::{Duration, Name, ObjectKey, Time};
+use kubeloupe_core::object::{ConditionStatus, Duration, Name, ObjectKey, Time};
 use std::rc::Rc;
 
 /// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
@@ -42,6 +42,8 @@ pub struct NodeHistory {
     pub(crate) moments: Vec<Moment>,
     /// The moments at which anything other than a Lease changed, each with the [`layer`] bits of what changed.
     pub(crate) changes: Vec<(Moment, u8)>,
+    /// Whether [`Self::conceal_causes`] was called.
+    pub(crate) conceals_causes: bool,
 }
 
 /// The state after `position` steps, with the clock at `time`.
@@ -207,6 +209,35 @@ impl NodeHistory {
         let last = self.moments.get(count.saturating_sub(1));
         let position = last.map_or(0, |moment| moment.position);
         Moment { position, time }
+    }
+
+    /// Keeps only what `kubectl get` prints by default, for the picture of an unsolved incident.
+    pub(crate) fn conceal_causes(&mut self) {
+        (self.conceals_causes, self.mark_bits) = (true, 0);
+        self.lease_renewals.clear();
+        self.evictions.0.clear();
+        self.cache.0.clear();
+        self.zones.iter_mut().for_each(|zone| zone.0.clear());
+        for (_, flags) in self.nodes.iter_mut().flat_map(|node| &mut node.0) {
+            // kubectl prints `NotReady` whether the condition is False or Unknown.
+            let status = if flags.is_ready() {
+                ConditionStatus::True
+            } else {
+                ConditionStatus::False
+            };
+            let kept_bits = flags.0 & (NodeStateFlags::ABSENT | NodeStateFlags::CORDONED);
+            *flags = NodeStateFlags::of_status(Some(status)).with(kept_bits, true);
+            self.mark_bits |= 1 << flags.mark() as u16;
+        }
+        for pod in &mut self.pods {
+            let mut previous = PodSample::NotReady;
+            for (_, sample) in &mut pod.samples.0 {
+                if matches!(sample, PodSample::Tolerating { .. }) {
+                    *sample = previous;
+                }
+                previous = *sample;
+            }
+        }
     }
 
     /// Whether the Lease cache is stale at any time.

@@ -130,6 +130,7 @@ impl NodeRecorder {
                 mark_bits: 0,
                 moments: Vec::new(),
                 changes: Vec::new(),
+                conceals_causes: false,
             },
         }
     }

@@ -135,6 +135,7 @@ node_zone_paused = Checks paused
 node_zone_not_ready_count = { $count } of { $total } not ready
 node_zone_evicted = { $count } evicted
 node_zone_evicted_and_pending = { $count } evicted, { $pending } Pending
+node_pending_pods = Pending Pods: { $count }
 node_tile_lease = Lease age
 node_tile_cached = In cache
 node_tile_age = { $age } / { $grace } s

@@ -131,6 +131,7 @@ node_zone_paused = 检查已暂停
 node_zone_not_ready_count = { $count } / { $total } 未就绪
 node_zone_evicted = 已驱逐 { $count } 个
 node_zone_evicted_and_pending = 已驱逐 { $count } 个，{ $pending } 个 Pending
+node_pending_pods = Pending 的 Pod：{ $count } 个
 node_tile_lease = 距上次续约
 node_tile_cached = 缓存中
 node_tile_age = { $age } / { $grace } 秒

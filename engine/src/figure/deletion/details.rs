@@ -143,14 +143,7 @@ impl<'a> Annotator<'a> {
                     }
                 }
                 (Detail::Status, Facts::Pod(pod)) if !object.meta.is_deleting() => {
-                    let phase = match pod.phase {
-                        PodPhase::Pending => "Pending",
-                        PodPhase::Running => "Running",
-                        PodPhase::Succeeded => "Succeeded",
-                        PodPhase::Failed => "Failed",
-                        PodPhase::Unknown => "Unknown",
-                    };
-                    rows.push(Row::Note(phase.to_owned()));
+                    rows.push(Row::Note(phase_name(pod.phase).to_owned()));
                 }
                 (Detail::Status, Facts::Namespace(namespace)) => {
                     let mut conditions = namespace.conditions.iter();
@@ -221,4 +214,14 @@ impl<'a> Annotator<'a> {
 
 fn note_row(field: &str, value: &str) -> Row {
     Row::Note(format!("{field}: {value}"))
+}
+
+pub(super) fn phase_name(phase: PodPhase) -> &'static str {
+    match phase {
+        PodPhase::Pending => "Pending",
+        PodPhase::Running => "Running",
+        PodPhase::Succeeded => "Succeeded",
+        PodPhase::Failed => "Failed",
+        PodPhase::Unknown => "Unknown",
+    }
 }

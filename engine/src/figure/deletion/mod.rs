@@ -3,7 +3,7 @@
 //! `select` and `model` choose the objects, and `layout` places them. `state` reads one step of the simulation, which
 //! `draw` turns into a drawing. `motion` derives the states between two steps. [`DeletionPicture`] does this for a
 //! live run, and `story` for the finished run of a figure or lesson. `details` adds the text that only figures and
-//! lessons show.
+//! lessons show, and `symptoms` removes what would give an incident away.
 
 mod activity;
 mod containers;
@@ -17,6 +17,7 @@ mod select;
 mod shared_layout;
 mod state;
 mod story;
+mod symptoms;
 
 pub(crate) use details::Detail;
 pub use positions::Positions;

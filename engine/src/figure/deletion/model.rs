@@ -169,10 +169,12 @@ impl Model {
     }
 
     /// Omits hidden objects and the references to them. `is_hidden` receives each object as `Kind namespace/name`.
+    /// With `conceals_causes`, all owner references are omitted, and so is the use of claims by Pods.
     pub(super) fn without_hidden(
         &self,
         world: &World,
         is_hidden: &dyn Fn(&str) -> bool,
+        conceals_causes: bool,
         limit: usize,
     ) -> Option<Self> {
         let is_shown = |uid| {
@@ -186,12 +188,14 @@ impl Model {
             *owners = owners
                 .iter()
                 .copied()
-                .filter(|owner| is_shown(owner.uid))
+                .filter(|owner| !conceals_causes && is_shown(owner.uid))
                 .collect();
         }
         let mut model = Model::new(world, records, Preview::default(), limit)?;
         // A figure includes a CustomResourceDefinition mostly to declare a kind.
-        model.edges.retain(|edge| edge.relation != Relation::Defines);
+        model.edges.retain(|edge| {
+            edge.relation != Relation::Defines && !(conceals_causes && edge.relation == Relation::Uses)
+        });
         Some(model)
     }
 

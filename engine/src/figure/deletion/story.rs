@@ -8,7 +8,7 @@ use super::draw::Scene;
 use super::layout::CollectorParts;
 use super::model::Model;
 use super::state::{Row, State};
-use super::{Overlays, Scope, SharedLayout, Step, motion, select};
+use super::{Overlays, Scope, SharedLayout, Step, motion, select, symptoms};
 use crate::events::KeyEvent;
 use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{FigureError, StoryOptions, Viewport};
@@ -36,7 +36,10 @@ pub(in crate::figure) fn new_painter(
     mut finished_run: FinishedRun<'_>,
     details: &[Detail],
 ) -> Result<impl Painter + use<>, FigureError> {
-    if finished_run.scenario.config.nodes.lifecycle {
+    // Another view that borrows these boxes for an incident keeps its own events.
+    let adds_events = finished_run.options.lens == Lens::Deletion;
+    let conceals_causes = finished_run.appearance.conceals_causes;
+    if adds_events && finished_run.scenario.config.nodes.lifecycle {
         add_node_events(&mut finished_run)?;
     }
     let mut model = read_model(&mut finished_run)?;
@@ -54,15 +57,20 @@ pub(in crate::figure) fn new_painter(
             containers.update(step);
             containers.annotate(&model, step.world, lists_containers, &mut state);
         }
+        if conceals_causes {
+            symptoms::conceal_causes(&model, step.world, &mut state);
+        }
         if states.last().is_none_or(|last| !state.is_idle_since(last)) {
             states.push(state);
         }
     }
-    merge_events(finished_run.events, containers.events);
+    if adds_events {
+        merge_events(finished_run.events, containers.events);
+    }
     reserve_rows(&mut model, &states);
     let mut parts = used_parts(&states, finished_run.options);
     // A challenge can start with an idle collector, which must not appear only after the reader's first move.
-    if finished_run.appearance.always_shows_collector && !parts.shows_queues() {
+    if finished_run.appearance.always_shows_collector && !conceals_causes && !parts.shows_queues() {
         parts.lanes = [true, true, false, true];
     }
     states
@@ -79,7 +87,13 @@ pub(in crate::figure) fn new_painter(
 fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
     let (run, scenario_objects) = (&mut *finished_run.run, &finished_run.scenario.objects);
     run.seek(0)?;
-    let too_many_objects_error = || FigureError::TooManyObjects(MAX_BOXES);
+    let conceals_causes = finished_run.appearance.conceals_causes;
+    // The other views can have more objects, which their incidents draw as tiles.
+    let limit = match finished_run.options.lens {
+        Lens::Deletion => MAX_BOXES,
+        _ => 4 * MAX_BOXES,
+    };
+    let too_many_objects_error = || FigureError::TooManyObjects(limit);
     let mut model =
         select::select(run.world(), Scope::default(), 4 * MAX_BOXES).ok_or_else(too_many_objects_error)?;
     let uids: Vec<_> = scenario_objects.iter().map(|object| object.meta.uid).collect();
@@ -100,7 +114,7 @@ fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> 
     run.seek(run.length())?;
     match model
         .with_affected_objects(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
-        .and_then(|model| model.without_hidden(run.world(), &is_hidden, MAX_BOXES))
+        .and_then(|model| model.without_hidden(run.world(), &is_hidden, conceals_causes, limit))
         .ok_or_else(too_many_objects_error)?
     {
         model if model.entities.is_empty() => Err(FigureError::NothingToShow(Lens::Deletion)),

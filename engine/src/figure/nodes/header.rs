@@ -1,8 +1,10 @@
 //! The row above the zones: the clock and, if the node lifecycle controller's Lease cache ever stalls, a diagram of
 //! the API server, that cache and the circuit breaker that pauses health checks.
 
-use super::scene::{BAD, GOOD, NEUTRAL, PAUSED, Scene};
+use super::pods::visible_sample;
+use super::scene::{BAD, GOOD, NEUTRAL, PAUSED, Scene, WARNING};
 use crate::nodes::NodeHistory;
+use crate::nodes::history::PodHistory;
 use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Stroke};
 use crate::text::format_time;
 use kubeloupe_core::object::Time;
@@ -32,6 +34,9 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
             scene.frame.moment.time,
             lang,
         );
+    }
+    if history.conceals_causes {
+        draw_unscheduled_pods(scene, drawing);
     }
     if !history.has_stale_cache() {
         return;
@@ -69,6 +74,18 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     };
     let group = drawing.group("breaker", layout.margin + x, 2.0 + y);
     scene.draw_pill(group.describe("", breaker.clone()), 0.0, &breaker, colours);
+}
+
+/// Counts the Pods that have no node, and so are in no tile.
+fn draw_unscheduled_pods(scene: &Scene<'_>, drawing: &mut Drawing) {
+    let is_unscheduled =
+        |pod: &&PodHistory| pod.node_and_slot.is_none() && visible_sample(scene, pod).is_some();
+    let count = scene.history.pods.iter().filter(is_unscheduled).count();
+    if count > 0 {
+        let text = tr!(scene.lang, node_pending_pods, count = count);
+        let group = drawing.group("unscheduled", scene.layout.margin, 1.0);
+        scene.draw_pill(group.describe("", &text), 0.0, &text, WARNING);
+    }
 }
 
 /// An arrow from `x` to the next label, crossed out if `is_broken` is set.

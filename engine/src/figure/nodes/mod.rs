@@ -171,10 +171,14 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
         timeline.events(),
         |lang| recorder.history.end_caption(tainted_count, evicted_count, lang),
     );
+    let conceals_causes = finished_run.appearance.conceals_causes;
+    if conceals_causes {
+        recorder.history.conceal_causes();
+    }
     let mut hidden_patterns = finished_run.appearance.hidden_patterns.iter();
     Ok(NodePainter {
         history: recorder.history,
-        has_limiter: !hidden_patterns.any(|entry| entry == Appearance::RATE_LIMITER),
+        has_limiter: !conceals_causes && !hidden_patterns.any(|entry| entry == Appearance::RATE_LIMITER),
     })
 }
 

@@ -26,6 +26,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         Some(ZoneState::Normal) => (zone_state_label(lang, state), GOOD),
         Some(ZoneState::PartialDisruption) => (zone_state_label(lang, state), WARNING),
         Some(ZoneState::FullDisruption) => (zone_state_label(lang, state), BAD),
+        None if scene.history.conceals_causes => ("", NEUTRAL),
         None if is_paused => (tr!(lang, node_zone_paused), PAUSED),
         _ => (zone_state_label(lang, state), NEUTRAL),
     };
@@ -44,7 +45,10 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         )
         .describe(
             name,
-            tr!(lang, nodes_name_with_detail, name = name, detail = label),
+            match label {
+                "" => name.to_owned(),
+                _ => tr!(lang, nodes_name_with_detail, name = name, detail = label),
+            },
         )
         .rect(zone_rect, 12.0, None, Some(Stroke::new(border, 1.5)));
     let short_label = match state {
@@ -132,6 +136,9 @@ fn draw_heading(
             .bold(),
     );
 
+    if state.is_empty() {
+        return;
+    }
     let spare_width = width - title_width - chevron_width - button_width - scene.pill_width(state);
     let state_offset = title_width
         + chevron_width
