@@ -23,7 +23,7 @@ impl Assertion {
         field: &str,
         specs: &[Map<String, Value>],
         cursors: &[Cursor],
-        select_variants: impl Fn(String, Option<String>) -> Result<Vec<usize>, LessonError>,
+        select_variants: &dyn Fn(String, Option<String>) -> Result<Vec<usize>, LessonError>,
     ) -> Result<Vec<Self>, LessonError> {
         check_length(field, specs.len(), 0..=MAX_ASSERTIONS)?;
         let assertions = specs.iter().enumerate().map(|(index, spec)| {

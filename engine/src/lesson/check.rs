@@ -142,6 +142,40 @@ impl Script {
             );
         }
         failures.extend(self.option_expectation_failures());
+        for scene in &self.scenes {
+            let Some(slider) = &scene.slider else { continue };
+            let mut met_goals = Vec::new();
+            for value in &slider.values {
+                let locate = |error: LessonError| error.locate(source);
+                let cursor = slider.cursor(value).map_err(locate)?;
+                let compiled = slider.compile_value(value, scene, &language).map_err(locate)?;
+                let outcome = match compiled.outcome {
+                    Some(text) => text.spans.into_iter().map(|span| span.text).collect(),
+                    None => cursor.story.events()[cursor.moment.event]
+                        .caption(lang)
+                        .to_owned(),
+                };
+                let label = language.plain_text(&value.label());
+                add_check(
+                    &value.field,
+                    true,
+                    tr!(lang, lesson_labelled_value, label = label, value = outcome),
+                );
+                for assertion in slider.assertions(value).map_err(locate)? {
+                    failures.extend(assertion.failures(std::slice::from_ref(cursor), &[]));
+                }
+                met_goals.extend(compiled.met_goals);
+                runs.push((value.field.clone(), cursor.clone()));
+            }
+            for (_, goal) in (scene.goals.iter().enumerate()).filter(|(index, _)| !met_goals.contains(index))
+            {
+                add_check(
+                    &goal.field,
+                    false,
+                    tr!(lang, lesson_check_no_value_meets_goal).to_owned(),
+                );
+            }
+        }
         for failure in failures {
             add_check(&failure.field, false, failure.message(lang).to_owned());
         }

@@ -3,11 +3,12 @@
 use super::compiled::{
     self, Answer, ChallengeIntro, Layout, Layouts, LessonFile, Question, SceneOption, SceneSheet,
 };
+use super::cursor::Cursor;
 use super::steps::Scene;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Prediction, Script};
 use crate::figure::{Frame, FrameFile, Sheet, Viewport, Width, to_json};
-use crate::picture::{Clip, synchronize};
+use crate::picture::{Clip, Keyframe, synchronize};
 use kubeloupe_formats::text::Lang;
 
 /// The gap in pixels between variants, the runs that a lesson shows side by side.
@@ -75,10 +76,12 @@ impl Script {
             .map(|attempt| Scene::of_task(attempt, self.top_level_scenes().count()));
         let scenes: Vec<&Scene> = self.scenes.iter().chain(&task_scene).collect();
         let compile_json = |is_animated| {
+            let script = self.compile_script(&scenes, attempt.as_ref(), &language);
+            let lesson = script.map_err(|error| error.locate(self.source()))?;
             let draw_sheet = |layout: Option<Layout>| {
                 Some(self.draw_sheet(&scenes, layout?, language.generated_text_lang, is_animated))
             };
-            to_json(&LessonFile {
+            Ok(to_json(&LessonFile {
                 kubeloupe_figure: 1,
                 title: self.plain_title(&language),
                 lang: language.generated_text_lang.tag(),
@@ -87,12 +90,13 @@ impl Script {
                 frames: self.frames(&language),
                 narrow: draw_sheet(layouts.narrow),
                 wide: draw_sheet(layouts.wide),
-                lesson: self.compile_script(&scenes, attempt.as_ref(), &language),
-            })
+                lesson,
+            }))
         };
-        Ok(Some(compile_json(true))
-            .filter(|json| json.len() <= MAX_ANIMATED_BYTES)
-            .unwrap_or_else(|| compile_json(false)))
+        match compile_json(true)? {
+            json if json.len() <= MAX_ANIMATED_BYTES => Ok(json),
+            _ => compile_json(false),
+        }
     }
 
     /// The lesson's top-level steps as a figure without options or questions, for static images.
@@ -153,27 +157,30 @@ impl Script {
             height: 0.0,
             groups: Vec::new(),
             frames: Vec::new(),
-            columns: layout.variant_viewport(scenes[0].cursors.len()).1,
+            columns: layout.variant_viewport(self.variant_labels.len().max(1)).1,
             scenes: Vec::new(),
+            results: Vec::new(),
+            values: self.draw_values(layout, lang, is_animated),
         };
         for (index, scene) in scenes.iter().enumerate() {
             let (mut viewport, columns) = layout.variant_viewport(scene.cursors.len());
             if index == scenes.len() - 1 && self.challenge.iter().any(|challenge| challenge.has_kubectl) {
                 viewport.height = viewport.height.map(|height| (height - PROMPT_HEIGHT).max(0.0));
             }
-            let clips = scene.cursors.iter().map(|cursor| {
-                match is_animated && index > 0 {
-                    true => cursor.animate(&mut clip, viewport, lang),
-                    false => cursor.append_static_drawing(&mut clip, viewport, lang),
+            if let Some(slider) = &scene.slider {
+                viewport = slider.shrink(viewport);
+            }
+            let mut draw = |cursors, is_animated| {
+                draw_variants(&mut clip, cursors, viewport, lang, is_animated, columns > 1)
+            };
+            let clips = draw(&scene.cursors, is_animated && index > 0);
+            if scene.reveal.is_some() {
+                let results = draw(scene.revealed_cursors(), is_animated);
+                for last_keyframe in results.iter().filter_map(|keyframes| keyframes.last()) {
+                    sheet.height = sheet.height.max(last_keyframe.height);
                 }
-                clip.take_keyframes()
-            });
-            let mut clips: Vec<_> = clips.collect();
-            if is_animated && index > 0 && columns > 1 {
-                for cursor in &scene.cursors {
-                    cursor.append_start_drawing(&mut clip, viewport, lang);
-                }
-                synchronize(&mut clips, &clip.take_keyframes());
+                sheet.results.resize_with(index, Vec::new);
+                sheet.results.push(results);
             }
             for (variant, last_keyframe) in clips.iter().filter_map(|keyframes| keyframes.last()).enumerate()
             {
@@ -194,11 +201,11 @@ impl Script {
         scenes: &[&Scene],
         attempt: Option<&Attempt>,
         language: &ReaderLanguage,
-    ) -> compiled::Script {
-        let mut compiled_scenes: Vec<_> = scenes
-            .iter()
-            .map(|scene| self.compile_scene(scene, language))
-            .collect();
+    ) -> Result<compiled::Script, LessonError> {
+        let mut compiled_scenes = Vec::new();
+        for scene in scenes {
+            compiled_scenes.push(self.compile_scene(scene, language)?);
+        }
         let challenge = attempt.map(|attempt| {
             let (challenge, scene) = (&attempt.challenge, scenes.len() - 1);
             compiled_scenes[scene].goals = attempt.goal_states(None, language);
@@ -236,10 +243,14 @@ impl Script {
             challenge,
         };
         super::terms::link_glossary_terms(&mut script);
-        script
+        Ok(script)
     }
 
-    fn compile_scene(&self, scene: &Scene, language: &ReaderLanguage) -> compiled::Scene {
+    fn compile_scene(
+        &self,
+        scene: &Scene,
+        language: &ReaderLanguage,
+    ) -> Result<compiled::Scene, LessonError> {
         let (cursor, event) = (scene.cursor(), scene.cursor().event());
         let options = scene
             .options
@@ -252,29 +263,65 @@ impl Script {
                 scene: branch.scene,
                 is_main: branch.is_main,
             });
-        compiled::Scene {
+        let slider = scene
+            .slider
+            .as_ref()
+            .map(|slider| slider.compile(scene, language));
+        let goal_states =
+            |cursor| Vec::from_iter(scene.goals.iter().map(|goal| goal.state(cursor, language)));
+        let question = scene.prediction.as_ref().map(|prediction| {
+            let branch = scene.reveal.as_ref().and_then(|reveal| reveal.branch);
+            let result = scene.revealed_cursors().get(scene.variant.unwrap_or(0));
+            Question {
+                multiple: prediction.multiple,
+                answers: compile_answers(prediction, language),
+                explanation: language.rich_text(&prediction.why),
+                command: branch.and_then(|branch| self.branches[branch].action.command()),
+                goals: result.map(goal_states).unwrap_or_default(),
+            }
+        });
+        Ok(compiled::Scene {
             text: language.rich_text(&scene.text),
             step: scene.step,
             seconds: event.time.0 as f64 / 1e9,
             position: event.position,
             variant: scene.variant,
-            goals: scene
-                .goals
-                .iter()
-                .map(|goal| goal.state(cursor, language))
-                .collect(),
-            question: scene
-                .prediction
-                .as_ref()
-                .map(|prediction| compile_question(prediction, language)),
+            goals: goal_states(cursor),
+            question,
+            slider: slider.transpose()?,
             options: options.collect(),
             next: scene.next_scene,
             back: scene.return_scene,
-        }
+        })
     }
 }
 
-fn compile_question(prediction: &Prediction, language: &ReaderLanguage) -> Question {
+/// Draws each variant into `clip`, and returns its keyframes.
+fn draw_variants(
+    clip: &mut Clip,
+    cursors: &[Cursor],
+    viewport: Viewport,
+    lang: Lang,
+    is_animated: bool,
+    is_side_by_side: bool,
+) -> Vec<Vec<Keyframe>> {
+    let mut clips = Vec::from_iter(cursors.iter().map(|cursor| {
+        match is_animated {
+            true => cursor.animate(clip, viewport, lang),
+            false => cursor.append_static_drawing(clip, viewport, lang),
+        }
+        clip.take_keyframes()
+    }));
+    if is_animated && is_side_by_side {
+        for cursor in cursors {
+            cursor.append_start_drawing(clip, viewport, lang);
+        }
+        synchronize(&mut clips, &clip.take_keyframes());
+    }
+    clips
+}
+
+fn compile_answers(prediction: &Prediction, language: &ReaderLanguage) -> Vec<Answer> {
     let answers = prediction.choices.iter().map(|choice| {
         // Omit a choice's reason if it is not in the language of the prediction's explanation (`why`). Generated reasons
         // exist only in English and Chinese.
@@ -297,9 +344,5 @@ fn compile_question(prediction: &Prediction, language: &ReaderLanguage) -> Quest
             explanation: explanation.map(|explanation| language.rich_text(explanation)),
         }
     });
-    Question {
-        multiple: prediction.multiple,
-        answers: answers.collect(),
-        explanation: language.rich_text(&prediction.why),
-    }
+    answers.collect()
 }

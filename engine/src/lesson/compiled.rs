@@ -71,6 +71,22 @@ pub(super) struct SceneSheet {
     pub columns: usize,
     /// For each scene and variant, the animation from the previous scene. Its last keyframe is the scene's picture.
     pub scenes: Vec<Vec<Vec<Keyframe>>>,
+    /// For each scene and variant, the animation that plays when the reader checks the scene's question. It has no
+    /// variants if nothing plays.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub results: Vec<Vec<Vec<Keyframe>>>,
+    /// Absent if there is no slider, or if the values are in a file of their own.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub values: Option<ValueSheet>,
+}
+
+/// The runs of all sliders in one layout.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct ValueSheet {
+    pub groups: Vec<Group>,
+    /// For each scene and value, the animation from the start of the run.
+    pub scenes: Vec<Vec<Vec<Keyframe>>>,
 }
 
 /// The text and structure of a lesson.
@@ -158,6 +174,8 @@ pub(super) struct Scene {
     pub goals: Vec<GoalState>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub question: Option<Question>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slider: Option<Slider>,
     /// A scene with options has no `next`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub options: Vec<SceneOption>,
@@ -190,6 +208,77 @@ pub(super) struct Question {
     /// The explanation of the correct answer.
     #[serde(rename = "why")]
     pub explanation: RichText,
+    /// The commands that run when the reader checks the answer, one on each line.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub command: Option<String>,
+    /// The states of the scene's goals after the result has played.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub goals: Vec<GoalState>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Slider {
+    pub label: RichText,
+    pub values: Vec<SliderValue>,
+    /// The index of the value that the scene's picture shows.
+    pub default: usize,
+    /// Whether the values are a few alternatives, instead of points on a scale.
+    #[serde(rename = "switch", default, skip_serializing_if = "is_default")]
+    pub is_switch: bool,
+    /// If present, the reader can type any text of up to this many characters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_length: Option<usize>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plot: Option<Plot>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(super) struct SliderValue {
+    /// The value as text.
+    pub name: String,
+    pub label: RichText,
+    /// The explanation of this value's outcome.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub text: Option<RichText>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub command: Option<String>,
+    /// Indexes into the scene's `goals`.
+    pub met_goals: Vec<usize>,
+    /// The height of the plot's bar, as a count or in seconds. Absent if the event never happens.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amount: Option<f64>,
+    /// The label of the plot's bar.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outcome: Option<RichText>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Plot {
+    pub label: RichText,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub threshold: Option<Threshold>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Threshold {
+    /// The index of the last value below the line.
+    pub above: usize,
+    pub label: RichText,
+}
+
+/// A slider's value that the engine has simulated on demand.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct DrawnValue {
+    pub(super) value: SliderValue,
+    /// The animation from the start of the run.
+    pub clip: Clip,
 }
 
 #[derive(Serialize)]

@@ -43,6 +43,23 @@ impl Cursor {
         })
     }
 
+    /// Adds `action` to `draft` at the time `at`, and returns a cursor at the start of that run.
+    pub(super) fn start_after(
+        mut draft: ScenarioDraft,
+        action: &UserAction,
+        at: Time,
+    ) -> Result<Self, LessonError> {
+        let outcome = action.apply(&mut draft, at, Lang::En)?;
+        if outcome.failed {
+            let command = action.command().unwrap_or_default();
+            let field = format!("{}.kubectl", action.field);
+            return Err(LessonError::new(field, |lang| {
+                describe_failure(&command, &outcome, lang)
+            }));
+        }
+        Cursor::start(draft).map_err(|error| error.with_default_field(&action.field))
+    }
+
     /// The event at the displayed moment.
     pub(super) fn event(&self) -> KeyEvent {
         self.story.event_at(self.moment)
@@ -127,15 +144,7 @@ impl Cursor {
         };
         let mut draft = ScenarioDraft::clone(&self.draft);
         draft.remove("expect");
-        let outcome = action.apply(&mut draft, at, Lang::En)?;
-        if outcome.failed {
-            let command = action.command().unwrap_or_default();
-            let field = format!("{}.kubectl", action.field);
-            return Err(LessonError::new(field, |lang| {
-                describe_failure(&command, &outcome, lang)
-            }));
-        }
-        let mut cursor = Cursor::start(draft).map_err(|error| error.with_default_field(&action.field))?;
+        let mut cursor = Cursor::start_after(draft, action, at)?;
         cursor.restart_count = self.restart_count + usize::from(!action.overrides.is_empty());
         if action.overrides.is_empty() {
             let moments = [self.animation_start, self.moment].map(|moment| self.stable_moment(moment));
@@ -202,7 +211,7 @@ impl Cursor {
 
     /// Converts the `end` event to a time, because extending the run moves that event. Other moments are
     /// unchanged.
-    fn stable_moment(&self, moment: Moment) -> Moment {
+    pub(super) fn stable_moment(&self, moment: Moment) -> Moment {
         match moment == self.story.last_moment() {
             true => self.story.moment_at(self.story.event_at(moment).time),
             false => moment,

@@ -131,8 +131,11 @@ pub(super) struct StepSpec {
     /// The explanation that follows the answer.
     #[serde(rename = "why")]
     pub(super) explanation: Option<Text>,
-    /// What the reader can do at this step.
+    /// What the reader can do at this step. A question can have one option, which is taken when it is checked.
     pub(super) options: Option<Vec<OptionSpec>>,
+    /// A setting for the reader to play with.
+    #[cfg_attr(test, schemars(with = "Option<SliderSpec>"))]
+    pub(super) slider: Option<Value>,
     /// Goals that are shown from this step until another step has `goals`.
     pub(super) goals: Option<Vec<GoalSpec>>,
     /// What the text claims about the run. `kubeloupe run` fails if the run disagrees.
@@ -152,6 +155,94 @@ pub(super) struct AnswerSpec {
     /// Shown to a reader who gets this choice wrong.
     #[serde(rename = "why")]
     pub(super) explanation: Option<Text>,
+}
+
+/// Each value is a run of the scenario without its `actions`. `$value` stands for the value in `set`, `actions` and
+/// `kubectl`.
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(
+    deny_unknown_fields,
+    rename = "Slider",
+    expecting = "a mapping with `label` and `values`"
+)]
+pub(super) struct SliderSpec {
+    /// What the slider controls.
+    pub(super) label: Text,
+    #[cfg_attr(
+        test,
+        schemars(with = "Vec<Either<Either<Either<f64, bool>, String>, SliderValueSpec>>")
+    )]
+    pub(super) values: Vec<Value>,
+    /// The value that the step starts with. The default is the first.
+    pub(super) default: Option<Value>,
+    /// The event or time that the picture shows. The default is the end of the run.
+    pub(super) at: Option<EventOrTime>,
+    /// A bar for each value that the reader has tried.
+    pub(super) plot: Option<PlotSpec>,
+    /// Lets the reader type any other value.
+    #[serde(rename = "editable", default)]
+    pub(super) is_editable: bool,
+    /// Scenario fields to override.
+    #[serde(rename = "set")]
+    pub(super) overrides: Option<Value>,
+    /// Scenario actions.
+    pub(super) actions: Option<Value>,
+    /// kubectl commands.
+    pub(super) kubectl: Option<Value>,
+    /// Delays the commands and actions, such as by `1s`.
+    #[serde(rename = "after")]
+    pub(super) delay: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, rename = "SliderValue")]
+pub(super) struct SliderValueSpec {
+    pub(super) value: Value,
+    /// What the reader sees. The default is the value.
+    pub(super) label: Option<Text>,
+    /// Explains the outcome of this value.
+    #[serde(rename = "say")]
+    pub(super) caption: Option<Text>,
+    /// What `say` claims about the run.
+    #[serde(rename = "assert", default)]
+    #[cfg_attr(test, schemars(with = "Vec<super::assertion::Assertion>"))]
+    pub(super) assertions: Vec<Map<String, Value>>,
+    /// Replaces the slider's `set`.
+    #[serde(rename = "set")]
+    pub(super) overrides: Option<Value>,
+    /// Replaces the slider's `actions`.
+    pub(super) actions: Option<Value>,
+    /// Replaces the slider's `kubectl`.
+    pub(super) kubectl: Option<Value>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(extend("oneOf" = schema::one_of(&["count", "time"]))))]
+#[serde(deny_unknown_fields, rename = "Plot", expecting = "a mapping with `label`")]
+pub(super) struct PlotSpec {
+    /// What the bars measure.
+    pub(super) label: Text,
+    /// Plots the number of matches.
+    pub(super) count: Option<Pattern>,
+    /// Plots the time of the first match.
+    pub(super) time: Option<Pattern>,
+    /// A line between two values, which appears once the reader has tried both.
+    pub(super) threshold: Option<ThresholdSpec>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(
+    deny_unknown_fields,
+    rename = "Threshold",
+    expecting = "a mapping with `above` and `label`"
+)]
+pub(super) struct ThresholdSpec {
+    /// The last value below the line.
+    pub(super) above: Value,
+    pub(super) label: Text,
 }
 
 /// An option of a step, or a move of a challenge.

@@ -1,4 +1,4 @@
-//! A lesson as a flat list of its top-level steps, without the steps nested in their options.
+//! A lesson as a flat list of its top-level steps, without sliders and the steps nested in options.
 
 use super::{Challenge, LessonError, Prediction, Script, Text};
 use crate::Lens;
@@ -47,16 +47,16 @@ impl Lesson {
     /// Reads and simulates a lesson. Only [`check()`](super::check()) runs the challenge's solutions.
     pub fn read(source: Source<'_>) -> Result<Self, LessonError> {
         let script = Script::read(source, None)?;
-        let last_cursors = script
-            .top_level_scenes()
-            .last()
-            .map_or(&[][..], |scene| &scene.cursors);
+        // A slider shows other runs than those of the variants.
+        let has_runs = script.top_level_scenes().any(|scene| scene.slider.is_none());
+        let scenes = || (script.top_level_scenes()).filter(|scene| scene.slider.is_none() || !has_runs);
+        let last_cursors = scenes().last().map_or(&[][..], |scene| &scene.cursors);
         let variants = last_cursors.iter().enumerate().map(|(index, cursor)| Variant {
             label: script.variant_labels.get(index).cloned(),
             story: Story::clone(&cursor.story),
             scenario: cursor.story.file().text.clone(),
         });
-        let steps = script.top_level_scenes().map(|scene| Step {
+        let steps = scenes().map(|scene| Step {
             text: scene.text.clone(),
             events: scene.cursors.iter().map(|cursor| cursor.moment.event).collect(),
             variant: scene.variant,

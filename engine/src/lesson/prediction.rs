@@ -66,33 +66,30 @@ struct Question<'a> {
 }
 
 impl Prediction {
+    /// Rejects the fields of a question in a step without `ask`.
+    pub(super) fn reject_fields(field: &str, spec: &StepSpec) -> Result<(), LessonError> {
+        let kind = question_kinds(spec)
+            .into_iter()
+            .find(|(.., pattern)| pattern.is_some());
+        let unexpected_key = (kind.map(|(key, ..)| key))
+            .or(spec.before.as_ref().map(|_| "before"))
+            .or(spec.choices.as_ref().map(|_| "choices"))
+            .or(spec.explanation.as_ref().map(|_| "why"));
+        unexpected_key.map_or(Ok(()), |key| Err(requires_error(format!("{field}.{key}"), "ask")))
+    }
+
     /// Builds a step's prediction from the events after `cursor`. `field` is the step's path in the lesson file.
-    /// Returns `None` if the step has no `ask` field.
+    /// Also returns the index of the event by which the answer is visible.
     pub(super) fn from_step(
         field: &str,
         spec: &StepSpec,
         cursor: &Cursor,
         warnings: &mut Vec<LessonError>,
-    ) -> Result<Option<Self>, LessonError> {
-        let kinds = [
-            ("all", QuestionKind::All, &spec.all),
-            ("next", QuestionKind::Next, &spec.next),
-            ("time", QuestionKind::Time, &spec.time),
-            ("count", QuestionKind::Count, &spec.count),
-            ("detail", QuestionKind::Detail, &spec.detail),
-        ];
+    ) -> Result<(Self, usize), LessonError> {
+        let kinds = question_kinds(spec);
         let mut specified_kinds = kinds
             .iter()
             .filter_map(|&(key, kind, pattern)| Some((key, kind, pattern.as_ref()?)));
-        if spec.question.is_none() {
-            let unexpected_key = (specified_kinds.next().map(|(key, ..)| key))
-                .or(spec.before.as_ref().map(|_| "before"))
-                .or(spec.choices.as_ref().map(|_| "choices"))
-                .or(spec.explanation.as_ref().map(|_| "why"));
-            return unexpected_key.map_or(Ok(None), |key| {
-                Err(requires_error(format!("{field}.{key}"), "ask"))
-            });
-        }
         let (Some((key, kind, pattern)), None) = (specified_kinds.next(), specified_kinds.next()) else {
             return Err(one_of_error(field, &kinds.map(|(key, ..)| key).join(", ")));
         };
@@ -157,12 +154,32 @@ impl Prediction {
             spec.choices.as_deref().unwrap_or_default(),
             kind == QuestionKind::All,
         );
-        Ok(Some(Prediction {
+        let is_listed = |event: &KeyEvent| !is_about_subjects || values.contains(&event.subject);
+        let is_match = |event: &KeyEvent| pattern.matches(event) && is_listed(event);
+        let deciding_event = match kind {
+            QuestionKind::All | QuestionKind::Count => later_events.iter().rposition(is_match),
+            QuestionKind::Next | QuestionKind::Time | QuestionKind::Detail => {
+                later_events.iter().position(is_match)
+            }
+        };
+        let deciding_event = earlier_events.len() + deciding_event.unwrap_or(later_events.len());
+        let prediction = Prediction {
             multiple: kind == QuestionKind::All,
             choices,
             why: explanation,
-        }))
+        };
+        Ok((prediction, deciding_event.min(cursor.story.last_moment().event)))
     }
+}
+
+fn question_kinds(spec: &StepSpec) -> [(&'static str, QuestionKind, &Option<Pattern>); 5] {
+    [
+        ("all", QuestionKind::All, &spec.all),
+        ("next", QuestionKind::Next, &spec.next),
+        ("time", QuestionKind::Time, &spec.time),
+        ("count", QuestionKind::Count, &spec.count),
+        ("detail", QuestionKind::Detail, &spec.detail),
+    ]
 }
 
 /// Applies the author's labels and reasons. If the question has a single correct answer and the author wrote a reason

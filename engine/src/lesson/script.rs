@@ -135,6 +135,7 @@ impl Script {
                 ..ResolvedSteps::default()
             },
             None => steps::resolve(
+                &draft,
                 spec.steps.as_deref(),
                 &spec.variants,
                 cursors,

@@ -11,6 +11,11 @@ pub(super) fn link_glossary_terms(script: &mut Script) {
         if let Some(question) = &mut scene.question {
             link_terms(&mut question.explanation, &mut script.terms);
         }
+        for value in scene.slider.iter_mut().flat_map(|slider| &mut slider.values) {
+            if let Some(text) = &mut value.text {
+                link_terms(text, &mut script.terms);
+            }
+        }
     }
     if let Some(challenge) = &mut script.challenge {
         link_terms(&mut challenge.hint, &mut script.terms);

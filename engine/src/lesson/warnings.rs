@@ -2,7 +2,7 @@
 
 use super::error::{nearest_name, suggestion};
 use super::goal::Goal;
-use super::pattern::Pattern;
+use super::pattern::{EventOrTime, Pattern};
 use super::run_warnings::run_warnings;
 use super::scenario_draft::ScenarioDraft;
 use super::{LessonError, Script};
@@ -124,6 +124,16 @@ impl KnownNames {
             }
             for (key, pattern) in goal.patterns() {
                 warnings.extend(self.check_pattern(format!("{field}.{key}"), pattern));
+            }
+        }
+        for slider in script.scenes.iter().filter_map(|scene| scene.slider.as_ref()) {
+            if let Some(EventOrTime::Event(pattern)) = &slider.spec.at {
+                warnings.extend(self.check_pattern(format!("{}.at", slider.field), pattern));
+            }
+            if let Some(plot) = &slider.spec.plot {
+                for pattern in plot.count.iter().chain(&plot.time) {
+                    warnings.extend(self.check_pattern(format!("{}.plot", slider.field), pattern));
+                }
             }
         }
         let option_targets = script

@@ -42,6 +42,7 @@ fn lesson_types_are_up_to_date() {
     let mut module = module::Module::default();
     module.visit::<crate::lesson::LessonFile>();
     module.visit::<crate::lesson::Turn>();
+    module.visit::<crate::lesson::DrawnValue>();
     module.visit::<crate::lesson::Layouts>();
     let shared_types = [
         "Anchor",

@@ -97,6 +97,7 @@ lesson_check_goals =
        *[other] Does not meet: { $goals }
     }
 lesson_check_already_solved = Every goal is met before the reader does anything. Add a goal that requires a change.
+lesson_check_no_value_meets_goal = No value of the slider meets this goal. Add a value that does, or change the goal.
 lesson_check_command_failed = `{ $command }` failed: { $output }
 lesson_check_expectation = { $object }: expected { $expected }, but found { $actual }.
 lesson_check_assertions =

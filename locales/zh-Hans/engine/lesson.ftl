@@ -93,6 +93,7 @@ lesson_check_goals =
        *[other] 未达成：{ $goals }
     }
 lesson_check_already_solved = 读者尚未操作，所有目标就已达成。请添加一个需要操作才能达成的目标。
+lesson_check_no_value_meets_goal = 滑块的所有取值都无法达成此目标。请添加一个能达成目标的取值，或修改目标。
 lesson_check_command_failed = `{ $command }` 执行失败：{ $output }
 lesson_check_expectation = { $object }：期望 { $expected }，实际为 { $actual }。
 lesson_check_assertions = { $count } 条断言与模拟过程一致。

@@ -8,7 +8,15 @@ import { Downloads } from "./element/downloads.js";
 import { type Engine, PlayerView } from "./element/player-view.js";
 import type { Puzzle } from "./element/puzzles.js";
 import { Shell } from "./element/shell.js";
-import { INLINE_NAME, isLessonText, readSource, readStrings, type Source, textSource } from "./element/source.js";
+import {
+  INLINE_NAME,
+  isLessonText,
+  readSource,
+  readStrings,
+  type Source,
+  textSource,
+  valueLoaders,
+} from "./element/source.js";
 import type { KubeLoupeEventMap } from "./element-events.js";
 import { scenarioOf, type TryRequest } from "./lesson/engine.js";
 import type { FrameFile } from "./lesson/frame-file.js";
@@ -275,6 +283,7 @@ export class KubeLoupe extends Base {
       lang: this.#attributes.lang,
       strings: this.#strings,
       engine: (onProgress) => loadEngine(file.source.text, this.#attributes.lang, onProgress),
+      loadValues: valueLoaders.get(file),
       emit: (type, detail) => {
         course?.save({ page: view.position.page, completed: type === "complete" });
         const source = { lesson, ...(course && type === "complete" && { course: course.count }) };

@@ -22,7 +22,17 @@ export interface AnswerDetail {
   question: string;
   /** The labels that the reader selected. */
   answers: string[];
+  /** Their indexes among the choices. */
+  choices?: number[];
   correct: boolean;
+}
+
+/** The `detail` of the `help` event. */
+export interface HelpDetail {
+  /** The name or URL of the lesson. It is empty for inline content. */
+  lesson: string;
+  /** What the reader revealed in the challenge: the author's hint, the next move, or a whole solution. */
+  level: "hint" | "move" | "solution";
 }
 
 /** The `detail` of the `complete` event. */
@@ -30,6 +40,8 @@ export interface CompleteDetail {
   /** The name or URL of the lesson or puzzle. It is empty for inline content. */
   lesson: string;
   title: string;
+  /** The most help that the reader took in the challenge, if any. */
+  help?: HelpDetail["level"];
   /** In a puzzle: the lines of the learner's fix. */
   program?: string[];
   /** In a course: the number of its lessons, and how many of them are completed. */
@@ -76,6 +88,7 @@ export interface VerdictDetail {
 export interface KubeLoupeEventMap {
   step: CustomEvent<StepDetail>;
   answer: CustomEvent<AnswerDetail>;
+  help: CustomEvent<HelpDetail>;
   complete: CustomEvent<CompleteDetail>;
   verdict: CustomEvent<VerdictDetail>;
   error: CustomEvent<ErrorDetail>;

@@ -29,6 +29,13 @@ export interface ChallengeIntro {
   readonly debrief?: string,
 }
 
+/** A slider's value that the engine has simulated on demand. */
+export interface DrawnValue {
+  readonly value: SliderValue,
+  /** The animation from the start of the run. */
+  readonly clip: Clip,
+}
+
 
 export interface GoalState {
   readonly text: RichText,
@@ -109,12 +116,22 @@ export interface Output {
 }
 
 
+export interface Plot {
+  readonly label: RichText,
+  readonly threshold?: Threshold,
+}
+
+
 export interface Question {
   /** Whether the reader selects any number of answers instead of one. */
   readonly multiple: boolean,
   readonly answers: ReadonlyArray<Answer>,
   /** The explanation of the correct answer. */
   readonly why: RichText,
+  /** The commands that run when the reader checks the answer, one on each line. */
+  readonly command?: string,
+  /** The states of the scene's goals after the result has played. */
+  readonly goals?: ReadonlyArray<GoalState>,
 }
 
 /** Text with its language tag. */
@@ -137,6 +154,7 @@ export interface Scene {
   readonly variant?: number,
   readonly goals?: ReadonlyArray<GoalState>,
   readonly question?: Question,
+  readonly slider?: Slider,
   /** A scene with options has no `next`. */
   readonly options?: ReadonlyArray<SceneOption>,
   readonly next?: number,
@@ -170,6 +188,13 @@ export interface SceneSheet {
   readonly columns: number,
   /** For each scene and variant, the animation from the previous scene. Its last keyframe is the scene's picture. */
   readonly scenes: ReadonlyArray<ReadonlyArray<ReadonlyArray<Keyframe>>>,
+  /**
+   * For each scene and variant, the animation that plays when the reader checks the scene's question. It has no
+   * variants if nothing plays.
+   */
+  readonly results?: ReadonlyArray<ReadonlyArray<ReadonlyArray<Keyframe>>>,
+  /** Absent if there is no slider, or if the values are in a file of their own. */
+  readonly values?: ValueSheet,
 }
 
 /** The text and structure of a lesson. */
@@ -192,6 +217,35 @@ export interface Script {
   readonly challenge?: ChallengeIntro,
 }
 
+
+export interface Slider {
+  readonly label: RichText,
+  readonly values: ReadonlyArray<SliderValue>,
+  /** The index of the value that the scene's picture shows. */
+  readonly default: number,
+  /** Whether the values are a few alternatives, instead of points on a scale. */
+  readonly switch?: boolean,
+  /** If present, the reader can type any text of up to this many characters. */
+  readonly maxLength?: number,
+  readonly plot?: Plot,
+}
+
+
+export interface SliderValue {
+  /** The value as text. */
+  readonly name: string,
+  readonly label: RichText,
+  /** The explanation of this value's outcome. */
+  readonly text?: RichText,
+  readonly command?: string,
+  /** Indexes into the scene's `goals`. */
+  readonly metGoals: ReadonlyArray<number>,
+  /** The height of the plot's bar, as a count or in seconds. Absent if the event never happens. */
+  readonly amount?: number,
+  /** The label of the plot's bar. */
+  readonly outcome?: RichText,
+}
+
 /** Characters with one style. Render `text` as text, never as markup. */
 export interface Span {
   readonly text: string,
@@ -212,6 +266,13 @@ export interface Term {
   readonly definition: string,
 }
 
+
+export interface Threshold {
+  /** The index of the last value below the line. */
+  readonly above: number,
+  readonly label: RichText,
+}
+
 /** The state of a challenge after the reader's input. */
 export interface Turn {
   /** The animation from the previous picture. It has no keyframes if nothing has changed. */
@@ -227,4 +288,11 @@ export interface Turn {
   readonly output?: Output,
   /** Absent until the search from this state has ended. */
   readonly outlook?: Outlook,
+}
+
+/** The runs of all sliders in one layout. */
+export interface ValueSheet {
+  readonly groups: ReadonlyArray<Group>,
+  /** For each scene and value, the animation from the start of the run. */
+  readonly scenes: ReadonlyArray<ReadonlyArray<ReadonlyArray<Keyframe>>>,
 }

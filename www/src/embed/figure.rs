@@ -162,6 +162,15 @@ impl FigureHandle {
         }
     }
 
+    /// Simulates one value of a scene's slider, and returns a `DrawnValue` as JSON. `layout` is JSON.
+    pub fn value(&self, scene: usize, text: &str, layout: &str) -> Result<String, Error> {
+        let Content::Lesson(script) = &self.content else {
+            return Err(option_error("slider"));
+        };
+        let json = script.slider_value(scene, text, &self.tag, read_layout(layout)?);
+        json.map_err(|error| lesson_error(error, self.lang))
+    }
+
     /// Starts the challenge. `layout` is JSON.
     pub fn challenge(&self, layout: &str) -> Result<ChallengeHandle, Error> {
         let exercise = match &self.content {

@@ -4,6 +4,7 @@
 //! choice. The option without steps is the *main option*, and continues with the next step. The top-level steps are
 //! the *main line*.
 
+mod question;
 mod seek;
 
 use super::action::{UserAction, parse_duration_field};
@@ -11,14 +12,18 @@ use super::assertion::Assertion;
 use super::challenge::CHALLENGE_FIELD;
 use super::cursor::Cursor;
 use super::error::{check_length, not_allowed_error, one_of_error, requires_error, unknown_name_error};
-use super::format::{OptionSpec, StepSpec, VariantSpec};
+use super::format::{OptionSpec, StepSpec, VariantSpec, parse_at};
 use super::goal::{Goal, read_expectations};
 use super::pattern::EventOrTime;
+use super::scenario_draft::ScenarioDraft;
+use super::slider::Slider;
 use super::{Attempt, LessonError, Prediction, Text};
 use crate::figure::{FigureError, Moment};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::Expectation;
+use question::Reveal;
 use seek::{moments_following, seek_to_event};
+use serde_json::Value;
 use std::rc::Rc;
 
 /// The limit on the steps of all branches together.
@@ -39,6 +44,8 @@ pub(super) struct Scene {
     pub goals: Rc<Vec<Goal>>,
     pub assertions: Vec<Assertion>,
     pub prediction: Option<Prediction>,
+    pub reveal: Option<Reveal>,
+    pub slider: Option<Slider>,
     /// The options of a choice, as indexes into [`ResolvedSteps::branches`].
     pub options: Vec<usize>,
     pub next_scene: Option<usize>,
@@ -70,11 +77,18 @@ impl Scene {
             goals: Rc::default(),
             assertions: Vec::new(),
             prediction: None,
+            reveal: None,
+            slider: None,
             options: Vec::new(),
             next_scene: None,
             return_scene: None,
             field,
         }
+    }
+
+    /// The cursors of a question's result. Empty for any other scene.
+    pub(super) fn revealed_cursors(&self) -> &[Cursor] {
+        self.reveal.as_ref().map_or(&[], |reveal| &reveal.cursors)
     }
 
     /// The cursor of the variant that the scene is about.
@@ -105,15 +119,18 @@ pub(super) struct ResolvedSteps {
 }
 
 /// What one step passes on to the next.
-#[derive(Clone)]
 struct StepState {
     cursors: Vec<Cursor>,
     goals: Rc<Vec<Goal>>,
     /// The number of enclosing side branches; 0 for the main line.
     depth: usize,
+    /// The result of the preceding question, which is on the screen when the next step begins.
+    revealed: Option<Reveal>,
 }
 
 struct Resolver<'a> {
+    /// The file's scenario, without overrides.
+    base: &'a ScenarioDraft,
     variants: &'a [VariantSpec],
     has_challenge: bool,
     result: ResolvedSteps,
@@ -122,12 +139,14 @@ struct Resolver<'a> {
 /// Builds the scenes. A lesson without steps gets one scene for each important event of its first variant. If there is
 /// a challenge, the last scenes link to the index that the challenge's scene will have.
 pub(super) fn resolve(
+    base: &ScenarioDraft,
     specs: Option<&[StepSpec]>,
     variants: &[VariantSpec],
     cursors: Vec<Cursor>,
     has_challenge: bool,
 ) -> Result<ResolvedSteps, LessonError> {
     let mut resolver = Resolver {
+        base,
         variants,
         has_challenge,
         result: ResolvedSteps::default(),
@@ -136,6 +155,7 @@ pub(super) fn resolve(
         cursors,
         goals: Rc::default(),
         depth: 0,
+        revealed: None,
     };
     let exits = match specs {
         Some(specs) => resolver.add_steps("lesson.steps", specs, state)?,
@@ -152,8 +172,10 @@ pub(super) fn resolve(
 fn share_layouts(scenes: &[Scene]) {
     for scenes in scenes.chunk_by(|_, later| later.step.is_none()) {
         let leader = scenes[0].cursors[0].story_and_moments().0;
-        for cursor in scenes.iter().flat_map(|scene| &scene.cursors) {
-            cursor.story_and_moments().0.follow_layout_of(leader);
+        for scene in scenes {
+            for cursor in scene.cursors.iter().chain(scene.revealed_cursors()) {
+                cursor.story_and_moments().0.follow_layout_of(leader);
+            }
         }
     }
 }
@@ -172,7 +194,23 @@ impl Resolver<'_> {
             let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
             let text = (spec.caption.clone().xor(spec.question.clone()))
                 .ok_or_else(|| one_of_error(&field, "say, ask"))?;
+            if spec.question.is_none() {
+                Prediction::reject_fields(&field, spec)?;
+            }
+            self.link_exits(&exits);
+            if spec.slider.is_some() {
+                let scene = self.slider_scene(field, spec, text, (state.depth == 0).then_some(index))?;
+                exits = vec![self.add_scene(scene)?];
+                state
+                    .cursors
+                    .iter_mut()
+                    .for_each(|cursor| cursor.starts_with_jump = true);
+                continue;
+            }
             let (mut variant, mut moments) = self.advance_cursors(&field, spec, &mut state.cursors)?;
+            if let Some(reveal) = state.revealed.take() {
+                reveal.continue_to(spec, &mut state.cursors, &mut moments);
+            }
             let question_variant = variant.unwrap_or(0);
             let assertions = self.read_assertions(&field, spec, variant, &state.cursors)?;
             if let Some(goals) = &spec.goals {
@@ -180,51 +218,42 @@ impl Resolver<'_> {
                     Goal::read_list(&field, goals, 0, state.cursors[question_variant].story.scenario())?
                         .into();
             }
-            let mut question_cursor = state.cursors[question_variant].clone();
-            if let Some(next_step) = specs.get(index + 1).filter(|_| spec.question.is_some()) {
-                question_cursor =
-                    self.prediction_cursor(&next_field, next_step, &state.cursors, question_variant)?;
-            }
-            let prediction =
-                Prediction::from_step(&field, spec, &question_cursor, &mut self.result.warnings)?;
-            if prediction.is_some() {
+            if spec.question.is_some() {
                 variant = Some(question_variant);
                 // The picture must not show events that the question is about.
                 if moments[question_variant] != state.cursors[question_variant].moment {
                     moments = moments_following(question_variant, &state.cursors);
                 }
             }
-            self.link_exits(&exits);
             let scene = self.push_scene(field, text, index, &moments, &mut state)?;
-            (
-                self.result.scenes[scene].variant,
-                self.result.scenes[scene].prediction,
-            ) = (variant, prediction);
+            self.result.scenes[scene].variant = variant;
             self.result.scenes[scene].assertions = assertions;
             scenes.push(scene);
-            exits = match &spec.options {
-                Some(_) if spec.question.is_some() => {
-                    return Err(requires_error(
-                        format!("{}.options", self.result.scenes[scene].field),
-                        "say",
-                    ));
-                }
-                Some(options) => {
-                    let has_next_step = index + 1 < specs.len() || state.depth == 0 && self.has_challenge;
-                    self.add_choice(scene, options, &mut state, has_next_step)?
-                }
-                None => vec![scene],
-            };
+            exits = vec![scene];
+            if spec.question.is_some() {
+                self.add_question(
+                    scene,
+                    spec,
+                    specs.get(index + 1).map(|next| (next_field, next)),
+                    &mut state,
+                )?;
+            } else if let Some(options) = &spec.options {
+                let has_next_step = index + 1 < specs.len() || state.depth == 0 && self.has_challenge;
+                exits = self.add_choice(scene, options, &mut state, has_next_step)?;
+            }
         }
         // Draw each scene from the run of the latest step that shares its events, so that the layout stays the same.
         for &scene in scenes.iter().rev() {
-            for (cursor, later_cursor) in self.result.scenes[scene]
-                .cursors
+            let Scene { reveal, cursors, .. } = &mut self.result.scenes[scene];
+            for cursors in reveal
                 .iter_mut()
-                .zip(&mut state.cursors)
+                .map(|reveal| &mut reveal.cursors)
+                .chain([cursors])
             {
-                if !cursor.share_layout_with(later_cursor) {
-                    later_cursor.clone_from(cursor);
+                for (cursor, later_cursor) in cursors.iter_mut().zip(&mut state.cursors) {
+                    if !cursor.share_layout_with(later_cursor) {
+                        later_cursor.clone_from(cursor);
+                    }
                 }
             }
         }
@@ -259,17 +288,21 @@ impl Resolver<'_> {
         moments: &[Moment],
         state: &mut StepState,
     ) -> Result<usize, LessonError> {
+        let cursors = state.cursors.iter_mut().zip(moments);
+        let cursors = cursors.map(|(cursor, &moment)| cursor.show(moment)).collect();
+        self.add_scene(Scene {
+            goals: state.goals.clone(),
+            ..Scene::new(field, text, (state.depth == 0).then_some(step), cursors)
+        })
+    }
+
+    fn add_scene(&mut self, scene: Scene) -> Result<usize, LessonError> {
         if self.result.scenes.len() == MAX_STEPS {
-            return Err(LessonError::new(field, |lang| {
+            return Err(LessonError::new(scene.field, |lang| {
                 tr!(lang, lesson_too_many_steps, max = MAX_STEPS)
             }));
         }
-        let cursors = state.cursors.iter_mut().zip(moments);
-        let cursors = cursors.map(|(cursor, &moment)| cursor.show(moment)).collect();
-        self.result.scenes.push(Scene {
-            goals: state.goals.clone(),
-            ..Scene::new(field, text, (state.depth == 0).then_some(step), cursors)
-        });
+        self.result.scenes.push(scene);
         Ok(self.result.scenes.len() - 1)
     }
 
@@ -294,27 +327,9 @@ impl Resolver<'_> {
         let (mut exits, mut main_option) = (Vec::new(), None);
         for (index, option) in options.iter().enumerate() {
             let field = format!("{field}[{index}]");
-            if option.name.is_some() {
-                return Err(not_allowed_error(format!("{field}.name")));
-            }
-            let action = UserAction::new(field.clone(), option)?;
-            let cursors = state.cursors.iter().map(|cursor| cursor.branch(&action));
-            let cursors = cursors.collect::<Result<Vec<_>, _>>()?;
             let branch = self.result.branches.len();
             self.result.scenes[choice_scene].options.push(branch);
-            let expectations = option
-                .expect
-                .as_ref()
-                .map(|list| read_expectations(format!("{field}.expect"), list));
-            self.result.branches.push(Branch {
-                label: option.label.clone(),
-                subject: option.subject_pattern.clone(),
-                action,
-                scene: self.result.scenes.len(),
-                is_main: option.steps.is_none(),
-                cursor: cursors[0].clone(),
-                expectations: expectations.transpose()?.unwrap_or_default(),
-            });
+            let cursors = self.add_branch(field.clone(), option, &state.cursors)?;
             let Some(steps) = &option.steps else {
                 if main_option.replace((branch, cursors)).is_some() || !has_next_step {
                     return Err(LessonError::new(field, |lang| {
@@ -332,6 +347,7 @@ impl Resolver<'_> {
                 cursors,
                 goals: state.goals.clone(),
                 depth: state.depth + 1,
+                revealed: None,
             };
             for exit in self.add_steps(&format!("{field}.steps"), steps, side_state)? {
                 self.result.scenes[exit].return_scene = Some(choice_scene);
@@ -350,27 +366,71 @@ impl Resolver<'_> {
         Ok(Vec::new())
     }
 
-    /// The cursor at which a prediction is evaluated. If the next step has options, the cursor is in the run of the
-    /// main option (the option without `steps`).
-    fn prediction_cursor(
-        &self,
-        field: &str,
-        next_step: &StepSpec,
+    /// Adds the [`Branch`] of an option, and returns the cursors in its runs.
+    fn add_branch(
+        &mut self,
+        field: String,
+        option: &OptionSpec,
         cursors: &[Cursor],
-        question_variant: usize,
-    ) -> Result<Cursor, LessonError> {
-        let options = next_step.options.as_deref().unwrap_or_default();
-        let Some(main_index) = options.iter().position(|option| option.steps.is_none()) else {
-            return Ok(cursors[question_variant].clone());
-        };
-        let mut next_cursors = cursors.to_vec();
-        self.advance_cursors(field, next_step, &mut next_cursors)?;
-        let action = UserAction::new(format!("{field}.options[{main_index}]"), &options[main_index])?;
-        let mut cursor = next_cursors[question_variant].branch(&action)?;
-        if cursors[question_variant].moment.event < cursor.moment.event {
-            cursor.moment = cursors[question_variant].moment;
+    ) -> Result<Vec<Cursor>, LessonError> {
+        if option.name.is_some() {
+            return Err(not_allowed_error(format!("{field}.name")));
         }
-        Ok(cursor)
+        let action = UserAction::new(field.clone(), option)?;
+        let cursors = cursors.iter().map(|cursor| cursor.branch(&action));
+        let cursors = cursors.collect::<Result<Vec<_>, _>>()?;
+        let expectations = option
+            .expect
+            .as_ref()
+            .map(|list| read_expectations(format!("{field}.expect"), list));
+        self.result.branches.push(Branch {
+            label: option.label.clone(),
+            subject: option.subject_pattern.clone(),
+            action,
+            scene: self.result.scenes.len(),
+            is_main: option.steps.is_none(),
+            cursor: cursors[0].clone(),
+            expectations: expectations.transpose()?.unwrap_or_default(),
+        });
+        Ok(cursors)
+    }
+
+    /// Builds the scene of a step with a slider, which shows a run of its own and leaves the other runs where they are.
+    fn slider_scene(
+        &self,
+        field: String,
+        spec: &StepSpec,
+        text: Text,
+        step: Option<usize>,
+    ) -> Result<Scene, LessonError> {
+        for (key, is_set) in [
+            ("ask", spec.question.is_some()),
+            ("options", spec.options.is_some()),
+            ("at", spec.at.is_some()),
+            ("nth", spec.nth.is_some()),
+            ("in", spec.variant.is_some()),
+        ] {
+            if is_set {
+                return Err(one_of_error(&field, &format!("{key}, slider")));
+            }
+        }
+        let slider_field = format!("{field}.slider");
+        let slider_spec = parse_at(&slider_field, spec.slider.as_ref().unwrap_or(&Value::Null))?;
+        let slider = Slider::new(slider_field, slider_spec, self.base)?;
+        let mut cursors = vec![slider.cursor(&slider.values[slider.default])?.clone()];
+        cursors[0].reset_animation();
+        let goals = spec.goals.as_deref().unwrap_or_default();
+        Ok(Scene {
+            goals: Goal::read_list(&field, goals, 0, cursors[0].story.scenario())?.into(),
+            assertions: Assertion::read_list(
+                &format!("{field}.assert"),
+                &spec.assertions,
+                &cursors,
+                &|_, _| Ok(vec![0]),
+            )?,
+            slider: Some(slider),
+            ..Scene::new(field, text, step, cursors)
+        })
     }
 
     /// Moves the cursors to a step's `at`. Returns the variant that the step names, and the moment that each shows.
@@ -422,7 +482,7 @@ impl Resolver<'_> {
             &format!("{field}.assert"),
             &spec.assertions,
             cursors,
-            |field, name| {
+            &|field, name| {
                 let named = name.map(|name| self.find_variant(field, &name)).transpose()?;
                 Ok(
                     (named.or(step_variant))

@@ -3,6 +3,7 @@ import { basename, dirname, extname } from "node:path";
 import { figure as draw, type Figure, FigureError, type FigureOptions } from "../figure.js";
 import { describeProblem } from "../figure-error.js";
 import type { FrameFile } from "../figure-types.js";
+import { withoutValues } from "../lesson/values.js";
 import type { LessonFile } from "../lesson-types.js";
 import { startTag } from "../markup.js";
 import type { Arguments } from "./arguments.js";
@@ -59,7 +60,13 @@ export const figure: Command = {
       snippet = [startTag("img", { src: address(svg), alt: result.alt })];
     }
     if (json !== undefined) {
-      await write(json, result.frames);
+      const valuesPath = `${json.slice(0, -".json".length)}.values.json`;
+      const firstPart = withoutValues(result.frames, basename(valuesPath));
+      if (firstPart !== undefined) {
+        await checkReplaceable(valuesPath);
+        await write(valuesPath, result.frames);
+      }
+      await write(json, firstPart ?? result.frames);
       const { source, lesson }: FrameFile & Partial<Pick<LessonFile, "lesson">> = JSON.parse(result.frames);
       const isLesson = lesson?.challenge || lesson?.scenes.some(({ question }) => question);
       const attributes: Figure["attributes"] = isLesson

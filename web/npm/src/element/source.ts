@@ -5,6 +5,7 @@ import { type CourseFile, isCourseFile, isPuzzleName, parseCourseFile } from "..
 import { type FrameFile, isFrameFile, parseFrameFile } from "../lesson/frame-file.js";
 import type { OpenedFile } from "../lesson/opened-files.js";
 import type { Strings } from "../lesson/strings.js";
+import type { LoadValues } from "../lesson/values.js";
 
 export const INLINE_NAME = "kube-loupe.yaml";
 
@@ -15,6 +16,9 @@ export type Source =
   | { type: "frames"; file: FrameFile; moment?: { position: number; seconds: number } | undefined }
   // `files` has the lessons that the reader opened.
   | ({ type: "course"; files?: (OpenedFile | undefined)[] } & CourseFile);
+
+/** For a frame file that came from a URL: downloads the file beside it that has the values of its sliders. */
+export const valueLoaders = new WeakMap<FrameFile, LoadValues>();
 
 /** The name of a built-in lesson has neither a dot nor a slash. A course names a built-in puzzle `puzzles/ID`. */
 export const isUrl = (lesson: string): boolean => /[./]/.test(lesson) && !isPuzzleName(lesson);
@@ -82,7 +86,13 @@ export async function readStrings(value: string, lang: string, signal: AbortSign
 
 async function download(url: string, lang: string, signal: AbortSignal): Promise<Source> {
   const { text, base } = await fetchText(url, lang, signal);
-  return textSource(url.split("/").at(-1) ?? url, text, lang, base);
+  const source = textSource(url.split("/").at(-1) ?? url, text, lang, base);
+  const name = source.type === "frames" ? source.file.valuesFile : undefined;
+  if (source.type === "frames" && name !== undefined) {
+    const { href } = new URL(encodeURIComponent(name), base);
+    valueLoaders.set(source.file, async () => parseFrameFile(name, (await fetchText(href, lang, signal)).text, lang));
+  }
+  return source;
 }
 
 async function fetchText(url: string, lang: string, signal: AbortSignal): Promise<{ text: string; base: string }> {

@@ -2,7 +2,7 @@
 import { button, create, setAttributes } from "../dom.js";
 import type { Action } from "./actions.js";
 import { type ChallengeHandle, type LoadEngine, withFigure } from "./engine.js";
-import { Hints } from "./hints.js";
+import { type HelpLevel, Hints } from "./hints.js";
 import { Prompt } from "./prompt.js";
 import type { Wording } from "./strings.js";
 import { feedback, richText } from "./text.js";
@@ -23,6 +23,9 @@ export interface ChallengeOptions {
   /** Shows a turn. `onRest` is called when its motion has ended. */
   onTurn(turn: Turn, moves: Action[], onRest: () => void): void;
   onVerdict(): void;
+  onHelp(level: HelpLevel): void;
+  /** A link to the lesson that explains the solution. */
+  debrief: { label: Node | string; href: string } | undefined;
 }
 
 export class Challenge {
@@ -52,7 +55,7 @@ export class Challenge {
       wait: button("", waitLabel, () => this.send({ play: "wait" })),
       reset: button("reset", wording.span("reset"), () => this.send("reset")),
     };
-    this.#hints = new Hints(intro, file.lesson?.terms, wording);
+    this.#hints = new Hints(intro, file.lesson?.terms, wording, options.onHelp);
     this.#enable(false);
     this.#setLost(false);
     this.element = create("div", { class: "challenge" }, this.#status, this.#hints.element);
@@ -174,11 +177,12 @@ export class Challenge {
 
   #showVerdict(turn: Turn): void {
     const { solved, message, moves, canUndo, outlook } = turn;
-    const { wording, file, onVerdict } = this.#options;
+    const { wording, file, onVerdict, debrief } = this.#options;
     const show = (text: RichText | undefined) => (text ? [richText(wording.translate(text), file.lesson?.terms)] : []);
     const text = show(message?.text);
     if (solved) {
-      this.#status.replaceChildren(feedback("right", wording.span("solved"), ...text));
+      const link = debrief ? [create("a", { href: debrief.href }, debrief.label)] : [];
+      this.#status.replaceChildren(feedback("right", wording.span("solved"), ...text, ...link));
       this.#hints.close();
     } else if (outlook?.message) {
       const box = feedback("wrong", undefined, ...(message?.tone === "wrong" ? text : show(outlook.message)));

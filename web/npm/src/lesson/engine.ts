@@ -14,8 +14,10 @@ export interface ChallengeHandle {
   free(): void;
 }
 
-interface FigureHandle {
+export interface FigureHandle {
   scenario(scene: number, variant: number): string;
+  /** Returns a `DrawnValue`. */
+  value(scene: number, text: string, layout: string): string;
   challenge(layout: string): ChallengeHandle;
   free(): void;
 }
@@ -43,10 +45,15 @@ export interface TryRequest {
   scenario?: string;
 }
 
+/** Simulates the source of a file. The caller frees the result. */
+export function openFigure(engine: LessonEngine, file: FrameFile): FigureHandle {
+  const { name, text, files } = file.source;
+  return new engine.FigureHandle(name, text, "", file.lesson?.lang ?? file.lang, (name) => files[name]);
+}
+
 /** Simulates the source of a file for the duration of `use`. */
 export function withFigure<T>(engine: LessonEngine, file: FrameFile, use: (figure: FigureHandle) => T): T {
-  const { name, text, files } = file.source;
-  const figure = new engine.FigureHandle(name, text, "", file.lesson?.lang ?? file.lang, (name) => files[name]);
+  const figure = openFigure(engine, file);
   try {
     return use(figure);
   } finally {

@@ -1,6 +1,6 @@
 // Validates frame files, which are untrusted. The player reads only the fields that are checked here.
 import * as messages from "../../dist/locales/messages.js";
-import type { Ink } from "../figure-types.js";
+import type { Group, Ink } from "../figure-types.js";
 import {
   between,
   type Check,
@@ -82,13 +82,34 @@ const text = object({ lang: string, spans: list(span, 0, 2000) });
 const goal = object({ text, met: flag, failed: flag, position: optional(moment.position) });
 const answer = object({ label: text, correct: flag, on: optional(string), why: optional(text) });
 const option = object({ label: text, on: optional(string), command: optional(string), scene: index, main: flag });
+const sliderValue = object({
+  name: string,
+  label: text,
+  text: optional(text),
+  command: optional(string),
+  metGoals: list(index),
+  amount: optional(moment.seconds),
+  outcome: optional(text),
+});
+const slider = object({
+  label: text,
+  values: list(sliderValue, 1, 12),
+  default: index,
+  switch: flag,
+  maxLength: optional(index),
+  plot: optional(object({ label: text, threshold: optional(object({ above: index, label: text })) })),
+});
+const goals = optional(list(goal, 0, 12));
 const scene = object({
   ...moment,
   text,
   step: optional(index),
   variant: optional(between(0, MAX_VARIANTS - 1)),
-  goals: optional(list(goal, 0, 12)),
-  question: optional(object({ multiple: flag, answers: list(answer, 0, 100), why: text })),
+  goals,
+  slider: optional(slider),
+  question: optional(
+    object({ multiple: flag, answers: list(answer, 0, 100), why: text, command: optional(string), goals }),
+  ),
   options: optional(list(option, 1, 6)),
   next: optional(index),
   back: optional(index),
@@ -104,13 +125,21 @@ const challenge = object({
   debrief: optional(string),
 });
 const sceneSheet = optional(
-  object({ ...sheet, columns: oneOf(1, 2, 3), scenes: list(list(list(keyframe, 1), 1, MAX_VARIANTS)) }),
+  object({
+    ...sheet,
+    columns: oneOf(1, 2, 3),
+    scenes: list(list(list(keyframe, 1), 1, MAX_VARIANTS)),
+    results: optional(list(list(list(keyframe, 1), 0, MAX_VARIANTS))),
+    values: optional(object({ groups: list(group), scenes: list(list(list(keyframe, 1))) })),
+  }),
 );
 const lessonFile = object({
   ...common,
   narrow: sceneSheet,
   wide: sceneSheet,
   motion: oneOf(undefined),
+  // A file must not make the page contact another host.
+  valuesFile: optional(matching((value) => typeof value === "string" && /^[^/\\]+\.json$/.test(value))),
   lesson: object({
     lang: string,
     title: optional(text),
@@ -123,18 +152,25 @@ const lessonFile = object({
   }),
 });
 
+/** Returns a test of whether a frame refers only to these groups, and is small enough to render. */
+function fitsIn(groups: readonly Group[]): (frame: readonly number[]) => boolean {
+  const sizes = groups.map(({ shapes, dials }) => 1 + shapes.length + (dials?.length ?? 0));
+  return (frame) => frame.reduce((sum, index) => sum + (sizes[index] ?? Infinity), 0) <= MAX_SHAPES_PER_FRAME;
+}
+
 /** Checks that each frame and scene has a drawing, that its groups exist, and that it is small enough to render. */
 function checkDrawings(file: FrameFile, width: Width): string | undefined {
   const sheet = file[width];
   if (!sheet) return file.narrow || file.wide ? undefined : `.${width}`;
-  const sizes = sheet.groups.map(({ shapes, dials }) => 1 + shapes.length + (dials?.length ?? 0));
-  const fits = (frame: readonly number[]) =>
-    frame.reduce((sum, index) => sum + (sizes[index] ?? Infinity), 0) <= MAX_SHAPES_PER_FRAME;
+  const fits = fitsIn(sheet.groups);
   if (sheet.frames.length !== file.frames.length || !sheet.frames.every(fits)) return `.${width}.frames`;
   if (!file.lesson) {
     return file.motion?.[width].flat().some((keyframe) => !fits(keyframe.groups)) ? `.motion.${width}` : undefined;
   }
-  const scenes = sheet.scenes ?? [];
+  const { scenes = [], results = [], values } = sheet;
+  const fitsValues = fitsIn(values?.groups ?? []);
+  if (values?.scenes.flat(2).some((keyframe) => !fitsValues(keyframe.groups))) return `.${width}.values`;
+  if (results.flat(2).some((keyframe) => !fits(keyframe.groups))) return `.${width}.results`;
   const isValid =
     scenes.length === file.lesson.scenes.length && scenes.flat(2).every((keyframe) => fits(keyframe.groups));
   return isValid ? undefined : `.${width}.scenes`;

@@ -7,6 +7,11 @@ import type { ChallengeIntro, Outlook, Script } from "./types.js";
 /** The button's label at each level. */
 const LABELS = ["hint", "nextMove", "solution", "hideSolution"] as const;
 
+/** The kinds of help, from the least to the most. */
+export const HELP_LEVELS = ["hint", "move", "solution"] as const;
+
+export type HelpLevel = (typeof HELP_LEVELS)[number];
+
 export class Hints {
   readonly element = create("div", { role: "status" });
   readonly button: HTMLElement;
@@ -17,13 +22,15 @@ export class Hints {
   #hasMoved = false;
   #outlook: Outlook | undefined;
 
-  constructor(intro: ChallengeIntro, terms: Script["terms"], wording: Wording) {
+  constructor(intro: ChallengeIntro, terms: Script["terms"], wording: Wording, onHelp: (level: HelpLevel) => void) {
     this.#intro = intro;
     this.#terms = terms;
     this.#wording = wording;
     this.button = button("hint", wording.span("hint"), () => {
       this.#level = (this.#level + 1) % LABELS.length;
       this.#render();
+      const level = HELP_LEVELS[this.#level - 1];
+      if (level) onHelp(level);
       this.element.firstElementChild?.scrollIntoView({ block: "nearest" });
     });
   }

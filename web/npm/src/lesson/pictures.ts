@@ -93,6 +93,10 @@ export class Pictures {
     else this.element.removeAttribute("tabindex");
   }
 
+  pause(isPaused: boolean): void {
+    for (const { stage } of this.#columns) stage.pause(isPaused);
+  }
+
   close(): void {
     for (const { stage } of this.#columns) stage.close();
   }

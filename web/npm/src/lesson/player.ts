@@ -2,6 +2,7 @@
 import { button, create, setAttributes } from "../dom.js";
 import { Challenge, type ChallengeOptions } from "./challenge.js";
 import type { LoadEngine, TryRequest } from "./engine.js";
+import { HELP_LEVELS, type HelpLevel } from "./hints.js";
 import type { MainAction } from "./navigation.js";
 import { QuestionView } from "./question.js";
 import { Route } from "./route.js";
@@ -10,6 +11,7 @@ import { plain, scriptOf } from "./script.js";
 import { type Strings, Wording } from "./strings.js";
 import { richText } from "./text.js";
 import type { ChallengeIntro, FrameFile } from "./types.js";
+import { type LoadValues, Values } from "./values.js";
 import { View } from "./view.js";
 
 /** Playback shows a scene for this long, plus the time to read its caption or to watch its motion. */
@@ -28,11 +30,16 @@ export interface LessonPlayerOptions {
   /** Precedes the title. */
   kicker?: string | undefined;
   start?: { page: number } | undefined;
+  /** Plays only this step of the main line, such as a question for review. */
+  only?: number | undefined;
   engine?: LoadEngine;
+  loadValues?: LoadValues | undefined;
+  /** The link to a built-in lesson, for a challenge's `debrief`. */
+  debrief?(id: string): ChallengeOptions["debrief"];
   /** The main button on the last page. */
   onward?: { label: Node | string; href?: string; onSelect?(): void } | undefined;
   onTry?(request: TryRequest): void;
-  /** Receives `step`, `answer` and `complete`. */
+  /** Receives `step`, `answer`, `help` and `complete`. */
   emit(type: string, detail: object): void;
 }
 
@@ -45,6 +52,10 @@ export class LessonPlayer {
   #wording!: Wording;
   #view!: View;
   #scenes!: SceneView;
+  #values: Values | undefined;
+  /** Whether the result of a checked question is still playing. Its explanation waits until then. */
+  #isRevealing = false;
+  #help: HelpLevel | undefined;
   #question: QuestionView | undefined;
   #challenge: Challenge | undefined;
   #inputs: ChallengeOptions["inputs"] = [];
@@ -63,7 +74,7 @@ export class LessonPlayer {
       tabindex: "-1",
     });
     this.element.addEventListener("keydown", (event) => this.handleKey(event));
-    this.#route = new Route(scriptOf(options.file));
+    this.#route = new Route(scriptOf(options.file), options.only);
     this.#route.seek(options.start?.page ?? 0);
     this.#build();
   }
@@ -83,7 +94,7 @@ export class LessonPlayer {
     const [script, { page }] = [scriptOf(file), this.#route];
     this.#options = { ...this.#options, ...options, file, lang };
     if (script.scenes.length !== this.#route.script.scenes.length) {
-      this.#route = new Route(script);
+      this.#route = new Route(script, this.#options.only);
       this.#route.seek(page);
     }
     this.#route.script = script;
@@ -140,6 +151,7 @@ export class LessonPlayer {
     this.pause();
     this.#resized.disconnect();
     this.#view?.pictures.close();
+    this.#values?.close();
     this.#challenge?.close();
     this.#challenge = undefined;
   }
@@ -160,6 +172,7 @@ export class LessonPlayer {
       onActivate: (subject) => this.#activate(subject),
       onBack: () => this.#back(),
       onPlay: () => (this.#timer === undefined ? this.play() : this.pause()),
+      onReplay: () => this.#scenes.replay(),
       onRestart: () => this.#restart(),
       onTry:
         onTry &&
@@ -171,7 +184,9 @@ export class LessonPlayer {
             scenario: this.#activeChallenge?.scenario,
           })),
     });
+    this.#values = new Values(file, this.#options.loadValues, this.#options.engine);
     this.#scenes = new SceneView({
+      values: this.#values,
       file,
       route: this.#route,
       view: this.#view,
@@ -179,12 +194,14 @@ export class LessonPlayer {
       isPage: layout === "page",
       heading,
       onChoose: (scene) => this.#go(scene),
+      onRest: () => this.#explain(),
     });
     this.header.prepend(...this.#view.titles);
     setAttributes(this.element, {
       lang: file.lang,
       ...(!heading && { "aria-label": plain(script.title) || file.title }),
     });
+    this.element.toggleAttribute("data-single-step", this.#route.isSingleStep);
     this.element.toggleAttribute("data-scripted", !!file.lesson);
     this.#resized.observe(this.#view.pictures.element);
     this.#keepingFocus(() => {
@@ -228,15 +245,27 @@ export class LessonPlayer {
     const { following, scene } = route;
     if (route.isAsking) {
       route.response.checked = true;
+      this.#isRevealing = true;
       this.#showResponse();
-      this.#view.status.scrollIntoView({ block: "nearest" });
-      const answers = [...route.response.selected]
-        .sort((a, b) => a - b)
-        .map((index) => plain(scene.question?.answers[index]?.label));
-      this.#emit("answer", { step: route.page, question: plain(scene.text), answers, correct: route.isCorrect });
+      if (this.#scenes.hasResult) this.#scenes.draw(true);
+      else this.#explain();
+      const choices = [...route.response.selected].sort((a, b) => a - b);
+      const answers = choices.map((index) => plain(scene.question?.answers[index]?.label));
+      const question = plain(scene.text);
+      this.#emit("answer", { step: route.page, question, answers, choices, correct: route.isCorrect });
+    } else if (this.#isRevealing) {
+      this.#scenes.draw(false);
+      this.#explain();
     } else if (following !== undefined) {
       this.#move(() => route.go(following));
     }
+  }
+
+  #explain(): void {
+    if (!this.#isRevealing) return;
+    this.#isRevealing = false;
+    this.#showResponse();
+    this.#view.status.scrollIntoView({ block: "nearest" });
   }
 
   #go(scene: number): void {
@@ -245,7 +274,7 @@ export class LessonPlayer {
   }
 
   #restart(): void {
-    this.#route = new Route(this.#route.script);
+    this.#route = new Route(this.#route.script, this.#options.only);
     this.#inputs = [];
     this.#isComplete = false;
     this.#build();
@@ -259,7 +288,7 @@ export class LessonPlayer {
       this.#advance();
       this.#playOn();
     }, SCENE_MS + Math.max(reading, this.#scenes.motionMs));
-    if (isAtEnd || isAsking || (scene.options?.length ?? 0) > 1) this.pause();
+    if (isAtEnd || isAsking || scene.slider || (scene.options?.length ?? 0) > 1) this.pause();
   }
 
   #activate(subject: string): void {
@@ -277,11 +306,13 @@ export class LessonPlayer {
   #showScene(animates: boolean): void {
     const [route, view, wording] = [this.#route, this.#view, this.#wording];
     const { scene, script, index, page, pages } = route;
-    const { question, options, back } = scene;
+    const { question, options, slider, back } = scene;
+    this.#isRevealing = false;
     if (route.isChallenge && script.challenge) this.#challenge ??= this.#createChallenge(script.challenge);
     const challenge = this.#activeChallenge;
     const cause = script.scenes.flatMap(({ options = [] }) => options).find((option) => option.scene === index);
-    view.showCaption(challenge ? "challenge" : question ? "predict" : options && "choose", scene.text, cause?.command);
+    const label = challenge ? "challenge" : question ? "predict" : slider ? "explore" : options && "choose";
+    view.showCaption(label, scene.text, cause?.command);
     // A caption describes the effect of a choice, but a question comes before it.
     view.showChosen(question && !cause?.command ? cause?.label : undefined);
     this.#question = question && new QuestionView(question, wording, (answer) => this.#toggle(answer));
@@ -289,8 +320,8 @@ export class LessonPlayer {
     const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;
     view.details.replaceChildren(...[this.#question?.element, challenge?.element, again].flatMap((one) => one ?? []));
     view.tools.replaceChildren(...(challenge?.tools ?? []));
-    view.below.replaceChildren(challenge?.prompt?.element ?? "");
-    const kind = challenge ? "challenge" : question ? "question" : options ? "choice" : "caption";
+    view.below.replaceChildren(this.#scenes.createSlider() ?? challenge?.prompt?.element ?? "");
+    const kind = challenge ? "challenge" : question ? "question" : slider ? "slider" : options ? "choice" : "caption";
     setAttributes(this.element, {
       "data-page": page,
       "data-pages": pages,
@@ -306,24 +337,28 @@ export class LessonPlayer {
 
   #showResponse(): void {
     const { scene, response } = this.#route;
-    this.#view.status.replaceChildren(this.#question?.update(this.#route) ?? "");
+    this.#view.status.replaceChildren(this.#question?.update(this.#route, !this.#isRevealing) ?? "");
+    if (response.checked && scene.question?.command) this.#view.showCommand(scene.question.command);
     // Once a prediction is checked, the picture marks the right answer.
     const marked = scene.question?.answers.filter(({ correct }, index) =>
-      response.checked ? correct : response.selected.has(index),
+      response.checked && !this.#isRevealing ? correct : response.selected.has(index),
     );
     this.#view.pictures.select((marked ?? []).map(({ on }) => on));
     this.#showNavigation();
   }
 
   #showNavigation(): void {
-    const { page, pages, index, isAtEnd, script } = this.#route;
+    const { page, pages, isAtEnd, script } = this.#route;
     const isSolved = this.#activeChallenge?.solved ?? false;
     this.element.toggleAttribute("data-solved", isSolved);
-    this.#view.navigation.update(this.#mainAction(), page, pages, index > 0);
-    this.#view.showEnd(isAtEnd);
-    if (this.#isComplete || !(script.challenge ? isSolved : isAtEnd)) return;
+    this.#view.navigation.update(this.#mainAction(), page, pages, this.#route.previous !== undefined);
+    this.#view.showEnd(isAtEnd && !this.#route.isSingleStep);
+    if (this.#isComplete || this.#route.isSingleStep || !(script.challenge ? isSolved : isAtEnd)) return;
     this.#isComplete = true;
-    this.#emit("complete", { title: plain(script.title) || this.#options.file.title });
+    this.#emit("complete", {
+      title: plain(script.title) || this.#options.file.title,
+      ...(this.#help && { help: this.#help }),
+    });
   }
 
   #mainAction(): MainAction {
@@ -335,6 +370,7 @@ export class LessonPlayer {
       const hasAnswered = response.selected.size > 0;
       return { label: wording.span(hasAnswered ? "check" : "reveal"), run, quiet: !hasAnswered };
     }
+    if (this.#isRevealing) return { label: wording.span("next"), run, quiet: true };
     if (challenge?.lost) return { label: wording.span("undo"), className: "undo", run: () => challenge.send("undo") };
     if (challenge && wait && !challenge.solved) {
       const label = wording.span("wait", { time: wording.duration(wait) });
@@ -363,6 +399,11 @@ export class LessonPlayer {
       engine,
       wording: this.#wording,
       inputs: this.#inputs,
+      debrief: intro.debrief === undefined ? undefined : this.#options.debrief?.(intro.debrief),
+      onHelp: (level) => {
+        if (!this.#help || HELP_LEVELS.indexOf(level) > HELP_LEVELS.indexOf(this.#help)) this.#help = level;
+        this.#emit("help", { level });
+      },
       onTurn: (...turn) => this.#route.isChallenge && this.#keepingFocus(() => this.#scenes.drawTurn(...turn)),
       onVerdict: () => {
         this.#showNavigation();

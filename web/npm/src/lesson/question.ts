@@ -27,12 +27,13 @@ export class QuestionView {
     );
   }
 
-  /** Shows the reader's response. Returns the feedback once it is checked. */
-  update({ response: { selected, checked }, isCorrect, script }: Route): HTMLElement | undefined {
+  /** Shows the reader's response. Returns the feedback once it is checked and its result has played. */
+  update({ response, isCorrect, script }: Route, hasPlayed: boolean): HTMLElement | undefined {
+    const [{ selected }, checked] = [response, response.checked && hasPlayed];
     const { answers, why, multiple } = this.#question;
     this.#buttons.forEach((element, index) => {
       const isRight = answers[index]?.correct;
-      setAttributes(element, { "aria-pressed": selected.has(index), "aria-disabled": checked });
+      setAttributes(element, { "aria-pressed": selected.has(index), "aria-disabled": response.checked });
       if (!checked || element.dataset.result || !(isRight || selected.has(index))) return;
       element.dataset.result = isRight ? "right" : "wrong";
       element.append(create("small", {}, this.#wording.span(isRight ? "rightAnswer" : "wrongAnswer")));

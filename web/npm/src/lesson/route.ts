@@ -10,20 +10,37 @@ export interface Response {
   checked: boolean;
 }
 
+/** The reader's experiments with one slider. Values are given by their names. */
+export interface Trial {
+  current: string;
+  readonly tried: Set<string>;
+}
+
 export class Route {
   script: Script;
   /** The scenes that led to the current one, which is last. */
   #trail = [0];
   readonly #responses = new Map<number, Response>();
+  readonly #trials = new Map<number, Trial>();
   readonly #visited = new Set<number>();
 
-  constructor(script: Script) {
+  /** Whether the route is limited to one step of the main line. */
+  readonly isSingleStep: boolean;
+
+  constructor(script: Script, onlyPage?: number) {
     this.script = script;
+    this.seek(onlyPage ?? 0);
+    this.isSingleStep = onlyPage !== undefined;
   }
 
   /** The index of the current scene. */
   get index(): number {
     return this.#trail.at(-1) ?? 0;
+  }
+
+  /** The index of the scene that led to the current one. */
+  get previous(): number | undefined {
+    return this.isSingleStep ? undefined : this.#trail.at(-2);
   }
 
   get scene(): Scene {
@@ -49,6 +66,18 @@ export class Route {
     return response;
   }
 
+  get trial(): Trial {
+    const { slider } = this.scene;
+    const current = slider?.values[slider.default]?.name ?? "";
+    const trial = this.#trials.get(this.index) ?? { current, tried: new Set([current]) };
+    this.#trials.set(this.index, trial);
+    return trial;
+  }
+
+  isChecked(scene: number): boolean {
+    return this.#responses.get(scene)?.checked ?? false;
+  }
+
   get isAsking(): boolean {
     return this.scene.question !== undefined && !this.response.checked;
   }
@@ -64,6 +93,7 @@ export class Route {
 
   /** Whether nothing follows. The side branches of a final choice are all endings. */
   get isAtEnd(): boolean {
+    if (this.isSingleStep) return !this.isAsking;
     const { next, options, back } = this.scene;
     const hasMainOption = this.script.scenes[back ?? -1]?.options?.some(({ main }) => main);
     return next === undefined && !options && !hasMainOption && !this.isAsking && this.page === this.pages - 1;
@@ -71,6 +101,7 @@ export class Route {
 
   /** Where Next leads. At a choice, that is the main line, or else the first branch that the reader has not seen. */
   get following(): number | undefined {
+    if (this.isSingleStep) return undefined;
     const { next, options, back } = this.scene;
     const option = options?.find(({ main }) => main) ?? options?.find(({ scene }) => !this.hasVisited(scene));
     return (option ?? options?.[0])?.scene ?? next ?? (this.isAtEnd ? undefined : back);
@@ -93,10 +124,11 @@ export class Route {
   }
 
   back(): void {
-    if (this.#trail.length > 1) this.#trail.pop();
+    if (this.previous !== undefined) this.#trail.pop();
   }
 
   seek(page: number): void {
+    if (this.isSingleStep) return;
     this.#trail = this.#mainLine.slice(0, Math.max(0, page || 0) + 1);
   }
 

@@ -2,7 +2,8 @@ import controls from "./controls.css";
 import layout from "./layout.css";
 import prompt from "./prompt.css";
 import scene from "./scene.css";
+import slider from "./slider.css";
 import text from "./text.css";
 
 /** The player's style sheet. It needs the custom properties of `tokens.css`. */
-export default [layout, controls, scene, text, prompt].join("");
+export default [layout, controls, scene, slider, text, prompt].join("");

@@ -10,4 +10,6 @@ export interface FrameFile extends Omit<StillFile, Width>, Partial<Record<Width,
   /** Without `lesson`: the keyframes that lead to each frame after the first. */
   readonly motion?: Record<Width, Keyframe[][]>;
   readonly lesson?: Script;
+  /** If the values of sliders are left out: the name of the file beside this one that has them. */
+  readonly valuesFile?: string;
 }

@@ -4,6 +4,7 @@ import { Actions } from "./actions.js";
 import { Goals } from "./goals.js";
 import { Navigation } from "./navigation.js";
 import { Pictures } from "./pictures.js";
+import { ReplayButton } from "./replay.js";
 import { plain } from "./script.js";
 import type { StringKey, Wording } from "./strings.js";
 import { richText, unbrokenWords } from "./text.js";
@@ -20,6 +21,7 @@ export interface ViewOptions {
   onActivate(subject: string): void;
   onBack(): void;
   onPlay(): void;
+  onReplay(): void;
   onRestart(): void;
   onTry: (() => void) | undefined;
 }
@@ -30,8 +32,9 @@ export class View {
   readonly pictures: Pictures;
   readonly actions: Actions;
   readonly navigation: Navigation;
+  readonly replay: ReplayButton;
   readonly goals = new Goals();
-  /** Holds the prompt of a challenge. */
+  /** Holds a slider, or the prompt of a challenge. */
   readonly below = create("div", { class: "below" });
   /** Holds the answers of a question, or the verdict and hint of a challenge. */
   readonly details = create("div", { class: "details" });
@@ -60,9 +63,10 @@ export class View {
     clock.hidden = !hasClock;
     const restart = button("restart", "", options.onRestart);
     restart.title = restart.ariaLabel = wording.text("restart");
+    this.replay = new ReplayButton(wording, options.onReplay, (isPaused) => this.pictures.pause(isPaused));
     this.navigation = heading
-      ? new Navigation(wording, options.onBack, [], [restart])
-      : new Navigation(wording, options.onBack, [this.#play], [clock, this.#try]);
+      ? new Navigation(wording, options.onBack, [], [this.replay.element])
+      : new Navigation(wording, options.onBack, [this.#play, this.replay.element], [clock, this.#try]);
 
     const [title, question] = script.question ? [script.title, script.question] : [undefined, script.title];
     const titles = create(
@@ -71,7 +75,7 @@ export class View {
       create("p", { class: "note" }, kicker ?? "", kicker && title ? " · " : "", title ? richText(title) : ""),
       question ? create(isPage ? "h1" : "p", { class: "title" }, richText(question)) : "",
     );
-    this.titles = heading ? [titles, clock] : [];
+    this.titles = heading ? [titles, clock, restart] : [];
 
     const announced = create(
       "div",
@@ -111,8 +115,12 @@ export class View {
     const { wording, script, heading } = this.#options;
     this.#kind.replaceChildren(kind && heading ? wording.span(kind) : "");
     this.#caption.replaceChildren(richText(text, script.terms));
-    this.#command.replaceChildren(command && unbrokenWords(command));
+    this.showCommand(command);
     this.#text.scrollTop = 0;
+  }
+
+  showCommand(command = ""): void {
+    this.#command.replaceChildren(command && unbrokenWords(command));
   }
 
   /** Repeats the label of the option that the reader took. */
@@ -143,13 +151,13 @@ export class View {
     );
     const copy = (name: string, text: string | undefined) =>
       text ? create("p", { "data-copy": name, "data-text": text }) : "";
-    const spacer = ({ text, goals = [], options, question }: Scene, index: number) =>
+    const spacer = ({ text, goals = [], options, question, slider }: Scene, index: number) =>
       question || index === script.challenge?.scene
         ? []
         : create(
             "div",
             { class: "spacer" },
-            create("div", {}, copy("kind", options && heading ? "." : ""), copy("caption", plain(text))),
+            create("div", {}, copy("kind", (options || slider) && heading ? "." : ""), copy("caption", plain(text))),
             commands.get(index)
               ? create("pre", { "data-copy": "command" }, unbrokenWords(commands.get(index) ?? ""))
               : "",

@@ -16,6 +16,8 @@ const LESSON_STAGES = { narrow: { width: 366, height: 440 }, wide: { width: 900,
 const HOME_STAGES = { narrow: { width: 356, height: 280 }, wide: { width: 680, height: 360 } };
 
 export const fileName = (id: string, lang: Language, layout: Layout): string => `lessons/${id}.${lang}.${layout}.json`;
+/** The name of the file that also has the values of a lesson's sliders. */
+export const valuesFileName = (name: string): string => name.replace(/json$/, "values.json");
 
 export function compileBuiltIn(module: Module, id: string, lang: Language, layout: Layout): string {
   const figure = new module.FigureHandle(id, module.lessonSource(id) ?? "", "", lang, () => "");

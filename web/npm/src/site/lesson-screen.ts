@@ -77,6 +77,7 @@ export class LessonScreen implements Screen {
       start: { page: loadProgress(id).page },
       ...labels(this.#lesson, this.#course),
       engine: (onProgress) => prepareFor([file.source.text], language(), onProgress),
+      loadValues: async () => this.#lesson.loadValues?.(language(), layout()),
       onTry: (request) => this.#openInWorkbench(request),
       emit: (type) => saveProgress(id, { page: this.#player?.position.page ?? 0, completed: type === "complete" }),
     });

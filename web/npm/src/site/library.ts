@@ -5,7 +5,7 @@ import { parseFrameFile } from "../lesson/frame-file.js";
 import type { Strings } from "../lesson/strings.js";
 import type { FrameFile } from "../lesson/types.js";
 import { assetBytes, fetchAsset } from "./assets.js";
-import { type BuiltInList, compileBuiltIn, fileName, type Layout, LIST_FILE } from "./compile.js";
+import { type BuiltInList, compileBuiltIn, fileName, type Layout, LIST_FILE, valuesFileName } from "./compile.js";
 import { type Module, type OnProgress, prepare } from "./module.js";
 import { type Language, language } from "./preferences.js";
 import { LEARN } from "./routes.js";
@@ -15,6 +15,8 @@ export type Entry = Lesson | Puzzle;
 
 export interface Lesson extends Listing {
   load(lang: Language, layout: Layout, onProgress: OnProgress): Promise<FrameFile>;
+  /** Downloads the values of sliders, if `load` leaves them out. */
+  loadValues?(lang: Language, layout: Layout): Promise<FrameFile>;
 }
 
 export interface Puzzle extends Listing {
@@ -67,7 +69,11 @@ export async function builtInCourse(onProgress?: OnProgress): Promise<Course> {
       question: (lang) => question[lang],
       ...(isPuzzleName(id)
         ? { source: (module) => ({ name: id, text: module.lessonSource(id) ?? "" }) }
-        : { load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress) }),
+        : {
+            load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress),
+            loadValues: async (lang, layout) =>
+              parseFrameFile(id, (await download(valuesFileName(fileName(id, lang, layout)))) ?? "", lang),
+          }),
     }),
   );
   return { route: LEARN, title: messages.site_list_title, lessons, warnings: [] };

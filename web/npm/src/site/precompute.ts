@@ -2,7 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { compileBuiltIn, fileName, HOME_FIGURE, LIST_FILE } from "./compile.js";
+import { withoutValues } from "../lesson/values.js";
+import { compileBuiltIn, fileName, HOME_FIGURE, LIST_FILE, valuesFileName } from "./compile.js";
 import type { Module } from "./module.js";
 
 const [bindings = "", folder = "", count] = process.argv.slice(2);
@@ -15,7 +16,10 @@ write(LIST_FILE, module.lessonList());
 for (const id of [HOME_FIGURE, ...module.lessonNames().slice(0, Number(count ?? Infinity))]) {
   for (const lang of ["en", "zh-Hans"] as const) {
     for (const layout of ["narrow", "wide"] as const) {
-      write(fileName(id, lang, layout), compileBuiltIn(module, id, lang, layout));
+      const [name, json] = [fileName(id, lang, layout), compileBuiltIn(module, id, lang, layout)];
+      const firstPart = withoutValues(json, basename(valuesFileName(name)));
+      write(name, firstPart ?? json);
+      if (firstPart) write(valuesFileName(name), json);
     }
   }
 }

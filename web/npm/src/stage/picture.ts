@@ -30,12 +30,21 @@ export class Picture {
   protected readonly layers = new Map<string, Layer>();
   #drawing: Drawing | undefined;
   #frame = 0;
+  /** Continues the motion from the frame at which it was paused. */
+  #resume: (() => void) | undefined;
 
   /** Jumps to the end of the motion. */
   stop(): void {
     cancelAnimationFrame(this.#frame);
+    this.#resume = undefined;
     this.element.removeAttribute("data-moving");
     if (this.#drawing) this.#render(this.#drawing, this.#drawing.groups.map(atRest));
+  }
+
+  /** Pauses or continues the motion. A new clip always plays. */
+  pause(isPaused: boolean): void {
+    cancelAnimationFrame(this.#frame);
+    if (!isPaused) this.#resume?.();
   }
 
   /**
@@ -64,8 +73,13 @@ export class Picture {
     let index = 0;
     let since = performance.now();
     let sprites: ((progress: number) => Sprite[]) | undefined;
+    let now = since;
+    this.#resume = () => {
+      since += performance.now() - now;
+      tick();
+    };
     const tick = () => {
-      const now = performance.now();
+      now = performance.now();
       let keyframe = clip.keyframes[index];
       while (keyframe && now - since >= keyframe.millis) {
         since += keyframe.millis;
