@@ -5,13 +5,16 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
 
-const LESSONS = new URL("../../www/lessons/", import.meta.url);
+const FILES = ["lessons", "incidents"].flatMap((folder) => {
+  const url = new URL(`../../www/${folder}/`, import.meta.url);
+  return readdirSync(url).sort().map((name) => [name, fileURLToPath(new URL(name, url))]);
+});
 const EXPECTED = new URL("wins.txt", import.meta.url);
 
 test("the search finds only the accepted wins of the built-in challenges", async () => {
   const lines = [];
-  for (const name of readdirSync(LESSONS).sort()) {
-    const { code, stdout, stderr } = await kubeloupe(["run", "--explore", fileURLToPath(new URL(name, LESSONS))]);
+  for (const [name, path] of FILES) {
+    const { code, stdout, stderr } = await kubeloupe(["run", "--explore", path]);
     assert.equal(code, 0, `${name}: ${stderr}`);
     const { completedMoves, wins } = JSON.parse(stdout).exploration;
     lines.push(`# ${name}, complete up to length ${completedMoves}`, ...wins.map((win) => win.do.join("; ")), "");

@@ -82,6 +82,7 @@ export async function playSteps(page, steps) {
       await page.keyboard.press("ArrowRight");
       assert.match(await player(page).locator(".feedback").innerText(), /^(Correct|Not quite)\s+\S/);
     }
+    if (step.slider) await tryValues(page, step);
     const branches = step.options?.filter((option) => option.steps) ?? [];
     const main = step.options?.find((option) => !option.steps);
     for (const branch of branches) {
@@ -95,9 +96,25 @@ export async function playSteps(page, steps) {
   }
 }
 
+/** Tries every value of a step's slider, which must meet all its goals. */
+async function tryValues(page, { slider: { values }, goals = [] }) {
+  const range = player(page).locator('.slider [type="range"]');
+  const isRange = (await range.count()) > 0;
+  if (isRange) await tabTo(page, range);
+  for (const [index, { say }] of values.entries()) {
+    if (isRange) await page.keyboard.press(index === 0 ? "Home" : "ArrowRight");
+    else await activate(page, player(page).locator(".slider button").nth(index));
+    const note = async () => normalise(await player(page).locator('.words > [role="status"]').textContent());
+    await eventuallyEqual(note, say ? plain(say) : "");
+  }
+  assert.equal(await player(page).locator('.goals [data-met="true"]').count(), goals.length);
+}
+
 /** Goes on from a step that `playSteps` has played. */
-export async function leave(page, { options }) {
-  const main = options?.find((option) => !option.steps);
+export async function leave(page, { options, ask, slider }) {
+  const main = !ask && options?.find((option) => !option.steps);
+  // A slider keeps the arrow keys for itself.
+  if (slider) return activate(page, player(page).locator(".next"));
   await (main
     ? activate(page, labelled(page, ".choices button, .next", main.label))
     : page.keyboard.press("ArrowRight"));
