@@ -9,6 +9,8 @@ pub(super) const MAX_LINE_BYTES: usize = 10_000;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verb {
     Get,
+    Describe,
+    Events,
     Delete,
     Patch,
     Scale,
@@ -25,19 +27,23 @@ pub(super) enum Verb {
 }
 
 use Verb::{
-    Cordon, Create, Delete, Drain, Get, History, Label, Patch, Restart, Scale, SetImage, Taint, Uncordon,
-    Undo,
+    Cordon, Create, Delete, Describe, Drain, Events, Get, History, Label, Patch, Restart, Scale, SetImage,
+    Taint, Uncordon, Undo,
 };
 
 impl Verb {
-    pub(super) const ALL: [Verb; 14] = [
-        Get, Delete, Patch, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage, Restart, Undo, History,
-        Create,
+    pub(super) const ALL: [Verb; 16] = [
+        Get, Describe, Events, Delete, Patch, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage,
+        Restart, Undo, History, Create,
     ];
 
     fn synopsis(self) -> &'static str {
         match self {
-            Get => "get TYPE [NAME] [-A] [-l SELECTOR] [-o wide|name|yaml|json] [--show-labels]",
+            Get => {
+                "get TYPE [NAME] [-A] [-l SELECTOR] [-o wide|name|yaml|json|jsonpath=TEMPLATE] [--show-labels]"
+            }
+            Describe => "describe TYPE [NAME] [-A] [-l SELECTOR]",
+            Events => "events [--for TYPE/NAME] [--types=Normal,Warning] [-A]",
             Delete => {
                 "delete TYPE NAME [--cascade=background|foreground|orphan] [--grace-period=N] [--force]"
             }
@@ -71,7 +77,7 @@ impl Verb {
 
     /// Whether a type without a name selects all objects of that type.
     pub(super) fn selects_all_by_default(self) -> bool {
-        matches!(self, Get | Restart | Undo | History)
+        matches!(self, Get | Describe | Restart | Undo | History)
     }
 
     pub(super) fn flags(self) -> impl Iterator<Item = &'static Flag> {
@@ -121,6 +127,8 @@ const FLAGS: &[Flag] = &[
     ),
     flag("output", Some('o'), FlagType::Text, &[Get]),
     flag("show-labels", None, FlagType::Bool, &[Get]),
+    flag("for", None, FlagType::Text, &[Events]),
+    flag("types", None, FlagType::Text, &[Events]),
     flag("patch", Some('p'), FlagType::Text, &[Patch]),
     flag("type", None, FlagType::Text, &[Patch]),
     flag("replicas", None, FlagType::Integer, &[Scale]),
@@ -133,7 +141,8 @@ const FLAGS: &[Flag] = &[
         Some('l'),
         FlagType::Text,
         &[
-            Get, Delete, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage, Restart, Undo, History,
+            Get, Describe, Delete, Scale, Label, Taint, Cordon, Uncordon, Drain, SetImage, Restart, Undo,
+            History,
         ],
     ),
     flag("field-selector", None, FlagType::Text, &[Get]),
@@ -144,8 +153,13 @@ const FLAGS: &[Flag] = &[
         FlagType::Bool,
         &[Delete, Scale, Label, Taint, SetImage],
     ),
-    flag("all-namespaces", Some('A'), FlagType::Bool, &[Get, Delete, Label]),
-    flag("no-headers", None, FlagType::Bool, &[Get]),
+    flag(
+        "all-namespaces",
+        Some('A'),
+        FlagType::Bool,
+        &[Get, Describe, Events, Delete, Label],
+    ),
+    flag("no-headers", None, FlagType::Bool, &[Get, Events]),
     flag("now", None, FlagType::Bool, &[Delete]),
     flag("wait", None, FlagType::Bool, &[Delete]),
     flag("ignore-not-found", None, FlagType::Bool, &[Delete]),

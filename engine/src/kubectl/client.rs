@@ -198,8 +198,10 @@ pub(super) fn type_name(cluster: &Cluster, kind: KindId) -> String {
     qualified_name(cluster, kind.kind, kind.group).to_lowercase()
 }
 
+/// Replaces control characters, except for line breaks and tabs.
 fn sanitize_lines(text: &str) -> String {
-    text.split('\n').map(sanitize).collect::<Vec<_>>().join("\n")
+    let sanitize_line = |line: &str| Vec::from_iter(line.split('\t').map(sanitize)).join("\t");
+    Vec::from_iter(text.split('\n').map(sanitize_line)).join("\n")
 }
 
 /// Formats an API error as kubectl prints it.

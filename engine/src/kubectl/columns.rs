@@ -4,8 +4,8 @@ use super::client::Client;
 use super::manifest::{array_items, manifest};
 use super::pod_status;
 use kubeloupe_core::controllers::kinds::{
-    CLAIM, CRD, DAEMON_SET, DEPLOYMENT, NAMESPACE, NODE, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET,
-    VOLUME,
+    API_SERVICE, CLAIM, CRD, DAEMON_SET, DEPLOYMENT, NAMESPACE, NODE, REPLICA_SET, REPLICATION_CONTROLLER,
+    STATEFUL_SET, VOLUME,
 };
 use kubeloupe_core::object::{Duration, Facts, Object};
 use kubeloupe_formats::dump::Epoch;
@@ -101,6 +101,20 @@ pub(super) fn cells(client: &Client<'_>, object: &Object, wide: bool) -> Vec<Cel
                 age,
             ]
         }
+        API_SERVICE => {
+            let (service, condition) = (&spec["service"], &status["conditions"][0]);
+            let available =
+                scalar_text(&condition["status"]).map(|status| match condition["reason"].as_str() {
+                    Some(reason) => format!("{status} ({reason})"),
+                    None => status,
+                });
+            let service = join_with_slash(&service["namespace"], &service["name"]);
+            vec![
+                ("SERVICE", service.or(Some("Local".into()))),
+                ("AVAILABLE", available),
+                age,
+            ]
+        }
         CRD => vec![(
             "CREATED AT",
             scalar_text(&manifest["metadata"]["creationTimestamp"]),
@@ -180,7 +194,7 @@ fn node_status(node: &Value) -> Option<String> {
     })
 }
 
-fn roles(labels: &Value) -> String {
+pub(super) fn roles(labels: &Value) -> String {
     comma_list(
         labels
             .as_object()

@@ -3,7 +3,7 @@
 use super::args::{Args, Flag, FlagType, MAX_LINE_BYTES, Verb};
 use super::client::Client;
 use super::manifest::{array_items, manifest};
-use super::{Context, field_selector, get, patch, select, taint, template};
+use super::{Context, events_command, field_selector, get, patch, select, taint, template};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::SortedSet;
@@ -33,7 +33,7 @@ pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
         .unwrap_or_default()
         .into_iter();
     let completion = |word: String| {
-        let space = if word.ends_with('=') { "" } else { " " };
+        let space = if word.ends_with(['=', '/']) { "" } else { " " };
         Completion {
             line: format!("{line_prefix}{word}{space}"),
             word,
@@ -53,7 +53,12 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
         // Either the last flag lacks its value, or the line lacks a verb. Append placeholders to find out which.
         if let Some(args) = parse("0").or_else(|| parse("0 get")) {
             let flag_text = head.split_whitespace().next_back()?;
-            return Some(flag_values(context, &args, find_flag(&args, flag_text)?));
+            return Some(flag_values(
+                context,
+                &args,
+                find_flag(&args, flag_text)?,
+                partial_word,
+            ));
         }
         let is_next = |rest: &&str| parse(rest).is_some();
         let names = Verb::ALL.map(Verb::name).into_iter();
@@ -74,12 +79,15 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
     let takes_changes = has_object_name && matches!(args.verb, Verb::Taint | Verb::SetImage);
     Some(if takes_changes && !partial_word.starts_with('-') {
         changes(context, &args, partial_word)?
-    } else if let Some((flag_text, _)) = partial_word.split_once('=') {
+    } else if let Some((flag_text, value)) = partial_word.split_once('=') {
         with_prefix(
             format!("{flag_text}="),
-            flag_values(context, &args, find_flag(&args, flag_text)?),
+            flag_values(context, &args, find_flag(&args, flag_text)?, value),
         )
-    } else if partial_word.starts_with('-') || has_object_name && partial_word.is_empty() {
+    } else if partial_word.starts_with('-')
+        || args.verb == Verb::Events
+        || has_object_name && partial_word.is_empty()
+    {
         let unused_flags = args
             .verb
             .flags()
@@ -111,21 +119,26 @@ fn candidates(context: Context<'_>, head: &str, partial_word: &str) -> Option<Ve
     } else if args.verb == Verb::Create {
         vec!["-f".into()]
     } else {
-        let (cluster, api) = (context.world.cluster(), context.world.api());
-        let kinds = cluster
-            .kinds
-            .ids()
-            .filter(|kind| api.of_kind(*kind).next().is_some());
-        let events = (args.verb == Verb::Get).then(|| "event".to_owned());
-        let types = sorted_shell_words(
-            kinds
-                .map(|kind| select::short_type_name(cluster, kind))
-                .chain(events),
-        )
-        .into_iter();
-        let (common, other): (Vec<_>, _) = types.partition(|word| COMMON_TYPES.contains(&word.as_str()));
-        [common, other].concat()
+        type_names(context, args.verb)
     })
+}
+
+/// The types that have objects.
+fn type_names(context: Context<'_>, verb: Verb) -> Vec<String> {
+    let (cluster, api) = (context.world.cluster(), context.world.api());
+    let kinds = cluster
+        .kinds
+        .ids()
+        .filter(|kind| api.of_kind(*kind).next().is_some());
+    let events = (verb == Verb::Get).then(|| "event".to_owned());
+    let types = sorted_shell_words(
+        kinds
+            .map(|kind| select::short_type_name(cluster, kind))
+            .chain(events),
+    )
+    .into_iter();
+    let (common, other): (Vec<_>, _) = types.partition(|word| COMMON_TYPES.contains(&word.as_str()));
+    [common, other].concat()
 }
 
 /// The containers for `set image`. For `taint`, the effects after a colon, and otherwise the node's taints to remove.
@@ -184,7 +197,7 @@ fn object_names(context: Context<'_>, args: &Args, kind: &str) -> Vec<String> {
     )
 }
 
-fn flag_values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
+fn flag_values(context: Context<'_>, args: &Args, flag: &Flag, partial_value: &str) -> Vec<String> {
     let names = &context.world.cluster().names;
     let kind = args
         .positionals
@@ -193,7 +206,16 @@ fn flag_values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
         .unwrap_or_default();
     match flag.long {
         "cascade" => sorted_shell_words(["background", "foreground", "orphan"]),
-        "output" => sorted_shell_words(get::FORMATS),
+        "output" => get::FORMATS.map(str::to_owned).into(),
+        "types" => sorted_shell_words(events_command::TYPES),
+        "for" => match partial_value.split_once('/') {
+            Some((kind, _)) => Vec::from_iter(
+                object_names(context, args, kind)
+                    .iter()
+                    .map(|name| format!("{kind}/{name}")),
+            ),
+            None => Vec::from_iter(type_names(context, args.verb).into_iter().map(|kind| kind + "/")),
+        },
         "type" => sorted_shell_words(patch::TYPES),
         "to-revision" => {
             let revisions = named_object(context, args).map(|object| revisions(context.world, object));

@@ -3,7 +3,7 @@
 
 use super::client::Client;
 use super::columns::{Cell, age_since};
-use super::manifest::omit_empty;
+use super::manifest::{omit_empty, sort_by_fields};
 use kubeloupe_core::object::{Duration, Name, Time};
 use kubeloupe_core::sim::{Effect, EventReason, QueueName};
 use kubeloupe_formats::result::EventResult;
@@ -38,6 +38,23 @@ pub(super) fn list(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Valu
     };
     let events = correlator.stored.into_values().filter(is_listed);
     events.map(|(_, event)| event).collect()
+}
+
+/// Like [`list`], but sorted by the time at which each Event was last seen.
+pub(super) fn chronological(client: &mut Client<'_>, namespace: Option<&str>) -> Vec<Value> {
+    let mut events = list(client, namespace);
+    sort_by_fields(&mut events, &["lastTimestamp"]);
+    events
+}
+
+/// The age of an Event, such as `5s` or `5s (x3 over 2m)`.
+pub(super) fn interval(client: &Client<'_>, event: &Value) -> String {
+    let [last, first] =
+        ["lastTimestamp", "firstTimestamp"].map(|field| age_since(client, &event[field]).unwrap_or_default());
+    match &event["count"] {
+        count if count == 1 => first,
+        count => format!("{last} (x{count} over {first})"),
+    }
 }
 
 /// The cells of an Event's row (upstream: `printEvent`).

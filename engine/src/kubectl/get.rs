@@ -3,6 +3,7 @@
 use super::args::{Args, unsupported_error};
 use super::client::Client;
 use super::columns::{Cell, cells, comma_list};
+use super::jsonpath::Template;
 use super::manifest::manifest;
 use super::select::{Selection, namespace, select};
 use super::{Error, Result, events, usage_error};
@@ -12,12 +13,18 @@ use kubeloupe_formats::wire::to_hashable_value;
 use serde_json::{Value, json};
 
 const MAX_LISTED_OBJECTS: usize = 500;
-pub(super) const FORMATS: [&str; 4] = ["wide", "name", "yaml", "json"];
+pub(super) const FORMATS: [&str; 5] = ["wide", "name", "yaml", "json", "jsonpath="];
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let (lang, format) = (client.context.lang, args.string_flag("output"));
+    let template = format.and_then(|format| {
+        format
+            .strip_prefix("jsonpath=")
+            .or((format == "jsonpath").then_some(""))
+    });
+    let template = template.map(|text| Template::parse(text, lang)).transpose()?;
     match format {
-        Some(format) if !FORMATS.contains(&format) => {
+        Some(format) if !FORMATS.contains(&format) && template.is_none() => {
             return Err(unsupported_error(&format!("-o {format}"), lang));
         }
         Some(format) if format != "wide" && args.is_enabled("show-labels") => {
@@ -37,18 +44,14 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     if let Some(path) = args.string_flag("sort-by") {
         sort(client, &mut selection, path)?;
     }
-    if selection.objects.len() > MAX_LISTED_OBJECTS {
-        client.add_note(&tr!(
-            lang,
-            kubectl_truncated,
-            limit = MAX_LISTED_OBJECTS,
-            count = selection.objects.len()
-        ));
-        selection.objects.truncate(MAX_LISTED_OBJECTS);
-    }
-    match format {
+    truncate(client, &mut selection.objects, MAX_LISTED_OBJECTS);
+    match (format, template) {
         _ if selection.objects.is_empty() && selection.events.is_empty() && client.has_failed() => {}
-        Some("name") => {
+        (_, Some(template)) => {
+            let output = template.execute(&output_document(client, &selection), lang)?;
+            client.print(output.strip_suffix('\n').unwrap_or(&output));
+        }
+        (Some("name"), _) => {
             for object in &selection.objects {
                 client.print(client.qualified_name(object));
             }
@@ -59,13 +62,13 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
                 ));
             }
         }
-        Some("json") => {
+        (Some("json"), _) => {
             // kubectl indents by four spaces, and serde_json by two.
             for line in format!("{:#}", output_document(client, &selection)).lines() {
                 client.print(" ".repeat(line.len() - line.trim_start().len()) + line);
             }
         }
-        Some("yaml") => {
+        (Some("yaml"), _) => {
             let yaml = crate::yaml::document(&to_hashable_value(&output_document(client, &selection)));
             client.print(yaml.trim_end());
         }
@@ -80,6 +83,26 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
         client.add_note(tr!(lang, kubectl_input_events));
     }
     Ok(())
+}
+
+/// Keeps the first `limit` objects, with a note if there are more.
+pub(super) fn truncate(client: &mut Client<'_>, objects: &mut Vec<&Object>, limit: usize) {
+    if objects.len() > limit {
+        client.add_note(&tr!(
+            client.context.lang,
+            kubectl_truncated,
+            limit = limit,
+            count = objects.len()
+        ));
+        objects.truncate(limit);
+    }
+}
+
+pub(super) fn no_resources_message(namespace: Option<&str>) -> String {
+    match namespace {
+        Some(namespace) => format!("No resources found in {namespace} namespace."),
+        None => "No resources found".into(),
+    }
 }
 
 /// Sorts the objects of each kind by a dotted path, such as `.metadata.name` or `{.lastTimestamp}`.
@@ -125,7 +148,7 @@ error: Required resource not specified.
 Use \"kubectl explain <resource>\" for a detailed description of that resource (e.g. kubectl explain pods).
 See 'kubectl get -h' for help and examples";
 
-/// The document that `-o json` and `-o yaml` print: the object if exactly one was named, and otherwise a `List`.
+/// The document that `-o json`, `yaml` and `jsonpath` use: the object if exactly one was named, and otherwise a `List`.
 fn output_document(client: &mut Client<'_>, selection: &Selection<'_>) -> Value {
     client.add_note(tr!(client.context.lang, kubectl_only_simulated_fields));
     let mut items: Vec<Value> = selection
@@ -154,10 +177,7 @@ fn format_tables(
         let namespaced = kinds
             .iter()
             .all(|kind| client.cluster().kinds.get(*kind).is_namespaced());
-        return match namespace.filter(|_| namespaced) {
-            Some(namespace) => format!("No resources found in {namespace} namespace."),
-            None => "No resources found".into(),
-        };
+        return no_resources_message(namespace.filter(|_| namespaced));
     }
     let wide = args.string_flag("output").is_some();
     let build_row = |object: &&Object| {
@@ -207,7 +227,7 @@ fn format_tables(
 }
 
 /// Formats the rows for objects of one kind as an aligned table. Omits each column in which no row has a value.
-fn format_table(rows: &[Vec<Cell>], show_headers: bool) -> String {
+pub(super) fn format_table(rows: &[Vec<Cell>], show_headers: bool) -> String {
     let mut lines = vec![String::new(); rows.len() + usize::from(show_headers)];
     for (column, (heading, _)) in rows[0].iter().enumerate() {
         if rows.iter().all(|row| row[column].1.is_none()) {

@@ -1,9 +1,14 @@
 //! The current state of an object as API JSON.
 
 use super::client::Client;
-use super::{Context, pod_status, replicas, template};
-use kubeloupe_core::object::{ConditionStatus, Facts, Name, Names, Object, Taint, merge_fields};
-use kubeloupe_formats::wire::{object_json, selector};
+use super::{Context, pod_status, replicas, select, template};
+use kubeloupe_core::controllers::kinds::{API_SERVICE, JOB, POD, REPLICA_SET, SERVICE};
+use kubeloupe_core::object::{
+    ConditionStatus, Facts, IntOrPercent, Name, Names, Object, PodFacts, Strategy, StrategyKind, Taint, Time,
+    TolerationOperator, merge_fields,
+};
+use kubeloupe_core::sorted::sort_by;
+use kubeloupe_formats::wire::{conditions, object_json, selector};
 use serde_json::{Value, json};
 
 /// Returns an object as API JSON, with only the fields that the simulation stores.
@@ -12,6 +17,7 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
     let names = &world.cluster().names;
     let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
     let condition_json = |condition_type, status: ConditionStatus| json!({ "type": text(condition_type), "status": status.text() });
+    let timestamp = |time: Option<Time>| time.map(|time| epoch.timestamp(time));
     let mut manifest = object_json(world.cluster(), epoch, &[], object);
     let stored_fields = world.fields(object);
     // `stored_fields` are the manifest fields that the simulation keeps as JSON. Skip those of a ReplicaSet: if a
@@ -33,6 +39,14 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
             "disruptionsAllowed": status.allowed,
         });
     }
+    match (client.group_kind(object.kind), manifest.get_mut("status")) {
+        (API_SERVICE, _) => manifest["status"] = availability(client, &manifest),
+        // The Job controller's bookkeeping is not part of the API.
+        (JOB | POD, Some(Value::Object(status))) => {
+            status.retain(|key, _| !["backoff", "failedAt", "held", "retries"].contains(&key.as_str()));
+        }
+        _ => {}
+    }
     // `facts` holds the parsed fields that the simulated controllers read and update.
     let simulated_fields = match &object.facts {
         Facts::Pod(pod) => {
@@ -43,6 +57,17 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
             {
                 manifest["spec"]["containers"] = Value::Null;
             }
+            // A Pod from the input can have been adopted, and then has other containers than the template.
+            if stored_fields["spec"]["containers"].is_null()
+                && let Some(owner) = template::controller(client, object, REPLICA_SET)
+                && names
+                    .text(object.meta.name)
+                    .starts_with(names.text(owner.meta.name))
+                && let Some(spec) = template::containers(client, owner)
+            {
+                merge_fields(&mut manifest["spec"], &spec);
+            }
+            add_tolerations(names, pod, &mut manifest["spec"]);
             if pod_status::current_fields(client, object, pod)["status"].is_null() {
                 manifest["status"] = json!({ "phase": manifest["status"]["phase"] });
             }
@@ -66,27 +91,50 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
                 node_fields["status"]["conditions"] = node
                     .conditions
                     .iter()
-                    .map(|condition| condition_json(condition.kind, condition.status))
+                    .map(|condition| {
+                        let mut json = condition_json(condition.kind, condition.status);
+                        json["reason"] = text(condition.reason).into();
+                        json["lastHeartbeatTime"] = timestamp(condition.last_heartbeat).into();
+                        json["lastTransitionTime"] = timestamp(condition.last_transition).into();
+                        json
+                    })
                     .collect();
             }
             node_fields
         }
         Facts::Lease(lease) => {
-            json!({ "spec": { "renewTime": lease.renew_time.map(|time| epoch.timestamp(time)) } })
+            json!({ "spec": { "renewTime": timestamp(lease.renew_time) } })
         }
         Facts::ReplicaSet(replica_set) => json!({
             "spec": {
                 "replicas": replica_set.spec.replicas,
                 "selector": replica_set.spec.selector.as_ref().map(|label_selector| selector(names, label_selector)),
             },
+            "status": { "conditions": conditions(world.cluster(), epoch, &replica_set.status.conditions) },
         }),
         Facts::Deployment(deployment) => json!({
-            "spec": { "replicas": deployment.spec.replicas, "selector": selector(names, &deployment.spec.selector) },
-            "status": { "collisionCount": deployment.status.collision_count },
+            "spec": {
+                "replicas": deployment.spec.replicas,
+                "revisionHistoryLimit": deployment.spec.revision_history_limit,
+                "selector": selector(names, &deployment.spec.selector),
+                "strategy": strategy_json(names, &deployment.spec.strategy),
+            },
+            "status": {
+                "collisionCount": deployment.status.collision_count,
+                "conditions": conditions(world.cluster(), epoch, &deployment.status.conditions),
+            },
         }),
         _ => json!({}),
     };
     merge_fields(&mut manifest, &simulated_fields);
+    let annotations: &[(Name, Name)] = match &object.facts {
+        Facts::Deployment(deployment) => &deployment.annotations,
+        Facts::ReplicaSet(replica_set) => &replica_set.annotations,
+        _ => &[],
+    };
+    for &(key, value) in annotations {
+        manifest["metadata"]["annotations"][names.text(key)] = names.text(value).into();
+    }
     if let Some(status) = replicas::status(client, object) {
         merge_fields(&mut manifest["status"], &status);
     }
@@ -98,9 +146,71 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
         let changes = json!({ "spec": template::containers(client, object).unwrap_or_else(|| json!({})) });
         merge_fields(&mut manifest["spec"]["template"], &changes);
         manifest["spec"]["template"]["metadata"]["labels"] = labels.collect();
+        if let Some(whole) = template::whole(client, object) {
+            manifest["spec"]["template"]["metadata"]["annotations"] =
+                whole["metadata"]["annotations"].clone();
+        }
+        add_tolerations(names, &stored.pod, &mut manifest["spec"]["template"]["spec"]);
     }
     omit_empty(&mut manifest);
     manifest
+}
+
+/// The status of an APIService, which is available unless the discovery of its group version fails.
+fn availability(client: &Client<'_>, api_service: &Value) -> Value {
+    let (status, service) = (&api_service["status"], &api_service["spec"]["service"]);
+    let has_service = || {
+        let (namespace, name) = (service["namespace"].as_str()?, service["name"].as_str()?);
+        select::find(
+            client.context.world,
+            client.cluster().kind_named(SERVICE)?,
+            namespace,
+            name,
+        )
+    };
+    let (is_available, reason) = match status["conditions"][0]["status"].as_str() {
+        None | Some("True") => ("True", None),
+        _ if has_service().is_none() => ("False", Some("ServiceNotFound")),
+        // If the APIService was unavailable from the start, the reason is unknown.
+        _ => (
+            "False",
+            (status["lostBackend"] == true).then_some("MissingEndpoints"),
+        ),
+    };
+    json!({ "conditions": [{ "type": "Available", "status": is_available, "reason": reason }] })
+}
+
+fn strategy_json(names: &Names, strategy: &Strategy) -> Value {
+    let amount = |amount: Option<IntOrPercent>| match amount? {
+        IntOrPercent::Int(count) => Some(Value::from(count)),
+        IntOrPercent::Text(text) => Some(names.text(text).into()),
+    };
+    match strategy.kind {
+        StrategyKind::RollingUpdate => json!({
+            "type": "RollingUpdate",
+            "rollingUpdate": { "maxSurge": amount(strategy.max_surge), "maxUnavailable": amount(strategy.max_unavailable) },
+        }),
+        StrategyKind::Recreate => json!({ "type": "Recreate" }),
+        StrategyKind::Other(name) => json!({ "type": names.text(name) }),
+    }
+}
+
+/// Sets the tolerations of a pod spec to those that the controllers read, if there are any.
+fn add_tolerations(names: &Names, pod: &PodFacts, spec: &mut Value) {
+    let text = |name: Name| (name != Name::EMPTY).then(|| names.text(name));
+    let tolerations = pod.detail.iter().flat_map(|detail| detail.tolerations.iter());
+    let tolerations = Vec::from_iter(tolerations.map(|toleration| {
+        // The variants of `TolerationOperator` are named as in the API, where `Equal` is the default.
+        let operator =
+            (toleration.operator != TolerationOperator::Equal).then(|| format!("{:?}", toleration.operator));
+        json!({
+            "key": text(toleration.key), "operator": operator, "value": text(toleration.value),
+            "effect": text(toleration.effect), "tolerationSeconds": toleration.seconds,
+        })
+    }));
+    if !tolerations.is_empty() {
+        spec["tolerations"] = tolerations.into();
+    }
 }
 
 pub(super) fn taints_json(names: &Names, taints: &[Taint]) -> Value {
@@ -130,6 +240,16 @@ pub(super) fn omit_empty(value: &mut Value) {
         Value::Array(items) => items.iter_mut().for_each(omit_empty),
         _ => {}
     }
+}
+
+/// Sorts by the strings in these fields, and otherwise keeps the order.
+pub(super) fn sort_by_fields(items: &mut [Value], fields: &[&str]) {
+    sort_by(items, |left, right| {
+        let orders = fields
+            .iter()
+            .map(|field| left[field].as_str().cmp(&right[field].as_str()));
+        orders.fold(std::cmp::Ordering::Equal, std::cmp::Ordering::then)
+    });
 }
 
 /// Returns the elements of a list, or an empty slice for any other value.

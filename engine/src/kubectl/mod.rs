@@ -1,5 +1,5 @@
-//! A subset of kubectl for a simulated cluster: `get`, `delete`, `patch`, `scale`, `label`, `taint`, `cordon`,
-//! `uncordon`, `drain`, `set image`, `rollout` and `create`.
+//! A subset of kubectl for a simulated cluster: `get`, `describe`, `events`, `delete`, `patch`, `scale`, `label`,
+//! `taint`, `cordon`, `uncordon`, `drain`, `set image`, `rollout` and `create`.
 //!
 //! [`run`] never changes the world (the simulated cluster) that it is given. It sends the command's requests to a copy,
 //! and returns the accepted ones as scenario actions, which the caller can play, share and export.
@@ -12,11 +12,14 @@ mod columns;
 mod complete;
 mod create;
 mod delete;
+mod describe;
 mod drain;
 mod equivalent;
 mod events;
+mod events_command;
 mod field_selector;
 mod get;
+mod jsonpath;
 mod label;
 mod manifest;
 mod patch;
@@ -97,6 +100,8 @@ pub fn run_with_files(context: Context<'_>, line: &str, files: &[ManifestFile]) 
     let mut client = Client::new(context);
     let result = Args::parse(line, context.lang).and_then(|args| match args.verb {
         Verb::Get => get::run(&mut client, &args),
+        Verb::Describe => describe::run(&mut client, &args),
+        Verb::Events => events_command::run(&mut client, &args),
         Verb::Delete => delete::run(&mut client, &args),
         Verb::Patch => patch::run(&mut client, &args),
         Verb::Scale => scale::run(&mut client, &args),

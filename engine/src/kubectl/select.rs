@@ -102,7 +102,7 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
         }
     }
     let count = selection.objects.len();
-    if !matches!(args.verb, Verb::Get | Verb::History) && count > MAX_CHANGED_OBJECTS {
+    if !matches!(args.verb, Verb::Get | Verb::Describe | Verb::History) && count > MAX_CHANGED_OBJECTS {
         return Err(Error::Simulator(tr!(
             lang,
             kubectl_too_many_objects,

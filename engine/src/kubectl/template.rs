@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::manifest::array_items;
 use super::{Error, Result};
-use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET};
+use kubeloupe_core::controllers::kinds::{DEPLOYMENT, GroupKind, REPLICA_SET};
 use kubeloupe_core::object::{DeploymentFacts, Facts, Object, ObjectKey, PodTemplate};
 use kubeloupe_core::workloads::controller_of;
 use serde_json::{Value, json};
@@ -35,43 +35,46 @@ pub(super) fn stored(object: &Object) -> Option<&PodTemplate> {
     }
 }
 
-/// The names and images of a template's containers, as a pod spec. The other fields can hold secrets. `None` if the
+/// The names, images and policies of a template's containers, as a pod spec. The other fields can hold secrets. `None` if the
 /// template was not kept.
 pub(super) fn containers(client: &Client<'_>, object: &Object) -> Option<Value> {
     let template = whole(client, object)?;
     let list = |list: &'static str| {
         let containers = array_items(&template["spec"][list]).iter().map(|container| {
-            json!({ "name": container["name"], "image": container["image"], "restartPolicy": container["restartPolicy"] })
+            let fields = ["name", "image", "imagePullPolicy", "restartPolicy"];
+            Value::from_iter(fields.map(|field| (field, container[field].clone())))
         });
         (list, Value::from_iter(containers))
     };
     Some(Value::from_iter(CONTAINER_LISTS.map(list)))
 }
 
-fn whole(client: &Client<'_>, object: &Object) -> Option<Value> {
+/// The whole template. `None` if it was not kept.
+pub(super) fn whole(client: &Client<'_>, object: &Object) -> Option<Value> {
     // After a patch, a snapshot has a placeholder.
     let template = stored(object).filter(|_| !client.context.world.config().is_snapshot())?;
     client.cluster().names.template_json(template)
 }
 
+/// The controller of an object, if it exists and has this kind.
+pub(super) fn controller<'a>(client: &Client<'a>, object: &Object, kind: GroupKind) -> Option<&'a Object> {
+    let reference = controller_of(object)?;
+    let owner = client.context.world.api().get(&ObjectKey {
+        kind: client.cluster().kind_named(kind)?,
+        namespace: object.meta.namespace,
+        name: reference.name,
+    })?;
+    (owner.meta.uid == reference.uid).then_some(owner)
+}
+
 /// A pod spec with the containers of a pod that a simulated controller created: that of its controller's template, or
 /// that of a pod which the same workload had in the snapshot.
 pub(super) fn pod_spec(client: &Client<'_>, pod: &Object) -> Option<Value> {
-    let owner = |object: &Object, kind| {
-        let reference = controller_of(object)?;
-        let (kind, namespace) = (client.cluster().kind_named(kind)?, object.meta.namespace);
-        let owner = client.context.world.api().get(&ObjectKey {
-            kind,
-            namespace,
-            name: reference.name,
-        });
-        owner.filter(|owner| owner.meta.uid == reference.uid)
-    };
-    let replica_set = owner(pod, REPLICA_SET);
+    let replica_set = controller(client, pod, REPLICA_SET);
     if let Some(spec) = replica_set.and_then(|replica_set| containers(client, replica_set)) {
         return Some(spec);
     }
-    let deployment = replica_set.and_then(|replica_set| owner(replica_set, DEPLOYMENT));
+    let deployment = replica_set.and_then(|replica_set| controller(client, replica_set, DEPLOYMENT));
     let siblings = deployment.map(|deployment| client.controlled_by(deployment, REPLICA_SET));
     let sibling_uids = siblings
         .into_iter()

@@ -1,0 +1,74 @@
+//! `kubectl events`.
+
+use super::args::{Args, unsupported_error};
+use super::client::Client;
+use super::get::format_table;
+use super::jsonpath::plain_text;
+use super::select::{namespace, resolve_kind};
+use super::{Error, Result, events, usage_error};
+
+pub(super) const TYPES: [&str; 2] = ["Normal", "Warning"];
+
+pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
+    if let Some(word) = args.positionals.first() {
+        return Err(unsupported_error(&format!("events {word}"), client.context.lang));
+    }
+    let object = args
+        .string_flag("for")
+        .map(|target| object_cell(client, target))
+        .transpose()?;
+    let types = args.string_flag("types").unwrap_or("Normal,Warning").split(',');
+    if !types
+        .clone()
+        .all(|word| TYPES.iter().any(|known| known.eq_ignore_ascii_case(word)))
+    {
+        return usage_error("valid --types are Normal or Warning");
+    }
+    let (namespace, mut rows) = (namespace(client.context, args), Vec::new());
+    for event in events::chronological(client, namespace) {
+        let (event_type, involved) = (plain_text(&event["type"]), &event["involvedObject"]);
+        let involved = format!(
+            "{}/{}",
+            plain_text(&involved["kind"]),
+            plain_text(&involved["name"])
+        );
+        if object.as_ref().is_none_or(|object| *object == involved)
+            && types.clone().any(|word| word.eq_ignore_ascii_case(&event_type))
+        {
+            rows.push(vec![
+                (
+                    "NAMESPACE",
+                    namespace
+                        .is_none()
+                        .then(|| plain_text(&event["metadata"]["namespace"])),
+                ),
+                ("LAST SEEN", Some(events::interval(client, &event))),
+                ("TYPE", Some(event_type)),
+                ("REASON", Some(plain_text(&event["reason"]))),
+                ("OBJECT", Some(involved)),
+                ("MESSAGE", Some(plain_text(&event["message"]))),
+            ]);
+        }
+    }
+    client.print(match namespace {
+        _ if !rows.is_empty() => format_table(&rows, !args.is_enabled("no-headers")),
+        Some(namespace) => format!("No events found in {namespace} namespace."),
+        None => "No events found.".into(),
+    });
+    Ok(())
+}
+
+/// The object that `--for` names, as the table shows it. It does not have to exist.
+fn object_cell(client: &Client<'_>, target: &str) -> Result<String> {
+    match target.split_once('/') {
+        None => usage_error("--for must be in resource/name form"),
+        Some((_, name)) if name.contains('/') => {
+            usage_error("arguments in resource/name form may not have more than one slash")
+        }
+        Some((kind, name)) => match resolve_kind(client.cluster(), kind) {
+            Ok(kind) => Ok(format!("{}/{name}", client.group_kind(kind).1)),
+            Err(Error::Kubectl(message)) => Err(Error::Kubectl(message.replacen("error: ", "", 1))),
+            Err(error) => Err(error),
+        },
+    }
+}
