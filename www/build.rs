@@ -1,4 +1,4 @@
-//! Declares the app's messages, and converts the lessons and puzzles to the list in `src/lessons.rs`.
+//! Declares the app's messages, and converts the built-in course to the list in `src/lessons.rs`.
 
 #[path = "../locales/build.rs"]
 mod messages;
@@ -9,9 +9,18 @@ use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
+const COURSE: &str = "course.yaml";
+
+/// Each folder, with the section that its files have and the prefix of their ids.
+const FOLDERS: [(&str, &str, &str); 3] = [
+    ("lessons", "lesson", ""),
+    ("incidents", "lesson", "incidents/"),
+    ("puzzles", "puzzle", "puzzles/"),
+];
+
 fn main() {
     messages::main();
-    if let Err(error) = list_lessons() {
+    if let Err(error) = list_course() {
         error
             .to_string()
             .lines()
@@ -19,9 +28,11 @@ fn main() {
     }
 }
 
-fn list_lessons() -> Result<()> {
-    let (mut files, mut list) = (Vec::new(), Vec::new());
-    for (folder, section, prefix) in [("lessons", "lesson", ""), ("puzzles", "puzzle", "puzzles/")] {
+fn list_course() -> Result<()> {
+    println!("cargo::rerun-if-changed={COURSE}");
+    let mut list = read_chapters().map_err(|error| format!("www/{COURSE}: {error}"))?;
+    let (chapters, mut files) = (list.len(), Vec::<(String, String)>::new());
+    for (folder, section, prefix) in FOLDERS {
         println!("cargo::rerun-if-changed={folder}");
         let mut paths = fs::read_dir(folder)?
             .map(|entry| Ok(entry?.path()))
@@ -29,8 +40,17 @@ fn list_lessons() -> Result<()> {
         paths.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
         paths.sort();
         for path in paths {
-            let (file, entry) =
-                read(&path, section, prefix).map_err(|error| format!("www/{}: {error}", path.display()))?;
+            let (file, entry) = read(&path, section, prefix, chapters)
+                .map_err(|error| format!("www/{}: {error}", path.display()))?;
+            // Precomputed lessons and incidents share a folder.
+            let name = |id: &str| id.trim_start_matches("incidents/").to_owned();
+            if let Some((other, _)) = files.iter().find(|(id, _)| name(id) == name(&file.0)) {
+                return Err(format!(
+                    "www/{}: `{other}` has the same id; rename the file",
+                    path.display()
+                )
+                .into());
+            }
             files.push(file);
             list.push(entry);
         }
@@ -40,17 +60,56 @@ fn list_lessons() -> Result<()> {
     Ok(fs::write(out.join("lessons.rs"), format!("&{files:?}"))?)
 }
 
+/// The chapters' entries in the list.
+fn read_chapters() -> Result<Vec<Value>> {
+    let chapters: Vec<Value> = serde_saphyr::from_str(&fs::read_to_string(COURSE)?)?;
+    let entry = |(chapter, number): (&Value, usize)| {
+        let text = |value, field| translations(value, &format!("`{field}` of chapter {number}"));
+        let mut entry = json!({ "id": format!("chapter/{number}"), "chapter": number });
+        entry["title"] = text(&chapter["title"], "title")?;
+        for field in ["objectives", "recap"] {
+            let lines = chapter[field].as_array();
+            let lines = lines.ok_or(format!("chapter {number} needs the list `{field}`"))?;
+            entry[field] = lines
+                .iter()
+                .map(|line| text(line, field))
+                .collect::<Result<_>>()?;
+        }
+        match chapter.get("capstone") {
+            Some(id) => entry["capstone"] = id.clone(),
+            None => entry["symptom"] = text(&chapter["symptom"], "symptom")?,
+        }
+        Ok(entry)
+    };
+    chapters.iter().zip(1..).map(entry).collect()
+}
+
 /// A file's id, after `prefix`, with its content as JSON, and its entry in the list.
-fn read(path: &Path, section: &str, prefix: &str) -> Result<((String, String), Value)> {
+fn read(path: &Path, section: &str, prefix: &str, chapters: usize) -> Result<((String, String), Value)> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-    let (_, id) = stem.split_once('-').ok_or("name the file NNN-id.yaml")?;
+    let (number, id) = stem.split_once('-').ok_or("name the file NNN-id.yaml")?;
+    let chapter = match section {
+        "puzzle" => chapters,
+        _ => number.parse::<usize>().unwrap_or_default() / 100,
+    };
+    if !(1..=chapters).contains(&chapter) {
+        return Err(
+            format!("name the file NNN-id.yaml, where the first digit is a chapter of {COURSE}").into(),
+        );
+    }
     let id = format!("{prefix}{id}");
     let file: Value = serde_saphyr::from_str(&fs::read_to_string(path)?)?;
-    let plain = |text: &str| text.trim().replace(['`', '*'], "");
-    let text = |field: &str| match ["en", "zh"].map(|lang| file[section][field][lang].as_str()) {
-        [Some(en), Some(zh)] => Ok(json!({ "en": plain(en), "zh-Hans": plain(zh) })),
-        _ => Err(format!("{section}.{field} needs `en` and `zh`")),
-    };
-    let entry = json!({ "id": id, "title": text("title")?, "question": text("question")? });
+    let text = |field| translations(&file[section][field], &format!("{section}.{field}"));
+    let entry =
+        json!({ "id": id, "chapter": chapter, "title": text("title")?, "question": text("question")? });
     Ok(((id, file.to_string()), entry))
+}
+
+/// A text in both languages, without Markdown.
+fn translations(text: &Value, field: &str) -> Result<Value> {
+    let plain = |text: &str| text.trim().replace(['`', '*'], "");
+    match ["en", "zh"].map(|lang| text[lang].as_str()) {
+        [Some(en), Some(zh)] => Ok(json!({ "en": plain(en), "zh-Hans": plain(zh) })),
+        _ => Err(format!("{field} needs `en` and `zh`").into()),
+    }
 }

@@ -179,24 +179,29 @@ function writeFrames(figure) {
   );
 }
 
-/** Writes each built-in lesson as a module, unless it exists for this engine and text. Returns their names. */
+/** Writes each built-in lesson and incident as a module, unless it exists for this engine and text. Returns their ids. */
 function writeLessons(figure) {
-  const [lessons, out] = [join(folder, "../../www/lessons"), join(folder, "dist/lessons")];
+  const out = join(folder, "dist/lessons");
+  const files = Object.entries({ lessons: "", incidents: "incidents/" }).flatMap(([directory, prefix]) =>
+    readdirSync(join(folder, "../../www", directory))
+      .filter((file) => file.endsWith(".yaml"))
+      .map((file) => [prefix + file.replace(/^\d+-|\.yaml$/g, ""), join(folder, "../../www", directory, file)]),
+  );
   const engine = createHash("sha256");
   for (const input of ["figure.js", "wasm/player_bg.wasm"]) engine.update(readFileSync(join(folder, "dist", input)));
   mkdirSync(out, { recursive: true });
-  const names = readdirSync(lessons).map((file) => {
-    const [name, text] = [file.replace(/^\d+-|\.yaml$/g, ""), readFileSync(join(lessons, file), "utf8")];
+  const names = files.map(([name, file]) => {
+    const text = readFileSync(file, "utf8");
     const stamp = `// ${engine.copy().update(text).digest("hex")}\n`;
     for (const lang of ["en", "zh"]) {
-      const path = join(out, `${name}.${lang}.js`);
+      const path = join(out, `${basename(name)}.${lang}.js`);
       if (existsSync(path) && readFileSync(path, "utf8").startsWith(stamp)) continue;
       writeFileSync(path, stamp + textModule(figure(text, { name, lang }).frames));
     }
     return name;
   });
   for (const file of readdirSync(out)) {
-    if (!names.includes(file.split(".")[0])) rmSync(join(out, file));
+    if (!names.some((name) => basename(name) === file.split(".")[0])) rmSync(join(out, file));
   }
   return names;
 }
@@ -240,7 +245,7 @@ function writeElementData(figures, lessons) {
     ],
     LESSONS: [
       `Map<string, ${loadersType}>`,
-      `new Map([${lessons.map((name) => `["${name}", { ${loaders(`lessons/${name}`)} }]`)}])`,
+      `new Map([${lessons.map((name) => `["${name}", { ${loaders(`lessons/${basename(name)}`)} }]`)}])`,
     ],
     TEXTS: [
       "Map<string, () => Promise<{ default: string }>>",

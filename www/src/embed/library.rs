@@ -4,14 +4,14 @@ use crate::lessons;
 use crate::state::{Input, classify, pack_link, unpack_text};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// The ids of the built-in lessons, without the puzzles.
+/// The ids of the built-in lessons and incidents, without the puzzles.
 #[wasm_bindgen(js_name = lessonNames)]
 pub fn lesson_names() -> Vec<String> {
     let ids = lessons::FILES.iter().map(|&(id, _)| id.to_owned());
     ids.filter(|id| !id.starts_with("puzzles/")).collect()
 }
 
-/// The id, title and question of each built-in lesson and puzzle, as JSON.
+/// The chapters, and the id, chapter, title and question of each built-in file, as JSON.
 #[wasm_bindgen(js_name = lessonList)]
 pub fn lesson_list() -> String {
     lessons::LIST.to_owned()

@@ -1,8 +1,8 @@
 import { button, create, setAttributes } from "../dom.js";
-import { isPuzzleName } from "../lesson/course-file.js";
+import { isPuzzleName, isUrl } from "../lesson/course-file.js";
 import { fileId, type LessonProgress, loadProgress, progressButtons, saveProgress } from "../lesson/progress.js";
 import { type Strings, Wording } from "../lesson/strings.js";
-import { isUrl, type Source } from "./source.js";
+import type { Source } from "./source.js";
 
 interface Entry {
   id: string;

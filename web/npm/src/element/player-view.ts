@@ -1,7 +1,8 @@
 import * as messages from "../../dist/locales/messages.js";
+import { isUrl } from "../lesson/course-file.js";
 import { arrangeFiles, type OpenedCourse, type OpenedFile } from "../lesson/opened-files.js";
 import type { OnFailure, Place, Player } from "../player.js";
-import { isUrl, type Source } from "./source.js";
+import type { Source } from "./source.js";
 
 export type Engine = typeof import("../player.js");
 

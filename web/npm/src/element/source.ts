@@ -1,7 +1,7 @@
 // Finds and loads the content that an element's attributes and children name.
 import * as messages from "../../dist/locales/messages.js";
 import { stringMap } from "../lesson/check.js";
-import { type CourseFile, isCourseFile, isPuzzleName, parseCourseFile } from "../lesson/course-file.js";
+import { type CourseFile, isCourseFile, isPuzzleName, isUrl, parseCourseFile } from "../lesson/course-file.js";
 import { type FrameFile, isFrameFile, parseFrameFile } from "../lesson/frame-file.js";
 import type { OpenedFile } from "../lesson/opened-files.js";
 import type { Strings } from "../lesson/strings.js";
@@ -19,9 +19,6 @@ export type Source =
 
 /** For a frame file that came from a URL: downloads the file beside it that has the values of its sliders. */
 export const valueLoaders = new WeakMap<FrameFile, LoadValues>();
-
-/** The name of a built-in lesson has neither a dot nor a slash. A course names a built-in puzzle `puzzles/ID`. */
-export const isUrl = (lesson: string): boolean => /[./]/.test(lesson) && !isPuzzleName(lesson);
 
 /** Whether a scenario seems to have a `lesson` or `puzzle` section. */
 export const isLessonText = (text: string): boolean => /(lesson|puzzle)["']?\s*:/.test(text);

@@ -6,7 +6,7 @@ export interface CourseFile {
   title?: string;
   /** Replacements for the player's own strings. */
   strings?: Strings;
-  /** The names of built-in lessons and puzzles, or URLs relative to the list. */
+  /** The names of built-in lessons, incidents and puzzles, or URLs relative to the list. */
   lessons: string[];
 }
 
@@ -19,6 +19,12 @@ const fields = {
 
 /** Whether a name has the form of a built-in puzzle's: `puzzles/ID`. */
 export const isPuzzleName = (name: string): boolean => /^puzzles\/[\w-]+$/.test(name);
+
+/** Whether a name has the form of a built-in incident's: `incidents/ID`. */
+export const isIncidentName = (name: string): boolean => /^incidents\/[\w-]+$/.test(name);
+
+/** Whether a name is a URL. That of a built-in lesson has neither a dot nor a slash. */
+export const isUrl = (name: string): boolean => /[./]/.test(name) && !isPuzzleName(name) && !isIncidentName(name);
 
 /** Whether a text is meant to be a course list, even a damaged one. */
 export function isCourseFile(text: string): boolean {

@@ -61,33 +61,39 @@ export function sectionOf({ route, lessons }: Course, hasPuzzles: boolean): Entr
 
 export async function builtInCourse(onProgress?: OnProgress): Promise<Course> {
   const list: BuiltInList = JSON.parse(await read(LIST_FILE, (module) => module.lessonList(), onProgress));
-  const lessons = list.map(
-    ({ id, title, question }): Entry => ({
-      id,
-      route: `${LEARN}/${id}`,
-      title: (lang) => title[lang],
-      question: (lang) => question[lang],
-      ...(isPuzzleName(id)
-        ? { source: (module) => ({ name: id, text: module.lessonSource(id) ?? "" }) }
-        : {
-            load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress),
-            loadValues: async (lang, layout) =>
-              parseFrameFile(id, (await download(valuesFileName(fileName(id, lang, layout)))) ?? "", lang),
-          }),
-    }),
-  );
+  const lessons = list
+    .filter(({ id }) => !id.startsWith("chapter/"))
+    .map(
+      ({ id, title, question }): Entry => ({
+        id,
+        route: `${LEARN}/${id}`,
+        title: (lang) => title[lang],
+        question: (lang) => question[lang],
+        ...(isPuzzleName(id)
+          ? { source: (module) => ({ name: id, text: module.lessonSource(id) ?? "" }) }
+          : {
+              load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress),
+              loadValues: async (lang, layout) =>
+                parseFrameFile(id, (await download(valuesFileName(precomputedName(id, lang, layout)))) ?? "", lang),
+            }),
+      }),
+    );
   return { route: LEARN, title: messages.site_list_title, lessons, warnings: [] };
 }
 
 export async function loadBuiltIn(id: string, lang: Language, layout: Layout, onProgress: OnProgress) {
   const compile = (module: Module) => compileBuiltIn(module, id, lang, layout);
-  return parseFrameFile(id, await read(fileName(id, lang, layout), compile, onProgress), lang);
+  return parseFrameFile(id, await read(precomputedName(id, lang, layout), compile, onProgress), lang);
 }
 
 /** Starts the download of a lesson, if it is precomputed. */
 export function prefetch(id: string, lang: Language, layout: Layout): void {
-  void download(fileName(id, lang, layout));
+  void download(precomputedName(id, lang, layout));
 }
+
+/** Precomputed lessons and incidents share a folder. */
+const precomputedName = (id: string, lang: Language, layout: Layout) =>
+  fileName(id.replace("incidents/", ""), lang, layout);
 
 async function read(name: string, compute: (module: Module) => string, onProgress?: OnProgress): Promise<string> {
   const precomputed = await download(name);
