@@ -61,6 +61,7 @@ fn cluster() -> (World, Epoch) {
 fn commands() -> Vec<Vec<u8>> {
     let lines = include_str!("../../tests/kubectl/transcript.txt").lines();
     lines
+        .chain(include_str!("../../tests/kubectl/inspection.txt").lines())
         .filter_map(|line| Some(line.strip_prefix("$ ")?.into()))
         .collect()
 }

@@ -13,6 +13,7 @@ import { recordDrains } from "./drain-record.ts";
 import { compareDrains } from "./drains.ts";
 import { recordKubectl } from "./kubectl.ts";
 import { recordKubectlDrains } from "./kubectl-drains.ts";
+import { recordKubectlInspection } from "./kubectl-inspection.ts";
 import { checkLessons } from "./lessons.ts";
 import { prepareLive, runChecks } from "./live.ts";
 import { compareOutages } from "./nodes.ts";
@@ -94,6 +95,9 @@ async function main(): Promise<boolean> {
     const folder = resolve(process.env.KUBELOUPE_ROOT ?? ".", "tests/kubectl");
     await withControlPlane(findBinaries(), scratch("kubectl"), (plane) => recordKubectl(plane, folder));
     await withControlPlane(findBinaries(), scratch("kubectl-drains"), (plane) => recordKubectlDrains(plane, folder));
+    await withControlPlane(findBinaries(), scratch("kubectl-inspection"), (plane) =>
+      recordKubectlInspection(plane, folder),
+    );
     return true;
   }
   const binaries = options["compare-only"] ? undefined : findBinaries();

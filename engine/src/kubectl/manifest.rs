@@ -3,6 +3,7 @@
 use super::client::Client;
 use super::{Context, pod_status, replicas, select, template};
 use kubeloupe_core::controllers::kinds::{API_SERVICE, JOB, POD, REPLICA_SET, SERVICE};
+use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_core::object::{
     ConditionStatus, Facts, IntOrPercent, Name, Names, Object, PodFacts, Strategy, StrategyKind, Taint, Time,
     TolerationOperator, merge_fields,
@@ -58,7 +59,9 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
                 manifest["spec"]["containers"] = Value::Null;
             }
             // A Pod from the input can have been adopted, and then has other containers than the template.
-            if stored_fields["spec"]["containers"].is_null()
+            if manifest["spec"]["containers"].is_null()
+                && (stored_fields["spec"]["containers"].is_null()
+                    || manifest["metadata"]["labels"][HASH_LABEL].is_string())
                 && let Some(owner) = template::controller(client, object, REPLICA_SET)
                 && names
                     .text(object.meta.name)
@@ -114,6 +117,7 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
         }),
         Facts::Deployment(deployment) => json!({
             "spec": {
+                "minReadySeconds": Some(deployment.spec.min_ready_seconds).filter(|seconds| *seconds > 0),
                 "replicas": deployment.spec.replicas,
                 "revisionHistoryLimit": deployment.spec.revision_history_limit,
                 "selector": selector(names, &deployment.spec.selector),

@@ -120,6 +120,7 @@ fn environment_values_reach_neither_output_nor_actions() {
         "set image deploy/web web=web:v2",
         "rollout undo deploy/web",
         "get deploy,rs,pods -o json",
+        "describe deploy,rs,pods",
     ] {
         let outcome = shell.run(line);
         assert!(

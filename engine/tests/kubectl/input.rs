@@ -1,6 +1,6 @@
 //! Unsupported and malformed commands, and completion.
 
-use super::{ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands};
+use super::{INSPECTION_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, recorded_commands};
 use kubeloupe_engine::kubectl::{complete, run};
 use serde_json::json;
 
@@ -136,6 +136,7 @@ fn mutated_commands_never_panic_or_fail_silently() {
     let commands = Vec::from_iter(
         recorded_commands(TRANSCRIPT)
             .chain(recorded_commands(ROLLOUT_TRANSCRIPT))
+            .chain(recorded_commands(INSPECTION_TRANSCRIPT))
             .map(|(command, _)| Vec::from_iter(command.split_inclusive([' ', ':', ',', '=', '/']))),
     );
     let edge_cases = [

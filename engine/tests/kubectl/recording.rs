@@ -1,6 +1,6 @@
 //! Compares the simulated kubectl with recordings of the real one. `tests/kubectl/README.md` describes the method.
 
-use super::{ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, headings, recorded_commands};
+use super::{INSPECTION_TRANSCRIPT, ROLLOUT_TRANSCRIPT, Shell, TRANSCRIPT, headings, recorded_commands};
 use kubeloupe_engine::kubectl::{Outcome, default_namespace};
 use serde_json::Value;
 
@@ -48,6 +48,67 @@ fn is_json_subset(simulated: &Value, real: &Value) -> bool {
     }
 }
 
+/// The cells of each line of a description, with placeholders for what differs between runs. The first cell has the
+/// line's indentation, and is repeated for each further value of a field.
+fn description_rows(description: &str) -> Vec<Vec<String>> {
+    let mut rows: Vec<Vec<String>> = Vec::new();
+    for line in description.lines() {
+        let cells = line.split("  ").map(str::trim).filter(|cell| !cell.is_empty());
+        let mut cells = Vec::from_iter(cells.map(|cell| mask_cell(line, cell)));
+        let indent = &line[..line.len() - line.trim_start().len()];
+        match cells.first_mut() {
+            None => cells.push(String::new()),
+            Some(_) if indent.len() >= "Labels:  ".len() => cells.insert(0, rows.last().unwrap()[0].clone()),
+            Some(first) => first.insert_str(0, indent),
+        }
+        rows.push(cells);
+    }
+    // The order of Events depends on which of them fell into the same second.
+    let is_event = |row: &Vec<String>| ["  Normal", "  Warning"].contains(&row[0].as_str());
+    for events in rows.chunk_by_mut(|left, right| is_event(left) && is_event(right)) {
+        events.sort();
+    }
+    rows
+}
+
+fn mask_cell(line: &str, cell: &str) -> String {
+    let is_age = |word: &str| word.starts_with(char::is_numeric) && word.ends_with(['s', 'm']);
+    match Vec::from_iter(cell.split(' '))[..] {
+        [age] if is_age(age) && !line.contains("Grace Period") => "AGE".into(),
+        [age, count, "over", _] if is_age(age) => format!("AGE {count} over AGE)"),
+        ["Terminating", "(lasts", _] => "Terminating (lasts AGE)".into(),
+        ["Created" | "Deleted", "pod:", _] => cell[..cell.len() - "xxxxx".len()].into(),
+        [_, _, _, _, _, "+0000"] if line.contains("RenewTime:") => "TIME".into(),
+        _ => cell.into(),
+    }
+}
+
+/// The fields that a description must not omit.
+const ESSENTIAL_FIELDS: &str = "Name:,Labels:,Status:,Controlled By:,Node:,Tolerations:,Taints:,Unschedulable:,\
+    Non-terminated Pods:,Replicas:,Pods Status:,OldReplicaSets:,NewReplicaSet:,Finalizers:,Used By:,Reclaim Policy:,  \
+    RenewTime:,    ClaimName:,    Allowed disruptions:,  Deletion Timestamp:,  Normal,  Warning";
+
+/// Whether each simulated line occurs, in order, in the real description. A table can omit columns.
+fn descriptions_match(simulated: &str, real: &str) -> bool {
+    let [simulated, real] = [simulated, real].map(description_rows);
+    let mut real_rows = real.iter();
+    let is_recorded = |row: &Vec<String>| {
+        real_rows.any(|real_row| {
+            let mut real_cells = real_row.iter();
+            row[0] == real_row[0]
+                && row
+                    .iter()
+                    .all(|cell| real_cells.any(|real_cell| real_cell == cell))
+        })
+    };
+    let count =
+        |rows: &[Vec<String>], field| rows.iter().filter(|row| row[0] == field && row.len() > 1).count();
+    simulated.iter().all(is_recorded)
+        && ESSENTIAL_FIELDS
+            .split(',')
+            .all(|field| count(&simulated, field) == count(&real, field))
+}
+
 fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
     if let Some((warning, simulated)) = simulated
         .split_once('\n')
@@ -55,13 +116,17 @@ fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
     {
         real.strip_prefix(warning)
             .is_some_and(|real| outputs_match(command, simulated, real.trim_start()))
+    } else if simulated.starts_with("Name:") {
+        descriptions_match(simulated, real)
+    } else if let Some((error, _)) = real.split_once(" Printing more information for debugging") {
+        simulated == error
     } else if simulated.starts_with("NAME") || simulated.starts_with("LAST SEEN") {
         let [simulated, real] = [simulated, real].map(|text| Vec::from_iter(text.split("\n\n")));
         simulated.len() == real.len()
             && simulated.iter().zip(real).all(|(simulated, real)| {
                 select_columns(simulated, &headings(simulated)) == select_columns(real, &headings(simulated))
             })
-    } else if simulated.starts_with('{') && !command.contains("jobs") {
+    } else if simulated.starts_with('{') && !command.contains("jobs") && !command.contains("jsonpath") {
         is_json_subset(&simulated.parse().unwrap(), &real.parse().unwrap())
     } else {
         simulated == real
@@ -77,6 +142,28 @@ fn output_and_exit_codes_match_real_kubectl() {
 #[test]
 fn rollouts_and_their_events_match_real_kubectl() {
     assert_matches(Shell::with_templates(), ROLLOUT_TRANSCRIPT);
+}
+
+#[test]
+fn descriptions_events_and_jsonpath_match_real_kubectl() {
+    // The node controllers do not run in a snapshot.
+    let (in_snapshot, with_node_controllers) =
+        INSPECTION_TRANSCRIPT.split_at(INSPECTION_TRANSCRIPT.find("\n$ kubectl taint").unwrap());
+    let open = |is_snapshot: bool, controllers: &[&str]| {
+        let file = serde_json::json!({
+            "kubeloupe": "v1", "kubernetes": INSPECTION_TRANSCRIPT.lines().next(), "snapshot": is_snapshot,
+            "controllers": controllers, "files": ["inspection.json"],
+        });
+        Shell::open(
+            &super::read(&file, include_bytes!("../../../tests/kubectl/inspection.json")),
+            "shop",
+        )
+    };
+    assert_matches(open(true, &["*"]), in_snapshot);
+    assert_matches(
+        open(false, &["kubelet", "nodelifecycle", "tainteviction"]),
+        with_node_controllers,
+    );
 }
 
 /// Concurrent evictions are printed in any order, so the words of a drain are compared regardless of order.

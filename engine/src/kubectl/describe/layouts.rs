@@ -78,17 +78,17 @@ Status:\t{.status.phase}
 .status.conditions[*]   {.type}\t{.status}\t{.lastTransitionTime date|<unknown>}\t{.reason|}\t{.message|}";
 
 const DEPLOYMENT: &str = "\
-Replicas:\t{.spec.replicas|1} desired | {.status.updatedReplicas|<unknown>} updated | {.status.replicas} total | \
+Replicas:\t{.spec.replicas} desired | {.status.updatedReplicas|<unknown>} updated | {.status.replicas} total | \
 {.status.availableReplicas} available | {.unavailable|<unknown>} unavailable
 StrategyType:\t{.spec.strategy.type}
-MinReadySeconds:\t{.spec.minReadySeconds}
+MinReadySeconds:\t{.minReadySeconds}
 .spec.strategy.rollingUpdate RollingUpdateStrategy:\t{.maxUnavailable} max unavailable, {.maxSurge} max surge";
 
 const REVISIONS: &str = ".replicaSets OldReplicaSets:\t{.old|<none>};NewReplicaSet:\t{.new|<none>}";
-const REPLICA_SET: &str = "Replicas:\t{.status.replicas} current / {.spec.replicas|1} desired";
+const REPLICA_SET: &str = "Replicas:\t{.status.replicas} current / {.spec.replicas} desired";
 
 const STATEFUL_SET: &str = "\
-Replicas:\t{.spec.replicas|1} desired | {.status.replicas} total
+Replicas:\t{.spec.replicas} desired | {.status.replicas} total
 Update Strategy:\t{.spec.updateStrategy.type}
   Partition:\t{.spec.updateStrategy.rollingUpdate.partition}";
 

@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 /// Adds the values that the [layouts](super::layouts) use to the top level of an object's manifest, and sorts its lists
 /// as kubectl does.
 pub(super) fn add(client: &Client<'_>, object: &Object, events: &[Value], document: &mut Value) {
+    // As in a cluster, this leaves out the taint eviction controller's Events, which have no uid.
     let events = events
         .iter()
         .filter(|event| event["involvedObject"]["uid"] == document["metadata"]["uid"]);
@@ -158,6 +159,7 @@ fn add_replica_sets(client: &Client<'_>, deployment: &Object, facts: &Deployment
         desired += i64::from(set.spec.replicas);
         document["replicaSets"] = json!({ "old": (!old.is_empty()).then(|| old.join(", ")), "new": new });
     }
+    document["minReadySeconds"] = facts.spec.min_ready_seconds.into();
     let available = document["status"]["availableReplicas"].as_i64().unwrap_or(0);
     document["unavailable"] = desired.saturating_sub(available).max(0).into();
 }
