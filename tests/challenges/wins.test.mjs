@@ -7,7 +7,9 @@ import { kubeloupe } from "../../web/npm/test/helpers/cli.mjs";
 
 const FILES = ["lessons", "incidents"].flatMap((folder) => {
   const url = new URL(`../../www/${folder}/`, import.meta.url);
-  return readdirSync(url).sort().map((name) => [name, fileURLToPath(new URL(name, url))]);
+  return readdirSync(url)
+    .sort()
+    .map((name) => [name, fileURLToPath(new URL(name, url))]);
 });
 const EXPECTED = new URL("wins.txt", import.meta.url);
 

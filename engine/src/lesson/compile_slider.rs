@@ -9,6 +9,7 @@ use super::{LessonError, Script};
 use crate::figure::{Viewport, to_json};
 use crate::picture::Clip;
 use crate::text::format_duration;
+use kubeloupe_core::object::Duration;
 use kubeloupe_formats::text::Lang;
 
 /// The heights in pixels that the player takes from the picture for a slider, and for its plot.
@@ -138,7 +139,11 @@ fn describe_outcome(outcome: &Outcome, language: &ReaderLanguage) -> RichText {
     match *outcome {
         Outcome::Count(count) => language.replaceable_text(&count.to_string(), None, None),
         Outcome::Time(None) => language.replaceable_text(tr!(lang, lesson_choice_never), Some("never"), None),
-        Outcome::Time(Some(time)) => {
+        Outcome::Time(Some(mut time)) => {
+            // A bar has little room for its label.
+            if time >= Duration::from_secs(10) {
+                time = Duration::from_secs((time.0 + 500_000_000) / 1_000_000_000);
+            }
             language.replaceable_text(&format_duration(lang, time), None, Some(time))
         }
     }

@@ -73,8 +73,9 @@ test("a precomputed lesson is played by keyboard, and loads the simulator only f
   await player.locator('[data-control="Pod shop/orders-0"]').press("Enter");
   await press(player, "Check");
   await player.locator('.feedback[data-result="wrong"]', { hasText: /eine Frist.*verschwindet sofort/ }).waitFor();
-  const [{ answers, ...answer }] = await events("answer")();
+  const [{ answers, choices, ...answer }] = await events("answer")();
   assert.match(answers.join(), /^[^,]*orders-0$/);
+  assert.equal(await player.locator(".options button").nth(choices[0]).getAttribute("aria-pressed"), "true");
   const question = "Die Datenbank ist weg. Was folgt zuerst?";
   assert.deepEqual(answer, { lesson: "kurs/backup.json", step: 1, question, correct: false });
   await eventuallyEqual(attribute(player.locator(":is(.caption, .next, .back) > span"), "lang"), ["de", "en", "de"]);
@@ -102,7 +103,7 @@ test("a precomputed lesson is played by keyboard, and loads the simulator only f
   await player.locator(".prompt-log", { hasText: 'pod "orders-0" deleted' }).waitFor();
   assert.deepEqual([await goals(), await events("complete")()], [["false", "true"], []]);
   await press(player, "30 s warten");
-  await eventuallyEqual(events("complete"), [{ lesson: "kurs/backup.json", title: "Eine Datenbank löschen" }]);
+  await eventuallyEqual(events("complete"), [{ lesson: "kurs/backup.json", title: "Eine Datenbank löschen", help: "hint" }]);
   assert.equal(await player.locator(".clock").textContent(), "31 s");
 
   await press(player, "Open in the workbench");
