@@ -4,6 +4,10 @@ import type { Turn } from "./types.js";
 
 const MAX_ENTRIES = 50;
 const MAX_COMPLETIONS = 8;
+/** The top of the log fades out over this height. */
+const FADE_PIXELS = 8;
+/** Commands whose lines end in text that the reader needs. Other tables scroll sideways, to keep their columns. */
+const HAS_MESSAGES = /\b(describe|events?|jsonpath)\b/;
 const PLAIN_TEXT = { autocomplete: "off", autocapitalize: "off", autocorrect: "off", spellcheck: "false" };
 
 export interface Completion {
@@ -55,7 +59,10 @@ export class Prompt {
       event.preventDefault();
       this.close();
     });
-    for (const type of ["focusin", "focusout"]) element.addEventListener(type, () => this.scroll());
+    // The terminal changes its height with the focus. Moving the focus within it keeps the reader's place.
+    for (const type of ["focusin", "focusout"] as const) {
+      element.addEventListener(type, ({ relatedTarget }) => element.contains(relatedTarget as Node) || this.scroll());
+    }
   }
 
   /** `namespace` is that of commands without `-n`. */
@@ -73,7 +80,8 @@ export class Prompt {
     this.#history.push(...lines);
     this.#history.splice(0, this.#history.length - MAX_ENTRIES);
     const commands = lines.map((line) => create("code", {}, `$ ${line}`));
-    const output = create("pre", { class: failed ? "failed wraps" : hasChanged ? "wraps" : "" }, text.trimEnd());
+    const wraps = hasChanged || HAS_MESSAGES.test(command);
+    const output = create("pre", { class: failed ? "failed wraps" : wraps ? "wraps" : "" }, text.trimEnd());
     const remarks = notes.map((note) => create("p", { class: "prompt-note" }, note));
     this.#entries.append(create("div", { class: "prompt-entry" }, ...commands, output, ...remarks));
     if (this.#entries.childElementCount > MAX_ENTRIES) this.#entries.firstChild?.remove();
@@ -91,8 +99,12 @@ export class Prompt {
     this.scroll();
   }
 
+  /** Shows the last entry, from its start if it does not fit. */
   protected scroll(): void {
-    this.log.scrollTop = this.log.scrollHeight;
+    const { log } = this;
+    log.scrollTop = log.scrollHeight;
+    const [top, entryTop] = [log, this.#entries.lastElementChild ?? log].map((one) => one.getBoundingClientRect().top);
+    log.scrollTop -= Math.max(0, (top ?? 0) - (entryTop ?? 0) + (this.#entries.firstChild ? FADE_PIXELS : 0));
   }
 
   #type(line: string): void {
@@ -104,6 +116,7 @@ export class Prompt {
     const history = [...this.#history, ...this.suggestions];
     this.#recalled = Math.max(0, Math.min(count, history.length));
     const line = history[history.length - this.#recalled] ?? this.#typed;
+    const wasOpen = this.element.hasAttribute("data-open");
     this.element.toggleAttribute("data-open", true);
     if (line !== this.input.value) {
       this.input.value = line;
@@ -120,7 +133,8 @@ export class Prompt {
       ...completions.slice(0, MAX_COMPLETIONS).map(({ word, line }) => button("", word, choose(line))),
       ...(completions.length > MAX_COMPLETIONS ? [`+${completions.length - MAX_COMPLETIONS}`] : []),
     );
-    this.scroll();
+    // The reader can copy from earlier output while typing.
+    if (!this.input.value || !wasOpen) this.scroll();
   }
 
   #onKey(event: KeyboardEvent): void {
