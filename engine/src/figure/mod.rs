@@ -3,6 +3,7 @@
 //! A [`Story`] plays a scenario and draws its events. A [`FrameFile`] stores the drawings of the important events
 //! (the key frames), so that a page can show them without the simulator.
 
+mod control_loop;
 mod deletion;
 mod error;
 mod frame_file;

@@ -85,7 +85,7 @@ pub(crate) struct Appearance {
     pub hidden_patterns: Vec<String>,
     /// The optional details that the deletion view adds.
     pub extra_details: Vec<Detail>,
-    /// Whether the deletion view draws the garbage collector even in a run that gives it no work.
+    /// Whether the deletion view draws the garbage collector as a control loop, even in a run that gives it no work.
     pub always_shows_collector: bool,
     /// Whether the picture shows only symptoms, because the reader has to find their cause.
     pub conceals_causes: bool,
@@ -111,6 +111,12 @@ pub(crate) enum OutageCause {
 impl Appearance {
     /// The entry of `hidden_patterns` for the nodes view's threshold, taint queue and rate limiter.
     pub(crate) const RATE_LIMITER: &str = "rateLimiter";
+    /// The entry for the expectations view's counters and slow start. The work queue takes their place.
+    pub(crate) const EXPECTATIONS: &str = "expectations";
+
+    pub(crate) fn hides_part(&self, part: &str) -> bool {
+        self.hidden_patterns.iter().any(|entry| entry == part)
+    }
 
     pub(crate) fn hides(&self, subject: &str) -> bool {
         self.hidden_patterns

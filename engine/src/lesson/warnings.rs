@@ -152,8 +152,11 @@ impl KnownNames {
             );
         }
         for (index, entry) in script.base_scenario.appearance.hidden_patterns.iter().enumerate() {
-            let hides_limiter = script.view == Lens::Nodes && entry == Appearance::RATE_LIMITER;
-            if !hides_limiter
+            let is_part = matches!(
+                (script.view, entry.as_str()),
+                (Lens::Nodes, Appearance::RATE_LIMITER) | (Lens::Expectations, Appearance::EXPECTATIONS)
+            );
+            if !is_part
                 && !self
                     .subjects
                     .iter()

@@ -1,20 +1,32 @@
 //! Records the [`KeyEvent`](crate::events::KeyEvent)s of the app's view of ReplicaSet expectations.
 
+use super::PodState;
 use super::recording::{Recording, RequestKind, SyncRecord, replicas};
 use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::object::{Facts, Name, Object, SyncError};
-use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
+use kubeloupe_core::sim::{Action, Actor, Effect, Fault, Item, QueueName};
 use kubeloupe_core::workloads::{ExpectationsCheck, WorkloadEffect, WorkloadEffectKind, controller_of};
 
 /// Adds the events of a step. The step must already be recorded in `syncs`.
-pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &RecordedStep<'_>) {
+pub(super) fn record(
+    Recording {
+        timeline,
+        syncs,
+        has_loop_events,
+        ..
+    }: &mut Recording,
+    step: &RecordedStep<'_>,
+) {
     if let Action::Fault(fault) = step.action {
         add_fault_event(timeline, step, fault);
     }
     for effect in step.effects {
+        if *has_loop_events {
+            add_loop_event(timeline, step, effect);
+        }
         match effect {
             Effect::Workload(effect) if effect.by == Actor::ReplicaSetController => {
                 add_sync_events(timeline, step, effect, syncs);
@@ -38,6 +50,51 @@ pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &R
 
 fn replica_set_subject(step: &RecordedStep<'_>, key: Name) -> String {
     format!("ReplicaSet {}", step.world.cluster().names.text(key))
+}
+
+/// Reports that a ReplicaSet enters or leaves the work queue, or that a Pod becomes ready.
+fn add_loop_event(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
+    match effect {
+        &Effect::Enqueued {
+            queue: QueueName::ReplicaSet,
+            item: Item::Key { key, .. },
+            due: None,
+            ..
+        } => timeline
+            .add(
+                step,
+                "queued",
+                &replica_set_subject(step, key),
+                Importance::FirstInSeries,
+            )
+            .caption(|lang, name, _| tr!(lang, expectations_event_queued, name = name)),
+        &Effect::Dequeued {
+            queue: QueueName::ReplicaSet,
+            item: Item::Key { key, .. },
+        } => timeline
+            .add(
+                step,
+                "dequeued",
+                &replica_set_subject(step, key),
+                Importance::Never,
+            )
+            .caption(|lang, name, _| tr!(lang, expectations_event_dequeued, name = name)),
+        Effect::Written {
+            before: Some(before),
+            after,
+            ..
+        } if [before, after].map(|pod| PodState::from_pod(pod)) == [PodState::Pending, PodState::Ready] => {
+            timeline
+                .add(
+                    step,
+                    "podReady",
+                    &subject_of(step.world.cluster(), after),
+                    Importance::FirstInSeries,
+                )
+                .caption(|lang, name, _| tr!(lang, expectations_event_pod_ready, name = name))
+        }
+        _ => {}
+    }
 }
 
 fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {

@@ -40,6 +40,8 @@ pub struct Recording {
     /// The positions that an animation should pass through, in order: before idle time, and before and after each sync
     /// that creates or deletes Pods.
     pub(crate) waypoints: Vec<usize>,
+    /// Whether the timeline also has the events of the work queue and the kubelet.
+    pub(crate) has_loop_events: bool,
     /// The time after the last step.
     time: Time,
 }

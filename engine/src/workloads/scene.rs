@@ -42,6 +42,10 @@ pub struct Scene {
     /// The numbers of observed creations and deletions that are drawn moving towards the expectation counters. Only
     /// animations set this.
     pub(crate) observed_counts: [i64; 2],
+    /// The names of the queued ReplicaSets, if the picture draws the work queue instead of the expectations.
+    pub(crate) work_queue: Option<Vec<String>>,
+    /// In such a picture, the name of the Pod that its kubelet has just reported as ready.
+    pub(crate) started_pod: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Debug)]

@@ -59,6 +59,11 @@ deletion_sender =
 ## The garbage collector
 
 deletion_collector = Garbage collector
+deletion_memory = Memory
+deletion_memory_stale = stale
+deletion_memory_node = In the collector's graph: { $name } { $note }
+deletion_work_queues = Work queues
+deletion_watch_broken = The { $kind } watch is broken
 deletion_graph_builder = graph builder
 deletion_worker = Worker
 deletion_idle = idle

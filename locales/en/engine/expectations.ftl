@@ -29,6 +29,9 @@ expectations_event_observed = { $change ->
     [creation] The watch events arrive, and the controller handles them one by one. Unobserved creations drop to { $count }.
    *[deletion] The watch events arrive, and the controller handles them one by one. Unobserved deletions drop to { $count }.
     }
+expectations_event_queued = A change reaches the cache, and { $name } enters the work queue.
+expectations_event_dequeued = A worker takes { $name } from the work queue.
+expectations_event_pod_ready = The kubelet reports that { $name } is ready.
 expectations_event_delivered = A watch event reaches the cache.
 expectations_event_fulfilled = The controller observes the last expected change, so the next sync of { $name } can scale again.
 expectations_event_scaled = The replica count of ReplicaSet { $name } is set to { $count }.
@@ -142,6 +145,10 @@ expectations_figure_expectations = Expectations
 expectations_figure_creations = creations
 expectations_figure_deletions = deletions
 expectations_figure_expiry = until expiry
+expectations_figure_work_queue = Work queue
+expectations_figure_worker = Worker: last sync
+expectations_figure_desired = Desired: { $count }
+expectations_figure_actual = Actual, in the cache: { $count }
 expectations_figure_sync = Last sync
 expectations_figure_no_sync = None yet
 expectations_figure_retry = retry in { $time }

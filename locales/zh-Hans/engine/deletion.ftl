@@ -58,6 +58,11 @@ deletion_sender =
 ## The garbage collector
 
 deletion_collector = 垃圾收集器
+deletion_memory = 内存
+deletion_memory_stale = 过时
+deletion_memory_node = 垃圾收集器的图中：{ $name } { $note }
+deletion_work_queues = 工作队列
+deletion_watch_broken = 对 { $kind } 的监视已中断
 deletion_graph_builder = 图构建器
 deletion_worker = 工作线程
 deletion_idle = 空闲

@@ -29,6 +29,9 @@ expectations_event_observed = { $change ->
     [creation] 监视事件到达，控制器逐个处理。未观察到的创建数降为 { $count }。
    *[deletion] 监视事件到达，控制器逐个处理。未观察到的删除数降为 { $count }。
     }
+expectations_event_queued = 一个变化到达缓存，{ $name } 进入工作队列。
+expectations_event_dequeued = 工作线程从工作队列中取出 { $name }。
+expectations_event_pod_ready = kubelet 报告 { $name } 已就绪。
 expectations_event_delivered = 一个监视事件到达缓存。
 expectations_event_fulfilled = 控制器观察到最后一个预期的变更，{ $name } 的下一次同步可以再次扩缩容。
 expectations_event_scaled = ReplicaSet { $name } 的副本数被设为 { $count }。
@@ -106,6 +109,10 @@ expectations_figure_expectations = 预期
 expectations_figure_creations = 次创建
 expectations_figure_deletions = 次删除
 expectations_figure_expiry = 后过期
+expectations_figure_work_queue = 工作队列
+expectations_figure_worker = 工作线程：上次同步
+expectations_figure_desired = 期望：{ $count }
+expectations_figure_actual = 实际（缓存中）：{ $count }
 expectations_figure_sync = 最近一次同步
 expectations_figure_no_sync = 暂无
 expectations_figure_retry = { $time }后重试

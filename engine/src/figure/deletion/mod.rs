@@ -10,6 +10,7 @@ mod containers;
 mod details;
 mod draw;
 mod layout;
+mod memory;
 mod model;
 mod motion;
 mod positions;

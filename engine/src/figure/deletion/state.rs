@@ -2,6 +2,7 @@
 
 use super::Step;
 use super::activity::{Activity, QueueItem, read_queues};
+use super::memory::Memory;
 use super::model::{Entity, Model, Relation};
 use super::select::is_unavailable_api;
 use crate::events::{EdgeState, finalizers};
@@ -82,6 +83,8 @@ pub(super) struct State {
     /// Indexed by [`Lane`](super::activity::Lane).
     pub queues: [Vec<QueueItem>; 4],
     pub activity: Activity,
+    /// Empty unless the garbage collector is drawn as a control loop.
+    pub memory: Memory,
 }
 
 impl State {
@@ -121,6 +124,7 @@ impl State {
                 whole_cluster || model.entity_index(uid).is_some()
             }),
             activity: Activity::read(model, step, &is_shown),
+            memory: Memory::default(),
         }
     }
 
@@ -141,8 +145,13 @@ impl State {
 
     /// Whether only the time has changed since `earlier`.
     pub(super) fn is_idle_since(&self, earlier: &State) -> bool {
-        (&self.objects, &self.edge_states, &self.queues)
-            == (&earlier.objects, &earlier.edge_states, &earlier.queues)
+        (&self.objects, &self.edge_states, &self.queues, &self.memory)
+            == (
+                &earlier.objects,
+                &earlier.edge_states,
+                &earlier.queues,
+                &earlier.memory,
+            )
             && self.activity == earlier.activity.between_steps()
     }
 }

@@ -8,7 +8,7 @@ use super::draw::Scene;
 use super::layout::CollectorParts;
 use super::model::Model;
 use super::state::{Row, State};
-use super::{Overlays, Scope, SharedLayout, Step, motion, select, symptoms};
+use super::{Overlays, Scope, SharedLayout, Step, memory, motion, select, symptoms};
 use crate::events::KeyEvent;
 use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{FigureError, StoryOptions, Viewport};
@@ -39,6 +39,7 @@ pub(in crate::figure) fn new_painter(
     // Another view that borrows these boxes for an incident keeps its own events.
     let adds_events = finished_run.options.lens == Lens::Deletion;
     let conceals_causes = finished_run.appearance.conceals_causes;
+    let is_loop = finished_run.appearance.always_shows_collector && !conceals_causes;
     if adds_events && finished_run.scenario.config.nodes.lifecycle {
         add_node_events(&mut finished_run)?;
     }
@@ -57,7 +58,9 @@ pub(in crate::figure) fn new_painter(
             containers.update(step);
             containers.annotate(&model, step.world, lists_containers, &mut state);
         }
-        if conceals_causes {
+        if is_loop {
+            memory::read(&model, step.world, &mut state);
+        } else if conceals_causes {
             symptoms::conceal_causes(&model, step.world, &mut state);
         }
         if states.last().is_none_or(|last| !state.is_idle_since(last)) {
@@ -69,8 +72,9 @@ pub(in crate::figure) fn new_painter(
     }
     reserve_rows(&mut model, &states);
     let mut parts = used_parts(&states, finished_run.options);
+    parts.is_loop = is_loop;
     // A challenge can start with an idle collector, which must not appear only after the reader's first move.
-    if finished_run.appearance.always_shows_collector && !conceals_causes && !parts.shows_queues() {
+    if is_loop && !parts.shows_queues() {
         parts.lanes = [true, true, false, true];
     }
     states
@@ -162,7 +166,7 @@ fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
             shows_orphan_queue,
             options.cache && is_used(Lane::AbsentOwnerCache),
         ],
-        collector_only: false,
+        ..CollectorParts::default()
     }
 }
 

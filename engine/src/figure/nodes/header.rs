@@ -3,6 +3,7 @@
 
 use super::pods::visible_sample;
 use super::scene::{BAD, GOOD, NEUTRAL, PAUSED, Scene, WARNING};
+use crate::figure::control_loop::Glyph;
 use crate::nodes::NodeHistory;
 use crate::nodes::history::PodHistory;
 use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Stroke};
@@ -63,6 +64,8 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         draw_arrow(group, x, cache.is_stalled);
         x += ARROW_WIDTH;
     }
+    Glyph::Cache.draw(group, Point::new(x, 11.0), Ink::Kind);
+    x += Glyph::WIDTH;
     x += scene.draw_pill(group, x, &cache_text, if cache.is_stalled { BAD } else { GOOD });
     if is_one_row {
         draw_arrow(group, x, false);
@@ -73,7 +76,13 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         (0.0, ROW_HEIGHT)
     };
     let group = drawing.group("breaker", layout.margin + x, 2.0 + y);
-    scene.draw_pill(group.describe("", breaker.clone()), 0.0, &breaker, colours);
+    Glyph::Loop.draw(group, Point::new(0.0, 11.0), Ink::Kind);
+    scene.draw_pill(
+        group.describe("", breaker.clone()),
+        Glyph::WIDTH,
+        &breaker,
+        colours,
+    );
 }
 
 /// Counts the Pods that have no node, and so are in no tile.

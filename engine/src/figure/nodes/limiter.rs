@@ -4,6 +4,7 @@
 use super::layout::Density;
 use super::scene::{BOLD_WIDTH_FACTOR, Scene, WARNING, draw_circle};
 use super::{pods, tile, zone};
+use crate::figure::control_loop::Glyph;
 use crate::nodes::{Mark, ZoneSample, describe_rate, round_to_seconds, taint_rate};
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::nodes::{Limiter, ZoneState};
@@ -79,10 +80,14 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         PathSegment::Close,
     ];
     group.path(&arrow, Some(Ink::Border), None);
+    let mut draw_title = |title, x, y, ink| {
+        Glyph::Queue.draw(group, Point::new(x, y - 4.5), Ink::Kind);
+        group.text(scene.text_line(title, x + Glyph::WIDTH, y, ink));
+    };
     if layout.is_spacious() {
-        group.text(scene.text_line(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading));
+        draw_title(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading);
     } else if queued_count == 0 {
-        group.text(scene.text_line(tr!(lang, node_queue_short_title), 9.0, middle_y + 4.5, Ink::Kind));
+        draw_title(tr!(lang, node_queue_short_title), 9.0, middle_y + 4.5, Ink::Kind);
     }
     draw_limiter_ring(
         scene,

@@ -175,10 +175,9 @@ pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter 
     if conceals_causes {
         recorder.history.conceal_causes();
     }
-    let mut hidden_patterns = finished_run.appearance.hidden_patterns.iter();
     Ok(NodePainter {
         history: recorder.history,
-        has_limiter: !conceals_causes && !hidden_patterns.any(|entry| entry == Appearance::RATE_LIMITER),
+        has_limiter: !conceals_causes && !finished_run.appearance.hides_part(Appearance::RATE_LIMITER),
     })
 }
 

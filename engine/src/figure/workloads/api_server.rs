@@ -1,7 +1,8 @@
 //! The API server's panel with its ReplicaSets, and the requests that travel to it.
 
-use super::canvas::{Canvas, centred_line, draw_pill};
+use super::canvas::{Canvas, draw_pill};
 use super::layout::{bottom, middle_y, right};
+use crate::figure::control_loop::centred_line;
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::ReplicaSetView;
 

@@ -1,7 +1,8 @@
 //! Drawing helpers for the picture of the ReplicaSet controller's expectations, which shows one run or compares two.
 
 use super::layout::Layout;
-use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, text_width};
+use crate::figure::control_loop::{Glyph, centred_line, draw_arrow, draw_arrowhead};
+use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, Stroke, text_width};
 use crate::workloads::Scene;
 use kubeloupe_core::object::Duration;
 use kubeloupe_formats::text::Lang;
@@ -71,28 +72,17 @@ impl Canvas<'_> {
             );
             draw_arrowhead(group, Point::new(width - 14.0, 3.0), (0.0, 0.6), Ink::Heading);
         }
+        if id == "controller" && !interactive {
+            return Glyph::Loop.draw_title(group, text, Point::default(), size);
+        }
         let indent = if interactive { 10.0 } else { 2.0 };
         group.text(centred_line(text, indent, 0.0, size, Ink::Text).bold());
     }
 
     /// Draws a horizontal or vertical arrow.
     pub(super) fn draw_arrow(&mut self, name: &str, from: Point, to: Point, ink: Ink) {
-        let length = (to.x - from.x).abs() + (to.y - from.y).abs();
-        let direction = ((to.x - from.x) / length, (to.y - from.y) / length);
-        let end = Point::new(to.x - 6.0 * direction.0, to.y - 6.0 * direction.1);
-        let group = self.group(name, 0.0, 0.0);
-        group.path(
-            &[PathSegment::Move(from), PathSegment::Line(end)],
-            None,
-            Some(Stroke::new(ink, 2.0)),
-        );
-        draw_arrowhead(group, to, direction, ink);
+        draw_arrow(self.group(name, 0.0, 0.0), from, to, ink);
     }
-}
-
-/// A line of text that is vertically centred on `y`.
-pub(super) fn centred_line(text: &str, x: f64, y: f64, size: f64, ink: Ink) -> Line<'_> {
-    Line::new(text, x, y + 0.35 * size, ink).size(size)
 }
 
 pub(super) fn pill_width(text: &str, size: f64) -> f64 {
@@ -123,16 +113,4 @@ pub(super) fn format_countdown(lang: Lang, remaining: Duration) -> String {
         duration_seconds,
         value = remaining.0.max(0).saturating_add(SECOND / 2) / SECOND
     )
-}
-
-/// Draws an arrowhead that points along `(dx, dy)`. The length of that vector scales it.
-fn draw_arrowhead(group: &mut Group, tip: Point, (dx, dy): (f64, f64), ink: Ink) {
-    let corner = |side: f64| Point::new(tip.x - 9.0 * dx + side * dy, tip.y - 9.0 * dy + side * dx);
-    let outline = [
-        PathSegment::Move(tip),
-        PathSegment::Line(corner(6.0)),
-        PathSegment::Line(corner(-6.0)),
-        PathSegment::Close,
-    ];
-    group.path(&outline, Some(ink), None);
 }

@@ -1,14 +1,12 @@
 //! The ReplicaSet controller's panel: its cache, its expectations, and its last sync with the slow start batches.
 
-use super::canvas::{Canvas, centred_line, draw_pill, format_countdown, pill_width};
+use super::canvas::{Canvas, draw_pill, format_countdown, pill_width};
 use super::layout::{bottom, middle_y, right};
+use super::work_queue;
+use crate::figure::control_loop::{Glyph, centred_line};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, ExpectationsCheck};
-
-/// The rows of the sync's box: the title, the expectations check, the Pod count, the decision, the batches and their
-/// totals.
-const SYNC_ROWS: f64 = 6.0;
 
 pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     let (layout, lang) = (canvas.layout, canvas.lang);
@@ -31,11 +29,10 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     } else {
         tr!(lang, expectations_figure_cache)
     };
-    let title = centred_line(title, layout.padding, y, size, Ink::Text);
-    canvas
-        .add_card("cache", cache, Ink::Panel, None)
-        .text(title.bold());
-    if layout.is_wide {
+    let group = canvas.add_card("cache", cache, Ink::Panel, None);
+    Glyph::Cache.draw_title(group, title, Point::new(layout.padding, y), size);
+    let queued_names = canvas.scene.work_queue.as_deref();
+    if layout.is_wide || queued_names.is_some() {
         let (expectations_rect, x) = (layout.expectations, cache.x + cache.width / 2.0);
         canvas.draw_arrow(
             "observes",
@@ -43,9 +40,16 @@ pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
             Point::new(x, expectations_rect.y - 2.0),
             Ink::Border,
         );
-        let endpoints = [expectations_rect.x - 2.0, right(layout.sync) + 2.0]
-            .map(|x| Point::new(x, middle_y(expectations_rect)));
+        let endpoints = match layout.is_wide {
+            true => [expectations_rect.x - 2.0, right(layout.sync) + 2.0]
+                .map(|x| Point::new(x, middle_y(expectations_rect))),
+            false => [bottom(expectations_rect) + 2.0, layout.sync.y - 2.0].map(|y| Point::new(x, y)),
+        };
         canvas.draw_arrow("gate", endpoints[0], endpoints[1], Ink::Border);
+    }
+    if let Some(names) = queued_names {
+        draw_sync(canvas);
+        return work_queue::draw(canvas, names);
     }
     draw_expectations(canvas);
     draw_sync(canvas);
@@ -198,9 +202,16 @@ fn draw_expectations(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// The distance between the rows of the sync's box, and the `y` of the middle of `row`.
-fn sync_row(area: Rect, row: usize) -> (f64, f64) {
-    let pitch = (area.height - 8.0) / SYNC_ROWS;
+/// The distance between the rows of the sync's box, and the `y` of the middle of `row`. The rows are the title, the expectations
+/// check, the Pod count, the decision, the batches and their totals. A picture with the work queue has the first four.
+fn sync_row(canvas: &Canvas<'_>, row: usize) -> (f64, f64) {
+    let area = canvas.layout.sync;
+    let pitch = (area.height - 8.0)
+        / if canvas.scene.work_queue.is_some() {
+            4.0
+        } else {
+            6.0
+        };
     (pitch, area.y + 4.0 + (row as f64 + 0.5) * pitch)
 }
 
@@ -211,9 +222,14 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         .sync
         .is_some_and(|sync| scene.time - sync.time < SYNC_HIGHLIGHT_TIME)
         || scene.requests.drawn_requests_progress.is_some();
-    let title = title_with_replica_set(canvas, tr!(lang, expectations_figure_sync), 0.58 * area.width);
+    let has_work_queue = scene.work_queue.is_some();
+    let title = match has_work_queue {
+        true => tr!(lang, expectations_figure_worker),
+        false => tr!(lang, expectations_figure_sync),
+    };
+    let title = title_with_replica_set(canvas, title, 0.58 * area.width);
+    let (pitch, y) = sync_row(canvas, 0);
     let group = canvas.add_card("sync", area, Ink::Panel, None);
-    let (pitch, y) = sync_row(area, 0);
     group.text(centred_line(&title, indent, y - area.y, size, Ink::Text).bold());
     if let Some(due) = scene.expectations.retry_at {
         let text = tr!(
@@ -225,7 +241,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         group.text(centred_line(&text, 0.0, 0.0, layout.small_font_size, Ink::Stuck).right());
     }
     let Some(sync) = scene.sync else {
-        let group = canvas.group("check", area.x + indent, sync_row(area, 1).1);
+        let group = canvas.group("check", area.x + indent, y + pitch);
         return group.text(centred_line(
             tr!(lang, expectations_figure_no_sync),
             0.0,
@@ -259,7 +275,7 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
         Decision::Requeue => ("requeue", 0),
         Decision::Nothing => ("nothing", 0),
     };
-    let rows = [
+    let mut rows = [
         (
             "check",
             symbol,
@@ -283,10 +299,16 @@ fn draw_sync(canvas: &mut Canvas<'_>) {
             )),
         ),
     ];
+    if has_work_queue {
+        let counts = sync.pod_counts;
+        let desired = counts.map(|(_, count)| tr!(lang, expectations_figure_desired, count = count));
+        rows[0] = ("desired", "•", Ink::Kind, desired);
+        rows[1].3 = counts.map(|(count, _)| tr!(lang, expectations_figure_actual, count = count));
+    }
     for (row, (name, symbol, ink, text)) in (1..).zip(rows) {
         let Some(text) = text else { continue };
         let group = canvas
-            .group(name, area.x + indent, sync_row(area, row).1)
+            .group(name, area.x + indent, y + f64::from(row) * pitch)
             .describe("", &text);
         let mut line = centred_line(
             &text,
@@ -318,7 +340,7 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
     let (left, max_width, (pitch, y)) = (
         area.x + layout.padding,
         area.width - 2.0 * layout.padding,
-        sync_row(area, 4),
+        sync_row(canvas, 4),
     );
     if requests.deletion_count > 0 {
         let text = tr!(
@@ -393,7 +415,7 @@ fn draw_batches(canvas: &mut Canvas<'_>) {
         ),
     };
     let group = canvas
-        .group("totals", left, sync_row(area, 5).1)
+        .group("totals", left, y + pitch)
         .describe("", format!("{title}: {totals}"));
     group.text(centred_line(
         &totals,

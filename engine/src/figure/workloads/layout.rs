@@ -5,10 +5,9 @@
 //! checks.
 
 use crate::figure::Viewport;
+use crate::figure::control_loop::MIN_WIDE_LAYOUT_WIDTH;
 use crate::picture::Rect;
 
-/// In a picture narrower than this, the sync is below the expectations instead of beside them.
-const MIN_WIDE_LAYOUT_WIDTH: f64 = 560.0;
 /// The most height that the picture uses beyond its minimum. More would only widen the gaps.
 const MAX_EXTRA_HEIGHT: f64 = 280.0;
 
@@ -32,6 +31,7 @@ pub(super) struct Layout {
     pub requests_x: f64,
     pub controller: Rect,
     pub cache: Rect,
+    /// The expectations, or the work queue that replaces them.
     pub expectations: Rect,
     pub sync: Rect,
 }
@@ -39,7 +39,12 @@ pub(super) struct Layout {
 impl Layout {
     /// Fills `area`, or exceeds its height if the parts need more. It reserves space for `replica_set_count`
     /// ReplicaSets.
-    pub(super) fn new(area: Rect, viewport: Viewport, replica_set_count: usize) -> Self {
+    pub(super) fn new(
+        area: Rect,
+        viewport: Viewport,
+        replica_set_count: usize,
+        has_work_queue: bool,
+    ) -> Self {
         let Rect { x, y, width, .. } = area;
         let (is_wide, is_compact) = (width >= MIN_WIDE_LAYOUT_WIDTH, viewport.height.is_none());
         let (font_size, small_font_size) = match (is_compact, is_wide) {
@@ -63,11 +68,15 @@ impl Layout {
         };
         let api_height =
             header_height + replica_set_count as f64 * (replica_set_height + 4.0) - 4.0 + padding;
-        let (expectations_height, stacked_boxes_height) = (4.7 * font_size, 17.2 * font_size);
+        // With the work queue, the sync has fewer rows, which leaves space for arrows between stacked boxes.
+        let (expectations_height, stacked_boxes_height) = (
+            4.7 * font_size,
+            if has_work_queue { 15.4 } else { 17.2 } * font_size,
+        );
         let (gap, watch_height) = if is_wide {
             (18.0, 72.0)
         } else {
-            (5.0, header_height + 50.0)
+            (if has_work_queue { 16.0 } else { 5.0 }, header_height + 50.0)
         };
         let controller_height = if is_wide {
             13.0 * font_size

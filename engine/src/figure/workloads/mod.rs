@@ -9,14 +9,16 @@ mod motion;
 mod pods;
 mod story;
 mod watch;
+mod work_queue;
 
 pub(super) use story::painter;
 
 use super::Viewport;
+use super::control_loop::centred_line;
 use crate::picture::{Drawing, Ink, Pen, Rect};
 use crate::text::format_time;
 use crate::workloads::Scene;
-use canvas::{Canvas, centred_line};
+use canvas::Canvas;
 use kubeloupe_formats::text::Lang;
 use layout::{Layout, bottom};
 
@@ -81,6 +83,7 @@ impl ExpectationsPicture {
                 Rect::new(x, y + heading_height, width, height),
                 viewport,
                 replica_set_count,
+                scene.work_queue.is_some(),
             );
             drawing.height = (bottom(layout.controller) + footer_height).ceil();
             let canvas = &mut Canvas {

@@ -136,6 +136,7 @@ fn deliver_events(scene: &mut Scene, target: &Scene) {
 /// `target`. Such a sync also changes the counters.
 fn show_observations(scene: &mut Scene, target: &Scene) {
     if let (Some(current), Some(next)) = (scene.expectations.expected, target.expectations.expected)
+        && scene.work_queue.is_none()
         && scene.requests.sync_start == target.requests.sync_start
         && scene.requests.sent_count() == target.requests.sent_count()
     {
@@ -157,6 +158,7 @@ fn show_decision(scene: &mut Scene, target: &Scene) {
         return;
     }
     scene.replica_sets.clone_from(&target.replica_sets);
+    scene.work_queue.clone_from(&target.work_queue);
     scene.expectations = target.expectations.clone();
     scene.requests = Requests {
         sync_start: requests.sync_start,

@@ -1,7 +1,8 @@
 //! The Pods in the API server and in the cache: one column for each, or totals if the columns do not fit.
 
-use super::canvas::{Canvas, centred_line};
+use super::canvas::{Canvas, draw_pill, pill_width};
 use super::layout::{bottom, middle_y, right};
+use crate::figure::control_loop::centred_line;
 use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_width};
 use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
 use kubeloupe_formats::text::Lang;
@@ -155,6 +156,14 @@ fn draw_column(
         if row == 0 && copy.owner_index.is_some() {
             group.enter_from(&inlet_key);
         }
+    }
+    if canvas.scene.started_pod.as_ref() == Some(&pod.name) {
+        let size = layout.small_font_size;
+        let width = pill_width("kubelet", size);
+        let left = (x + radius + 3.0).min(right(layout.api_server) - width - 2.0);
+        let group = canvas.group("kubelet", left + width / 2.0, middle_y(layout.pod_rows[0]));
+        group.describe("", tr!(lang, expectations_event_pod_ready, name = pod.name));
+        draw_pill(group, 0.0, 0.0, "kubelet", size, (Ink::OnAccent, Ink::Accent));
     }
 }
 

@@ -3,11 +3,12 @@
 use super::ExpectationsPicture;
 use crate::events::KeyEvent;
 use crate::figure::painter::{FinishedRun, Painter};
-use crate::figure::{FigureError, Viewport};
+use crate::figure::{Appearance, FigureError, Viewport};
 use crate::picture::{Clip, Drawing};
 use crate::recorder::Recorder;
 use crate::workloads::{Recording, Scene, select_waypoints};
 use kubeloupe_core::object::Time;
+use kubeloupe_core::sim::QueueName;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,6 +26,8 @@ pub(in crate::figure) fn painter(
 ) -> Result<impl Painter + use<>, FigureError> {
     finished_run.run.seek(0)?;
     let mut recording = Recording::new(finished_run.run.world(), String::new());
+    let has_work_queue = finished_run.appearance.hides_part(Appearance::EXPECTATIONS);
+    recording.has_loop_events = has_work_queue;
     finished_run.replay(|step| recording.record(step))?;
     let (last_sample, created_count) = (
         recording.samples[finished_run.run.length()],
@@ -51,10 +54,20 @@ pub(in crate::figure) fn painter(
     {
         finished_run.run.seek(position)?;
         let world = finished_run.run.world();
-        scenes.insert(
-            position,
-            Scene::from_world(world, &recording, position, world.now()),
-        );
+        let mut scene = Scene::from_world(world, &recording, position, world.now());
+        if has_work_queue {
+            let name_of = |key: &str| key.rsplit('/').next().unwrap_or(key).to_owned();
+            let keys = world
+                .workloads()
+                .queue(QueueName::ReplicaSet)
+                .into_iter()
+                .flat_map(|queue| queue.queued());
+            scene.work_queue = Some(keys.map(|key| name_of(world.cluster().names.text(key))).collect());
+            let mut events = finished_run.events.iter();
+            let start = events.find(|event| (event.name, event.position) == ("podReady", position));
+            scene.started_pod = start.map(|event| name_of(&event.subject));
+        }
+        scenes.insert(position, scene);
     }
     Ok(ExpectationsPainter {
         max_replica_sets: scenes

@@ -1,8 +1,9 @@
 //! The watch, and the events that travel along it as virtual time passes.
 
-use super::canvas::{Canvas, centred_line, format_countdown, pill_width};
+use super::canvas::{Canvas, format_countdown, pill_width};
 use super::layout::{bottom, middle_y, right};
 use super::pods::{column_width, column_x};
+use crate::figure::control_loop::centred_line;
 use crate::picture::{Group, Ink, Pen, Point, Rect, Stroke, fit};
 use crate::text::format_duration;
 use crate::workloads::{PodEvent, PodState};

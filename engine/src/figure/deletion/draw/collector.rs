@@ -41,13 +41,14 @@ impl Scene<'_> {
         if layout.lane_layouts.is_empty() {
             return;
         }
+        if let Some(control_loop) = &layout.control_loop {
+            self.draw_control_loop(control_loop, state, drawing);
+        }
         let group = drawing.group("collector", layout.panel.x, layout.panel.y);
-        group.rect(
-            at_origin(layout.panel),
-            if layout.is_column { 12.0 } else { 8.0 },
-            Some(Ink::Sunk),
-            None,
-        );
+        if layout.control_loop.is_none() {
+            let radius = if layout.is_column { 12.0 } else { 8.0 };
+            group.rect(at_origin(layout.panel), radius, Some(Ink::Sunk), None);
+        }
         if let Some(position) = layout.title_position {
             let title = Line::new(
                 tr!(self.lang, deletion_collector),
@@ -139,13 +140,15 @@ impl Scene<'_> {
             count = items.len(),
             items = names
         );
+        let is_on_card = (layout.control_loop.as_ref())
+            .is_some_and(|parts| parts.is_wide && parts.queues.covers(&lane_rect));
         let lane_group = drawing
             .group(lane.name(), lane_rect.x, lane_rect.y)
             .describe("", label);
         lane_group.rect(
             at_origin(lane_rect),
             7.0,
-            Some(Ink::Panel),
+            Some(if is_on_card { Ink::Sunk } else { Ink::Panel }),
             Some(Stroke::new(Ink::Line, 1.0)),
         );
 
@@ -206,7 +209,7 @@ impl Scene<'_> {
         match (self.model.entity_index(item.uid), &state.activity.graph_change) {
             (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
             _ if is_watch_event => String::new(),
-            (_, Some(event)) if self.layout.collector.is_column => {
+            (_, Some(event)) if self.layout.collector.is_column || self.layout.collector.parts.is_loop => {
                 item_key(Lane::GraphChanges, event.uid, IN_PROGRESS_ORDINAL)
             }
             (_, Some(_)) => Lane::GraphChanges.name().to_owned(),

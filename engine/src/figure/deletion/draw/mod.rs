@@ -2,6 +2,7 @@
 
 mod badges;
 mod collector;
+mod control_loop;
 mod edges;
 mod links;
 mod objects;
@@ -65,15 +66,28 @@ impl Scene<'_> {
     /// Draws the clock, and a legend for the thickness of arrows.
     fn draw_header(&self, state: &State, drawing: &mut Drawing) {
         let font_size = self.layout.collector.font_size;
+        let margin = self.layout.graph_area.x;
+        let (legend, clock) = match &self.layout.collector.control_loop {
+            None => (
+                Some(Point::new(margin, 0.0)),
+                Point::new(drawing.width - margin, 13.0),
+            ),
+            Some(layout) if layout.is_wide => (
+                Some(Point::new(14.0, 34.0)),
+                Point::new(drawing.width - 9.0, layout.api_server.bottom() + 27.0),
+            ),
+            Some(_) => (None, Point::new(drawing.width - 9.0, 17.0)),
+        };
+        let is_narrow = self.layout.viewport.is_narrow() || self.layout.collector.parts.is_loop;
         // The legend lists the types of owner reference that occur: non-blocking (index 0) and blocking (index 1).
-        if self.model.reference_types_present.contains(&true) {
-            let group = drawing.group("legend", self.layout.graph_area.x, 0.0);
+        if let Some(legend) = legend.filter(|_| self.model.reference_types_present.contains(&true)) {
+            let group = drawing.group("legend", legend.x, legend.y);
             let (mut x, lang) = (0.0, self.lang);
             for is_blocking in [false, true]
                 .into_iter()
                 .filter(|&is_blocking| self.model.reference_types_present[usize::from(is_blocking)])
             {
-                let text = match (is_blocking, self.layout.viewport.is_narrow()) {
+                let text = match (is_blocking, is_narrow) {
                     (false, true) if self.model.reference_types_present[1] => continue,
                     (false, _) => tr!(lang, figure_reference),
                     (true, true) => "blockOwnerDeletion",
@@ -87,7 +101,7 @@ impl Scene<'_> {
         }
         let time = format_time(self.lang, state.time);
         drawing
-            .group("clock", drawing.width - self.layout.graph_area.x, 13.0)
+            .group("clock", clock.x, clock.y)
             .describe("", tr!(self.lang, figure_time, time = time))
             .text(
                 Line::new(&time, 0.0, 0.0, Ink::Heading)

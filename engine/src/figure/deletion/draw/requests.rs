@@ -4,6 +4,7 @@ use super::edges::RoutedEdge;
 use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
+use crate::figure::control_loop::Glyph;
 use crate::figure::deletion::activity::Request;
 use crate::figure::deletion::layout::{BADGE_OVERHANG, Form};
 use crate::figure::deletion::model::Relation;
@@ -50,7 +51,12 @@ impl Scene<'_> {
                     self.find_free_rect(request.target, rect_on_target, boxes, edges, &pills),
                 )
             };
-            let name_width = (text_width(&sender_name, font_size) + 14.0).ceil();
+            let is_controller = !matches!(
+                request.sender,
+                Actor::Client | Actor::Kubelet | Actor::CrdCleanup | Actor::ApiServer
+            );
+            let glyph_width = if is_controller { Glyph::WIDTH - 3.0 } else { 0.0 };
+            let name_width = (text_width(&sender_name, font_size) + glyph_width + 14.0).ceil();
             // Omit the sender's name from a request drawn above its object, where it would cover the edges
             // and their labels, and from one that only fits without it.
             let lacks_room = match candidate_rects(name_width + verb_width).1 {
@@ -73,16 +79,21 @@ impl Scene<'_> {
             let key = format!("{}:{}:{}", state.position, request.target, request.verb);
             let (start, end) = (self.sender_position(request, rect, boxes), rect.centre());
             let bend = 0.18 * (end.x - start.x).abs().min(300.0);
-            let control_point = Point::new(
-                f64::midpoint(start.x, end.x),
-                f64::midpoint(start.y, end.y) + bend,
-            );
+            // In the control loop, a worker's request first follows the arrow to the API server.
+            let follows_loop = is_from_worker && self.layout.collector.parts.is_loop;
+            let control_point = match follows_loop {
+                true => Point::new(start.x, end.y),
+                false => Point::new(
+                    f64::midpoint(start.x, end.x),
+                    f64::midpoint(start.y, end.y) + bend,
+                ),
+            };
             let (ink, verb) = match is_rejected && !in_flight {
                 true => (Ink::Deleted, verb.as_str()),
                 false => (Ink::Accent, request.verb),
             };
             let trail_group = drawing.group(format!("trail:{key}"), start.x, start.y);
-            if is_from_worker {
+            if is_from_worker && !follows_loop {
                 let relative_to_start = |point: Point| Point::new(point.x - start.x, point.y - start.y);
                 let route = Route::quadratic(
                     Point::default(),
@@ -112,8 +123,11 @@ impl Scene<'_> {
                     Some(Ink::Panel),
                     Some(Stroke::new(ink, 1.2)),
                 );
+                if is_controller {
+                    Glyph::Loop.draw(group, Point::new(6.0, height / 2.0), ink);
+                }
                 group.text(
-                    Line::new(sender_label, sender_width / 2.0 + 2.0, y, ink)
+                    Line::new(sender_label, (glyph_width + sender_width) / 2.0 + 2.0, y, ink)
                         .size(font_size)
                         .centred(),
                 );
@@ -225,6 +239,9 @@ impl Scene<'_> {
             .filter(|_| request.sender == Actor::GarbageCollector)
         {
             let worker = self.panel_to_drawing(worker);
+            if self.layout.collector.parts.is_loop {
+                return Point::new(worker.x + 50.0, worker.y);
+            }
             return match self.layout.collector.is_column {
                 true => Point::new(
                     worker.x,

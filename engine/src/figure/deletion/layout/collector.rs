@@ -1,6 +1,6 @@
 //! The layout of the garbage collector: a column beside the graph, or compact rows below or beside it.
 
-use super::SHORT_STAGE_HEIGHT;
+use super::{LoopLayout, SHORT_STAGE_HEIGHT};
 use crate::figure::Viewport;
 use crate::figure::deletion::activity::Lane;
 use crate::figure::deletion::state::State;
@@ -20,12 +20,15 @@ pub(in crate::figure::deletion) struct CollectorParts {
     pub lanes: [bool; 4],
     /// Whether the collector fills the viewport, without a graph.
     pub collector_only: bool,
+    /// Whether the collector is drawn as a control loop, with its own graph.
+    pub is_loop: bool,
 }
 
 impl CollectorParts {
     pub(in crate::figure::deletion) const ALL: Self = CollectorParts {
         lanes: [true; 4],
         collector_only: false,
+        is_loop: false,
     };
 
     pub(in crate::figure::deletion) fn shows_queues(self) -> bool {
@@ -71,7 +74,7 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     pub parts: CollectorParts,
     pub panel: Rect,
     pub is_column: bool,
-    is_below_graph: bool,
+    pub is_below_graph: bool,
     pub font_size: f64,
     pub item_height: f64,
     /// The height of a line of text in the worker's box.
@@ -79,9 +82,10 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     /// The position of the title, if it fits.
     pub title_position: Option<Point>,
     pub lane_layouts: Vec<LaneLayout>,
-    /// The graph builder's place, between `graphChanges` and the other queues. The workbench's rows omit it.
+    /// The graph builder's place, between `graphChanges` and the other queues. The rows omit it.
     pub graph_builder: Option<Rect>,
     pub worker: Option<Rect>,
+    pub control_loop: Option<LoopLayout>,
 }
 
 impl CollectorLayout {
@@ -109,7 +113,7 @@ impl CollectorLayout {
             let width = (0.35 * viewport.width).clamp(SHORT_PANEL_WIDTH, 400.0).floor();
             area.width -= width + 6.0;
             let x = content.right() - width;
-            layout.place_rows(Rect { x, width, ..content }, 3.0, false);
+            layout.place_rows(Rect { x, width, ..content }, 3.0);
             layout.panel.y += ((content.height - layout.panel.height) / 2.0).max(0.0).floor();
         } else if is_wide && parts.shows_queues() && !parts.collector_only {
             let width = (0.3 * viewport.width)
@@ -122,11 +126,7 @@ impl CollectorLayout {
                 ..content
             });
         } else {
-            layout.place_rows(
-                content,
-                if content.height > 0.0 { 7.0 } else { 4.0 },
-                has_height && !viewport.interactive,
-            );
+            layout.place_rows(content, if content.height > 0.0 { 7.0 } else { 4.0 });
             layout.is_below_graph = true;
             area.height = (area.height - layout.panel.height - 6.0).max(0.0);
         }
@@ -140,8 +140,7 @@ impl CollectorLayout {
         }
     }
 
-    /// With `is_lesson`, the rows include the graph builder and more of the worker's lines, which captions refer to.
-    fn place_rows(&mut self, content: Rect, padding: f64, is_lesson: bool) {
+    fn place_rows(&mut self, content: Rect, padding: f64) {
         let is_spacious = content.height >= 560.0 || self.parts.collector_only;
         (self.item_height, self.line_height) = (self.font_size + 6.0, self.font_size + 5.0);
         let (width, indent) = (
@@ -156,13 +155,7 @@ impl CollectorLayout {
             Lane::AbsentOwnerCache,
         ] {
             if lane == Lane::AbsentOwnerCache && self.parts.shows_queues() {
-                let line_count = if is_spacious {
-                    4.0
-                } else if is_lesson {
-                    3.0
-                } else {
-                    2.0
-                };
+                let line_count = if is_spacious { 4.0 } else { 2.0 };
                 let worker = Rect::new(
                     padding,
                     y,
@@ -181,10 +174,6 @@ impl CollectorLayout {
                     rect,
                 });
                 y = rect.bottom() + 2.0;
-                if lane == Lane::GraphChanges && is_lesson {
-                    self.graph_builder = Some(Rect::new(rect.x, y - 3.0, rect.width, self.line_height));
-                    y += self.line_height - 3.0;
-                }
             }
         }
         self.panel = Rect {

@@ -3,12 +3,14 @@
 mod arranged;
 mod boxes;
 mod collector;
+mod control_loop;
 mod layers;
 mod outline;
 mod spacing;
 mod tiles;
 
 pub(super) use collector::{CollectorLayout, CollectorParts};
+pub(super) use control_loop::LoopLayout;
 pub(super) use outline::{LABELLED_INDENT, OUTLINE_NAME_WIDTH};
 
 use super::model::{Edge, Entity, Model};
@@ -176,18 +178,21 @@ impl Layout {
             .height
             .map_or(0.0, |height| (height - top - bottom).max(0.0));
         let content = Rect::new(margin, top, viewport.width - 2.0 * margin, height);
-        let (visible_area, mut collector) = CollectorLayout::split_area(content, parts, viewport);
-        let (graph, mut area) = (
-            place_graph(model, visible_area, viewport, arrangement),
-            visible_area,
-        );
+        let (visible_area, graph, mut collector) = if parts.is_loop {
+            control_loop::place(model, parts, viewport)
+        } else {
+            let (area, collector) = CollectorLayout::split_area(content, parts, viewport);
+            (area, place_graph(model, area, viewport, arrangement), collector)
+        };
+        let mut area = visible_area;
         if !parts.collector_only {
             area.height = area.height.max(graph.bottom - area.y);
             collector.move_below(area);
         }
         Layout {
             viewport,
-            height: area.bottom().max(collector.panel.bottom()) + bottom,
+            height: (area.bottom().max(collector.panel.bottom()) + bottom)
+                .max(viewport.height.filter(|_| parts.is_loop).unwrap_or(0.0)),
             graph_area: area,
             is_movable: viewport.interactive
                 && arrangement.positions.is_some()

@@ -1,0 +1,48 @@
+//! The garbage collector's own graph, which a lesson draws apart from the API server's objects.
+
+use super::model::Model;
+use super::state::{Presence, Row, State};
+use kubeloupe_core::object::Name;
+use kubeloupe_core::sim::World;
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct Memory {
+    pub nodes: Vec<MemoryNode>,
+    /// An entity whose kind the collector can no longer watch.
+    pub unwatched_entity: Option<usize>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct MemoryNode {
+    /// An index into [`Model::entities`].
+    pub entity: usize,
+    pub owners: Vec<Name>,
+    pub is_virtual: bool,
+    /// Whether the API server no longer has the object, or has other owners for it.
+    pub is_stale: bool,
+}
+
+/// Fills in [`State::memory`], and removes what it shows from the objects' boxes.
+pub(super) fn read(model: &Model, world: &World, state: &mut State) {
+    let graph = world.gc().graph();
+    for (index, (entity, object)) in model.entities.iter().zip(&mut state.objects).enumerate() {
+        object.is_virtual = false;
+        if object.rows.contains(&Row::Warning("watch")) {
+            state.memory.unwatched_entity = Some(index);
+        }
+        object
+            .rows
+            .retain(|row| !matches!(row, Row::Warning("watch" | "stale")));
+        if let Some(node) = graph.find(entity.uid).map(|id| &graph[id]) {
+            let owners: Vec<Name> = node.owners().iter().map(|owner| owner.uid).collect();
+            let is_current = object.presence == Presence::Stored
+                && owners.iter().eq(object.owners.iter().map(|owner| &owner.0));
+            state.memory.nodes.push(MemoryNode {
+                entity: index,
+                owners,
+                is_virtual: node.is_virtual(),
+                is_stale: !is_current && !node.is_virtual(),
+            });
+        }
+    }
+}
