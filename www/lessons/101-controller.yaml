@@ -1,0 +1,190 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+title: What is a controller?
+# Later versions also requeue a sync while the cache is behind, which the lesson on expectations explains.
+kubernetes: "1.35"
+controllers: [replicaset, kubelet]
+latency: { podStart: 5s }
+objects:
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: web, namespace: shop, uid: web, generation: 1 }
+    spec:
+      replicas: 3
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: { containers: [{ name: web, image: nginx }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      name: web-a
+      namespace: shop
+      labels: { app: web }
+      ownerReferences: &web [{ apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: web, controller: true }]
+    spec: &spec { nodeName: node-1, containers: [{ name: web, image: nginx }] }
+    status: &running { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web-b, namespace: shop, labels: { app: web }, ownerReferences: *web }
+    spec: *spec
+    status: *running
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: web-c, namespace: shop, labels: { app: web }, ownerReferences: *web }
+    spec: *spec
+    status: *running
+actions:
+  - { at: 0s, fault: { lagEvents: { kind: Pod, by: 2s } } }
+lesson:
+  title:
+    en: What is a controller?
+    zh: 什么是控制器？
+  question:
+    en: You delete a Pod, and another appears. Who creates it?
+    zh: 你删除了一个 Pod，却又冒出来一个。是谁创建的？
+  view: expectations
+  hide: [expectations]
+  steps:
+    - at: 1s
+      say:
+        en: The **API server** stores every object, and kubectl talks only to it. Here it stores a ReplicaSet that asks for 3 Pods, and those Pods.
+        zh: "**API 服务器**保存所有对象，kubectl 只与它通信。这里它保存着一个要求有 3 个 Pod 的 ReplicaSet，以及这些 Pod。"
+      assert: [{ has: [{ ref: Pod *, count: 3 }] }]
+    - say:
+        en: A ReplicaSet is only data. A separate program, a **controller**, keeps making the actual state match the desired state. Give it some work.
+        zh: ReplicaSet 只是数据。另有一个程序不断让实际状态符合期望状态，它就是**控制器**。请给它找点事做。
+      options:
+        - label: { en: "Delete `web-c`", zh: "删除 `web-c`" }
+          on: Pod shop/web-c
+          kubectl: kubectl delete pod web-c
+    - at: 2s
+      say:
+        en: The Pod is marked as Terminating. The controller keeps a request open, a **watch**, on which the API server reports each change. We have slowed this event down.
+        zh: 这个 Pod 被标记为正在终止。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它报告每一次变化。我们放慢了这个事件。
+    - ask:
+        en: The controller's **informer** receives each event, and updates its *cache*, a local copy of the objects. Then it notes which object needs a check. Which one?
+        zh: 控制器的 **Informer** 接收每个事件，并更新*缓存*，即对象的本地副本。然后它记下哪个对象需要检查。是哪一个？
+      next: queued
+      choices:
+        - value: Pod shop/web-c
+          why:
+            en: The Pod changed, but it does not say how many Pods there should be.
+            zh: 变化的是 Pod，但它并没有说明应该有多少个 Pod。
+        - ReplicaSet shop/web
+      why:
+        en: The ReplicaSet's name goes into the **work queue**, the list of objects to check. The queue does not say what happened.
+        zh: ReplicaSet 的名称进入**工作队列**，即待检查对象的列表。队列并不记录发生了什么。
+    - at: queued
+      ask:
+        en: A *worker* takes the name, and counts the Pods in the cache. `web-c` has up to 30 seconds to shut down. When is its replacement created?
+        zh: "*工作线程*取出这个名称，并统计缓存中的 Pod。`web-c` 最多有 30 秒的时间来关闭。替代它的 Pod 何时被创建？"
+      assert: [{ has: [{ ref: Pod shop/web-c, with: { metadata: { deletionGracePeriodSeconds: 30 } } }] }]
+      time: created
+      choices:
+        - value: 3s
+          label: { en: At once, zh: 立即 }
+        - value: 31s
+          label: { en: "When `web-c` is gone", zh: "等 `web-c` 消失之后" }
+          why:
+            en: A Terminating Pod no longer counts, so a Pod is already missing.
+            zh: 正在终止的 Pod 不再计入，所以现在就已经少了一个。
+        - value: never
+          label: { en: "Never, because you deleted it on purpose", zh: 不会创建，因为你是有意删除的 }
+          why:
+            en: The controller does not know why a Pod is missing. It only compares numbers.
+            zh: 控制器不知道 Pod 为什么少了，它只比较数量。
+      why:
+        en: The worker finds fewer Pods than desired, and sends a request to create one. This pass of comparing and acting is a **sync**.
+        zh: 工作线程发现 Pod 比期望的少，于是发出请求再创建一个。这样一轮比较和行动称为一次**同步**。
+    - at: podReady
+      say:
+        en: The controller created only an object. The Pod is assigned to a node, whose agent, the **kubelet**, starts the container and reports that it is ready.
+        zh: 控制器只是创建了一个对象。Pod 被分配到某个节点，该节点上的代理 **kubelet** 启动容器，并报告它已就绪。
+    - ask:
+        en: That report is a change too, so another event is on its way, and causes another sync. How many Pods does that sync create?
+        zh: 这个报告也是一次变化，所以又有一个事件正在路上，并将引起又一次同步。这次同步会创建几个 Pod？
+      count: created
+      before: removed
+      choices:
+        - 0
+        - value: 1
+          why:
+            en: An event is not an order. Each sync counts again, and now no Pod is missing.
+            zh: 事件不是命令。每次同步都重新计数，而现在一个 Pod 也不少。
+      why:
+        en: The actual state matches the desired state, so there is nothing to do. An extra sync is harmless.
+        zh: 实际状态已符合期望状态，因此无事可做。多同步一次没有坏处。
+    - say:
+        en: The controller knows only what its cache says. Change the delay of the watch, and see when the same deletion gets its replacement.
+        zh: 控制器只知道缓存里的内容。请改变监视的延迟，看看同样的删除何时得到替代的 Pod。
+      slider:
+        label: { en: Delay of the watch, zh: 监视的延迟 }
+        values:
+          - value: 0s
+            say:
+              en: This is a healthy cluster, where events take milliseconds.
+              zh: 这是健康的集群，事件只需几毫秒。
+          - 2s
+          - 4s
+          - 6s
+          - value: 9s
+            say:
+              en: The cache does not have the new Pod yet. The controller remembers its own request, and waits for it.
+              zh: 缓存中还没有新的 Pod。控制器记得自己发出的请求，并等待它出现。
+            assert: [{ happens: created, times: 1 }, { happens: syncWaits }]
+        actions:
+          - { fault: { lagEvents: { kind: Pod, by: $value } } }
+          - { at: 1s, delete: { kind: Pod, namespace: shop, name: web-c } }
+        at: 12s
+        plot: { label: { en: Replacement created at, zh: 替代 Pod 的创建时间 }, time: created }
+    - at: 40s
+      say:
+        en: Kubernetes runs dozens of controllers with this loop. An **operator** is one that you add, for example to make a real database match a `Database` object.
+        zh: Kubernetes 运行着几十个采用这种循环的控制器。**Operator** 是你自己添加的控制器，例如让真实的数据库符合某个 `Database` 对象。
+    - say:
+        en: "**Recap.** The API server stores the desired state. A watch keeps the controller's cache up to date, and fills its work queue. A worker compares, and sends requests that close the gap."
+        zh: "**小结。** API 服务器保存期望状态。监视使控制器的缓存保持最新，并填充工作队列。工作线程进行比较，并发出请求来消除差距。"
+  challenge:
+    task:
+      en: Traffic has dropped, and 2 Pods are enough. Remove a Pod so that it does not come back.
+      zh: 流量下降了，2 个 Pod 就够用。请去掉一个 Pod，并且让它不再回来。
+    moves:
+      - name: delete
+        label: { en: Delete it, zh: 删除它 }
+        on: Pod *
+        kubectl: kubectl delete pod $name
+      - name: scale
+        label: { en: "Set `replicas` to 2", zh: "把 `replicas` 设为 2" }
+        on: ReplicaSet shop/web
+        kubectl: kubectl scale replicaset web --replicas=2
+      - name: restart
+        label: { en: Restart the controller, zh: 重启控制器 }
+        on: controller
+        actions: [{ fault: { restartControllers: {} } }]
+    goals:
+      - say: { en: Exactly 2 Pods exist, zh: 恰好有 2 个 Pod }
+        has: [{ ref: Pod *, count: 2 }]
+      - say: { en: "`web` still looks after them", zh: "`web` 仍在管理它们" }
+        keeps: [ReplicaSet shop/web]
+        why:
+          en: Without the ReplicaSet, nothing would replace a Pod that fails.
+          zh: 没有了 ReplicaSet，Pod 出故障后就没有谁来替换它了。
+    hint:
+      en: The controller undoes every change to the actual state. Where is the desired state stored?
+      zh: 对实际状态的任何改动都会被控制器撤销。期望状态保存在哪里？
+    why:
+      en: You changed the desired state, and the controller deleted a Pod for you. That is how you work with any controller.
+      zh: 你修改了期望状态，控制器就替你删除了一个 Pod。与任何控制器打交道都是这样。
+    right:
+      - [scale]
+    wrong:
+      - do: [delete Pod shop/web-a]
+        why:
+          en: "`web` still asks for 3 Pods, so the controller created another."
+          zh: "`web` 仍然要求 3 个 Pod，所以控制器又创建了一个。"
+      - do: [restart]
+        why:
+          en: The controller refilled its cache from the API server, and found the same desired state.
+          zh: 控制器从 API 服务器重新填充了缓存，看到的期望状态并没有变。
+      - [kubectl delete replicaset web]
