@@ -24,6 +24,7 @@ objects:
   - apiVersion: example.com/v1
     kind: App
     metadata: { name: green, namespace: shop, uid: c27c }
+    spec: { configMapName: page }
   - apiVersion: v1
     kind: ConfigMap
     metadata:
@@ -41,18 +42,18 @@ lesson:
     zh: 属主并不记录自己的依赖对象，垃圾收集器是怎么找到它们的？
   queues: true
   steps:
-    - say:
-        en: The garbage collector watches the cluster and keeps this graph in memory, so it can follow each arrow backwards. Delete `blue`, and follow its watch event.
-        zh: 垃圾收集器监视集群，并在内存中维护这张图，因此可以逆着箭头查找。请删除 `blue`，然后跟踪它的监视事件。
+    - at: 1s
+      say:
+        en: The garbage collector is a controller that watches every kind. It keeps this graph of owner references in its own memory, apart from the objects in the API server.
+        zh: 垃圾收集器是一个监视所有资源类型的控制器。它在自己的内存中维护这张属主引用图，与 API 服务器中的对象是分开的。
       options:
-        - label: { en: Delete it, zh: 删除它 }
+        - label: { en: "Delete `blue`", zh: "删除 `blue`" }
           on: App shop/blue
-          after: 1s
           kubectl: kubectl delete app blue
     - at: queued App shop/blue (graphChanges)
       ask:
-        en: The event waits in `graphChanges`. The *graph builder* will take it, and put each object that has just lost an owner into `attemptToDelete`. Which are those?
-        zh: 事件在 `graphChanges` 中等待。*图构建器*会取出它，把每个刚失去属主的对象放入 `attemptToDelete`。是哪些对象？
+        en: The graph still has `blue`, and its watch event waits in `graphChanges`. The *graph builder* will handle it. Which objects does it put into the work queue `attemptToDelete`?
+        zh: 图中仍然有 `blue`，它的监视事件正在 `graphChanges` 中等待。*图构建器*将处理这个事件。它会把哪些对象放入工作队列 `attemptToDelete`？
       all: queued (attemptToDelete)
       before: dequeued (attemptToDelete)
       choices:
@@ -69,32 +70,37 @@ lesson:
             en: The Secret's owner is `page`, which still exists.
             zh: Secret 的属主是 `page`，而它还在。
       why:
-        en: One event queues only the direct dependents.
-        zh: 一个事件只会让直接的依赖对象进入队列。
-    - at: queued ConfigMap shop/page (attemptToDelete)
-      say:
-        en: "`page` is queued for a check. The builder also records `blue` in `absentOwnerCache`. A UID is never reused, so that entry stays true."
-        zh: "`page` 进入队列等待检查。图构建器还把 `blue` 记入 `absentOwnerCache`。UID 不会被重用，所以这条记录不会过时。"
+        en: The graph lets the builder follow arrows backwards, one level for each event. It also records `blue` in `absentOwnerCache`.
+        zh: 有了这张图，图构建器就能逆着箭头查找，每个事件只查一层。它还把 `blue` 记入 `absentOwnerCache`。
     - at: removed ConfigMap shop/page
       say:
-        en: The graph can be stale, so a *worker* first reads `page` with a GET. It finds the owner in the cache, which saves a request, and sends the DELETE.
-        zh: 图可能已经过时，所以*工作线程*先用 GET 读取 `page`。它在缓存中查到了属主，省去一次请求，随后发出 DELETE。
+        en: The graph can be stale, so a worker first reads `page` with a GET. `absentOwnerCache` saves it a request for the owner, and it sends the DELETE.
+        zh: 图可能已经过时，所以工作线程先用 GET 读取 `page`。`absentOwnerCache` 让它省去了查询属主的请求，随后它发出 DELETE。
+    - ask:
+        en: That deletion is the next event. `token` names `page` in `metadata.ownerReferences`, and `green` names it in `spec.configMapName`. Which of them are deleted?
+        zh: 这次删除就是下一个事件。`token` 在 `metadata.ownerReferences` 中引用了 `page`，`green` 则在 `spec.configMapName` 中引用了它。哪些会被删除？
+      assert: [{ has: [{ ref: App shop/green, with: { spec: { configMapName: page } } }] }]
+      all: removed
+      choices:
+        - value: Secret shop/token
+          why:
+            en: Its only owner is gone, so the loop runs once more.
+            zh: 它唯一的属主已经消失，所以循环会再运行一次。
+        - value: App shop/green
+          why:
+            en: The graph has no arrow for a name in `spec`.
+            zh: "`spec` 中的名称在图里没有对应的箭头。"
+      why:
+        en: The collector reads **only metadata**. It never sees `spec`, and so works for any kind, even a custom one like App.
+        zh: 垃圾收集器**只读取元数据**。它从不查看 `spec`，因此适用于任何资源类型，包括 App 这样的自定义类型。
     - at: removed Secret shop/token
-      say:
-        en: That deletion caused another event, which led to the Secret. A cascade is this loop, once for each level. Now delete `green`, but orphan its dependent.
-        zh: 这次删除又产生一个事件，进而波及 Secret。级联删除就是这个循环，每层一次。现在请删除 `green`，但孤立它的依赖对象。
+      ask:
+        en: Now you delete `green` with the orphan policy, which adds a finalizer. A worker must remove that, and a reference. Which goes first, if `theme` is to survive?
+        zh: 现在你用孤立策略删除 `green`，这会添加一个 Finalizer。工作线程要移除它，还要移除一个引用。要让 `theme` 保留下来，必须先移除哪一个？
       options:
-        - label: { en: Delete it and orphan, zh: 孤立删除 }
-          on: App shop/green
+        - label: { en: "Delete `green` and orphan", zh: "孤立删除 `green`" }
           after: 1s
           kubectl: kubectl delete app green --cascade=orphan
-    - at: queued App shop/green (attemptToOrphan)
-      ask:
-        en: "`green` itself goes into `attemptToOrphan`. Its worker has two things to remove. Which must go first, if `theme` is to survive?"
-        zh: 这次是 `green` 自己进入 `attemptToOrphan`。工作线程要移除两样东西。要让 `theme` 保留下来，必须先移除哪一个？
-      assert:
-        - { happens: referenceRemoved ConfigMap shop/theme, at: ">= 0s" }
-        - { happens: finalizerRemoved App shop/green, at: ">= 0s" }
       count: referenceRemoved ConfigMap shop/theme
       before: finalizerRemoved App shop/green
       choices:
@@ -106,12 +112,12 @@ lesson:
         - value: 1
           label: { en: "The reference of `theme`", zh: "`theme` 的引用" }
       why:
-        en: The finalizer keeps the owner until every reference to it is removed.
-        zh: Finalizer 会把属主保留到所有指向它的引用都被移除为止。
+        en: "`green` goes through `attemptToOrphan`. Its finalizer keeps it until every reference to it is removed."
+        zh: "`green` 经过 `attemptToOrphan`。它的 Finalizer 会把它保留到所有指向它的引用都被移除为止。"
     - at: removed App shop/green
-      say:
-        en: The worker patches `theme`, and only then `green`. One case is left. What if an object names an owner that the collector has never seen?
-        zh: 工作线程先修改 `theme`，然后才修改 `green`。还剩一种情况：如果对象引用了垃圾收集器从未见过的属主呢？
+      ask:
+        en: You create `stray`, whose owner is an App `red` that the collector has never seen. Which object does a worker check first?
+        zh: 你创建了 `stray`，它的属主是垃圾收集器从未见过的 App `red`。工作线程会先检查哪个对象？
       options:
         - label: { en: "Create a ConfigMap owned by `red`", zh: "创建属主为 `red` 的 ConfigMap" }
           command: kubectl create -f stray.yaml
@@ -124,19 +130,55 @@ lesson:
                   name: stray
                   namespace: shop
                   ownerReferences: [{ apiVersion: example.com/v1, kind: App, name: red, uid: f58b }]
-    - at: queued App shop/red (attemptToDelete)
-      say:
-        en: Each kind has its own watch, so the event for `red` might only be late. The builder adds a *virtual* node as a placeholder, and queues it for a check.
-        zh: 每种资源各有各的监视，`red` 的事件也许只是晚到了。图构建器添加一个*虚拟*节点作为占位符，并把它加入队列等待核实。
+      assert: [{ keeps: [ConfigMap shop/theme] }]
+      next: queued (attemptToDelete)
+      choices:
+        - value: ConfigMap shop/stray
+          why:
+            en: The graph cannot tell yet whether `red` is missing or only late.
+            zh: 仅凭图还无法判断 `red` 是不存在，还是只是晚到。
+        - App shop/red
+      why:
+        en: Each kind has its own watch, so the event for `red` might only be late. The builder adds a *virtual* node as a placeholder, and queues it.
+        zh: 每种资源各有各的监视，`red` 的事件也许只是晚到了。图构建器添加一个*虚拟*节点作为占位符，并把它加入队列。
     - at: queued App shop/red (graphChanges)
       say:
-        en: The worker's GET for `red` returns 404. Only the builder may change the graph, so the worker sends it an event that says `red` is absent.
-        zh: 工作线程对 `red` 的 GET 返回了 404。只有图构建器才能修改图，所以工作线程给它发送一个事件，说明 `red` 不存在。
-      assert: [{ happens: virtualNode App shop/red (removed), at: ">= 0s" }]
-    - at: removed ConfigMap shop/stray
+        en: The worker's GET for `red` returns 404. Only the builder may change the graph, so the worker sends it an event. The usual loop then deletes `stray`.
+        zh: 工作线程对 `red` 的 GET 返回了 404。只有图构建器才能修改图，所以工作线程给它发送一个事件。随后，同样的循环会删除 `stray`。
+      assert:
+        - { happens: virtualNode App shop/red (removed), at: ">= 0s" }
+        - { happens: removed ConfigMap shop/stray, at: ">= 0s" }
+    - say:
+        en: Back to the deletion of `blue`, a few seconds later. Delay the watch events, and compare the collector's memory with the API server.
+        zh: 回到删除 `blue` 之后的几秒。请延迟监视事件，并比较垃圾收集器的内存与 API 服务器。
+      goals:
+        - say: { en: "The graph still has `blue`", zh: "图中仍然有 `blue`" }
+          never: queued ConfigMap shop/page (attemptToDelete)
+          after: removed App shop/blue
+      slider:
+        label: { en: Delay of watch events, zh: 监视事件的延迟 }
+        values:
+          - 20ms
+          - 1s
+          - value: 3s
+            say:
+              en: Each level waits for its own event. `page` is gone, but the graph still has it, so nothing has queued `token`.
+              zh: 每一层都要等自己的事件。`page` 已经消失，但图中还有它，所以 `token` 尚未进入队列。
+            assert: [{ has: [{ ref: ConfigMap shop/page, count: 0 }, { ref: Secret shop/token }] }]
+          - value: 10s
+            say:
+              en: "`blue` is gone, but the graph still has it. Until the event arrives, nothing queues `page`."
+              zh: "`blue` 已经消失，但图中还有它。在事件到达之前，`page` 不会进入队列。"
+            assert: [{ has: [{ ref: App shop/blue, count: 0 }, { ref: ConfigMap shop/page }] }]
+        set: { latency: { watch: $value } }
+        after: 1s
+        kubectl: kubectl delete app blue
+        at: 6s
+        plot: { label: { en: Objects deleted, zh: 已删除的对象 }, count: removed }
+    - at: end
       say:
-        en: The usual loop deletes `stray`. The collector never scans for garbage. Events update the graph, the graph suggests candidates, and workers verify them.
-        zh: 同样的循环删除了 `stray`。垃圾收集器从不扫描垃圾：事件更新图，图给出候选对象，工作线程再去核实。
+        en: "**Recap.** The collector never scans for garbage, and reads only metadata. Watch events update its graph, the graph suggests candidates, and workers verify them with the API server."
+        zh: "**小结。** 垃圾收集器从不扫描垃圾，而且只读取元数据。监视事件更新图，图给出候选对象，工作线程再向 API 服务器核实。"
   challenge:
     task:
       en: The collector's watch on Apps is broken, so it missed two deletions. Make it collect `page` and `token`. You still need `theme`.
