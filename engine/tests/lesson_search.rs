@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 const FINALIZERS: &str = include_str!("../../www/lessons/202-finalizers.yaml");
 const REFERENCES: &str = include_str!("../../www/lessons/203-references.yaml");
 const COLLECTOR: &str = include_str!("../../www/lessons/204-collector.yaml");
-const CYCLES: &str = include_str!("../../www/lessons/205-cycles.yaml");
+const INVALID_REFERENCES: &str = include_str!("../../www/lessons/206-invalid-references.yaml");
 const HEARTBEATS: &str = include_str!("../../www/lessons/301-heartbeats.yaml");
 
 /// The goal accepts a route that its author did not mean: deleting the Secret directly.
@@ -122,7 +122,7 @@ fn feedback_describes_the_readers_run() {
     assert!(message(COLLECTOR, &[&patch("theme", "[]"), "restart", "wait"]).contains("rebuilt"));
 
     let unblock = r#"kubectl patch clusterrole reader --type=json -p '[{"op":"replace","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":false}]'"#;
-    assert!(message(CYCLES, &[unblock]).contains("still has an owner reference"));
+    assert!(message(INVALID_REFERENCES, &[unblock]).contains("still has an owner reference"));
 }
 
 #[test]

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-kinds: [{ apiVersion: example.com/v1, kind: App }]
 objects:
   - apiVersion: v1
     kind: ConfigMap
@@ -10,7 +9,8 @@ objects:
       uid: a1f3
       ownerReferences:
         - { apiVersion: v1, kind: ConfigMap, name: egg, uid: b27c, blockOwnerDeletion: true }
-  - apiVersion: v1
+  - &egg
+    apiVersion: v1
     kind: ConfigMap
     metadata:
       name: egg
@@ -18,43 +18,71 @@ objects:
       uid: b27c
       ownerReferences:
         - { apiVersion: v1, kind: ConfigMap, name: hen, uid: a1f3, blockOwnerDeletion: true }
-  - apiVersion: example.com/v1
-    kind: App
-    metadata: { name: web, namespace: shop, uid: c9d4 }
 
 lesson:
   title:
-    en: Cycles and invalid references
-    zh: 循环与无效引用
+    en: Ownership cycles
+    zh: 属主循环
   question:
-    en: What happens when owner references make no sense?
-    zh: 属主引用不合常理时，会发生什么？
+    en: Two objects own each other. Can you still delete them?
+    zh: 两个对象互为属主，还能删除它们吗？
   steps:
-    - say:
-        en: "`hen` owns `egg`, and `egg` owns `hen`. Both arrows are thick: they have `blockOwnerDeletion: true`, so a foreground deletion waits for the dependent."
-        zh: "`hen` 是 `egg` 的属主，`egg` 又是 `hen` 的属主。两个箭头都是粗线：它们带有 `blockOwnerDeletion: true`，所以前台删除会等待依赖对象。"
+    - ask:
+        en: "`hen` owns `egg`, and `egg` owns `hen`. The API server accepts such a *cycle*. Nothing else refers to them. What does the garbage collector do?"
+        zh: "`hen` 是 `egg` 的属主，`egg` 又是 `hen` 的属主。API 服务器允许这样的*循环*。没有其他对象引用它们。垃圾收集器会怎么做？"
+      options: [{ label: { en: Wait, zh: 等待 } }]
+      count: removed
+      choices:
+        - value: 0
+          label: { en: It keeps both, zh: 两个都保留 }
+        - value: 2
+          label: { en: It deletes both as garbage, zh: 把两个都当作垃圾删除 }
+          why:
+            en: Unlike the garbage collector of Go or Java, it does not look for unreachable objects.
+            zh: 与 Go 或 Java 的垃圾收集器不同，它不会寻找不可达的对象。
+      why:
+        en: Each has an owner that exists, so each reference is solid.
+        zh: 它们各自都有一个存在的属主，所以两个引用都是有效的。
+    - at: end
+      say:
+        en: "So you delete `hen` yourself. Both arrows are thick: they have `blockOwnerDeletion: true`. Choose a policy."
+        zh: "那就由你来删除 `hen`。两个箭头都是粗线：它们带有 `blockOwnerDeletion: true`。请选择一种删除策略。"
       options:
         # At 0s, `egg` is still queued from the collector's startup, and its worker misses the cycle.
         - label: { en: Delete it in the foreground, zh: 前台删除 }
           on: ConfigMap shop/hen
           after: 1s
           kubectl: kubectl delete configmap hen --cascade=foreground
-        - label: { en: Delete both in the foreground, zh: 同时前台删除两者 }
+        - label: { en: Delete it in the background, zh: 后台删除 }
+          on: ConfigMap shop/hen
           after: 1s
-          kubectl: kubectl delete configmap hen egg --cascade=foreground --wait=false
+          kubectl: kubectl delete configmap hen
           steps:
-            - at: end
+            - at: removed ConfigMap shop/egg
               say:
-                en: If both requests arrive before the garbage collector reacts, each object waits for the other forever. Someone must remove a reference or a finalizer.
-                zh: 如果两个请求都在垃圾收集器反应之前到达，两个对象就会永远互相等待，必须有人移除一个引用或 Finalizer。
+                en: "`hen` goes at once, which leaves `egg` without an owner. Background deletion waits for nothing, so a cycle cannot block it."
+                zh: "`hen` 立即消失，`egg` 随之失去了属主。后台删除不等待任何对象，所以循环挡不住它。"
+              assert: [{ happens: removed ConfigMap shop/egg, after: removed ConfigMap shop/hen }]
     - at: terminating ConfigMap shop/hen
-      say:
-        en: "`hen` now waits for `egg`. If the garbage collector simply deleted `egg` in the foreground, `egg` would wait for `hen`, and neither could go."
-        zh: 现在 `hen` 在等待 `egg`。如果垃圾收集器直接以前台方式删除 `egg`，`egg` 又会等待 `hen`，结果谁也走不了。
+      ask:
+        en: "`hen` now waits for `egg`. If `egg` is deleted in the foreground too, it will wait for `hen`. What does the collector do?"
+        zh: 现在 `hen` 在等待 `egg`。如果 `egg` 也以前台方式删除，它又会等待 `hen`。垃圾收集器会怎么做？
+      time: cycle
+      choices:
+        - value: never
+          label: { en: It lets them wait forever, zh: 任由它们永远等下去 }
+          why:
+            en: The collector checks for this deadlock before it deletes `egg`.
+            zh: 删除 `egg` 之前，垃圾收集器会先检查是否存在这种死锁。
+        - value: 1s
+          label: { en: It edits a reference, zh: 修改其中一个引用 }
+      why:
+        en: "A dependent of `egg` is already waiting, which suggests a cycle. The collector sets `blockOwnerDeletion: false` in the references of `egg`."
+        zh: "`egg` 的一个依赖对象已经在等待，这说明可能存在循环。垃圾收集器于是把 `egg` 的引用改为 `blockOwnerDeletion: false`。"
     - at: cycle ConfigMap shop/egg
       ask:
-        en: The collector notices that a dependent of `egg` is already waiting. It makes the reference from `egg` to `hen` non-blocking. Which object disappears first?
-        zh: 垃圾收集器发现 `egg` 的一个依赖对象已经在等待，于是把 `egg` 对 `hen` 的引用改为非阻塞。哪个对象先消失？
+        en: The collector has edited a reference, and now deletes `egg` in the foreground. Which object disappears first?
+        zh: 垃圾收集器修改了一个引用，现在以前台方式删除 `egg`。哪个对象先消失？
       next: removed
       choices:
         - ConfigMap shop/hen
@@ -67,132 +95,110 @@ lesson:
         zh: 指向 `hen` 的箭头已经变细，所以 `hen` 不再被阻塞。
     - at: removed ConfigMap shop/egg
       say:
-        en: "`hen` goes, and `egg` follows. Next, App `web` in namespace `shop` needs a Secret in namespace `blog`. Make the App its owner."
-        zh: "`hen` 消失了，`egg` 紧随其后。接下来，命名空间 `shop` 中的 App `web` 需要在命名空间 `blog` 中有一个 Secret。请把 App 设为它的属主。"
-      options:
-        - label: { en: "Create the Secret in `blog`", zh: "在 `blog` 中创建 Secret" }
-          command: kubectl create -n blog -f secret.yaml
-          after: 1s
-          actions:
-            - create:
-                apiVersion: v1
-                kind: Secret
-                metadata:
-                  name: copy
-                  namespace: blog
-                  ownerReferences: &web [{ apiVersion: example.com/v1, kind: App, name: web, uid: c9d4 }]
-    - at: created Secret blog/copy
-      ask:
-        en: The name and UID are right. But a reference has no namespace field, so the collector looks for the owner in the dependent's namespace. What happens to the Secret?
-        zh: 名称和 UID 都正确。但引用没有命名空间字段，所以垃圾收集器会到依赖对象所在的命名空间中查找属主。这个 Secret 会怎样？
-      count: removed Secret blog/copy
-      choices:
-        - value: 0
-          label: { en: It stays while the App exists, zh: 只要 App 还在就保留 }
-          why:
-            en: The App exists in `shop`, but the collector looks only in `blog`.
-            zh: App 确实存在于 `shop` 中，但垃圾收集器只在 `blog` 中查找。
-        - value: 1
-          label: { en: It is deleted at once, zh: 立即被删除 }
-      why:
-        en: There is no App `web` in `blog`, so the reference is dangling.
-        zh: "`blog` 中没有 App `web`，所以这个引用是悬空的。"
-    - at: removed Secret blog/copy
-      say:
-        en: The Secret is deleted, and only a warning Event, `OwnerRefInvalidNamespace`, says why. Now give the App a dependent that is in no namespace at all.
-        zh: Secret 被删除了，只有一个警告事件 `OwnerRefInvalidNamespace` 说明了原因。现在给 App 添加一个不属于任何命名空间的依赖对象。
-      options:
-        - label: { en: Create a ClusterRole, zh: 创建 ClusterRole }
-          command: kubectl create -f clusterrole.yaml
-          after: 1s
-          actions:
-            - create:
-                apiVersion: rbac.authorization.k8s.io/v1
-                kind: ClusterRole
-                metadata: { name: reader, ownerReferences: *web }
-    - at: invalidReference ClusterRole reader
-      say:
-        en: The same warning appears. This time the collector has no namespace to look in, so it cannot find out whether the owner exists.
-        zh: 同样的警告又出现了。这一次垃圾收集器连可以查找的命名空间都没有，因此无法得知属主是否存在。
-      options:
-        - label: { en: Delete it, zh: 删除它 }
-          on: App shop/web
-          after: 1s
-          kubectl: kubectl delete app web -n shop
-    - at: removed App shop/web
-      ask:
-        en: The App is gone. What happens to the ClusterRole?
-        zh: App 消失了。ClusterRole 会怎样？
-      count: removed ClusterRole reader
-      choices:
-        - value: 0
-          label: { en: It stays forever, zh: 永远保留 }
-        - value: 1
-          label: { en: It is deleted, zh: 被删除 }
-          why:
-            en: The event queues the ClusterRole for a check, but that check has no namespace in which to look for the App.
-            zh: 事件会让 ClusterRole 进入队列等待检查，但这次检查同样没有命名空间可以用来查找 App。
-      why:
-        en: The collector deletes an object only after it has confirmed that the owners are absent.
-        zh: 垃圾收集器只有确认了属主不存在，才会删除对象。
-    - at: end
-      say:
-        en: An owner must be cluster-scoped or in its dependent's namespace. Otherwise, a namespaced dependent is deleted too early, and a cluster-scoped one never.
-        zh: 属主必须是集群作用域的，或者与依赖对象位于同一命名空间。否则，命名空间内的依赖对象会被过早删除，集群作用域的则永远不会被删除。
+        en: "`egg` follows. But the collector looks for a cycle only when it is about to delete an object itself."
+        zh: "`egg` 紧随其后。不过，垃圾收集器只有在准备亲自删除某个对象时，才会检查循环。"
+    - say:
+        en: A script deletes `hen` in the foreground, and `egg` a little later. Meanwhile, the collector's watch is down. Change how long that lasts.
+        zh: 一个脚本以前台方式删除 `hen`，稍后又同样删除 `egg`。与此同时，垃圾收集器的监视中断了。请改变中断的时长。
+      goals:
+        - say: { en: Make both objects wait forever, zh: 让两个对象永远等待下去 }
+          expect: [{ ref: ConfigMap shop/hen, fate: stuck }, { ref: ConfigMap shop/egg, fate: stuck }]
+      slider:
+        label: { en: The watch is down for, zh: 监视中断的时长 }
+        after: 1s
+        actions:
+          - fault: { monitorFails: &watch { apiVersion: v1, kind: ConfigMap } }
+          - delete: { kind: ConfigMap, namespace: shop, name: hen, propagationPolicy: Foreground }
+          - { at: 10s, delete: { kind: ConfigMap, namespace: shop, name: egg, propagationPolicy: Foreground } }
+          - { at: $value, fault: { monitorRecovers: *watch } }
+        values:
+          - value: 1s
+            say: &early
+              en: The collector reaches `egg` before the script does, and breaks the cycle.
+              zh: 垃圾收集器比脚本先处理到 `egg`，打破了循环。
+            assert: &broken [{ happens: cycle }, { happens: removed, times: 2 }]
+          - { value: 4s, say: *early, assert: *broken }
+          - { value: 8s, say: *early, assert: *broken }
+          - value: 12s
+            say: &late
+              en: When the collector catches up, both objects are already waiting. It has nothing to delete, so it never looks for a cycle.
+              zh: 等垃圾收集器追上进度，两个对象都已经在等待了。它没有对象需要删除，也就不会去检查循环。
+            assert: &stuck [{ never: cycle }, { never: removed }]
+          - { value: 20s, say: *late, assert: *stuck }
+        plot:
+          label: { en: Objects that disappear, zh: 消失的对象数 }
+          count: removed
+          threshold: { above: 8s, label: { en: Second request, zh: 第二个请求 } }
+    - say:
+        en: A cycle stays until you delete one of its objects. In a foreground deletion, the collector breaks the cycle, unless all of its objects are already waiting.
+        zh: 循环会一直存在，直到你删除其中的某个对象。前台删除时，垃圾收集器会打破循环，除非其中的对象全都已经在等待。
   challenge:
     task:
-      en: This App's foreground deletion is stuck. Find the cause and repair it. Other teams still need the ClusterRole.
-      zh: 这个 App 的前台删除卡住了。请找出原因并修复。其他团队还需要这个 ClusterRole。
+      en: "`hen` owns `egg`, which owns `chick`. A wrong reference closes the cycle, and all three are stuck. Make them disappear from the bottom up, without touching `chick`."
+      zh: "`hen` 是 `egg` 的属主，`egg` 是 `chick` 的属主。一个错误的引用构成了循环，三个对象都卡住了。请让它们自下而上依次消失，但不能动 `chick`。"
     wait: 10s
     set:
       objects:
-        - apiVersion: example.com/v1
-          kind: App
-          metadata: { name: web, namespace: shop, uid: c9d4 }
         - apiVersion: v1
           kind: ConfigMap
           metadata:
-            name: settings
+            name: hen
             namespace: shop
+            uid: a1f3
             ownerReferences:
-              - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4, blockOwnerDeletion: true }
-        - apiVersion: rbac.authorization.k8s.io/v1
-          kind: ClusterRole
+              - { apiVersion: v1, kind: ConfigMap, name: chick, uid: c9d4, blockOwnerDeletion: true }
+        - *egg
+        - apiVersion: v1
+          kind: ConfigMap
           metadata:
-            name: reader
+            name: chick
+            namespace: shop
+            uid: c9d4
             ownerReferences:
-              - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4, blockOwnerDeletion: true }
+              - { apiVersion: v1, kind: ConfigMap, name: egg, uid: b27c, blockOwnerDeletion: true }
       actions:
-        - { at: 1s, delete: { kind: App, namespace: shop, name: web, propagationPolicy: Foreground } }
+        - { at: 1s, delete: { kind: ConfigMap, namespace: shop, name: hen, propagationPolicy: Foreground } }
+        - { at: 1s, delete: { kind: ConfigMap, namespace: shop, name: egg, propagationPolicy: Foreground } }
+        - { at: 1s, delete: { kind: ConfigMap, namespace: shop, name: chick, propagationPolicy: Foreground } }
+    moves:
+      - name: unblock
+        label: { en: "Set `blockOwnerDeletion: false`", zh: "设置 `blockOwnerDeletion: false`" }
+        on: ConfigMap *
+        kubectl: kubectl patch configmap $name --type=json -p '[{"op":"add","path":"/metadata/ownerReferences/0/blockOwnerDeletion","value":false}]'
     goals:
-      - say: { en: The App is gone, zh: App 已消失 }
-        expect: [{ ref: App shop/web, fate: deleted }]
-      - say: { en: The ClusterRole still exists, zh: ClusterRole 仍然存在 }
-        keeps: [ClusterRole reader]
+      - say: { en: All three are gone, zh: 三个对象都已消失 }
+        has: [{ ref: ConfigMap *, count: 0 }]
+      - say: { en: "`egg` outlasts `chick`", zh: "`egg` 比 `chick` 更晚消失" }
+        never: removed ConfigMap shop/egg
+        before: removed ConfigMap shop/chick
         why:
-          en: The other teams have lost their permissions. Only the reference had to go.
-          zh: 其他团队失去了权限。需要去掉的只是那个引用。
-      - say: { en: The ClusterRole has no invalid reference, zh: ClusterRole 没有无效的引用 }
-        has: [{ ref: ClusterRole reader, with: { metadata: { ownerReferences: [] } } }]
-        hint:
-          en: The App is gone, but the ClusterRole still has an owner reference. It should have none.
-          zh: App 已经消失，但 ClusterRole 仍然带有属主引用。它不应该有任何属主引用。
-      - say: { en: You do not force the deletion, zh: 你没有强行完成删除 }
-        never: request App shop/web (patch)
+          en: "`egg` went before `chick`. The first object to go is the one that you stop from waiting."
+          zh: "`egg` 比 `chick` 先消失了。你让哪个对象不再等待，哪个对象就最先消失。"
+      - say: { en: "`hen` outlasts `egg`", zh: "`hen` 比 `egg` 更晚消失" }
+        never: removed ConfigMap shop/hen
+        before: removed ConfigMap shop/egg
         why:
-          en: Removing the App's finalizer hides the cause. Repair the reference, and the collector removes the finalizer itself.
-          zh: 移除 App 的 Finalizer 只会掩盖原因。修好引用，垃圾收集器就会自己移除这个 Finalizer。
+          en: "`hen` went before `egg`. The first object to go is the one that you stop from waiting."
+          zh: "`hen` 比 `egg` 先消失了。你让哪个对象不再等待，哪个对象就最先消失。"
+      - say: { en: "You do not touch `chick`", zh: "你没有动 `chick`" }
+        never: request ConfigMap shop/chick
+        at: "> 1s"
+        why:
+          en: The wrong reference is not stored in `chick`. Repair it, and the collector does the rest.
+          zh: 错误的引用并不保存在 `chick` 中。修好那个引用，其余的交给垃圾收集器。
     hint:
-      en: The App waits for a dependent that the collector will never delete. What makes that object a dependent?
-      zh: App 在等待一个垃圾收集器永远不会删除的依赖对象。是什么让那个对象成了依赖对象？
+      en: "`chick` must go first. Which reference makes it wait, and which object stores that reference?"
+      zh: "`chick` 必须最先消失。是哪个引用让它等待？这个引用又保存在哪个对象中？"
     why:
-      en: An invalid reference still blocks, because the collector's graph links objects by UID alone.
-      zh: 无效引用照样会造成阻塞，因为垃圾收集器的图只按 UID 关联对象。
+      en: A blocking reference is stored in the dependent, but it delays the owner. Once `hen` no longer blocked `chick`, the rest was an ordinary foreground deletion.
+      zh: 阻塞性的引用保存在依赖对象中，拖住的却是属主。`hen` 不再阻塞 `chick` 之后，剩下的就是一次普通的前台删除。
     right:
-      - - kubectl patch clusterrole reader --type=merge -p '{"metadata":{"ownerReferences":[]}}'
-      - - kubectl delete app web --cascade=orphan
+      - [unblock ConfigMap shop/hen]
+      - - kubectl patch configmap hen --type=merge -p '{"metadata":{"ownerReferences":[]}}'
     wrong:
-      - [kubectl delete clusterrole reader]
-      - - &force kubectl patch app web --type=merge -p '{"metadata":{"finalizers":[]}}'
-      - - *force
-        - kubectl patch clusterrole reader --type=merge -p '{"metadata":{"ownerReferences":[]}}'
+      - do: [unblock ConfigMap shop/egg]
+        why:
+          en: That reference blocked `hen`, so `hen` went first.
+          zh: 这个引用阻塞的是 `hen`，所以 `hen` 最先消失了。
+      - [unblock ConfigMap shop/chick]
+      - - kubectl patch configmap hen --type=merge -p '{"metadata":{"finalizers":[]}}'

@@ -183,8 +183,8 @@ fn state_before(script: &Script, action: &Value) -> Option<Shell> {
 }
 
 #[test]
-fn events_explain_the_invalid_reference_in_the_cycles_challenge() {
-    let mut exercise = start_exercise(&lesson_text("cycles"));
+fn events_explain_the_invalid_reference_in_its_challenge() {
+    let mut exercise = start_exercise(&lesson_text("invalid-references"));
     let turn = play(
         &mut exercise,
         &["kubectl get events -A --field-selector reason=OwnerRefInvalidNamespace"],

@@ -1,0 +1,353 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+controllers: [garbagecollector, kubelet, job, ttl-after-finished, cronjob, deployment, replicaset]
+objects:
+  - &import
+    apiVersion: batch/v1
+    kind: Job
+    metadata: &importMetadata { name: import, namespace: shop, uid: a1f3 }
+    spec:
+      template: &template
+        spec: &pod { nodeName: node-1, restartPolicy: Never, containers: [{ name: main, image: busybox }] }
+    status: { succeeded: 1, conditions: [{ type: Complete, status: "True" }] }
+  - &importPod
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: import-a
+      namespace: shop
+      ownerReferences: [{ apiVersion: batch/v1, kind: Job, name: import, uid: a1f3, controller: true, blockOwnerDeletion: true }]
+    spec: *pod
+    status: { phase: Succeeded }
+  - apiVersion: batch/v1
+    kind: Job
+    metadata: &migrateMetadata { name: migrate, namespace: shop, uid: b27c }
+    spec: { backoffLimit: 0, ttlSecondsAfterFinished: 60, template: *template }
+  - &migratePod
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: migrate-a
+      namespace: shop
+      finalizers: [batch.kubernetes.io/job-tracking]
+      ownerReferences: [{ apiVersion: batch/v1, kind: Job, name: migrate, uid: b27c, controller: true, blockOwnerDeletion: true }]
+    spec: *pod
+    status: { phase: Running }
+
+lesson:
+  title:
+    en: What cleans up finished objects
+    zh: 谁来清理已结束的对象
+  question:
+    en: Why do some finished Jobs pile up, while others vanish with their logs?
+    zh: 为什么有些已结束的 Job 越积越多，有些却连同日志一起消失？
+  show: [status]
+  hide: [Pod shop/web-*]
+  steps:
+    - ask:
+        en: The Job `import` has finished. Its Pod has stopped, and only holds the logs. When does the garbage collector delete the Job?
+        zh: Job `import` 已经结束。它的 Pod 已经停止，只用来保存日志。垃圾收集器何时删除这个 Job？
+      time: removed Job shop/import
+      choices:
+        - value: 1h
+          label: { en: After an hour, zh: 一小时后 }
+          why:
+            en: Events expire after an hour. Jobs have no default lifetime.
+            zh: 一小时后过期的是事件（Event）。Job 没有默认的存活时间。
+        - value: 24h
+          label: { en: After a day, zh: 一天后 }
+          why:
+            en: The collector does not look at an object's age or status.
+            zh: 垃圾收集器不看对象的存在时长，也不看它的状态。
+        - value: never
+          label: { en: Never, zh: 永远不会 }
+      why:
+        en: Finished is not the same as garbage. The collector deletes only objects whose owners are gone, and this Job has no owner.
+        zh: 已结束不等于是垃圾。垃圾收集器只删除属主已经消失的对象，而这个 Job 没有属主。
+    - at: end
+      ask:
+        en: "The Job `migrate` has a *time to live* (TTL): `ttlSecondsAfterFinished: 60`. It will fail in 30 seconds. When does it disappear?"
+        zh: "Job `migrate` 设置了*存活时间*（TTL）：`ttlSecondsAfterFinished: 60`。它将在 30 秒后失败。它何时消失？"
+      assert: [{ has: [{ ref: Job shop/migrate, with: { spec: { ttlSecondsAfterFinished: 60 } } }] }]
+      options:
+        - label: { en: Let it fail, zh: 让它失败 }
+          actions:
+            - &fail { at: 30s, patch: { kind: Pod, namespace: shop, name: migrate-a, type: merge, subresource: status, status: { phase: Failed } } }
+      time: removed Job shop/migrate
+      choices:
+        - value: 60s
+          label: { en: In 60 seconds, zh: 60 秒后 }
+          why:
+            en: The TTL starts only when the Job finishes.
+            zh: TTL 要等 Job 结束才开始计时。
+        - value: 90s
+          label: { en: In 90 seconds, zh: 90 秒后 }
+        - value: never
+          label: { en: "Never, because it failed", zh: 永远不会，因为它失败了 }
+          why:
+            en: A failed Job has finished too.
+            zh: 失败的 Job 同样算是已结束。
+      why:
+        en: The *TTL controller* deletes a Job that long after it succeeds or fails.
+        zh: Job 无论成功还是失败，*TTL 控制器*都会在经过这段时间后删除它。
+    - at: removed Job shop/migrate
+      say:
+        en: The TTL controller deleted only the Job, in the foreground. The garbage collector deleted its Pod, and **the logs went with it**.
+        zh: TTL 控制器只以前台方式删除了 Job。垃圾收集器删除了它的 Pod，**日志也随之消失**。
+      assert:
+        - { happens: finalizerAdded Job shop/migrate (foregroundDeletion) }
+        - { happens: removed Pod shop/migrate-a }
+    - say:
+        en: The Job fails during your coffee break, and you want its logs afterwards. Change the TTL.
+        zh: Job 在你休息时失败了，而你回来后想看它的日志。请改变 TTL。
+      goals:
+        - say: { en: The logs are still there after 10 minutes, zh: 10 分钟后日志还在 }
+          keeps: [Pod shop/migrate-a]
+      slider:
+        label: "`ttlSecondsAfterFinished`"
+        default: 60
+        set:
+          objects:
+            - apiVersion: batch/v1
+              kind: Job
+              metadata: *migrateMetadata
+              spec: { backoffLimit: 0, ttlSecondsAfterFinished: $value, template: *template }
+            - *migratePod
+        actions: [*fail]
+        at: 10m30s
+        values:
+          - value: 0
+            say:
+              en: A TTL of 0 does not turn the cleanup off. It deletes the Job as soon as it finishes.
+              zh: TTL 为 0 并不是关闭清理，而是 Job 一结束就删除它。
+            assert: [{ happens: removed Job shop/migrate, at: 30s..31s }]
+          - 60
+          - 300
+          - 900
+          - value: 3600
+            say:
+              en: The Job stays for an hour, and is still cleaned up afterwards.
+              zh: Job 会保留一小时，之后仍然会被清理。
+            assert: [{ happens: removed Job shop/migrate, at: 3630s..3631s }]
+        plot:
+          label: { en: Objects deleted by then, zh: 届时已删除的对象数 }
+          count: removed
+          threshold: { above: 300, label: 10 min }
+    - say:
+        en: Other objects are cleaned up by number instead of by age. A CronJob creates a Job on a schedule, and keeps only some of the finished ones.
+        zh: 另一些对象按数量而不是按时间清理。CronJob 按计划创建 Job，已结束的 Job 它只保留一部分。
+      options:
+        - label: { en: Show a CronJob, zh: 查看一个 CronJob }
+          set:
+            actions: null
+            objects:
+              - &backup
+                apiVersion: batch/v1
+                kind: CronJob
+                metadata: &backupMetadata { name: backup, namespace: shop, uid: c9d4 }
+                spec: { schedule: 0 3 * * *, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 }
+              - apiVersion: batch/v1
+                kind: Job
+                metadata:
+                  name: mon
+                  namespace: shop
+                  uid: d1
+                  ownerReferences: &scheduled
+                    - { apiVersion: batch/v1, kind: CronJob, name: backup, uid: c9d4, controller: true, blockOwnerDeletion: true }
+                spec: &once { backoffLimit: 0, template: *template }
+                status: { startTime: "2020-01-06T03:00:00Z", succeeded: 1, conditions: [{ type: Complete, status: "True" }] }
+              - apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: mon-a
+                  namespace: shop
+                  ownerReferences: [{ apiVersion: batch/v1, kind: Job, name: mon, uid: d1, controller: true, blockOwnerDeletion: true }]
+                spec: *pod
+                status: { phase: Succeeded }
+              - &tue
+                apiVersion: batch/v1
+                kind: Job
+                metadata: &tueMetadata { name: tue, namespace: shop, uid: d2, ownerReferences: *scheduled }
+                spec: *once
+                status: { startTime: "2020-01-07T03:00:00Z", failed: 1, conditions: [{ type: Failed, status: "True" }] }
+              - &tuePod
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: tue-a
+                  namespace: shop
+                  ownerReferences: [{ apiVersion: batch/v1, kind: Job, name: tue, uid: d2, controller: true, blockOwnerDeletion: true }]
+                spec: *pod
+                status: { phase: Failed }
+              - &wed
+                apiVersion: batch/v1
+                kind: Job
+                metadata: { name: wed, namespace: shop, uid: d3, ownerReferences: *scheduled }
+                spec: *once
+                status: { startTime: "2020-01-08T03:00:00Z" }
+              - &wedPod
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: wed-a
+                  namespace: shop
+                  finalizers: [batch.kubernetes.io/job-tracking]
+                  ownerReferences: [{ apiVersion: batch/v1, kind: Job, name: wed, uid: d3, controller: true, blockOwnerDeletion: true }]
+                spec: *pod
+                status: { phase: Running }
+    - ask:
+        en: This CronJob has the default settings, and its Jobs have no TTL. Monday's run succeeded, and Tuesday's failed. Now Wednesday's fails too. Which Jobs disappear?
+        zh: 这个 CronJob 使用默认设置，它的 Job 都没有 TTL。周一的运行成功了，周二的失败了。现在周三的也失败了。哪些 Job 会消失？
+      options:
+        - label: { en: Let it fail, zh: 让它失败 }
+          after: 1s
+          actions:
+            - patch: &wedFails { kind: Pod, namespace: shop, name: wed-a, type: merge, subresource: status, status: { phase: Failed } }
+      all: removed Job *
+      choices:
+        - value: Job shop/mon
+          why:
+            en: It is the oldest, but successful Jobs are counted separately.
+            zh: 它虽然最旧，但成功的 Job 是单独计数的。
+        - value: Job shop/tue
+          why:
+            en: Only the newest failed Job is kept, and that is now `wed`.
+            zh: 失败的 Job 只保留最新的一个，而现在最新的是 `wed`。
+        - value: Job shop/wed
+          why:
+            en: The CronJob controller deletes the oldest Jobs first.
+            zh: CronJob 控制器先删除最旧的 Job。
+      why:
+        en: By default, `successfulJobsHistoryLimit` is 3 and `failedJobsHistoryLimit` is 1.
+        zh: 默认情况下，`successfulJobsHistoryLimit` 为 3，`failedJobsHistoryLimit` 为 1。
+    - at: removed Pod shop/tue-a
+      say:
+        en: The logs of the first failure are gone. A Deployment has a history too. It keeps the ReplicaSets of old versions, without Pods, so that you can roll back.
+        zh: 第一次失败的日志没有了。Deployment 也有历史记录：它会保留旧版本的 ReplicaSet（不带 Pod），以便回滚。
+      options:
+        - label: { en: Show a Deployment, zh: 查看一个 Deployment }
+          set:
+            actions: null
+            objects:
+              - apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: web, namespace: shop, uid: e5 }
+                spec:
+                  revisionHistoryLimit: 1
+                  selector: &selector { matchLabels: &web { app: web } }
+                  template: &v2 { metadata: { labels: *web }, spec: { containers: [{ name: web, image: "web:v2" }] } }
+              - apiVersion: apps/v1
+                kind: ReplicaSet
+                metadata:
+                  name: web-v1
+                  namespace: shop
+                  labels: *web
+                  annotations: { deployment.kubernetes.io/revision: "1" }
+                  ownerReferences: &deployed
+                    - { apiVersion: apps/v1, kind: Deployment, name: web, uid: e5, controller: true, blockOwnerDeletion: true }
+                spec:
+                  replicas: 0
+                  selector: *selector
+                  template: { metadata: { labels: *web }, spec: { containers: [{ name: web, image: "web:v1" }] } }
+              - apiVersion: apps/v1
+                kind: ReplicaSet
+                metadata:
+                  name: web-v2
+                  namespace: shop
+                  labels: *web
+                  annotations: { deployment.kubernetes.io/revision: "2" }
+                  ownerReferences: *deployed
+                spec: { replicas: 1, selector: *selector, template: *v2 }
+    - at: 10s
+      ask:
+        en: "This Deployment runs `web-v2`, and has `revisionHistoryLimit: 1`. (Its Pods are not drawn.) You roll out a new image. Which ReplicaSets disappear?"
+        zh: "这个 Deployment 正在运行 `web-v2`，并设置了 `revisionHistoryLimit: 1`。（图中省略了它的 Pod。）你发布一个新镜像，哪些 ReplicaSet 会消失？"
+      options:
+        - label: { en: Roll out a new image, zh: 发布新镜像 }
+          kubectl: kubectl set image deployment/web web=web:v3
+      all: removed ReplicaSet *
+      choices:
+        - value: ReplicaSet shop/web-v1
+          why:
+            en: There are now two old ReplicaSets, and this is the older one.
+            zh: 现在有两个旧的 ReplicaSet，而它是较旧的那个。
+        - value: ReplicaSet shop/web-v2
+          why:
+            en: The limit counts only old ReplicaSets, not the current one.
+            zh: 这个上限只统计旧的 ReplicaSet，不包括当前的那个。
+      why:
+        en: The Deployment controller deletes the oldest ReplicaSets beyond the limit, which is 10 by default. You can no longer roll back to `web-v1`.
+        zh: Deployment 控制器会删除超出上限的最旧的 ReplicaSet，上限默认为 10。你再也无法回滚到 `web-v1` 了。
+    - at: 20s
+      say:
+        en: A finished Job or an old ReplicaSet stays until a TTL or its owner's history limit deletes it. The garbage collector only deletes the dependents afterwards.
+        zh: 已结束的 Job 和旧的 ReplicaSet 会一直保留，直到 TTL 或属主的历史上限将其删除。垃圾收集器只负责随后删除它们的依赖对象。
+  challenge:
+    task:
+      en: "`wed` will fail in a minute, and you need the logs of both failures. Nobody needs `import` any more. Keep those logs and get rid of `import`, but delete nothing yourself."
+      zh: "`wed` 将在一分钟后失败，而两次失败的日志你都需要。`import` 已经没有人需要了。请保留这些日志，并清理掉 `import`，但不要亲手删除任何对象。"
+    wait: 1m
+    startAt: 1s
+    set:
+      objects: [*backup, *tue, *tuePod, *wed, *wedPod, *import, *importPod]
+      actions: [{ at: 1m, patch: *wedFails }]
+    moves:
+      - name: limit
+        label: { en: "Set `failedJobsHistoryLimit: 3`", zh: "设置 `failedJobsHistoryLimit: 3`" }
+        on: CronJob shop/backup
+        actions:
+          - update:
+              apiVersion: batch/v1
+              kind: CronJob
+              metadata: *backupMetadata
+              spec: { schedule: 0 3 * * *, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 3 }
+      - name: extend
+        label: { en: Set a TTL of a week, zh: 把 TTL 设为一周 }
+        on: Job shop/tue
+        actions:
+          - update:
+              apiVersion: batch/v1
+              kind: Job
+              metadata: *tueMetadata
+              spec: { backoffLimit: 0, ttlSecondsAfterFinished: 604800, template: *template }
+      - name: expire
+        label: { en: Set a TTL of 0, zh: 把 TTL 设为 0 }
+        on: Job shop/import
+        actions:
+          - update:
+              apiVersion: batch/v1
+              kind: Job
+              metadata: *importMetadata
+              spec: { ttlSecondsAfterFinished: 0, template: *template }
+    goals:
+      - say: { en: "`wed` has failed", zh: "`wed` 已经失败" }
+        has: [{ ref: Job shop/wed, with: { status: { conditions: [{ type: Failed }] } } }]
+      - say: { en: "`tue`, `wed` and their Pods remain", zh: "`tue`、`wed` 及其 Pod 都还在" }
+        keeps: [Job shop/tue, Pod shop/tue-a, Job shop/wed, Pod shop/wed-a]
+        why:
+          en: You lose logs that you need. A Job stays only while neither a history limit nor a TTL deletes it.
+          zh: 你需要的日志保不住了。只有历史上限和 TTL 都不删除它，Job 才会保留。
+      - say: { en: "`import` and its Pod are gone", zh: "`import` 及其 Pod 都已消失" }
+        expect:
+          - { ref: Job shop/import, fate: deleted }
+          - { ref: Pod shop/import-a, fate: deleted }
+      - say: { en: You delete nothing yourself, zh: 你不亲自删除任何对象 }
+        never: request (delete)
+        why:
+          en: A cluster can have thousands of finished Jobs. Let a controller delete them.
+          zh: 集群中已结束的 Job 可能成千上万。请让控制器来删除它们。
+    hint:
+      en: Which controller would delete `tue`, and which setting does that controller read? `import` has no owner, so no history limit applies to it.
+      zh: 哪个控制器会删除 `tue`？它读取的是哪项设置？`import` 没有属主，所以历史上限对它不起作用。
+    why:
+      en: A TTL and a history limit are independent, and either one is enough to delete a Job. You can add a TTL to a Job that has already finished.
+      zh: TTL 和历史上限互不相干，任何一个都足以删除 Job。已经结束的 Job 也可以再加上 TTL。
+    right:
+      - [limit, expire, wait]
+    wrong:
+      - do: [extend, expire, wait]
+        why:
+          en: A TTL does not protect a Job. The CronJob controller ignores it, and applied its own limit.
+          zh: TTL 并不能保护 Job。CronJob 控制器不理会它，只按自己的上限行事。
+      - [limit, kubectl delete job import, wait]
+      - [expire, wait]
