@@ -12,11 +12,11 @@ use std::fs;
 /// caption must contain.
 #[rustfmt::skip]
 const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
-    ("owners", "accepts that without checking", "Secret shop/tls, owner: a1f3"),
+    ("owners", "a small web app", "ReplicaSet shop/web-1, uid: b27c, owner: a1f3"),
     ("adoption", "no longer matches", "Pod shop/web-a, app=debug"),
     ("references", "classifies each reference", "App shop/green owns ConfigMap shop/shared, blockOwnerDeletion, dangling"),
     ("collector", "missed two deletions", "graph: app/blue stale"),
-    ("cycles", "only a warning Event", "ns: blog, OwnerRefInvalidNamespace"),
+    ("invalid-references", "only a warning Event", "ns: blog, OwnerRefInvalidNamespace"),
     ("namespaces", "outside the namespace", "Namespace team"),
     ("collector", "keeps this graph", "graph: secret/token"),
     ("collector", "returns 404", "graph: app/red virtual"),
@@ -25,8 +25,9 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("controller", "starts the container", "The kubelet reports"),
     ("namespaces", "conditions report nothing", "ContentHasNoFinalizers"),
     ("namespaces", "conditions now name", "SomeFinalizersRemain, example.com/vault"),
+    ("discovery", "keeps its finalizer", "APIService v1beta1.metrics.k8s.io, Unavailable"),
     ("adoption", "marks it as the owner", "owns Pod shop/web-a, blockOwnerDeletion, controller"),
-    ("jobs", "did not ask for", "Request from API client: DELETE Job shop/report"),
+    ("jobs", "has handled it", "Request from API client: DELETE Job shop/report"),
     ("dead-node", "without heartbeats", "no network, taint: unreachable, db-0 is running"),
     ("dead-node", "Nothing has stopped", "deleted, uid: 5eed…0006, still running"),
     ("dead-node", "Node object is gone", "Node node-1, deleted, no network, db-0 is running"),

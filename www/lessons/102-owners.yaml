@@ -41,17 +41,15 @@ lesson:
   show: [uids]
   steps:
     - say:
-        en: This is a small web app. The two arrows that point up are *owner references*, from a *dependent* to its *owner*. Delete the Deployment.
-        zh: 这是一个小型 Web 应用。两个向上的箭头是*属主引用*，从*依赖对象*指向它的*属主*。请删除 Deployment。
+        en: This is a small web app. Its Pod stores data in a PersistentVolumeClaim, or *claim*. The two arrows that point up are *owner references*, from a *dependent* to its *owner*.
+        zh: 这是一个小型 Web 应用，它的 Pod 把数据存放在 PersistentVolumeClaim（*PVC*）中。两个向上的箭头是*属主引用*，从*依赖对象*指向它的*属主*。
       assert: [{ has: [{ ref: "* *", count: 2, without: { metadata: { ownerReferences: [] } } }] }]
+    - ask:
+        en: You delete the Deployment. Which other objects disappear?
+        zh: 你删除 Deployment。还有哪些对象会消失？
       options:
-        - label: { en: Delete it, zh: 删除它 }
-          on: Deployment shop/web
+        - label: { en: Delete the Deployment, zh: 删除 Deployment }
           kubectl: kubectl delete deployment web
-    - at: removed Deployment shop/web
-      ask:
-        en: The API server removes only the Deployment. A controller called the *garbage collector* deletes objects whose owners are all gone. Which objects will disappear?
-        zh: API 服务器只移除了 Deployment。有一个叫做*垃圾收集器*的控制器，专门删除属主全部消失的对象。哪些对象会消失？
       all: removed
       choices:
         - value: ReplicaSet shop/web-1
@@ -73,21 +71,16 @@ lesson:
       why:
         en: Deletion follows owner references, one level at a time, and nothing else.
         zh: 删除只沿着属主引用逐层传播。
-    - at: removed ReplicaSet shop/web-1
-      say:
-        en: The ReplicaSet referred to the owner with UID `a1f3`. That owner is gone, so the reference is *dangling* and the collector deletes the ReplicaSet.
-        zh: ReplicaSet 引用的是 UID 为 `a1f3` 的属主。这个属主已经消失，引用因此*悬空*，垃圾收集器便删除了 ReplicaSet。
-    - at: terminating Pod shop/web-1-a
-      say:
-        en: Now the Pod's owner is gone, so the collector deletes the Pod. It is Terminating while its containers stop, for up to 30 seconds.
-        zh: 现在 Pod 的属主也消失了，垃圾收集器接着删除 Pod。容器停止期间，它处于 Terminating 状态，最长 30 秒。
-      assert: [{ happens: removed Pod shop/web-1-a, at: 30s..31s }]
-      options:
-        - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
     - at: removed Pod shop/web-1-a
       say:
-        en: The Pod is gone. The Service and the claim never had an owner, so they stay. But the deletion was a mistake! Restore the Deployment from a backup.
-        zh: Pod 消失了。Service 和 PVC 从来就没有属主，所以保留了下来。可是这次是误删！请从备份中恢复 Deployment。
+        en: The API server removed only the Deployment. A controller, the *garbage collector*, then deleted each object whose owner was gone. The Pod had a *grace period* of 30 seconds in which to stop.
+        zh: API 服务器只移除了 Deployment。随后，一个叫做*垃圾收集器*的控制器逐个删除了失去属主的对象。Pod 有 30 秒的*宽限期*用来停止。
+      assert:
+        - { happens: removed ReplicaSet shop/web-1, after: removed Deployment shop/web }
+        - { happens: removed Pod shop/web-1-a, at: 30s..31s }
+    - say:
+        en: The deletion was a mistake! Restore the Deployment from a backup.
+        zh: 这次是误删！请从备份中恢复 Deployment。
       options:
         - label: { en: Restore it, zh: 恢复它 }
           command: kubectl create -f backup/deployment.yaml
@@ -95,9 +88,9 @@ lesson:
           actions:
             - create: { apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop } }
     - at: created Deployment shop/web
-      say:
-        en: It has the same name, but every new object gets a new UID. (Its new ReplicaSet and Pod are not drawn.) The backup also has a Secret that `web` owned.
-        zh: 名称没变，但每个新建的对象都会得到新的 UID。（图中省略了它新建的 ReplicaSet 和 Pod。）备份里还有一个 Secret，其属主是 `web`。
+      ask:
+        en: "`web` is back. (Its new ReplicaSet and Pod are not drawn.) You also restore a Secret that it owned, with its owner reference. What happens to the Secret?"
+        zh: "`web` 回来了。（图中省略了它新建的 ReplicaSet 和 Pod。）你又恢复了一个原本属于它的 Secret，连同其属主引用。这个 Secret 会怎样？"
       options:
         - label: { en: Restore the Secret, zh: 恢复 Secret }
           command: kubectl create -f backup/secret.yaml
@@ -110,10 +103,6 @@ lesson:
                   name: tls
                   namespace: shop
                   ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }]
-    - at: created Secret shop/tls
-      ask:
-        en: The Secret's `metadata.ownerReferences` says Deployment `web`, UID `a1f3`. The API server accepts that without checking it. What happens to the Secret?
-        zh: Secret 的 `metadata.ownerReferences` 写的是 Deployment `web`，UID 为 `a1f3`。API 服务器不加检查就接受了。这个 Secret 会怎样？
       time: removed Secret shop/tls
       choices:
         - value: 32s
@@ -121,22 +110,80 @@ lesson:
         - value: 6m
           label: { en: It is deleted after a few minutes, zh: 几分钟后被删除 }
           why:
-            en: The collector does not run on a timer. It reacts as soon as it sees the Secret.
-            zh: 垃圾收集器不是定时运行的，它一看到 Secret 就会处理。
+            en: The collector does not run on a timer. It reacts to the Secret's watch event.
+            zh: 垃圾收集器不是定时运行的，它一收到 Secret 的监视事件就会处理。
         - value: never
           label: { en: "It stays, because `web` exists", zh: "保留，因为 `web` 存在" }
           why:
-            en: A Deployment with that name exists, but its UID is not `a1f3`.
-            zh: 同名的 Deployment 确实存在，但它的 UID 不是 `a1f3`。
+            en: A Deployment with that name exists, but it is a new object.
+            zh: 同名的 Deployment 确实存在，但它是一个新对象。
       why:
-        en: The name and the UID must both match. The restored Deployment is not this Secret's owner.
-        zh: 名称和 UID 必须都相符。恢复出来的 Deployment 并不是这个 Secret 的属主。
+        en: Every new object gets a unique identifier, its *UID*. The reference has the UID of the old Deployment, `a1f3`.
+        zh: 每个新建的对象都会得到一个唯一标识符，即 *UID*。这个引用中写的是旧 Deployment 的 UID `a1f3`。
     - at: removed Secret shop/tls
       say:
-        en: The reference is dangling from the start, so the collector deletes the Secret within a second.
-        zh: 这个引用从一开始就是悬空的，所以 Secret 不到一秒就被垃圾收集器删除了。
-    - at: end
-      say:
+        en: A reference to an owner that does not exist is *dangling*. The API server accepts it without a check, and the collector deletes the Secret within a second.
+        zh: 指向不存在的属主的引用是*悬空*的。API 服务器不加检查就接受了它，而垃圾收集器不到一秒就删除了 Secret。
+      assert: [{ happens: created Secret shop/tls, at: 32s..33s }, { happens: removed Secret shop/tls, at: 32s..33s }]
+    - say:
+        en: Suppose that the new `web` has the UID `f58b`. Edit the Secret's `metadata.ownerReferences` before you restore it.
+        zh: 假设新的 `web` 的 UID 是 `f58b`。恢复 Secret 之前，请先修改它的 `metadata.ownerReferences`。
+      goals:
+        - say: { en: The Secret stays and has an owner, zh: Secret 得以保留，并且有属主 }
+          has: [{ ref: Secret shop/tls, without: { metadata: { ownerReferences: [] } } }]
+      slider:
+        label: { en: Name and UID in the reference, zh: 引用中的名称和 UID }
+        set:
+          objects: [{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web, namespace: shop, uid: f58b } }]
+        values:
+          - value: old
+            label: "`web`, `a1f3`"
+            actions:
+              - create:
+                  apiVersion: v1
+                  kind: Secret
+                  metadata:
+                    name: tls
+                    namespace: shop
+                    ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: a1f3 }]
+            say: { en: The name alone is not enough., zh: 光是名称相符还不够。 }
+            assert: [{ happens: removed Secret shop/tls }]
+          - value: misnamed
+            label: "`app`, `f58b`"
+            actions:
+              - create:
+                  apiVersion: v1
+                  kind: Secret
+                  metadata:
+                    name: tls
+                    namespace: shop
+                    ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: app, uid: f58b }]
+            say:
+              en: The UID alone is not enough. The collector looks the owner up by name, and then compares the UID.
+              zh: 光是 UID 相符也不够。垃圾收集器先按名称查找属主，再比较 UID。
+            assert: [{ happens: removed Secret shop/tls }]
+          - value: new
+            label: "`web`, `f58b`"
+            actions:
+              - create:
+                  apiVersion: v1
+                  kind: Secret
+                  metadata:
+                    name: tls
+                    namespace: shop
+                    ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: f58b }]
+            say:
+              en: Both match, so the Secret stays for as long as this Deployment does.
+              zh: 两者都相符，所以只要这个 Deployment 还在，Secret 就会保留。
+            assert: [{ has: [{ ref: Secret shop/tls }] }]
+          - value: none
+            label: { en: No reference, zh: 没有引用 }
+            actions: [{ create: { apiVersion: v1, kind: Secret, metadata: { name: tls, namespace: shop } } }]
+            say:
+              en: The collector never deletes an object that has no owner reference.
+              zh: 没有属主引用的对象，垃圾收集器永远不会删除。
+            assert: [{ has: [{ ref: Secret shop/tls }] }]
+    - say:
         en: Owner references decide what else is deleted. The dependent stores them, and the UID in each one says exactly which object it means.
         zh: 还要删除什么，由属主引用决定。引用保存在依赖对象中，其中的 UID 确切地指明了是哪一个对象。
   challenge:

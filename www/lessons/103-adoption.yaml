@@ -8,7 +8,7 @@ objects:
     spec: &spec
       replicas: 1
       selector: { matchLabels: { app: web } }
-      template:
+      template: &template
         metadata: { labels: { app: web } }
         spec: &pod { nodeName: node-1, containers: [{ name: web, image: nginx }] }
   - apiVersion: v1
@@ -34,80 +34,67 @@ lesson:
   show: [labels, controller]
   steps:
     - say:
-        en: "This ReplicaSet wants one Pod that matches its selector. `controller: true` on the reference marks it as the owner that manages `web-a`. Change the Pod's label."
-        zh: "这个 ReplicaSet 需要一个与其选择算符匹配的 Pod。引用上的 `controller: true` 表明它是负责管理 `web-a` 的属主。请修改这个 Pod 的标签。"
+        en: "This ReplicaSet wants one Pod with the labels in its *selector*. `controller: true` on the reference marks it as the owner that manages `web-a`, or the Pod's *controller* for short."
+        zh: "这个 ReplicaSet 需要一个 Pod，其标签要与它的*选择算符*匹配。引用上的 `controller: true` 表明它是负责管理 `web-a` 的属主，简称这个 Pod 的*控制器*。"
+    - ask:
+        en: You change the label of `web-a` to `app=debug`. What does the ReplicaSet do?
+        zh: 你把 `web-a` 的标签改为 `app=debug`。ReplicaSet 会怎么做？
       options:
         - label: { en: "Label it `app=debug`", zh: "把标签改为 `app=debug`" }
-          on: Pod shop/web-a
           after: 1s
           kubectl: kubectl label pod web-a app=debug --overwrite
-    - at: request Pod shop/web-a
-      ask:
-        en: "`web-a` no longer matches, so the ReplicaSet will *release* it by removing its reference. What does the ReplicaSet do next?"
-        zh: "`web-a` 不再匹配，所以 ReplicaSet 会移除自己的引用，*释放*这个 Pod。接下来 ReplicaSet 会做什么？"
       count: created Pod *
       choices:
         - value: 0
-          label: { en: "Nothing, because `web-a` still runs", zh: "什么也不做，因为 `web-a` 还在运行" }
+          label: { en: "Nothing, because it still owns `web-a`", zh: "什么也不做，因为 `web-a` 仍然属于它" }
           why:
-            en: A ReplicaSet counts only the Pods that it controls, and now it has none.
-            zh: ReplicaSet 只统计由它控制的 Pod，而现在一个也没有了。
+            en: A ReplicaSet gives up a Pod that does not match its selector.
+            zh: 与选择算符不匹配的 Pod，ReplicaSet 会放弃。
         - value: 1
-          label: { en: It creates a Pod, zh: 创建一个 Pod }
+          label: { en: It creates another Pod, zh: 再创建一个 Pod }
       why:
-        en: It wants one Pod and has none.
-        zh: 它需要一个 Pod，却一个也没有。
-    - at: created Pod *
-      say:
-        en: The ReplicaSet releases `web-a` with a PATCH. That leaves it a Pod short, so it creates another with a POST.
-        zh: ReplicaSet 用一个 PATCH 请求释放 `web-a`。这样它就少了一个 Pod，于是再用 POST 创建一个。
+        en: It wants one Pod with `app=web`, and has none.
+        zh: 它需要一个带有 `app=web` 的 Pod，却一个也没有。
     - at: 30s
       say:
-        en: "`web-a` has no owner, so you can debug it undisturbed. Now give it its old label back."
-        zh: "`web-a` 没有属主，你可以不受打扰地调试它。现在把它的标签改回去。"
+        en: "`web-a` no longer matches, so the ReplicaSet has *released* it by removing its reference. The Pod runs on without an owner, and you can debug it undisturbed."
+        zh: "`web-a` 不再匹配，所以 ReplicaSet 移除了自己的引用，*释放*了它。这个 Pod 没了属主，继续运行，你可以不受打扰地调试它。"
+      assert: [{ has: [{ ref: Pod shop/web-a, with: { metadata: { ownerReferences: [], deletionTimestamp: null } } }] }]
+    - ask:
+        en: You give `web-a` its old label back. How many Pods does the ReplicaSet delete?
+        zh: 你把 `web-a` 的标签改回去。ReplicaSet 会删除几个 Pod？
       options:
         - label: { en: "Label it `app=web`", zh: "把标签改回 `app=web`" }
-          on: Pod shop/web-a
           kubectl: kubectl label pod web-a app=web --overwrite
-    - at: request Pod shop/web-a
-      ask:
-        en: A ReplicaSet *adopts* every Pod that matches its selector and has no controller, regardless of who created it. How many Pods will it then delete?
-        zh: 只要 Pod 与选择算符匹配、又没有控制器，ReplicaSet 就会*收养*它，无论它是谁创建的。之后 ReplicaSet 会删除几个 Pod？
       count: terminating Pod *
       choices:
         - value: 0
           why:
-            en: An adopted Pod counts like any other. Two Pods are one more than `replicas`.
-            zh: 被收养的 Pod 和其他 Pod 一样计数。两个 Pod 比 `replicas` 多了一个。
+            en: The ReplicaSet takes `web-a` back, and two Pods are one more than `replicas`.
+            zh: ReplicaSet 会收回 `web-a`，而两个 Pod 比 `replicas` 多了一个。
         - 1
         - value: 2
           why:
             en: It deletes only the surplus, and it still wants one Pod.
             zh: 它只删除多余的部分，仍然需要保留一个 Pod。
       why:
-        en: It now controls two Pods, and wants one.
-        zh: 它现在控制着两个 Pod，而只需要一个。
+        en: A ReplicaSet *adopts* every Pod that matches its selector and has no controller, whoever created it. It then has one too many.
+        zh: 只要 Pod 与选择算符匹配、又没有控制器，ReplicaSet 就会*收养*它，无论它是谁创建的。这样一来就多出了一个。
     - at: terminating Pod *
       say:
-        en: It adopts `web-a` and deletes the newer Pod. A stray Pod with the wrong label can push out a real one in this way.
-        zh: 它收养了 `web-a`，并删除了较新的那个 Pod。一个误打了标签的 Pod 就可能这样挤掉正常的 Pod。
-      options:
-        - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
+        en: It deleted the newer Pod, which is *Terminating* while it stops. A stray Pod with a matching label can push out a real one in this way.
+        zh: 它删除了较新的那个 Pod，该 Pod 在停止期间处于 *Terminating* 状态。一个标签碰巧匹配的无关 Pod，就可能这样挤掉正常的 Pod。
+      assert: [{ keeps: [Pod shop/web-a] }]
     - at: removed Pod *
-      say:
-        en: Labels alone would be ambiguous if two selectors overlapped. Create a second ReplicaSet with the same selector.
-        zh: 如果两个选择算符有重叠，光靠标签就分不清归属了。请再创建一个选择算符相同的 ReplicaSet。
-      assert: [{ has: [{ ref: ReplicaSet *, count: 1 }] }]
+      ask:
+        en: You create a second ReplicaSet, `copy`, that also wants one Pod with `app=web`. What does `copy` do?
+        zh: 你再创建一个 ReplicaSet `copy`，它同样需要一个带有 `app=web` 的 Pod。`copy` 会怎么做？
       options:
         - label: { en: "Create `copy`", zh: "创建 `copy`" }
           command: kubectl create -f copy.yaml
           after: 1s
           actions:
             - create: { apiVersion: apps/v1, kind: ReplicaSet, metadata: { name: copy, namespace: shop }, spec: *spec }
-    - at: created ReplicaSet shop/copy
-      ask:
-        en: "`copy` wants one Pod with `app=web`, and `web-a` has that label. What does `copy` do?"
-        zh: "`copy` 需要一个带有 `app=web` 的 Pod，而 `web-a` 正好有这个标签。`copy` 会做什么？"
       count: created Pod *
       choices:
         - value: 0
@@ -122,16 +109,78 @@ lesson:
         zh: "一个对象可以有多个属主，但只有一个能带 `controller: true`。其他控制器不会去动它。"
     - at: 90s
       say:
-        en: Each ReplicaSet controls one Pod, and they do not fight. Only the controller reference keeps them apart. Take it away by deleting `web` and orphaning its Pod.
-        zh: 两个 ReplicaSet 各控制一个 Pod，互不争抢。把它们区分开的只是控制器引用。请以孤立方式删除 `web`，去掉这个引用。
+        en: Now delete `web`. With `--cascade=orphan`, the garbage collector *orphans* its Pod instead of deleting it, by removing the reference.
+        zh: 现在请删除 `web`。加上 `--cascade=orphan`，垃圾收集器就不会删除它的 Pod，而只是移除引用，把 Pod *孤立*出来。
       options:
-        - label: { en: Delete it and orphan, zh: 孤立删除 }
+        - label: { en: Delete it and orphan its Pod, zh: 删除它并孤立其 Pod }
           on: ReplicaSet shop/web
           kubectl: kubectl delete replicaset web --cascade=orphan
+        - label: { en: Delete it with its Pod, zh: 连同 Pod 一起删除 }
+          on: ReplicaSet shop/web
+          kubectl: kubectl delete replicaset web
+          steps:
+            - at: terminating Pod shop/web-a
+              say:
+                en: The collector deletes `web-a`. The Pod keeps its controller reference to the end, so `copy` never adopts it.
+                zh: 垃圾收集器删除了 `web-a`。这个 Pod 直到最后都带着控制器引用，所以 `copy` 不会收养它。
+              assert: [{ never: referenceAdded, at: ">= 90s" }]
     - at: terminating Pod *
       say:
-        en: "`copy` adopts `web-a` at once, and deletes its surplus Pod. The selector says which Pods a controller may have. `controller: true` says which it does have."
-        zh: "`copy` 立即收养了 `web-a`，并删除了多余的 Pod。选择算符决定控制器可以拥有哪些 Pod，`controller: true` 则表明它实际拥有哪些。"
+        en: "`web-a` has lost its controller, so `copy` adopts it at once, and deletes its surplus Pod."
+        zh: "`web-a` 失去了控制器，于是 `copy` 立即收养了它，并删除了多余的 Pod。"
+      assert: [{ has: [{ ref: Pod shop/web-a, with: { metadata: { ownerReferences: [{ name: copy }] } } }] }]
+    - say:
+        en: Start again with Pods that you created by hand. `stray-1` and `stray-2` have `app=web`. Create `copy` with different numbers of replicas.
+        zh: 重新开始：这次先有几个你手动创建的 Pod，其中 `stray-1` 和 `stray-2` 带有 `app=web`。请用不同的副本数创建 `copy`。
+      goals:
+        - say: { en: No Pod is created or deleted, zh: 没有 Pod 被创建或删除 }
+          has: [{ ref: Pod *, count: 3 }]
+      slider:
+        label: { en: "`replicas` of `copy`", zh: "`copy` 的 `replicas`" }
+        default: 4
+        values:
+          - value: 0
+            say:
+              en: "`copy` adopts the strays only to delete them."
+              zh: "`copy` 收养了这两个 Pod，紧接着就把它们删除了。"
+            assert: [{ happens: referenceAdded, times: 2 }, { happens: removed Pod shop/stray-*, times: 2 }]
+          - 1
+          - 2
+          - 3
+          - 4
+        set:
+          objects:
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: stray-1, namespace: shop, labels: { app: web } }
+              spec: *pod
+              status: *ready
+            - apiVersion: v1
+              kind: Pod
+              metadata:
+                name: stray-2
+                namespace: shop
+                labels: { app: web }
+                # A ReplicaSet chooses at random between Pods of about the same age.
+                annotations: { controller.kubernetes.io/pod-deletion-cost: "-1" }
+              spec: *pod
+              status: *ready
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: debug, namespace: shop, labels: { app: debug } }
+              spec: *pod
+              status: *ready
+        after: 1s
+        actions:
+          - create:
+              apiVersion: apps/v1
+              kind: ReplicaSet
+              metadata: { name: copy, namespace: shop }
+              spec: { replicas: $value, selector: { matchLabels: { app: web } }, template: *template }
+        plot: { label: { en: Pods created, zh: 新建的 Pod 数 }, count: created Pod * }
+    - say:
+        en: "The selector says which Pods a controller may have, and `controller: true` says which it does have. It adopts and releases Pods to make them agree."
+        zh: "选择算符决定控制器可以拥有哪些 Pod，`controller: true` 则表明它实际拥有哪些。控制器通过收养和释放，让两者保持一致。"
   challenge:
     task:
       en: Replace ReplicaSet `web` with `next`, which wants one Pod with `app=web`. It must take over `web-a`. No Pod may be created or deleted.

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
 objects:
-  - apiVersion: apps/v1
+  - &deployment
+    apiVersion: apps/v1
     kind: Deployment
     metadata: { name: web, namespace: shop, uid: a1f3 }
     spec: &spec
@@ -10,7 +11,8 @@ objects:
       template:
         metadata: { labels: { app: web } }
         spec: { containers: [{ name: web, image: nginx }] }
-  - apiVersion: apps/v1
+  - &replicaSet
+    apiVersion: apps/v1
     kind: ReplicaSet
     metadata:
       name: web-1
@@ -22,14 +24,14 @@ objects:
     spec: *spec
   - apiVersion: v1
     kind: Pod
-    metadata:
+    metadata: &pod
       name: web-1-a
       namespace: shop
       labels: { app: web }
       ownerReferences:
         - { apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: b27c, controller: true, blockOwnerDeletion: true }
     spec: { nodeName: node-1, terminationGracePeriodSeconds: 30 }
-    status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+    status: &ready { phase: Running, conditions: [{ type: Ready, status: "True" }] }
 actions:
   - delete: { kind: Deployment, namespace: shop, name: web, propagationPolicy: Background }
 expect:
@@ -57,27 +59,38 @@ lesson:
         actions: [{ delete: { kind: Deployment, namespace: shop, name: web, propagationPolicy: Orphan } }]
   steps:
     - say:
-        en: Here are three copies of one app, whose Pod takes 30 seconds to stop. Delete each Deployment with a different `--cascade` option.
-        zh: 这是同一个应用的三份副本，其中的 Pod 需要 30 秒才能停止。请分别用不同的 `--cascade` 选项删除各个 Deployment。
+        en: Here are three copies of one app, whose Pod takes 30 seconds to stop. You will delete each Deployment with a different *propagation policy*, which kubectl calls `--cascade`.
+        zh: 这是同一个应用的三份副本，其中的 Pod 需要 30 秒才能停止。你将用不同的*级联策略*删除各个 Deployment，kubectl 中对应的选项是 `--cascade`。
       assert: [{ in: background, happens: removed Pod shop/web-1-a, at: 30s..31s }]
+    - in: background
+      ask:
+        en: Background is kubectl's default. With that policy, which object disappears first?
+        zh: 后台删除是 kubectl 的默认策略。采用这种策略时，哪个对象最先消失？
+      assert: [{ happens: removed Deployment shop/web, at: 0s }]
       options:
         # Each variant's own action is the deletion.
         - label: { en: Delete all three, zh: 三个都删除 }
           command: kubectl delete deployment web --cascade=POLICY
-    - at: request Deployment shop/web
-      in: background
-      say:
-        en: Background is kubectl's default. That Deployment is gone at once, while its Pod still runs.
-        zh: 后台删除是 kubectl 的默认方式。Deployment 立即消失，而它的 Pod 还在运行。
-      assert:
-        - { happens: removed Deployment shop/web }
-        - { keeps: [Pod shop/web-1-a] }
+      next: removed
+      choices:
+        - Deployment shop/web
+        - value: ReplicaSet shop/web-1
+          why:
+            en: The garbage collector deletes the ReplicaSet only once its owner is gone.
+            zh: 垃圾收集器要等属主消失之后，才会删除 ReplicaSet。
+        - value: Pod shop/web-1-a
+          why:
+            en: The Pod is the last to be deleted, and it then needs time to stop.
+            zh: Pod 是最后被删除的，之后还需要时间停止。
+      why:
+        en: The Deployment is gone at once, while its Pod still runs. The collector cleans up afterwards.
+        zh: Deployment 立即消失，而它的 Pod 还在运行。垃圾收集器事后再清理。
     - at: finalizerAdded Deployment shop/web
       in: foreground
       ask:
-        en: The marker `foregroundDeletion`, a *finalizer*, keeps an owner until its dependents are gone. They are deleted in the same way. Which object disappears first?
-        zh: '`foregroundDeletion` 这个标记是一个 *Finalizer*，它把属主保留到依赖对象消失为止。依赖对象也以同样的方式删除。哪个对象最先消失？'
-      assert: [{ happens: removed Deployment shop/web, at: ">= 0s", after: removed ReplicaSet shop/web-1 }]
+        en: The other Deployments are still there. Each has a *finalizer*, a marker that keeps an object until some work is done. With foreground deletion, which object disappears first?
+        zh: 另外的 Deployment 都还在。它们各带有一个 *Finalizer*，这个标记会把对象保留到某项工作完成为止。采用前台删除时，哪个对象最先消失？
+      assert: [{ never: removed }, { in: orphan, never: removed }]
       next: removed
       choices:
         - value: Deployment shop/web
@@ -92,77 +105,62 @@ lesson:
       why:
         en: The requests travel down from the owner, and the objects disappear from the bottom up.
         zh: 删除请求从属主向下传递，对象则自下而上地消失。
-    - at: finalizerAdded Deployment shop/web
-      in: orphan
-      ask:
-        en: The `orphan` finalizer keeps an owner until no object refers to it any more. Which objects will lose an owner reference?
-        zh: '`orphan` Finalizer 把属主保留到不再有对象引用它为止。哪些对象会失去属主引用？'
-      assert: [{ happens: removed Deployment shop/web, at: ">= 0s", after: referenceRemoved }]
-      all: referenceRemoved
-      choices:
-        - value: ReplicaSet shop/web-1
-          why:
-            en: The ReplicaSet refers to the Deployment, so its reference has to go.
-            zh: ReplicaSet 引用了 Deployment，所以这个引用必须移除。
-        - value: Pod shop/web-1-a
-          why:
-            en: The Pod refers to the ReplicaSet, which nobody deleted.
-            zh: Pod 引用的是 ReplicaSet，而 ReplicaSet 并没有被删除。
-      why:
-        en: Orphaning affects only direct dependents.
-        zh: 孤立只影响直接的依赖对象。
-    - at: removed Deployment shop/web
-      in: orphan
-      say:
-        en: "Orphan: the garbage collector removes the ReplicaSet's reference, and then the finalizer. The Deployment disappears alone."
-        zh: 孤立：垃圾收集器先移除 ReplicaSet 的引用，再移除 Finalizer。只有 Deployment 消失了。
-      assert:
-        - { happens: finalizerRemoved Deployment shop/web, after: referenceRemoved }
-        - { keeps: [ReplicaSet shop/web-1, Pod shop/web-1-a] }
-    - at: terminating Pod shop/web-1-a
-      say:
-        en: With background and with foreground deletion, the Pod starts to stop within a second. Neither policy stops it faster.
-        zh: 无论后台还是前台删除，Pod 都在一秒内开始停止。哪种策略都不会让它停得更快。
-      assert:
-        - { in: background, happens: terminating Pod shop/web-1-a, at: "< 1s" }
-        - { in: foreground, happens: terminating Pod shop/web-1-a, at: "< 1s" }
-    - at: 1s
-      in: foreground
-      say:
-        en: "But the foreground owners are still there. Each waits for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
-        zh: "但前台删除的属主都还在。它们各自等待下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
-      assert: [{ never: removed }]
-      options:
-        - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
     - at: removed Pod shop/web-1-a
       say:
-        en: Both Pods stop at the same time. In the background, the Pod outlived its Deployment by 30 seconds.
-        zh: 两个 Pod 同时停止。在后台删除中，Pod 比它的 Deployment 多存在了 30 秒。
+        en: "Neither policy stopped the Pod faster. But each foreground owner waited for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
+        zh: "两种策略都没有让 Pod 停得更快。但前台删除的属主各自等待着下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
       assert:
         - { in: background, happens: removed Pod shop/web-1-a, at: 30060ms }
         - { in: foreground, happens: removed Pod shop/web-1-a, at: 30060ms }
-        - { in: background, happens: removed Deployment shop/web, at: 0s }
-    - at: removed ReplicaSet shop/web-1
-      in: foreground
-      say:
-        en: "Foreground: nothing blocks the ReplicaSet now, so the collector removes its finalizer. The Deployment is next."
-        zh: 前台：ReplicaSet 不再被阻塞，垃圾收集器移除了它的 Finalizer。接下来轮到 Deployment。
-      assert:
-        - { happens: finalizerRemoved ReplicaSet shop/web-1 }
-        - { never: removed Deployment shop/web }
+        - { in: foreground, never: removed ReplicaSet shop/web-1 }
     - at: end
       in: foreground
       say:
-        en: Only foreground deletion kept the Deployment until its Pod was gone. Background deletion removed it first, and cleaned up afterwards.
-        zh: 只有前台删除会把 Deployment 保留到它的 Pod 消失为止。后台删除先移除 Deployment，事后再清理。
+        en: Nothing blocks the ReplicaSet now, so the collector removes its finalizer. The Deployment goes last.
+        zh: ReplicaSet 不再被阻塞，垃圾收集器移除了它的 Finalizer。Deployment 最后消失。
       assert:
-        - { happens: removed Deployment shop/web, after: removed Pod shop/web-1-a }
-        - { in: background, happens: removed Deployment shop/web, before: removed Pod shop/web-1-a }
+        - { happens: finalizerRemoved ReplicaSet shop/web-1, after: removed Pod shop/web-1-a }
+        - { happens: removed Deployment shop/web, after: removed ReplicaSet shop/web-1 }
     - in: orphan
       say:
-        en: Orphaning deleted nothing but the Deployment. The ReplicaSet and its Pod keep running.
-        zh: 孤立删除只删除了 Deployment，ReplicaSet 和它的 Pod 继续运行。
-      assert: [{ keeps: [ReplicaSet shop/web-1, Pod shop/web-1-a] }]
+        en: With `orphan`, the collector removed the ReplicaSet's reference, and then the finalizer. That cuts one level only, so the Pod still belongs to the ReplicaSet.
+        zh: 采用 `orphan` 时，垃圾收集器先移除了 ReplicaSet 的引用，再移除 Finalizer。这只断开一层关系，所以 Pod 仍然属于 ReplicaSet。
+      assert:
+        - { happens: finalizerRemoved Deployment shop/web, after: referenceRemoved ReplicaSet shop/web-1 }
+        - { has: [{ ref: Pod shop/web-1-a, with: { metadata: { ownerReferences: [{ name: web-1 }] } } }] }
+    - say:
+        en: A script deletes the Deployment in the foreground, and gives up after a minute. Change how long the Pod takes to stop.
+        zh: 一个脚本以前台方式删除 Deployment，等待一分钟后就会放弃。请改变 Pod 停止所需的时间。
+      assert: [{ in: foreground, happens: removed Deployment shop/web, after: removed Pod shop/web-1-a }]
+      goals:
+        - say: { en: The script times out, zh: 脚本等待超时 }
+          has: [{ ref: Deployment shop/web }]
+      slider:
+        label: { en: The Pod's grace period in seconds, zh: Pod 的宽限期（秒） }
+        values: [5, 30, 50, 90, 300]
+        default: 30
+        set:
+          objects:
+            - *deployment
+            - *replicaSet
+            - apiVersion: v1
+              kind: Pod
+              metadata: *pod
+              spec: { nodeName: node-1, terminationGracePeriodSeconds: $value }
+              status: *ready
+        kubectl: kubectl delete deployment web --cascade=foreground
+        at: 1m
+        plot:
+          label: { en: Objects gone after a minute, zh: 一分钟后已消失的对象数 }
+          count: removed
+          threshold: { above: 50, label: 60 s }
+    - say:
+        en: Background deletion removes the owner first, and foreground deletion removes it last. Orphan deletion removes nothing but the owner.
+        zh: 后台删除最先移除属主，前台删除最后移除属主，孤立删除则只移除属主。
+      assert:
+        - { in: background, happens: removed Deployment shop/web, before: removed Pod shop/web-1-a }
+        - { in: foreground, happens: removed Deployment shop/web, after: removed Pod shop/web-1-a }
+        - { in: orphan, keeps: [ReplicaSet shop/web-1, Pod shop/web-1-a] }
   challenge:
     task:
       en: You want to debug this Pod with no controller managing it. Remove the Deployment *and* the ReplicaSet, but keep the Pod. Their controllers are running.

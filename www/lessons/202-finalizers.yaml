@@ -29,20 +29,35 @@ lesson:
     zh: kubectl 已经显示“deleted”，对象为什么还在？
   steps:
     - say:
-        en: This object stands for a real database. Two controllers have each added a *finalizer* to it, because they must take a backup and remove a DNS record before it goes.
-        zh: 这个对象代表一个真实的数据库。两个控制器各给它添加了一个 *Finalizer*，因为在它消失之前，需要先做备份、删除 DNS 记录。
+        en: This Database is a *custom resource*, of a kind that an operator added. Before it goes, one controller must take a backup, and another must remove a DNS record. Each has added a finalizer.
+        zh: 这个 Database 是*自定义资源*，它的类别由 Operator 添加。在它消失之前，一个控制器要做备份，另一个要删除 DNS 记录，它们各自添加了一个 Finalizer。
       assert:
         - { has: [{ ref: Database *, with: { metadata: { finalizers: [example.com/backup, example.com/dns] } } }] }
+    - ask:
+        en: You delete the Database. Both cleanups take a while. Which objects disappear before either has finished?
+        zh: 你删除 Database。两项清理工作都需要一些时间。在其中任何一项完成之前，哪些对象会消失？
       options:
-        - label: { en: Delete it, zh: 删除它 }
-          on: Database shop/orders
+        - label: { en: Delete the Database, zh: 删除 Database }
           kubectl: kubectl delete database orders --wait=false
-    - at: terminating Database shop/orders
+      all: removed
+      before: finalizerRemoved
+      choices:
+        - value: Database shop/orders
+          why:
+            en: The API server keeps an object for as long as it has a finalizer.
+            zh: 只要对象还有 Finalizer，API 服务器就会保留它。
+        - value: Secret shop/password
+          why:
+            en: The Secret has no finalizer, but its owner still exists. Only a foreground deletion would remove it first.
+            zh: Secret 没有 Finalizer，但它的属主仍然存在。只有前台删除才会先删除它。
+      why:
+        en: The API server only sets `deletionTimestamp`, which makes the Database Terminating. Both controllers see that and start their cleanup, in no fixed order.
+        zh: API 服务器只是设置了 `deletionTimestamp`，Database 由此进入 Terminating 状态。两个控制器看到后各自开始清理，没有固定的先后顺序。
+    - at: cleanedUp Database shop/orders (example.com/dns)
       say:
-        en: The API server only sets `deletionTimestamp`, which makes the object Terminating. Both controllers see that and start their cleanup, in no fixed order.
-        zh: API 服务器只是设置了 `deletionTimestamp`，对象由此进入 Terminating 状态。两个控制器看到后各自开始清理，没有固定的先后顺序。
+        en: The DNS controller is done, and says so by removing its own finalizer. While the backup runs, try to stop the deletion or to speed it up.
+        zh: DNS 控制器完成了工作，并通过移除自己的 Finalizer 来表明这一点。趁备份还在进行，试着阻止这次删除，或者让它快点完成。
       options:
-        - label: { en: Wait 5 seconds, zh: 等待 5 秒 }
         - label: { en: Add a finalizer to save it, zh: 添加 Finalizer 来留住它 }
           on: Database shop/orders
           command: kubectl patch database orders --type=json -p '[{"op":"add","path":"/metadata/finalizers/-","value":"example.com/keep"}]'
@@ -53,19 +68,31 @@ lesson:
                 namespace: shop
                 name: orders
                 type: merge
-                metadata: { finalizers: [example.com/backup, example.com/dns, example.com/keep] }
+                metadata: { finalizers: [example.com/backup, example.com/keep] }
           steps:
             - at: refused Database shop/orders
               say:
                 en: "The API server refuses new finalizers on a Terminating object. Nobody can clear `deletionTimestamp` either: a deletion cannot be undone."
                 zh: API 服务器拒绝给 Terminating 的对象添加新的 Finalizer。`deletionTimestamp` 也无法清除：删除不能撤销。
-    - at: cleanedUp Database shop/orders (example.com/dns)
-      say:
-        en: The DNS controller is done, and says so by removing its own finalizer. The API server keeps the object for as long as any finalizer is left.
-        zh: DNS 控制器完成了工作，并通过移除自己的 Finalizer 来表明这一点。只要还剩下任何 Finalizer，API 服务器就会保留对象。
+        - label: { en: Remove the finalizer, zh: 移除 Finalizer }
+          on: Database shop/orders
+          after: 1s
+          kubectl: &clear kubectl patch database orders --type=merge -p '{"metadata":{"finalizers":[]}}'
+          steps:
+            - at: removed Database shop/orders
+              say:
+                en: The Database is gone at once, 14 seconds before **the backup would have ended**. A finalizer is only a name in a list, and nothing checks its work.
+                zh: Database 立即消失，而**备份还差 14 秒才能完成**。Finalizer 只是列表中的一个名称，没有谁会检查它的工作是否完成。
+              assert:
+                - { happens: removed Database *, at: 6s..7s }
+                - { never: cleanedUp (example.com/backup), at: ">= 0s" }
     - ask:
-        en: Suppose that you delete it again now, with `--force --grace-period=0`. When does the Database disappear?
-        zh: 假设你现在加上 `--force --grace-period=0` 再删除一次。Database 何时消失？
+        en: The backup is still running. You delete the Database again, with `--force --grace-period=0`. When does it disappear?
+        zh: 备份仍在进行。你加上 `--force --grace-period=0` 再删除一次 Database。它何时消失？
+      options:
+        - label: { en: Force the deletion, zh: 强制删除 }
+          after: 1s
+          kubectl: kubectl delete database orders --force --grace-period=0 --wait=false
       time: removed Database shop/orders
       choices:
         - value: 6s
@@ -81,56 +108,49 @@ lesson:
             en: A second request does not disturb the backup controller. It still removes its finalizer.
             zh: 第二次请求不会干扰备份控制器，它照样会移除自己的 Finalizer。
       why:
-        en: The backup's finalizer is still in the list, and forcing does not change the list.
-        zh: 备份的 Finalizer 还在列表中，而强制删除不会改变这个列表。
-    - say:
-        en: Try it. You can also see what happens if you remove the finalizer yourself.
-        zh: 试试看。你也可以看看亲手移除 Finalizer 会怎样。
-      options:
-        - label: { en: Force the deletion, zh: 强制删除 }
-          on: Database shop/orders
-          after: 1s
-          kubectl: kubectl delete database orders --force --grace-period=0 --wait=false
-        - label: { en: Remove the finalizer, zh: 移除 Finalizer }
-          on: Database shop/orders
-          after: 1s
-          kubectl: &clear kubectl patch database orders --type=merge -p '{"metadata":{"finalizers":[]}}'
-          steps:
-            - at: removed Database shop/orders
-              say:
-                en: The Database is gone at once, 14 seconds before **the backup would have ended**. A finalizer is only a name in a list, and nothing checks its work.
-                zh: Database 立即消失，而**备份还差 14 秒才能完成**。Finalizer 只是列表中的一个名称，没有谁会检查它的工作是否完成。
-              assert:
-                - { happens: removed Database *, at: 6s..7s }
-                - { never: cleanedUp (example.com/backup), at: ">= 0s" }
-    - at: request Database shop/orders (delete)
-      ask:
-        en: The forced request succeeds and changes nothing. The backup needs the password in the Secret, which has no finalizer. Which object disappears first?
-        zh: 强制删除请求成功返回，但什么也没有改变。备份需要用到 Secret 中的密码，而 Secret 没有 Finalizer。哪个对象先消失？
-      next: removed
-      choices:
-        - Database shop/orders
-        - value: Secret shop/password
-          why:
-            en: A Terminating owner still exists. Only a foreground deletion would remove the Secret first.
-            zh: Terminating 的属主仍然存在。只有前台删除才会先删除 Secret。
-      why:
-        en: Background deletion reaches dependents only after their owner is gone.
-        zh: 后台删除要等属主消失之后，才会波及依赖对象。
-    - say:
-        en: The backup is still running. The only safe way forward is to let it finish.
-        zh: 备份仍在进行。唯一安全的做法是等它完成。
-      options:
-        - label: { en: Wait for the backup, zh: 等待备份完成 }
-    - at: removed Database shop/orders
-      say:
-        en: The backup controller removes the last finalizer. The API server removes the object in that same request.
-        zh: 备份控制器移除了最后一个 Finalizer。API 服务器在同一个请求中移除了对象。
+        en: Forcing changes nothing. The API server removes the object in the request that removes its last finalizer.
+        zh: 强制删除什么也没有改变。哪个请求移除了最后一个 Finalizer，API 服务器就在那个请求中移除对象。
     - at: removed Secret shop/password
       say:
-        en: "Only now is the Secret collected. Deletion has three stages: mark, clean up, remove. There is no timeout, so a finalizer without a controller stays forever."
-        zh: 直到这时，Secret 才被回收。删除分三个阶段：标记、清理、移除。整个过程没有超时，所以没有控制器处理的 Finalizer 会一直留着。
-      assert: [{ happens: removed Secret *, after: removed Database * }]
+        en: Only now does the garbage collector delete the Secret, so the backup had its password to the end.
+        zh: 直到这时，垃圾收集器才删除 Secret，所以备份自始至终都能用到密码。
+      assert: [{ happens: removed Secret *, after: cleanedUp (example.com/backup) }]
+    - say:
+        en: How long will Kubernetes wait for a finalizer? Change how long the backup takes.
+        zh: Kubernetes 会为一个 Finalizer 等多久？请改变备份所需的时间。
+      goals:
+        - say: { en: The Database never disappears, zh: Database 永远不消失 }
+          expect: [{ ref: Database shop/orders, fate: stuck }]
+      slider:
+        label: { en: Time for the backup, zh: 备份所需的时间 }
+        default: 20s
+        set: { finalizers: { example.com/backup: { after: $value } } }
+        kubectl: kubectl delete database orders --wait=false
+        values:
+          - value: 1s
+            say:
+              en: Now the DNS cleanup is the slower one. Finalizers do not wait for each other, so the slowest decides.
+              zh: 现在较慢的是 DNS 清理。Finalizer 之间互不等待，所以由最慢的那个决定。
+            assert: [{ happens: removed Database *, at: 5s..6s }]
+          - 20s
+          - 1m
+          - value: 5m
+            say: { en: There is no timeout., zh: 没有超时。 }
+            assert: [{ happens: removed Database *, at: 300s..301s }]
+          - value: never
+            label: { en: Never ends, zh: 永不结束 }
+            set: { finalizers: { example.com/backup: null } }
+            say:
+              en: If its controller has crashed or was uninstalled, a finalizer stays until someone removes it.
+              zh: 如果控制器已经崩溃或被卸载，Finalizer 就会一直留着，直到有人移除它。
+            assert: [{ never: removed }]
+        plot: { label: { en: The Database is gone after, zh: Database 消失所需的时间 }, time: removed Database shop/orders }
+    - say:
+        en: "Deletion has three stages: the API server marks the object, controllers clean up and remove their finalizers, and the API server removes it. There is no timeout and no way back."
+        zh: 删除分三个阶段：API 服务器标记对象，各控制器完成清理并移除自己的 Finalizer，API 服务器移除对象。整个过程没有超时，也不能撤销。
+      assert:
+        - { happens: cleanedUp, times: 2, after: terminating Database * }
+        - { happens: removed Database * }
   challenge:
     task:
       en: The DNS controller was uninstalled, and you have already removed the record yourself. Get rid of the Database without skipping its backup.
@@ -174,7 +194,7 @@ lesson:
       - do: [kubectl delete database orders --wait=false, *clear]
         why:
           en: The backup had not finished when you removed its finalizer. It needs 20 seconds.
-          zh: 你移除备份的终结器时，备份还没有完成。它需要 20 秒。
+          zh: 你移除备份的 Finalizer 时，备份还没有完成。它需要 20 秒。
       - [wait 30s, kubectl delete database orders --wait=false, *clear]
       - do: [*clear, kubectl delete database orders]
         why:

@@ -11,19 +11,19 @@ objects:
     kind: App
     metadata: { name: green, namespace: shop, uid: b1f3 }
   - apiVersion: v1
+    kind: Secret
+    metadata:
+      name: token
+      namespace: shop
+      ownerReferences:
+        - { apiVersion: example.com/v1, kind: App, name: green, uid: b1f3, blockOwnerDeletion: true }
+  - apiVersion: v1
     kind: ConfigMap
     metadata:
       name: shared
       namespace: shop
       ownerReferences:
         - { apiVersion: example.com/v1, kind: App, name: blue, uid: c27c, blockOwnerDeletion: true }
-        - { apiVersion: example.com/v1, kind: App, name: green, uid: b1f3, blockOwnerDeletion: true }
-  - apiVersion: v1
-    kind: Secret
-    metadata:
-      name: token
-      namespace: shop
-      ownerReferences:
         - { apiVersion: example.com/v1, kind: App, name: green, uid: b1f3, blockOwnerDeletion: true }
 
 lesson:
@@ -35,98 +35,96 @@ lesson:
     zh: 一个对象有两个属主，它什么时候才算垃圾？
   steps:
     - say:
-        en: Two custom resources of kind App own the ConfigMap together. The Secret belongs to `green` alone. Delete `green`.
-        zh: 两个 App（一种自定义资源）共同拥有这个 ConfigMap，Secret 则只属于 `green`。请删除 `green`。
+        en: Two custom resources of kind App own the ConfigMap together. The Secret belongs to `green` alone. `blue` has a finalizer that no controller will remove.
+        zh: 两个 App（一种自定义资源）共同拥有这个 ConfigMap，Secret 则只属于 `green`。`blue` 带有一个 Finalizer，但没有控制器会移除它。
       assert:
         - { has: [{ ref: ConfigMap *, with: { metadata: { ownerReferences: [{ name: blue }, { name: green }] } } }] }
+    - ask:
+        en: You delete both Apps. `green` goes at once, and `blue` stays Terminating. Which other objects disappear?
+        zh: 你删除这两个 App。`green` 立即消失，`blue` 则停留在 Terminating 状态。还有哪些对象会消失？
       options:
-        - label: { en: Delete it, zh: 删除它 }
-          on: App shop/green
+        - label: { en: Delete both Apps, zh: 删除两个 App }
           after: 1s
-          kubectl: kubectl delete app green
-    - at: classified ConfigMap shop/shared (dangling)
-      ask:
-        en: The garbage collector classifies each reference. It is **solid** if the owner exists, and **dangling** if it does not. Which objects will be deleted?
-        zh: 垃圾收集器会给每个引用分类：属主存在就是**有效**（solid），不存在就是**悬空**（dangling）。哪些对象会被删除？
+          kubectl: kubectl delete app blue green --wait=false
       all: removed
       choices:
         - value: ConfigMap shop/shared
           why:
-            en: One of its owners is gone, but `blue` still needs the ConfigMap.
-            zh: ConfigMap 的一个属主消失了，但 `blue` 仍然需要它。
+            en: Terminating is not the same as gone. The controller that cleans up `blue` might still need the ConfigMap.
+            zh: Terminating 不等于消失。负责清理 `blue` 的控制器可能还需要这个 ConfigMap。
         - value: Secret shop/token
           why:
             en: The Secret's only owner was `green`.
             zh: Secret 唯一的属主就是 `green`。
       why:
-        en: One solid reference keeps an object, however many of its other owners are gone.
-        zh: 只要还有一个有效引用，对象就会保留，无论其他属主消失了多少。
+        en: One owner is enough to keep an object, even if that owner is Terminating.
+        zh: 只要还有一个属主，对象就会保留，哪怕这个属主正处于 Terminating 状态。
+    - at: classified ConfigMap shop/shared (dangling)
+      say:
+        en: The garbage collector classifies each reference. It is **solid** if the owner exists, and **dangling** if it does not.
+        zh: 垃圾收集器会给每个引用分类：属主存在就是**有效**（solid），不存在就是**悬空**（dangling）。
     - at: referenceRemoved ConfigMap shop/shared
       say:
-        en: The collector keeps the ConfigMap, and patches it to remove the dangling reference.
-        zh: 垃圾收集器保留 ConfigMap，并通过补丁移除了悬空的引用。
-    - at: removed Secret shop/token
-      say:
-        en: The Secret's only reference is dangling, so it is deleted. Now delete `blue`. No controller will remove its finalizer.
-        zh: Secret 唯一的引用是悬空的，所以它被删除了。现在请删除 `blue`。没有控制器会移除它的 Finalizer。
-      options:
-        - label: { en: Delete it, zh: 删除它 }
-          on: App shop/blue
-          after: 1s
-          kubectl: kubectl delete app blue --wait=false
-    - at: terminating App shop/blue
-      ask:
-        en: You have deleted both owners, and `blue` stays Terminating. What happens to the ConfigMap?
-        zh: 两个属主你都删除过了，而 `blue` 一直处于 Terminating 状态。ConfigMap 会怎样？
-      count: removed ConfigMap shop/shared
-      before: request App shop/blue (delete)
-      choices:
-        - value: 0
-          label: { en: It stays, zh: 保留 }
-        - value: 1
-          label: { en: It is deleted, zh: 被删除 }
-          why:
-            en: Terminating is not the same as gone. The controller that cleans up `blue` might still need the ConfigMap.
-            zh: Terminating 不等于消失。负责清理 `blue` 的控制器可能还需要这个 ConfigMap。
-      why:
-        en: "`blue` still exists, so the reference is still solid."
-        zh: "`blue` 仍然存在，所以这个引用仍然有效。"
+        en: One reference is solid, so the collector keeps the ConfigMap, and only removes the dangling reference.
+        zh: 有一个引用是有效的，所以垃圾收集器保留 ConfigMap，只移除悬空的引用。
+      assert: [{ happens: classified ConfigMap shop/shared (solid), after: terminating App shop/blue }]
     - at: end
-      say:
-        en: Nothing happens. A second delete can still change the policy, except for a Pod in its grace period. Delete `blue` again, in the foreground.
-        zh: 什么也没有发生。再次删除仍然可以改变删除策略（处于宽限期的 Pod 除外）。请以前台方式再删除一次 `blue`。
+      ask:
+        en: A second request can still change the policy. You delete `blue` again, in the foreground. Which objects disappear?
+        zh: 第二次请求仍然可以改变删除策略。你以前台方式再删除一次 `blue`。哪些对象会消失？
       options:
         - label: { en: Delete it in the foreground, zh: 前台删除 }
-          on: App shop/blue
           after: 1s
           kubectl: kubectl delete app blue --cascade=foreground --wait=false
-    - at: classified ConfigMap shop/shared (waiting)
-      ask:
-        en: "The reference is now **waiting**, the third class: its owner has `foregroundDeletion`, and wants its dependents gone first. Which objects will disappear?"
-        zh: 引用现在变成了第三类，**等待中**（waiting）：属主带有 `foregroundDeletion`，要求依赖对象先消失。哪些对象会消失？
       all: removed
       choices:
         - value: ConfigMap shop/shared
           why:
-            en: A waiting reference is not solid, so nothing keeps the ConfigMap.
-            zh: 等待中的引用不算有效，所以没有什么能留住 ConfigMap 了。
+            en: Its only owner now wants its dependents gone first, so nothing keeps the ConfigMap.
+            zh: 它唯一的属主现在要求依赖对象先消失，所以没有什么能留住 ConfigMap 了。
         - value: App shop/blue
           why:
             en: "`example.com/hold` still keeps the App."
             zh: "`example.com/hold` 仍然留着这个 App。"
       why:
-        en: The collector deletes the dependent, and then removes only its own finalizer from the owner.
-        zh: 垃圾收集器先删除依赖对象，然后只从属主上移除它自己的那个 Finalizer。
-    - at: removed ConfigMap shop/shared
-      say:
-        en: No solid reference is left, so the collector deletes the ConfigMap although `blue` still exists.
-        zh: 已经没有有效引用了，所以尽管 `blue` 还在，垃圾收集器仍然删除了 ConfigMap。
+        en: "A reference to an owner in foreground deletion is **waiting**, the third class. It does not keep the dependent."
+        zh: 指向正在前台删除的属主的引用属于第三类：**等待中**（waiting）。它留不住依赖对象。
     - at: finalizerRemoved App shop/blue (foregroundDeletion)
       say:
         en: No dependent blocks `blue` now. The collector removes `foregroundDeletion`, and leaves the other finalizer alone.
         zh: 已经没有依赖对象阻塞 `blue` 了。垃圾收集器移除 `foregroundDeletion`，但不会动另一个 Finalizer。
-    - at: end
-      say:
+    - say:
+        en: Start again with both owners, and delete only `green`. Does the policy matter to the ConfigMap?
+        zh: 重新开始，两个属主都在，这次只删除 `green`。删除策略对 ConfigMap 有影响吗？
+      goals:
+        - say: { en: The Secret survives too, zh: Secret 也保留下来 }
+          keeps: [Secret shop/token]
+      slider:
+        label: { en: "Policy for `green`", zh: "删除 `green` 的策略" }
+        after: 1s
+        kubectl: kubectl delete app green --cascade=$value
+        values:
+          - value: background
+            label: { en: Background, zh: 后台 }
+            say:
+              en: The ConfigMap's reference to `green` was dangling, and the collector removed it.
+              zh: ConfigMap 对 `green` 的引用悬空了，垃圾收集器把它移除了。
+            assert: [{ happens: classified ConfigMap shop/shared (dangling) }, { keeps: [ConfigMap shop/shared] }]
+          - value: foreground
+            label: { en: Foreground, zh: 前台 }
+            say:
+              en: That reference was waiting, but `blue` keeps the ConfigMap. The collector removed the reference, so that `green` could go.
+              zh: 这个引用处于等待中，但 `blue` 留住了 ConfigMap。垃圾收集器移除了这个引用，好让 `green` 消失。
+            assert:
+              - { happens: classified ConfigMap shop/shared (waiting) }
+              - { happens: removed App shop/green, after: referenceRemoved ConfigMap shop/shared }
+          - value: orphan
+            label: { en: Orphan, zh: 孤立 }
+            say:
+              en: Both references to `green` were removed first. The Secret has none left, so it is not garbage.
+              zh: 指向 `green` 的两个引用先被移除了。Secret 不再有任何引用，所以不是垃圾。
+            assert: [{ happens: referenceRemoved, times: 2, before: removed App shop/green }]
+    - say:
         en: An object is garbage when it has owner references and none is solid. If one is solid, the collector only removes the dangling and waiting ones.
         zh: 对象有属主引用、却没有一个有效时，它就是垃圾。只要有一个有效，垃圾收集器就只移除悬空和等待中的引用。
   challenge:

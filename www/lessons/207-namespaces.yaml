@@ -41,56 +41,51 @@ lesson:
   show: [status]
   steps:
     - say:
-        en: A database Pod uses a claim, which is bound to a volume outside the namespace. The Secret has the finalizer of an operator that was uninstalled.
-        zh: 一个数据库 Pod 使用着 PVC，PVC 绑定了命名空间之外的一个卷。Secret 带有一个 Finalizer，但对应的 Operator 已被卸载。
+        en: A database Pod uses a claim. The data is on the claim's *volume*, outside the namespace. The Secret has the finalizer of an operator that was uninstalled.
+        zh: 一个数据库 Pod 使用着 PVC。数据存放在 PVC 绑定的*卷*上，卷位于命名空间之外。Secret 带有一个 Finalizer，但对应的 Operator 已被卸载。
+    - ask:
+        en: You delete the namespace. Its finalizer, `kubernetes`, keeps it until the *namespace controller* has emptied it. Which objects does that controller delete in its first pass?
+        zh: 你删除这个命名空间。它的 Finalizer `kubernetes` 会把它保留到*命名空间控制器*将其清空为止。这个控制器在第一轮处理中会删除哪些对象？
       options:
         - label: { en: Delete the namespace, zh: 删除命名空间 }
-          on: Namespace team
           kubectl: kubectl delete namespace team --wait=false
-    - at: terminating Pod team/db
-      ask:
-        en: After 5 seconds, the namespace controller starts with the Pods. Since Kubernetes 1.33, it deletes nothing else while one remains. When does it delete the Secret?
-        zh: 5 秒后，命名空间控制器先从 Pod 开始删除。从 Kubernetes 1.33 起，只要还有 Pod，它就不删除其他对象。它何时删除 Secret？
-      assert:
-        - { happens: terminating Pod team/db, at: 5s..6s }
-        - { never: terminating, at: ">= 0s", after: terminating Pod team/db, before: removed Pod team/db }
-      time: terminating Secret team/token
+      all: terminating * team/*
+      before: removed Pod team/db
       choices:
-        - value: 5s
-          label: { en: Now, zh: 现在 }
+        - value: Pod team/db
           why:
-            en: A Terminating Pod still counts. It must not keep running without objects such as its NetworkPolicies.
-            zh: Terminating 的 Pod 也算数。不能让它在失去 NetworkPolicy 等对象之后还继续运行。
-        - value: 36s
-          label: { en: In about 30 seconds, zh: 大约 30 秒后 }
-        - value: never
-          label: { en: "Never, because of its finalizer", zh: 永远不会，因为它有 Finalizer }
+            en: The controller starts with the Pods.
+            zh: 控制器先从 Pod 开始删除。
+        - value: PersistentVolumeClaim team/data
           why:
-            en: A finalizer does not stop the DELETE request. It keeps the object Terminating afterwards.
-            zh: Finalizer 挡不住 DELETE 请求，它只是让对象在那之后停留在 Terminating 状态。
+            en: The controller comes back to the claim once the Pod is gone.
+            zh: 等 Pod 消失后，控制器才会回来处理 PVC。
+        - value: Secret team/token
+          why:
+            en: The Secret's turn comes once the Pod is gone. Its finalizer has nothing to do with that.
+            zh: 等 Pod 消失后才轮到 Secret，这与它的 Finalizer 无关。
       why:
-        en: The controller comes back to the rest after the Pod's grace period.
-        zh: Pod 的宽限期结束后，控制器才会回来处理其余对象。
-    - say:
-        en: The namespace's `status.conditions` say `ContentHasNoFinalizers`, although two objects in it have one. While a Pod remains, the conditions report nothing.
-        zh: 命名空间的 `status.conditions` 显示 `ContentHasNoFinalizers`，可里面明明有两个对象带着 Finalizer。只要还有 Pod，这些状况就不会报告任何内容。
+        en: Since Kubernetes 1.33, it deletes nothing else while a Pod remains. A Pod must not keep running without objects such as its NetworkPolicies.
+        zh: 从 Kubernetes 1.33 起，只要还有 Pod，它就不删除其他对象。不能让 Pod 在失去 NetworkPolicy 等对象之后还继续运行。
+    - at: terminating Pod team/db
+      say:
+        en: The namespace's `status.conditions` should say what it waits for. They say `ContentHasNoFinalizers`, although two objects have one. While a Pod remains, the conditions report nothing.
+        zh: 命名空间的 `status.conditions`（状况）本应说明它在等待什么，现在却显示 `ContentHasNoFinalizers`，可里面明明有两个对象带着 Finalizer。只要还有 Pod，这些状况就不会报告任何内容。
       assert: [{ has: [{ ref: "* team/*", count: 2, without: { metadata: { finalizers: [] } } }] }]
-      options:
-        - label: { en: Wait for the Pod, zh: 等待 Pod 停止 }
     - at: removed Pod team/db
       ask:
-        en: "`pvc-protection` holds a claim only while a Pod uses it. A volume with the reclaim policy `Delete` goes when its claim does. Which objects will disappear?"
-        zh: "`pvc-protection` 只在有 Pod 使用 PVC 时才留住它。回收策略为 `Delete` 的卷会随 PVC 一起删除。哪些对象会消失？"
+        en: The Pod has stopped, and the controller will now delete the rest. Which objects disappear?
+        zh: Pod 已经停止，控制器接下来会删除其余对象。哪些对象会消失？
       all: removed
       choices:
         - value: PersistentVolumeClaim team/data
           why:
-            en: No Pod uses the claim any more, and it does not wait for the Secret.
-            zh: 已经没有 Pod 使用这个 PVC 了，它也不会等待 Secret。
+            en: "`pvc-protection` holds a claim only while a Pod uses it."
+            zh: "`pvc-protection` 只在有 Pod 使用 PVC 时才留住它。"
         - value: PersistentVolume disk
           why:
-            en: The volume is outside the namespace, but it follows its claim.
-            zh: 卷虽然在命名空间之外，却会跟随它的 PVC。
+            en: The volume is outside the namespace, but it is set to follow its claim.
+            zh: 卷虽然在命名空间之外，却被设置为跟随它的 PVC。
         - value: Secret team/token
           why:
             en: No controller is left to remove `example.com/vault`.
@@ -100,28 +95,58 @@ lesson:
             en: A namespace stays until it is empty, and the Secret is still in it.
             zh: 命名空间要清空之后才会消失，而 Secret 还在里面。
       why:
-        en: The Secret blocks only the namespace. Everything else is deleted without it.
-        zh: Secret 阻塞的只是命名空间，其他对象照样会被删除。
-    - at: terminating Secret team/token
-      say:
-        en: In its next pass, the controller deletes everything else in the namespace.
-        zh: 在下一轮处理中，控制器删除命名空间内其余的所有对象。
-    - at: volume PersistentVolume disk (released)
-      say:
-        en: The claim is gone, so the volume is Released. `Retain` would keep its data, but `Delete` is the default for dynamically provisioned volumes.
-        zh: PVC 消失了，卷进入 Released 状态。`Retain` 可以保留数据，但动态制备的卷默认使用 `Delete`。
+        en: The Secret blocks only the namespace. The claim goes without it, and this volume's *reclaim policy*, `Delete`, makes it go with its claim.
+        zh: Secret 阻塞的只是命名空间。PVC 照样会被删除，而这个卷的*回收策略*是 `Delete`，所以它随 PVC 一起消失。
     - at: end
       say:
         en: "**The data is lost**, and the namespace is still Terminating. Its conditions now name the finalizer that it waits for."
         zh: "**数据丢失了**，而命名空间仍处于 Terminating 状态。它的状况现在指出了所等待的 Finalizer。"
+      assert: [{ happens: removed PersistentVolume disk }, { has: [{ ref: Namespace team }] }]
+    - say:
+        en: The operator will not come back. How do you free the namespace?
+        zh: 那个 Operator 不会再回来了。你要怎样让命名空间完成删除？
       options:
-        - label: { en: Remove the finalizer, zh: 移除 Finalizer }
+        - label: { en: Remove the Secret's finalizer, zh: 移除 Secret 的 Finalizer }
           on: Secret team/token
           kubectl: kubectl patch secret token -n team --type=merge -p '{"metadata":{"finalizers":[]}}'
+        - label: { en: Remove the namespace's finalizer, zh: 移除命名空间的 Finalizer }
+          on: Namespace team
+          actions: [{ finalize: { name: team, finalizers: [] } }]
+          steps:
+            - at: removed Namespace team
+              say:
+                en: The namespace is gone, but **the Secret is still stored**. It will turn up in the next namespace that has this name.
+                zh: 命名空间消失了，但 **Secret 仍然保存着**。下一个同名的命名空间里会再次出现它。
+              assert: [{ never: removed Secret team/token, at: ">= 0s" }]
     - at: removed Namespace team
       say:
-        en: The next pass finds the namespace empty. A stuck namespace does not protect its data, so check your volumes first. If its conditions name nothing, look for Pods.
-        zh: 下一轮处理发现命名空间已经清空。命名空间卡住并不能保护数据，所以要先检查卷。如果它的状况没有指出任何原因，就去找 Pod。
+        en: The controller's next pass finds the namespace empty, and it removes its own finalizer.
+        zh: 控制器在下一轮处理中发现命名空间已经清空，于是移除了自己的 Finalizer。
+    - say:
+        en: Start again, and set the volume's reclaim policy before you delete the namespace.
+        zh: 重新开始。这次在删除命名空间之前，先设置卷的回收策略。
+      goals:
+        - say: { en: The data survives, zh: 数据得以保留 }
+          keeps: [PersistentVolume disk]
+      slider:
+        label: { en: Reclaim policy, zh: 回收策略 }
+        kubectl:
+          - kubectl patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"$value"}}'
+          - kubectl delete namespace team --wait=false
+        values:
+          - value: Delete
+            say:
+              en: This is the default for volumes that Kubernetes creates for a claim.
+              zh: Kubernetes 为 PVC 自动创建的卷，默认使用这种策略。
+            assert: [{ happens: removed PersistentVolume disk }]
+          - value: Retain
+            say:
+              en: The claim is gone, but the volume stays, with its data, until someone deletes it.
+              zh: PVC 消失了，但卷连同数据会一直保留，直到有人删除它。
+            assert: [{ happens: removed PersistentVolumeClaim team/data }, { keeps: [PersistentVolume disk] }]
+    - say:
+        en: A stuck namespace does not protect its data, so check your volumes first. Its conditions name what it waits for. If they name nothing, look for Pods.
+        zh: 命名空间卡住并不能保护数据，所以要先检查卷。它的状况会指出在等待什么；如果什么也没指出，就去找 Pod。
   challenge:
     task:
       en: This namespace is stuck, and its conditions name no finalizer. Free it without losing the volume.

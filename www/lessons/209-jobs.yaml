@@ -32,77 +32,95 @@ objects:
 
 lesson:
   title:
-    en: The Pods that a Job leaves behind
-    zh: Job 遗留的 Pod
+    en: Deleting a Job from a program
+    zh: 在程序中删除 Job
   question:
-    en: My program deleted a Job. Why are its Pods still there?
-    zh: 我的程序删除了 Job，它的 Pod 为什么还在？
+    en: My program deletes a Job. What happens to its Pods?
+    zh: 我的程序删除了 Job，它的 Pod 会怎样？
   show: [status]
   steps:
     - say:
-        en: The Job created `report-a`. A script added `upload`, and made the Job its owner too. First, delete the Job with kubectl.
-        zh: Job 创建了 `report-a`。一个脚本又添加了 `upload`，并把它的属主也设为这个 Job。先用 kubectl 删除 Job。
-      options:
-        - label: { en: Delete it with kubectl, zh: 用 kubectl 删除 }
-          on: Job shop/report
-          after: 1s
-          kubectl: kubectl delete job report
-          steps:
-            - at: terminating Pod shop/upload
-              say:
-                en: "The Job is gone, and the collector deletes both Pods. kubectl asked for that: it always sends a `propagationPolicy`, by default `Background`."
-                zh: Job 消失了，垃圾收集器删除了两个 Pod。这是 kubectl 要求的：它总会发送 `propagationPolicy`，默认值为 `Background`。
-    - say:
-        en: Here is the same Job again. The Go library client-go sends no policy unless you set one, so the API server uses the default for the kind. Delete it that way.
-        zh: 还是同一个 Job。Go 语言的 client-go 库只有在你设置了策略时才会发送它，否则 API 服务器使用该类别的默认策略。请用这种方式删除它。
+        en: A *Job* runs Pods until their work is done. This one created `report-a`. A script added `upload`, and made the Job its owner too.
+        zh: "*Job* 负责运行 Pod，直到工作完成。这个 Job 创建了 `report-a`。一个脚本又添加了 `upload`，并把它的属主也设为这个 Job。"
+    - ask:
+        en: Your program deletes the Job with client-go, the Go library for Kubernetes, and sets no options. Which objects disappear?
+        zh: 你的程序用 client-go（Kubernetes 的 Go 语言库）删除这个 Job，没有设置任何选项。哪些对象会消失？
       options:
         - label: &library { en: Delete it with client-go, zh: 用 client-go 删除 }
-          on: Job shop/report
           after: 1s
           command: &call jobs.Delete(ctx, "report", metav1.DeleteOptions{})
           actions: &withoutPolicy [{ delete: { kind: Job, namespace: shop, name: report } }]
-          steps:
-            - at: terminating Job shop/report
-              ask:
-                en: This time the Job is Terminating, with a finalizer that you did not ask for. Which objects will disappear?
-                zh: 这一次 Job 处于 Terminating 状态，还带上了一个你并没有要求的 Finalizer。哪些对象会消失？
-              all: removed
-              choices:
-                - value: Job shop/report
-                  why:
-                    en: The collector removes the `orphan` finalizer as soon as no Pod refers to the Job.
-                    zh: 一旦没有 Pod 再引用这个 Job，垃圾收集器就会移除 `orphan` Finalizer。
-                - value: Pod shop/report-a
-                  why:
-                    en: "`orphan` makes the collector remove this Pod's reference, although the Job created the Pod."
-                    zh: "`orphan` 会让垃圾收集器移除这个 Pod 的引用，即使它是由 Job 创建的。"
-                - value: Pod shop/upload
-                  why:
-                    en: Orphaning applies to every dependent, so `upload` also loses only its reference.
-                    zh: 孤立作用于所有依赖对象，所以 `upload` 同样只是失去引用。
-              why:
-                en: The default policy for a Job is `Orphan`.
-                zh: Job 的默认删除策略是 `Orphan`。
-            - at: end
-              say:
-                en: Both Pods run on without an owner. Jobs and ReplicationControllers keep this old default for compatibility. For other kinds, it is `Background`.
-                zh: 两个 Pod 没了属主，继续运行。为了保持兼容，Job 和 ReplicationController 沿用了这个旧的默认值，其他类别的默认值都是 `Background`。
+      all: removed
+      choices:
+        - value: Job shop/report
+          why:
+            en: The Job goes as soon as no Pod refers to it.
+            zh: 一旦没有 Pod 再引用这个 Job，它就会消失。
+        - value: Pod shop/report-a
+          why:
+            en: The collector only removes this Pod's reference, although the Job created the Pod.
+            zh: 垃圾收集器只会移除这个 Pod 的引用，即使它是由 Job 创建的。
+        - value: Pod shop/upload
+          why:
+            en: "`upload` also loses only its reference."
+            zh: "`upload` 同样只是失去引用。"
+      why:
+        en: The request has no propagation policy, so the API server uses the default for the kind. For a Job, that is `Orphan`.
+        zh: 请求中没有级联策略，所以 API 服务器使用该类别的默认策略。Job 的默认策略是 `Orphan`。
+    - at: end
+      say:
+        en: Both Pods run on without an owner. Jobs and ReplicationControllers keep this old default for compatibility. For other kinds, it is `Background`.
+        zh: 两个 Pod 没了属主，继续运行。为了保持兼容，Job 和 ReplicationController 沿用了这个旧的默认值，其他类别的默认值都是 `Background`。
+      assert: [{ has: [{ ref: Pod *, count: 2, with: { metadata: { ownerReferences: [], deletionTimestamp: null } } }] }]
     - say:
-        en: So always set a policy. Suppose that your program must also know when the Pods have stopped. Start again, and ask for `Foreground`.
-        zh: 所以一定要设置删除策略。假设你的程序还需要知道 Pod 何时停止。请重新开始，这次指定 `Foreground`。
+        en: Start again, and change the `propagationPolicy` of the request. The picture stops when the API server has handled it.
+        zh: 重新开始，改变请求中的 `propagationPolicy`。画面停在 API 服务器刚处理完请求的那一刻。
+      goals:
+        - say: { en: The Job goes at once, zh: Job 立即消失 }
+          happens: removed Job shop/report
+      slider:
+        label: "`propagationPolicy`"
+        after: 1s
+        at: request Job shop/report
+        actions: [{ delete: { kind: Job, namespace: shop, name: report, propagationPolicy: $value } }]
+        values:
+          - value: none
+            label: { en: Not set, zh: 未设置 }
+            actions: *withoutPolicy
+            say:
+              en: The Job gets a finalizer that you did not ask for, `orphan`.
+              zh: Job 带上了一个你并没有要求的 Finalizer：`orphan`。
+            assert: [{ happens: finalizerAdded Job shop/report (orphan) }]
+          - value: Background
+            say:
+              en: The collector will delete both Pods. kubectl always sends a policy, by default this one, so you never see the problem there.
+              zh: 垃圾收集器随后会删除两个 Pod。kubectl 总会发送删除策略，默认就是这一种，所以用它时不会遇到这个问题。
+            assert: [{ happens: removed Pod *, times: 2, at: ">= 0s" }]
+          - value: Foreground
+            say:
+              en: The collector will delete both Pods, while `foregroundDeletion` keeps the Job.
+              zh: 垃圾收集器随后会删除两个 Pod，在此期间 `foregroundDeletion` 会留住 Job。
+            assert: [{ happens: terminating Pod *, times: 2, at: ">= 0s", before: removed Job shop/report }]
+    - say:
+        en: So always set a policy. Suppose that your program starts the next run as soon as the Job is gone, and that runs must not overlap.
+        zh: 所以一定要设置删除策略。假设 Job 一消失，你的程序就开始下一轮，而前后两轮不能重叠。
+      options:
+        - label: { en: Start again, zh: 重新开始 }
+          set: { actions: null }
+    - ask:
+        en: "`report-a` takes 30 seconds to stop, and `upload` 60. You delete the Job in the foreground. When does it disappear?"
+        zh: "`report-a` 需要 30 秒才能停止，`upload` 需要 60 秒。你以前台方式删除 Job。它何时消失？"
+      assert:
+        - { has: [{ ref: Pod shop/report-a, with: { spec: { terminationGracePeriodSeconds: 30 } } }] }
+        - { has: [{ ref: Pod shop/upload, with: { spec: { terminationGracePeriodSeconds: 60 } } }] }
       options:
         - label: { en: Delete it in the foreground, zh: 前台删除 }
-          on: Job shop/report
           after: 1s
           kubectl: kubectl delete job report --cascade=foreground --wait=false
-    - at: terminating Pod shop/upload
-      ask:
-        en: "The collector deletes both Pods. An owner waits only for thick arrows, which have `blockOwnerDeletion: true`. When does the Job disappear?"
-        zh: "垃圾收集器删除了两个 Pod。属主只等待粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。Job 何时消失？"
       time: removed Job shop/report
       choices:
         - value: 1s
-          label: { en: Now, zh: 现在 }
+          label: { en: At once, zh: 立即消失 }
           why:
             en: A Terminating dependent still blocks. `report-a` has to be gone.
             zh: Terminating 的依赖对象仍然会造成阻塞，必须等 `report-a` 消失。
@@ -111,22 +129,16 @@ lesson:
         - value: 61s
           label: { en: In 60 seconds, zh: 60 秒后 }
           why:
-            en: That is when `upload` stops. The class *waiting* gets a dependent deleted, but only a thick arrow makes the owner wait.
-            zh: 那是 `upload` 停止的时间。*等待中*这个分类只会让依赖对象被删除，只有粗箭头才会让属主等待。
+            en: That is when `upload` stops, but its arrow is thin.
+            zh: 那是 `upload` 停止的时间，但它的箭头是细线。
       why:
-        en: Only `report-a` blocks the Job.
-        zh: 只有 `report-a` 会阻塞 Job。
-    - say:
-        en: The Job controller sets `blockOwnerDeletion` on its own Pods. The script left the field out, and its default is `false`.
-        zh: Job 控制器会给自己的 Pod 设置 `blockOwnerDeletion`。脚本没有写这个字段，而它的默认值是 `false`。
-      options:
-        - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
+        en: "The collector deletes every dependent, but an owner waits only for thick arrows, which have `blockOwnerDeletion: true`."
+        zh: "垃圾收集器会删除所有依赖对象，但属主只等待粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
     - at: removed Job shop/report
       say:
-        en: "`report-a` has stopped, and the Job is gone. Your program would now start the next run, **while `upload` is still stopping**."
-        zh: "`report-a` 已经停止，Job 也消失了。你的程序此时会开始下一轮，**而 `upload` 还没有停下来**。"
-      options:
-        - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
+        en: The next run would now start **while `upload` is still stopping**. The Job controller sets `blockOwnerDeletion` on its own Pods, but the script left it out.
+        zh: 下一轮此时就会开始，**而 `upload` 还没有停下来**。Job 控制器会给自己的 Pod 设置 `blockOwnerDeletion`，脚本却没有写这个字段。
+      assert: [{ has: [{ ref: Pod shop/upload }] }]
     - at: end
       say:
         en: Set a policy whenever a program deletes a Job. Foreground deletion deletes all dependents, but waits only for the blocking ones.
