@@ -88,8 +88,8 @@ lesson:
     - at: finalizerAdded Deployment shop/web
       in: foreground
       ask:
-        en: The other Deployments are still there. Each has a *finalizer*, a marker that keeps an object until some work is done. With foreground deletion, which object disappears first?
-        zh: 另外的 Deployment 都还在。它们各带有一个 *Finalizer*，这个标记会把对象保留到某项工作完成为止。采用前台删除时，哪个对象最先消失？
+        en: Foreground deletion adds a *finalizer*, a marker that keeps an object until some work is done. Which object disappears first?
+        zh: 前台删除会添加一个 *Finalizer*，这个标记把对象保留到某项工作完成为止。哪个对象最先消失？
       assert: [{ never: removed }, { in: orphan, never: removed }]
       next: removed
       choices:
@@ -106,9 +106,10 @@ lesson:
         en: The requests travel down from the owner, and the objects disappear from the bottom up.
         zh: 删除请求从属主向下传递，对象则自下而上地消失。
     - at: removed Pod shop/web-1-a
+      in: foreground
       say:
-        en: "Neither policy stopped the Pod faster. But each foreground owner waited for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
-        zh: "两种策略都没有让 Pod 停得更快。但前台删除的属主各自等待着下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
+        en: "The Pod stopped no sooner than in the background. Each owner waited for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
+        zh: "Pod 并不比后台删除时停得更快。属主们各自等待着下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"
       assert:
         - { in: background, happens: removed Pod shop/web-1-a, at: 30060ms }
         - { in: foreground, happens: removed Pod shop/web-1-a, at: 30060ms }
@@ -121,10 +122,11 @@ lesson:
       assert:
         - { happens: finalizerRemoved ReplicaSet shop/web-1, after: removed Pod shop/web-1-a }
         - { happens: removed Deployment shop/web, after: removed ReplicaSet shop/web-1 }
-    - in: orphan
+    - at: 31s
+      in: orphan
       say:
-        en: With `orphan`, the collector removed the ReplicaSet's reference, and then the finalizer. That cuts one level only, so the Pod still belongs to the ReplicaSet.
-        zh: 采用 `orphan` 时，垃圾收集器先移除了 ReplicaSet 的引用，再移除 Finalizer。这只断开一层关系，所以 Pod 仍然属于 ReplicaSet。
+        en: With `orphan`, a finalizer kept the Deployment only until the collector had removed the ReplicaSet's reference. That cuts one level only, so the Pod still belongs to the ReplicaSet.
+        zh: 采用 `orphan` 时，Finalizer 只把 Deployment 保留到垃圾收集器移除 ReplicaSet 的引用为止。这只断开一层关系，所以 Pod 仍然属于 ReplicaSet。
       assert:
         - { happens: finalizerRemoved Deployment shop/web, after: referenceRemoved ReplicaSet shop/web-1 }
         - { has: [{ ref: Pod shop/web-1-a, with: { metadata: { ownerReferences: [{ name: web-1 }] } } }] }
@@ -153,7 +155,7 @@ lesson:
         plot:
           label: { en: Objects gone after a minute, zh: 一分钟后已消失的对象数 }
           count: removed
-          threshold: { above: 50, label: 60 s }
+          threshold: { above: 50, label: { en: 60 s, zh: 60 秒 } }
     - say:
         en: Background deletion removes the owner first, and foreground deletion removes it last. Orphan deletion removes nothing but the owner.
         zh: 后台删除最先移除属主，前台删除最后移除属主，孤立删除则只移除属主。

@@ -41,11 +41,11 @@ lesson:
   show: [status]
   steps:
     - say:
-        en: A database Pod uses a claim. The data is on the claim's *volume*, outside the namespace. The Secret has the finalizer of an operator that was uninstalled.
-        zh: 一个数据库 Pod 使用着 PVC。数据存放在 PVC 绑定的*卷*上，卷位于命名空间之外。Secret 带有一个 Finalizer，但对应的 Operator 已被卸载。
+        en: The data of this Pod's claim is on a *volume*, outside the namespace. The finalizer `kubernetes` keeps a namespace until it is empty. The Secret's finalizer belongs to an operator that was uninstalled.
+        zh: 这个 Pod 的 PVC 把数据存放在命名空间之外的一个*卷*上。Finalizer `kubernetes` 会把命名空间保留到清空为止。Secret 的 Finalizer 属于一个已被卸载的 Operator。
     - ask:
-        en: You delete the namespace. Its finalizer, `kubernetes`, keeps it until the *namespace controller* has emptied it. Which objects does that controller delete in its first pass?
-        zh: 你删除这个命名空间。它的 Finalizer `kubernetes` 会把它保留到*命名空间控制器*将其清空为止。这个控制器在第一轮处理中会删除哪些对象？
+        en: You delete the namespace, and the *namespace controller* starts to empty it. What does it delete in its first pass?
+        zh: 你删除这个命名空间，*命名空间控制器*随即开始清空它。第一轮处理会删除哪些对象？
       options:
         - label: { en: Delete the namespace, zh: 删除命名空间 }
           kubectl: kubectl delete namespace team --wait=false

@@ -132,7 +132,7 @@ lesson:
         plot:
           label: { en: Objects deleted by then, zh: 届时已删除的对象数 }
           count: removed
-          threshold: { above: 300, label: 10 min }
+          threshold: { above: 300, label: { en: 10 min, zh: 10 分钟 } }
     - say:
         en: Other objects are cleaned up by number instead of by age. A CronJob creates a Job on a schedule, and keeps only some of the finished ones.
         zh: 另一些对象按数量而不是按时间清理。CronJob 按计划创建 Job，已结束的 Job 它只保留一部分。
