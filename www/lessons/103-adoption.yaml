@@ -179,8 +179,8 @@ lesson:
               spec: { replicas: $value, selector: { matchLabels: { app: web } }, template: *template }
         plot: { label: { en: Pods created, zh: 新建的 Pod 数 }, count: created Pod * }
     - say:
-        en: "The selector says which Pods a controller may have, and `controller: true` says which it does have. It adopts and releases Pods to make them agree."
-        zh: "选择算符决定控制器可以拥有哪些 Pod，`controller: true` 则表明它实际拥有哪些。控制器通过收养和释放，让两者保持一致。"
+        en: "**Recap.** The selector says which Pods a controller may have, and `controller: true` says which it does have. It adopts and releases Pods to make them agree."
+        zh: "**小结。** 选择算符决定控制器可以拥有哪些 Pod，`controller: true` 则表明它实际拥有哪些。控制器通过收养和释放，让两者保持一致。"
   challenge:
     task:
       en: Replace ReplicaSet `web` with `next`, which wants one Pod with `app=web`. It must take over `web-a`. No Pod may be created or deleted.

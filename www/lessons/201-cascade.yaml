@@ -157,8 +157,8 @@ lesson:
           count: removed
           threshold: { above: 50, label: { en: 60 s, zh: 60 秒 } }
     - say:
-        en: Background deletion removes the owner first, and foreground deletion removes it last. Orphan deletion removes nothing but the owner.
-        zh: 后台删除最先移除属主，前台删除最后移除属主，孤立删除则只移除属主。
+        en: "**Recap.** Background deletion removes the owner first, and foreground deletion removes it last. Orphan deletion removes nothing but the owner."
+        zh: "**小结。** 后台删除最先移除属主，前台删除最后移除属主，孤立删除则只移除属主。"
       assert:
         - { in: background, happens: removed Deployment shop/web, before: removed Pod shop/web-1-a }
         - { in: foreground, happens: removed Deployment shop/web, after: removed Pod shop/web-1-a }

@@ -146,8 +146,8 @@ lesson:
             assert: [{ never: removed }]
         plot: { label: { en: The Database is gone after, zh: Database 消失所需的时间 }, time: removed Database shop/orders }
     - say:
-        en: "Deletion has three stages: the API server marks the object, controllers clean up and remove their finalizers, and the API server removes it. There is no timeout and no way back."
-        zh: 删除分三个阶段：API 服务器标记对象，各控制器完成清理并移除自己的 Finalizer，API 服务器移除对象。整个过程没有超时，也不能撤销。
+        en: "**Recap.** Deletion has three stages: the API server marks the object, controllers clean up and remove their finalizers, and the API server removes it. There is no timeout and no way back."
+        zh: "**小结。** 删除分三个阶段：API 服务器标记对象，各控制器完成清理并移除自己的 Finalizer，API 服务器移除对象。整个过程没有超时，也不能撤销。"
       assert:
         - { happens: cleanedUp, times: 2, after: terminating Database * }
         - { happens: removed Database * }

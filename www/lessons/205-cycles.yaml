@@ -130,8 +130,8 @@ lesson:
           count: removed
           threshold: { above: 8s, label: { en: Second request, zh: 第二个请求 } }
     - say:
-        en: A cycle stays until you delete one of its objects. In a foreground deletion, the collector breaks the cycle, unless all of its objects are already waiting.
-        zh: 循环会一直存在，直到你删除其中的某个对象。前台删除时，垃圾收集器会打破循环，除非其中的对象全都已经在等待。
+        en: "**Recap.** A cycle stays until you delete one of its objects. In a foreground deletion, the collector breaks the cycle, unless all of its objects are already waiting."
+        zh: "**小结。** 循环会一直存在，直到你删除其中的某个对象。前台删除时，垃圾收集器会打破循环，除非其中的对象全都已经在等待。"
   challenge:
     task:
       en: "`hen` owns `egg`, which owns `chick`. A wrong reference closes the cycle, and all three are stuck. Make them disappear from the bottom up, without touching `chick`."

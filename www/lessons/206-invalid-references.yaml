@@ -160,8 +160,8 @@ lesson:
               zh: 集群作用域的属主可以拥有任何命名空间中的依赖对象，也可以拥有集群作用域的依赖对象。
             assert: [{ never: removed }]
     - say:
-        en: An owner must be cluster-scoped or in its dependent's namespace. If the collector looks in the wrong place, it deletes too early. If it cannot look at all, it never deletes.
-        zh: 属主必须是集群作用域的，或者与依赖对象位于同一命名空间。垃圾收集器找错了地方，就会过早删除；根本无法查找，就永远不会删除。
+        en: "**Recap.** An owner must be cluster-scoped or in its dependent's namespace. If the collector looks in the wrong place, it deletes too early. If it cannot look at all, it never deletes."
+        zh: "**小结。** 属主必须是集群作用域的，或者与依赖对象位于同一命名空间。垃圾收集器找错了地方，就会过早删除；根本无法查找，就永远不会删除。"
   challenge:
     task:
       en: This App's foreground deletion is stuck. Find the cause and repair it. Other teams still need the ClusterRole.

@@ -145,8 +145,8 @@ lesson:
               zh: PVC 消失了，但卷连同数据会一直保留，直到有人删除它。
             assert: [{ happens: removed PersistentVolumeClaim team/data }, { keeps: [PersistentVolume disk] }]
     - say:
-        en: A stuck namespace does not protect its data, so check your volumes first. Its conditions name what it waits for. If they name nothing, look for Pods.
-        zh: 命名空间卡住并不能保护数据，所以要先检查卷。它的状况会指出在等待什么；如果什么也没指出，就去找 Pod。
+        en: "**Recap.** A stuck namespace does not protect its data, so check your volumes first. Its conditions name what it waits for. If they name nothing, look for Pods."
+        zh: "**小结。** 命名空间卡住并不能保护数据，所以要先检查卷。它的状况会指出在等待什么；如果什么也没指出，就去找 Pod。"
   challenge:
     task:
       en: This namespace is stuck, and its conditions name no finalizer. Free it without losing the volume.

@@ -133,8 +133,8 @@ lesson:
           - { value: 40s, say: *backOff, assert: *nextRetry }
         plot: { label: { en: The namespace is gone after, zh: 命名空间消失所需的时间 }, time: removed Namespace team }
     - say:
-        en: A namespace goes only when every API confirms that it is empty. If an empty one is stuck, find the unavailable APIService, and repair or delete it.
-        zh: 只有每个 API 都确认命名空间已经清空，它才会消失。空命名空间卡住时，请找出不可用的 APIService，修复它或者删除它。
+        en: "**Recap.** A namespace goes only when every API confirms that it is empty. If an empty one is stuck, find the unavailable APIService, and repair or delete it."
+        zh: "**小结。** 只有每个 API 都确认命名空间已经清空，它才会消失。空命名空间卡住时，请找出不可用的 APIService，修复它或者删除它。"
   challenge:
     task:
       en: Two APIs are unavailable, and `team` is stuck. The metrics add-on was retired, but other teams still use Backups. Free the namespace, and leave nothing of it behind.

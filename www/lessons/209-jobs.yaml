@@ -141,8 +141,8 @@ lesson:
       assert: [{ has: [{ ref: Pod shop/upload }] }]
     - at: end
       say:
-        en: Set a policy whenever a program deletes a Job. Foreground deletion deletes all dependents, but waits only for the blocking ones.
-        zh: 程序删除 Job 时，一定要设置删除策略。前台删除会删除所有依赖对象，但只等待其中会造成阻塞的那些。
+        en: "**Recap.** Set a policy whenever a program deletes a Job. Foreground deletion deletes all dependents, but waits only for the blocking ones."
+        zh: "**小结。** 程序删除 Job 时，一定要设置删除策略。前台删除会删除所有依赖对象，但只等待其中会造成阻塞的那些。"
   challenge:
     task:
       en: The next run starts as soon as this Job is gone, and must not overlap with either Pod. Delete only the Job, so that it disappears last.

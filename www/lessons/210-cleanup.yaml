@@ -280,8 +280,8 @@ lesson:
         zh: Deployment 控制器会删除超出上限的最旧的 ReplicaSet，上限默认为 10。你再也无法回滚到 `web-v1` 了。
     - at: 20s
       say:
-        en: A finished Job or an old ReplicaSet stays until a TTL or its owner's history limit deletes it. The garbage collector only deletes the dependents afterwards.
-        zh: 已结束的 Job 和旧的 ReplicaSet 会一直保留，直到 TTL 或属主的历史上限将其删除。垃圾收集器只负责随后删除它们的依赖对象。
+        en: "**Recap.** A finished Job or an old ReplicaSet stays until a TTL or its owner's history limit deletes it. The garbage collector only deletes the dependents afterwards."
+        zh: "**小结。** 已结束的 Job 和旧的 ReplicaSet 会一直保留，直到 TTL 或属主的历史上限将其删除。垃圾收集器只负责随后删除它们的依赖对象。"
   challenge:
     task:
       en: "`wed` will fail in a minute, and you need the logs of both failures. Nobody needs `import` any more. Keep those logs and get rid of `import`, but delete nothing yourself."
