@@ -4,11 +4,13 @@ title: From a missed heartbeat to an eviction
 kubernetes: "1.37"
 controllers: [kubelet, nodelifecycle, tainteviction, podgc]
 objects:
-  - apiVersion: v1
+  - &node1
+    apiVersion: v1
     kind: Node
     metadata: { name: node-1, uid: node-1, labels: { topology.kubernetes.io/zone: zone-a } }
     status: { conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
+  - &node2
+    apiVersion: v1
     kind: Node
     metadata: { name: node-2, uid: node-2, labels: { topology.kubernetes.io/zone: zone-a } }
     status: { conditions: [{ type: Ready, status: "True" }] }
@@ -33,14 +35,15 @@ objects:
       nodeName: node-1
       tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute }]
     status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-  - apiVersion: v1
+  - &db
+    apiVersion: v1
     kind: Pod
     metadata: { name: db, namespace: shop, uid: db }
     spec:
       nodeName: node-2
       tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }]
     status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
-until: 12m
+until: 10m
 lesson:
   title:
     en: From a missed heartbeat to an eviction
@@ -51,142 +54,92 @@ lesson:
   view: nodes
   hide: [rateLimiter]
   steps:
-    - say:
-        en: Two nodes run four Pods. The node controller never contacts a node to check it. It only watches for heartbeats.
-        zh: 两个节点上运行着四个 Pod。节点控制器从不主动探测节点，只观察心跳。
-      assert:
-        - { has: [{ ref: Node *, count: 2 }] }
-        - { has: [{ ref: Pod *, count: 4 }] }
     - at: 10s
       say:
-        en: As its heartbeat, each kubelet renews a Lease every 10 seconds. The bar shows the time since the last renewal.
-        zh: 每个 kubelet 每 10 秒续约一次 Lease，作为心跳。进度条显示距上次续约的时间。
+        en: The node controller never contacts a node. It only watches for **heartbeats**. Every 10 seconds, each kubelet renews a small object called a Lease. The bar shows the time since then.
+        zh: 节点控制器从不主动联系节点，只观察**心跳**：每个 kubelet 每 10 秒续约一个叫作 Lease 的小对象。进度条显示距上次续约的时间。
       assert: [{ has: [{ ref: Lease *, count: 2, with: { spec: { renewTime: "*:00:0*" } } }] }]
+    - ask:
+        en: "`node-1` loses power. Its Ready condition is True now. What does it become?"
+        zh: "`node-1` 断电了。它的 Ready 状况现在是 True，之后会变成什么？"
       options:
-        - label:
-            en: Cut the power of `node-1`
-            zh: 切断 `node-1` 的电源
-          on: Node node-1
+        - label: { en: Cut the power of `node-1`, zh: 切断 `node-1` 的电源 }
           actions: [{ fault: { nodeOutage: { node: node-1 } } }]
           expect:
             - { ref: Pod shop/web, fate: stuck }
             - { ref: Pod shop/db, fate: untouched }
-    - at: 25s
-      ask:
-        en: Nothing reports the failure, so `node-1` is still Ready while its Lease gets older. At about what time does that change?
-        zh: 没有组件上报故障，因此 `node-1` 仍然是 Ready，只是 Lease 越来越旧。大约在什么时刻状态会改变？
-      time: nodeNotReady Node node-1
+      detail: nodeNotReady Node node-1
       choices:
-        - value: 30s
-          why:
-            en: A missed heartbeat or two could be a network glitch. The controller waits until the bar is full.
-            zh: 丢失一两次心跳可能只是网络抖动。控制器会等到进度条走满。
-        - 1m
-        - value: 5m
-          why:
-            en: Five minutes is the default toleration of a Pod. The limit for a node is the 50 seconds beside its bar.
-            zh: 5 分钟是 Pod 的默认容忍时间。节点的时限是进度条旁的 50 秒。
-        - value: never
+        - value: "True"
+          label: { en: It stays True, zh: 保持为 True }
           why:
             en: The kubelet cannot report its own failure, so the controller sets the status in its place.
             zh: kubelet 无法上报自己的故障，因此由控制器代为设置状态。
+        - value: "False"
+          why:
+            en: False is what a running kubelet reports about a problem. This one reports nothing.
+            zh: False 是仍在运行的 kubelet 发现问题时上报的，而这个 kubelet 什么也不会上报。
+        - Unknown
       why:
-        en: The controller checks every 5 seconds, and waits 50 seconds from the last heartbeat that it saw.
-        zh: 控制器每 5 秒检查一次，并从看到的最后一次心跳起等待 50 秒。
+        en: The controller cannot tell a dead node from an unreachable one. After 50 seconds without a heartbeat, it sets Unknown, which kubectl prints as NotReady.
+        zh: 控制器分不清节点是宕机还是失联。50 秒没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
     - at: podNotReady Pod shop/web
       say:
-        en: The controller cannot tell a dead node from an unreachable one, so it sets Ready to **Unknown**, which kubectl prints as NotReady. It also marks the Pods not ready.
-        zh: 控制器分不清节点是宕机还是失联，所以把 Ready 设为 **Unknown**，kubectl 把它显示为 NotReady。它还会把 Pod 标记为未就绪。
-    - at: evictionScheduled Pod shop/web
-      say:
-        en: "The node gets a NoExecute taint. Each ring counts down a Pod's toleration of it: the default 300 seconds for `web`, and 60 for `api`. The toleration of `agent` sets no time."
-        zh: 节点被添加 NoExecute 污点。圆环是各 Pod 对它的容忍度倒计时：`web` 是默认的 300 秒，`api` 是 60 秒。`agent` 的容忍度没有设置时间。
-      assert:
-        - { happens: tainted Node node-1, at: 60s..61s }
-        - { happens: evicted Pod shop/api, at: 120s..121s }
-        - { happens: evicted Pod shop/web, at: 360s..361s }
-        - { never: evicted Pod shop/agent, at: ">= 0s" }
+        en: The Pods are marked not ready. Next, the node gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay. Any other is **evicted**, which here means deleted.
+        zh: Pod 被标记为未就绪。接下来，节点会被添加 NoExecute **污点**，这个标记要求 Pod 离开。带有匹配**容忍度**的 Pod 可以留下，其余的会被**驱逐**，在这里也就是被删除。
     - ask:
-        en: If the power stays off, which Pods are evicted?
-        zh: 如果一直不恢复供电，哪些 Pod 会被驱逐？
-      all: evicted
+        en: The toleration of `api` has `tolerationSeconds` set to 60, and that of `agent` omits the field. The manifest of `web` has no toleration. Which Pod is evicted first?
+        zh: "`api` 的容忍度把 `tolerationSeconds` 设为 60，`agent` 的容忍度省略了这个字段，而 `web` 的清单中没有写容忍度。哪个 Pod 最先被驱逐？"
+      assert: [{ has: [{ ref: Pod shop/api, with: { spec: { tolerations: [{ tolerationSeconds: 60 }] } } }] }]
+      next: evicted
       choices:
         - value: Pod shop/web
           why:
-            en: The toleration of `web` is long, but it runs out.
-            zh: "`web` 的容忍时间虽长，终究会到期。"
-        - value: Pod shop/api
-          why:
-            en: "`api` has the shortest timer, so it goes first."
-            zh: "`api` 的计时最短，因此最先被驱逐。"
+            en: The API server gives a Pod without this toleration a default one, of 300 seconds.
+            zh: 对于没有这个容忍度的 Pod，API 服务器会添加一个 300 秒的默认容忍度。
+        - Pod shop/api
         - value: Pod shop/agent
           why:
-            en: "`agent` has no timer. A toleration without `tolerationSeconds` never expires, which is how DaemonSet Pods stay."
-            zh: "`agent` 没有计时器。没有 `tolerationSeconds` 的容忍度永不过期，DaemonSet 的 Pod 正是这样留下的。"
-        - value: Pod shop/db
-          why:
-            en: "`db` runs on `node-2`, which has no taint."
-            zh: "`db` 运行在没有污点的 `node-2` 上。"
+            en: A toleration without `tolerationSeconds` never expires, which is how DaemonSet Pods stay.
+            zh: 没有 `tolerationSeconds` 的容忍度永不过期，DaemonSet 的 Pod 正是这样留下的。
       why:
-        en: A Pod is evicted when its toleration runs out. The time counts from the taint, not from the failure.
-        zh: 容忍度到期时 Pod 被驱逐。计时从添加污点开始，而不是从故障开始。
-    - at: 90s
-      say:
-        en: "`api` has 30 seconds left. The power could still return in time."
-        zh: "`api` 还剩 30 秒。现在恢复供电还来得及。"
+        en: Each ring counts down from the taint. `api` had 60 seconds, `web` got the default of 300, and `agent` has no limit.
+        zh: 每个圆环都从添加污点时开始倒计时：`api` 有 60 秒，`web` 得到默认的 300 秒，`agent` 则没有时限。
+    - ask:
+        en: "`api` is now Terminating, with a grace period of 30 seconds. If the power stays off, when is it removed?"
+        zh: "`api` 现在处于 Terminating，宽限期是 30 秒。如果一直断电，它何时被移除？"
+      at: evicted Pod shop/api
       assert: [{ happens: evicted Pod shop/api, at: 120s..121s }]
-      options:
-        - label:
-            en: Restore the power
-            zh: 恢复供电
-          on: Node node-1
-          actions: [{ fault: { nodeRecovers: { node: node-1 } } }]
-          steps:
-            - at: 110s
-              say:
-                en: The heartbeats are back, so the taint goes and both timers are cancelled. A real kubelet would also mark the Pods Ready again.
-                zh: 心跳恢复，污点被移除，两个计时器随之取消。真实的 kubelet 还会把 Pod 重新标记为就绪。
-        - label:
-            en: Leave it off
-            zh: 保持断电
-    - at: evicted Pod shop/api
+      time: removed Pod shop/api
+      choices:
+        - value: 150s
+          label: { en: After the grace period, zh: 宽限期结束后 }
+          why:
+            en: The kubelet enforces the grace period. The API server removes nothing when it ends.
+            zh: 宽限期由 kubelet 执行。它结束时，API 服务器不会移除任何东西。
+        - value: 360s
+          label: { en: When `web` is evicted, zh: "`web` 被驱逐时" }
+          why:
+            en: Each Pod is evicted separately, and an eviction only marks it as Terminating.
+            zh: 每个 Pod 都是单独驱逐的，而驱逐只是把它标记为 Terminating。
+        - value: never
+          label: { en: Never, zh: 永远不会 }
+      why:
+        en: The kubelet must confirm that the containers have stopped, and it is down.
+        zh: 必须由 kubelet 确认容器已经停止，而它已宕机。
+    - at: 10m
       say:
-        en: "`api` is evicted and becomes Terminating. This eviction is an ordinary DELETE request."
-        zh: "`api` 被驱逐，进入 Terminating。这种驱逐只是一个普通的 DELETE 请求。"
-    - at: evicted Pod shop/web
-      ask:
-        en: "`web` follows almost **6 minutes** after the failure, while `api` is still there. `web` has 30 seconds to shut down. If the power stays off, when is it removed?"
-        zh: 故障发生将近 **6 分钟**后，`web` 才被驱逐，而 `api` 还在那里。`web` 有 30 秒的时间来终止。如果一直断电，它何时被移除？
+        en: "`web` was evicted almost **6 minutes** after the failure, and both Pods are still Terminating. Someone has to confirm that they no longer run."
+        zh: 故障发生将近 **6 分钟**后，`web` 才被驱逐，而两个 Pod 至今仍处于 Terminating。必须有人确认它们已不再运行。
       assert:
         - { happens: nodeDown Node node-1, at: 10s..11s }
         - { happens: evicted Pod shop/web, at: 360s..361s }
-        - { never: removed Pod shop/api }
-      time: removed Pod shop/web
-      choices:
-        - value: 6m
-          why:
-            en: The DELETE request only marks the Pod as Terminating.
-            zh: DELETE 请求只是把 Pod 标记为 Terminating。
-        - value: 6m30s
-          why:
-            en: The end of the grace period removes nothing. That of `api` ended minutes ago.
-            zh: 宽限期结束并不会移除任何东西。`api` 的宽限期几分钟前就结束了。
-        - never
-      why:
-        en: The kubelet must confirm that the containers have stopped, and it is down. Until then, a StatefulSet cannot replace its Pod either.
-        zh: 必须由 kubelet 确认容器已经停止，而它已宕机。在此之前，StatefulSet 也无法替换它的 Pod。
-    - at: 10m
-      say:
-        en: After 10 minutes, both Pods are still Terminating. Someone has to confirm that they no longer run.
-        zh: 10 分钟后，两个 Pod 仍处于 Terminating。必须有人确认它们已不再运行。
-      assert:
-        - { happens: evicted, times: 2 }
+        - { never: evicted Pod shop/agent }
         - { never: removed }
       options:
-        - label:
-            en: Restore the power
-            zh: 恢复供电
+        - label: { en: Restore the power, zh: 恢复供电 }
           on: Node node-1
+          set: { until: 12m }
           actions: [{ fault: { nodeRecovers: { node: node-1 } } }]
           expect: [{ ref: Pod shop/web, fate: deleted, at: ">= 10m" }]
           steps:
@@ -194,17 +147,64 @@ lesson:
               say:
                 en: The kubelet is back and finishes both deletions. Its next heartbeat makes the node Ready.
                 zh: kubelet 恢复后完成了两次删除。下一次心跳让节点重新变为 Ready。
-        - label:
-            en: Delete the Node
-            zh: 删除 Node
+        - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
+          set: { until: 12m }
           kubectl: kubectl delete node node-1
           expect: [{ ref: Pod shop/web, fate: deleted }]
           steps:
             - at: 12m
               say:
-                en: Without the Node, the PodGC controller removes its Pods. For Terminating Pods, the taint `node.kubernetes.io/out-of-service` does the same. Use either only if the machine is really off.
-                zh: Node 不存在后，PodGC 控制器会移除它的 Pod。对于 Terminating 的 Pod，`node.kubernetes.io/out-of-service` 污点也有同样的效果。只有确认机器已关机才能这样做。
+                en: A controller called PodGC removes the Pods of a missing Node. Do this only if the machine is really off.
+                zh: 一个叫作 PodGC 的控制器会移除已不存在的 Node 上的 Pod。只有确认机器已关机才能这样做。
+    - say:
+        en: This time, the power is about to return, after 3 minutes. Drag to change how long `api` tolerates the taint.
+        zh: 这一次，供电将在第 3 分钟恢复，也就是马上。拖动滑块，改变 `api` 容忍污点的时长。
+      assert: [{ happens: nodeUp, at: 180s..181s }]
+      goals: [{ say: { en: "`api` outlasts the outage", zh: "`api` 撑过这次故障" }, never: evicted Pod shop/api }]
+      slider:
+        label: { en: "`tolerationSeconds` of `api`", zh: "`api` 的 `tolerationSeconds`" }
+        values:
+          - value: 0
+            say:
+              en: Even without any toleration time, the eviction waits 50 seconds for the taint.
+              zh: 即使容忍时间为零，驱逐也要先等 50 秒，直到污点出现。
+            assert: [{ happens: evicted Pod shop/api, at: 50s..51s }]
+          - 30
+          - 60
+          - 120
+          - value: 180
+            say: &outlasts
+              en: The heartbeats will return before the timer ends. That removes the taint, and cancels the eviction.
+              zh: 心跳会在计时结束之前恢复。污点随之被移除，驱逐也就取消了。
+            assert: &cancelled [{ happens: evictionCancelled Pod shop/api, at: "> 3m" }]
+          - { value: 300, say: *outlasts, assert: *cancelled }
+        default: 60
+        set:
+          until: 200s
+          objects:
+            - *node1
+            - *node2
+            - apiVersion: v1
+              kind: Pod
+              metadata: { name: api, namespace: shop, uid: api }
+              spec:
+                nodeName: node-1
+                tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: $value }]
+              status: { phase: Running, conditions: [{ type: Ready, status: "True" }] }
+            - *db
+        actions:
+          - { fault: { nodeOutage: { node: node-1 } } }
+          - { at: 3m, fault: { nodeRecovers: { node: node-1 } } }
+        at: 179s
+        plot:
+          label: { en: Time of the eviction, zh: 驱逐发生的时刻 }
+          time: evicted Pod shop/api
+          threshold: { above: 120, label: { en: Power returns, zh: 恢复供电 } }
+    - say:
+        en: A silent node is tainted after about 50 seconds, and its Pods are evicted when their tolerations end. They stay Terminating until someone confirms that they have stopped.
+        zh: 没有心跳的节点在大约 50 秒后被添加污点，它的 Pod 在各自的容忍时间结束时被驱逐。在有人确认它们已经停止之前，它们会一直处于 Terminating。
+      assert: [{ happens: tainted Node node-1, at: 60s..61s }]
   challenge:
     task:
       en: Run a failure drill with the power switches. `api` must be evicted and removed, and no other Pod may be evicted.

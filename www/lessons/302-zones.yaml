@@ -15,96 +15,75 @@ lesson:
   view: nodes
   steps:
     - say:
-        en: Each tile is a node, and each circle a Pod. The node controller gives each zone its own taint queue and rate limiter.
-        zh: 每个方块是一个节点，每个圆圈是一个 Pod。节点控制器为每个可用区设置独立的污点队列和限速器。
+        en: A **zone** is a group of nodes that can fail together, such as one data centre. Each tile is a node, and each circle a Pod.
+        zh: "**可用区**是一组可能同时故障的节点，例如一个数据中心。每个方块是一个节点，每个圆圈是一个 Pod。"
       options:
-        - label:
-            en: Fail two nodes of `zone-b`
-            zh: 让 `zone-b` 的两个节点故障
+        - label: { en: Fail two nodes, zh: 让两个节点故障 }
           on: zone-b
           actions: [{ fault: { zoneOutage: { zone: zone-b, count: 2 } } }]
     - at: queued
       nth: 2
       say:
-        en: Both nodes become Unknown and join the queue. A node needs the limiter's token to get its NoExecute taint. Until then, its Pods are safe.
-        zh: 两个节点变为 Unknown 并进入队列。节点要拿到限速器的令牌才会被添加 NoExecute 污点。在此之前，它的 Pod 是安全的。
-    - at: evictionScheduled
-      ask:
-        en: The first node takes the token, and its Pod's timer starts. The ring refills at 0.1 tokens per second. At about what time is the second node tainted?
-        zh: 第一个节点拿走令牌，它的 Pod 开始计时。圆环以每秒 0.1 个令牌的速度补充。第二个节点大约在什么时刻被添加污点？
-      assert: [{ happens: tainted, times: 1 }]
-      time: tainted
-      choices:
-        - value: 51s
-          why:
-            en: The limiter holds only one token, and the first node has just taken it.
-            zh: 限速器只能持有一个令牌，而第一个节点刚刚把它拿走。
-        - 1m
-        - value: 5m50s
-          why:
-            en: That is when the first Pod is evicted. The queue waits for a token, not for evictions.
-            zh: 那是第一个 Pod 被驱逐的时刻。队列等待的是令牌，而不是驱逐。
-      why:
-        en: One token arrives every 10 seconds. It admits one node, however many Pods that node runs.
-        zh: 每 10 秒产生一个令牌。一个令牌放行一个节点，与节点上有多少 Pod 无关。
+        en: The nodes become Unknown, and join their zone's queue. To get its NoExecute taint, a node needs a **token** from the zone's **rate limiter**. Until then, its Pods are safe.
+        zh: 这些节点变为 Unknown，进入所在可用区的队列。节点必须从可用区的**限速器**拿到**令牌**，才会被添加 NoExecute 污点。在此之前，它的 Pod 是安全的。
     - at: 70s
       say:
-        en: Both nodes are tainted. The bar of `zone-b` shows that 2 of 5 nodes are not ready. That is below the tick at 55%, so the zone is Normal.
-        zh: 两个节点都有了污点。`zone-b` 的进度条显示 5 个节点中有 2 个未就绪，低于 55% 的刻度，因此可用区仍算正常。
+        en: A token arrives every 10 seconds. It admits one node, however many Pods that node runs. Now both nodes are tainted, and their Pods' timers run.
+        zh: 每 10 秒产生一个令牌。一个令牌放行一个节点，与节点上有多少 Pod 无关。现在两个节点都有了污点，它们的 Pod 正在倒计时。
       assert:
         - { happens: tainted, times: 2 }
-        - { happens: nodeNotReady, times: 2 }
-        - { has: [{ ref: Node zone-b-*, count: 5 }] }
+        - { happens: tainted Node zone-b-01, at: 50s..51s }
+        - { happens: tainted Node zone-b-02, at: 60s..61s }
         - { never: zoneState }
+    - ask:
+        en: One more node of `zone-b` fails. What does the controller do with the zone's rate?
+        zh: "`zone-b` 又有一个节点发生故障。控制器会如何调整这个可用区的速率？"
       options:
-        - label:
-            en: Let the timers run out
-            zh: 等待计时结束
-          steps:
-            - at: evicted
-              nth: 2
-              say:
-                en: After their 5 minutes, the two Pods are evicted, 10 seconds apart. This is the normal case.
-                zh: 5 分钟后，两个 Pod 相隔 10 秒被驱逐。这是正常情况。
-              assert:
-                - { happens: evicted, at: 350s..351s }
-                - { happens: evicted, at: 360s..361s }
-        - label:
-            en: Fail a third node
-            zh: 让第三个节点故障
-          on: Node zone-b-03
+        - label: { en: Fail `b-03`, zh: 让 `b-03` 故障 }
           actions: [{ fault: { nodeOutage: { node: zone-b-03 } } }]
-    - at: zoneState zone-b (PartialDisruption)
+      detail: zoneState zone-b
+      choices:
+        - value: FullDisruption
+          label: { en: It raises the rate, zh: 提高速率 }
+          why:
+            en: The more nodes fall silent, the less the controller trusts that they are really dead.
+            zh: 失联的节点越多，控制器就越不相信它们真的宕机了。
+        - value: Normal
+          label: { en: It keeps the rate, zh: 保持不变 }
+          why:
+            en: That held while most of the zone was ready. This node crosses the tick on the zone's bar.
+            zh: 大部分节点就绪时的确如此，但这个节点让进度条越过了刻度。
+        - value: PartialDisruption
+          label: { en: It lowers the rate, zh: 降低速率 }
+      why:
+        en: "At least 3 nodes, and at least 55%, are not ready: a **partial disruption**. That suggests a network problem, so the rate drops to 0. A zone with over 50 nodes would only slow down. Running timers continue."
+        zh: 至少 3 个节点、且至少 55% 的节点未就绪：这是**部分中断**。它更像是网络问题，于是速率降为 0。节点超过 50 个的可用区则只会放慢速度。已经开始的计时不受影响。
+    - at: 130s
       say:
-        en: "At least 3 nodes, and at least 55%, are not ready: a **partial disruption**. That suggests a network problem, so the rate drops to 0 and the third node stays queued. A zone with over 50 nodes would only slow down."
-        zh: 至少 3 个节点、且至少 55% 的节点未就绪：这是**部分中断**。它更像是网络问题，于是速率降为 0，第三个节点留在队列中。节点超过 50 个的可用区则只会放慢速度。
+        en: The third node stays queued, but only just. The controller queues a node before it lowers the rate, and a token was waiting. On a real cluster, the node often takes it.
+        zh: 第三个节点留在了队列中，但只差一点。控制器先把节点入队，再降低速率，而当时正好有一个令牌在等待。在真实集群中，节点常常会抢先拿到它。
       assert:
         - { happens: nodeNotReady, times: 3 }
         - { never: tainted Node zone-b-03, at: ">= 0s" }
-    - at: 130s
-      say:
-        en: The stop is a race. The controller queues a node before it lowers the rate, and a token was waiting. In this run, the rate dropped first. On a real cluster, the token often wins.
-        zh: 这次停止是一场竞争。控制器先把节点入队，再降低速率，而此时正好有一个令牌在等待。这次运行中是速率先降了下来；在真实集群中，令牌常常抢先。
-      assert: [{ happens: tainted, times: 2 }]
       options:
-        - label:
-            en: Replay with the other order
-            zh: 按另一种顺序重放
+        - label: { en: Replay with the other order, zh: 按另一种顺序重放 }
           set: { nodes: { taintDuringPass: true } }
           steps:
             - at: 130s
               say:
-                en: This time the third node takes the token just before the rate drops. It is tainted despite the partial disruption, and its Pod's timer runs.
-                zh: 这一次，第三个节点赶在速率下降之前拿到了令牌。尽管处于部分中断，它还是被添加了污点，其 Pod 的计时也开始了。
+                en: This time, `b-03` takes the token just before the rate drops. It is tainted despite the partial disruption.
+                zh: 这一次，`b-03` 赶在速率下降之前拿到了令牌。尽管处于部分中断，它还是被添加了污点。
               assert:
-                - { happens: evictionScheduled Pod default/zone-b-03-* }
+                - { happens: tainted Node zone-b-03 }
                 - { happens: zoneState zone-b (PartialDisruption) }
+        - label: { en: Continue with this run, zh: 继续这次运行 }
     - ask:
-        en: Back in the first run, the third node is still queued. Suppose that the last two nodes of `zone-b` fail too, while `zone-a` keeps sending heartbeats. How many more nodes are tainted?
-        zh: 回到第一次运行，第三个节点仍在队列中。假设 `zone-b` 的最后两个节点也发生故障，而 `zone-a` 仍在发送心跳。还会有多少个节点被添加污点？
-      assert:
-        - { never: tainted Node zone-b-03 }
-        - { happens: nodeDown, times: 3 }
+        en: The last two nodes of `zone-b` fail too, while `zone-a` stays healthy. How many more nodes are tainted?
+        zh: "`zone-b` 的最后两个节点也发生故障，而 `zone-a` 依然健康。还会有多少个节点被添加污点？"
+      assert: [{ happens: nodeDown, times: 3 }, { never: tainted Node zone-b-03 }]
+      options:
+        - label: { en: Fail the rest of `zone-b`, zh: 让 `zone-b` 的其余节点故障 }
+          actions: [{ fault: { zoneOutage: { zone: zone-b } } }]
       count: tainted
       choices:
         - value: 0
@@ -117,67 +96,45 @@ lesson:
             zh: 第三个节点还在队列中，而且排在最前面。
         - 3
       why:
-        en: If one whole zone is silent and another is not, the zone is probably really down, and its Pods should move.
-        zh: 如果整个可用区失联而另一个正常，它很可能真的宕机了，其中的 Pod 应当迁走。
+        en: "No node of the zone is ready: a **full disruption**. The zone is probably really down, so the normal rate returns."
+        zh: 可用区中没有就绪的节点：这是**完全中断**。它很可能真的宕机了，因此恢复正常速率。
     - say:
-        en: Test it. `zone-b` has two working nodes left.
-        zh: 来验证一下。`zone-b` 还剩两个正常的节点。
-      assert: [{ happens: nodeDown, times: 3 }]
-      options:
-        - label:
-            en: Fail the rest of `zone-b`
-            zh: 让 `zone-b` 的其余节点故障
-          on: zone-b
-          actions: [{ fault: { zoneOutage: { zone: zone-b } } }]
-    - at: zoneState zone-b (FullDisruption)
+        en: Now each zone has ten nodes. Drag to fail more of them at once. Each value that you try adds a bar.
+        zh: 现在每个可用区有十个节点。拖动滑块，让更多节点同时故障。每试一个值，就会多出一根柱子。
+      assert: [{ has: [{ ref: Node zone-b-*, count: 10 }] }]
+      goals:
+        - { say: { en: Make the evictions stop, zh: 让驱逐停止 }, happens: zoneState zone-b (PartialDisruption) }
+        - { say: { en: Make them start again, zh: 让驱逐重新开始 }, happens: zoneState zone-b (FullDisruption) }
+      slider:
+        label: { en: Failed nodes in `zone-b`, zh: "`zone-b` 中故障的节点数" }
+        values:
+          - 1
+          - 2
+          - 3
+          - 4
+          - 5
+          - value: 6
+            say:
+              en: The zone crosses the threshold before any node is tainted, so no timer starts.
+              zh: 还没有节点被添加污点，可用区就越过了阈值，因此没有任何计时开始。
+            assert: [{ never: tainted }]
+          - 7
+          - 8
+          - 9
+          - value: 10
+            say:
+              en: A full disruption, so the queue drains at the normal rate.
+              zh: 这是完全中断，因此队列以正常速率排空。
+            assert: [{ happens: evicted, times: 10 }]
+        default: 2
+        set: { generate: { nodesPerZone: 10 }, until: 8m }
+        actions: [{ fault: { zoneOutage: { zone: zone-b, count: $value } } }]
+        plot: { label: { en: Pods evicted in 8 minutes, zh: 8 分钟内被驱逐的 Pod 数 }, count: evicted, threshold: { above: 5, label: 55% } }
+    - at: 10m
       say:
-        en: "No node of `zone-b` is ready: a **full disruption**. The rate returns to 0.1, with three nodes in the queue."
-        zh: "`zone-b` 没有就绪的节点：这就是**完全中断**。速率恢复为 0.1，队列中有三个节点。"
-      assert:
-        - { happens: nodeNotReady, times: 5 }
-        - { happens: tainted, times: 2 }
-    - at: evictionScheduled
-      nth: 3
-      say:
-        en: The queue drains, one node every 10 seconds. Five timers are running, and the first ends shortly before 6 minutes.
-        zh: 队列每 10 秒放行一个节点。五个计时器正在运行，第一个将在接近第 6 分钟时到期。
-      assert:
-        - { happens: tainted, times: 3, at: 190s..211s }
-        - { happens: evictionScheduled, times: 5 }
-        - { happens: evicted, at: 350s..351s }
-    - ask:
-        en: Now suppose that `zone-a` falls silent too, so that the controller hears from no node at all. How many Pods are evicted in the end?
-        zh: 再假设 `zone-a` 也失联，控制器收不到任何节点的心跳。最终有几个 Pod 被驱逐？
-      count: evicted
-      choices:
-        - 0
-        - value: 5
-          why:
-            en: The running timers do not survive. The controller takes back the taints that started them.
-            zh: 正在运行的计时器不会继续。控制器会撤回启动它们的污点。
-        - value: 10
-          why:
-            en: There would be no node left for any of the Pods, so evicting them could not help.
-            zh: 已经没有节点可以接收这些 Pod，驱逐毫无帮助。
-      why:
-        en: If every node looks dead, the likeliest cause is the control plane's own connection.
-        zh: 如果所有节点看起来都宕机了，最可能的原因是控制平面自身的连接故障。
-    - say:
-        en: "`zone-a` is the last zone that sends heartbeats."
-        zh: "`zone-a` 是最后一个还在发送心跳的可用区。"
-      options:
-        - label:
-            en: Fail `zone-a`
-            zh: 让 `zone-a` 故障
-          on: zone-a
-          actions: [{ fault: { zoneOutage: { zone: zone-a } } }]
-    - at: 5m
-      say:
-        en: No zone has a ready node. The controller sets every rate to 0 and **removes** its taints, which cancels the timers. The biggest outage evicts nothing.
-        zh: 没有任何可用区还有就绪的节点。控制器把所有速率设为 0，并**移除**它添加的污点，计时随之取消。最大的故障反而没有驱逐任何 Pod。
-      assert:
-        - { happens: untainted, times: 5 }
-        - { never: evicted, at: ">= 0s" }
+        en: Each zone taints one node every 10 seconds. In a partial disruption, a small zone stops. In a full disruption, with every node down, it continues at the normal rate.
+        zh: 每个可用区每 10 秒给一个节点添加污点。部分中断时，小型可用区会停下来；而在所有节点都宕机的完全中断中，它会以正常速率继续。
+      assert: [{ happens: tainted, times: 5 }]
   challenge:
     task:
       en: A fire has destroyed three nodes of `zone-b`, but their Pods are never evicted. Get the cluster to give up on those nodes, without harming a working one.

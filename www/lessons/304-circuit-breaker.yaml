@@ -47,33 +47,25 @@ lesson:
         en: Circuit breaker on
         zh: 启用断路器
   steps:
-    - say:
-        en: "The same cluster runs twice: without the Lease circuit breaker, and with it, which is the default since Kubernetes 1.37."
-        zh: 同一个集群运行两次：一次禁用 Lease 断路器，一次启用（Kubernetes 1.37 起的默认设置）。
-      assert: [{ has: [{ ref: Node *, count: 2 }] }]
     - at: 17s
       say:
-        en: Kubelets renew their Leases in the API server (upper bar). The node controller reads a cached copy (lower bar), which watch events keep current.
-        zh: kubelet 在 API 服务器中续约 Lease（上方进度条）。节点控制器读取的是缓存副本（下方进度条），它由监视事件保持更新。
+        en: Kubelets renew their Leases in the API server (upper bar), but the node controller reads its cache (lower bar). The cluster runs twice, without and with a safeguard called the **circuit breaker**.
+        zh: kubelet 在 API 服务器中续约 Lease（上方进度条），而节点控制器读取的是它的缓存（下方进度条）。集群运行两次，分别禁用和启用一种叫作**断路器**的保护机制。
       assert: [{ never: cacheBehind }]
+    - in: disabled
+      ask:
+        en: The watch on Leases stalls for 90 seconds, while both nodes stay healthy. `web` tolerates a taint for 300 seconds, and `api` for 5. With the breaker **off**, which Pods are evicted?
+        zh: 对 Lease 的监视停滞 90 秒，两个节点则始终健康。`web` 可以容忍污点 300 秒，`api` 只能容忍 5 秒。**禁用**断路器时，哪些 Pod 会被驱逐？
+      assert:
+        - { never: nodeDown }
+        - { has: [{ ref: Pod shop/api, with: { spec: { tolerations: [{ tolerationSeconds: 5 }] } } }] }
       options:
-        - label:
-            en: Stall the watch for 90 seconds
-            zh: 让监视停滞 90 秒
-          on: cache
+        - label: { en: Stall the watch for 90 seconds, zh: 让监视停滞 90 秒 }
           # The stall starts between the renewals of the two Leases, so their cached copies expire in different checks.
           after: 500ms
           actions:
-            - { fault: { cacheStalls: { kind: Lease } } }
+            - &stall { fault: { cacheStalls: { kind: Lease } } }
             - { at: 90s, fault: { cacheResumes: { kind: Lease } } }
-    - at: 50s
-      in: disabled
-      ask:
-        en: Both nodes are healthy, but their cached Leases only get older. `web` tolerates an unreachable node for 300 seconds, and `api` for 5. With the breaker **off**, which Pods are evicted?
-        zh: 两个节点都是健康的，但缓存中的 Lease 越来越旧。`web` 可以容忍节点不可达 300 秒，`api` 只能容忍 5 秒。**禁用**断路器时，哪些 Pod 会被驱逐？
-      assert:
-        - { never: nodeDown }
-        - { happens: cacheBehind }
       all: evicted
       choices:
         - value: Pod shop/web
@@ -85,90 +77,84 @@ lesson:
             en: The controller sees only the lower bar of `node-2`. The kubelet corrects the status with its next heartbeat, which is too late for `api`.
             zh: 控制器只看得到 `node-2` 下方的进度条。kubelet 要到下一次心跳才纠正状态，对 `api` 来说已经太晚。
       why:
-        en: To the controller, a stale cache looks exactly like missing heartbeats.
-        zh: 在控制器看来，缓存过时与心跳丢失毫无区别。
-    - at: evictionScheduled Pod shop/api
-      in: disabled
+        en: To the controller, a stale cache looks exactly like missing heartbeats. **`api` is evicted from a healthy node.**
+        zh: 在控制器看来，缓存过时与心跳丢失毫无区别。**健康节点上的 `api` 被驱逐了。**
+    - at: 66s
+      in: enabled
       say:
-        en: "Breaker off: the cached Lease of `node-2` expires. The healthy node becomes Unknown and is tainted, so the timer of `api` starts."
-        zh: 禁用时：`node-2` 在缓存中的 Lease 过期。这个健康的节点变为 Unknown 并被添加污点，`api` 的计时随之开始。
-      assert:
-        - { happens: tainted Node node-2 }
-        - { never: nodeDown }
-    - in: enabled
-      say:
-        en: "Breaker on: in the same check, the controller first reads that Lease from the API server. The upper bar is newer than the lower, so the breaker opens and pauses health checks for **all** nodes."
-        zh: 启用时：在同一次检查中，控制器先从 API 服务器读取这个 Lease。上方进度条比下方的新，于是断路器打开，暂停**所有**节点的健康检查。
+        en: With the breaker, the controller first read the expired Lease from the API server. That copy was newer, so the breaker **opened**, which pauses the health checks of all nodes.
+        zh: 有断路器时，控制器先从 API 服务器读取这个过期的 Lease。那里的副本更新，于是断路器**打开**，暂停对所有节点的健康检查。
       assert:
         - { happens: breakerOpened Node node-2, at: 60s..61s }
         - { never: nodeNotReady }
-    - at: 66s
-      in: disabled
-      say:
-        en: Without the breaker, **`api` is evicted from a healthy node**. With it, both Pods are still Ready.
-        zh: 没有断路器时，**健康节点上的 `api` 被驱逐了**。有断路器时，两个 Pod 都仍然就绪。
-      assert:
-        - { happens: evicted Pod shop/api }
-        - { in: enabled, never: podNotReady }
+        - { in: disabled, happens: evicted Pod shop/api }
     - in: enabled
       ask:
-        en: Suppose that `node-1` really fails now. The cache catches up at about 1 min 50 s. With the breaker **on**, at about what time does `node-1` become Unknown?
-        zh: 假设 `node-1` 此刻真的发生故障。缓存将在大约 1 分 50 秒追上。**启用**断路器时，`node-1` 大约在什么时刻变为 Unknown？
+        en: Now `node-1` really fails. The stall ends in about 40 seconds. With the breaker **on**, when does `node-1` become Unknown?
+        zh: 现在 `node-1` 真的发生了故障。停滞将在大约 40 秒后结束。**启用**断路器时，`node-1` 何时变为 Unknown？
       assert: [{ happens: cacheResumed, at: 105s..110s }]
+      options:
+        - label: { en: Cut the power of `node-1`, zh: 切断 `node-1` 的电源 }
+          actions: [{ fault: { nodeOutage: { node: node-1 } } }]
       time: nodeNotReady Node node-1
       choices:
         - value: 1m50s
+          label: { en: 50 seconds after its last heartbeat, zh: 最后一次心跳的 50 秒后 }
           why:
-            en: That is about 50 seconds after its last heartbeat. But the controller counts from when it **sees** a renewal, and the stall delays that.
-            zh: 那大约是它最后一次心跳之后的 50 秒。但控制器是从**看到**续约的时刻起算的，而停滞推迟了这一刻。
-        - 2m40s
+            en: The controller counts from when it **sees** a renewal, and the stall delays that.
+            zh: 控制器是从**看到**续约的时刻起算的，而停滞推迟了这一刻。
+        - value: 2m40s
+          label: { en: 50 seconds after the stall, zh: 停滞结束的 50 秒后 }
         - value: never
+          label: { en: Never, zh: 永远不会 }
           why:
             en: The breaker closes once the cache has caught up, and health checks resume.
             zh: 缓存追上之后断路器就会闭合，健康检查随之恢复。
       why:
-        en: The last renewal of `node-1` reaches the cache when the stall ends. The 50 seconds start only then.
-        zh: "`node-1` 的最后一次续约要到停滞结束才进入缓存，50 秒从那时才开始计算。"
-    - in: enabled
-      say:
-        en: The breaker is still open, so nobody is checking the nodes.
-        zh: 断路器仍处于打开状态，因此没有人在检查节点。
-      assert:
-        - { happens: breakerOpened }
-        - { never: breakerClosed }
-      options:
-        - label:
-            en: Cut the power of `node-1`
-            zh: 切断 `node-1` 的电源
-          on: Node node-1
-          actions: [{ fault: { nodeOutage: { node: node-1 } } }]
-    - at: 100s
-      in: disabled
-      say:
-        en: "Breaker off: the controller has suspected each node in turn. `node-2` reported Ready again, and the dead `node-1` stays tainted. With the breaker on, `node-1` is still Ready."
-        zh: 禁用时：控制器先后怀疑了每个节点。`node-2` 重新上报了 Ready，而已经宕机的 `node-1` 一直带着污点。启用时，`node-1` 仍是 Ready。
-      assert:
-        - { happens: nodeReady Node node-2 }
-        - { happens: tainted Node node-1 }
-        - { never: untainted Node node-1 }
-        - { in: enabled, never: nodeNotReady }
-    - at: breakerClosed
-      in: enabled
-      say:
-        en: The cache catches up, and the breaker closes. The controller has only now seen the last renewal of `node-1`, so it starts to count from here.
-        zh: 缓存追上了，断路器闭合。缓存刚刚才收到 `node-1` 的最后一次续约，因此控制器从现在才开始计时。
-      assert:
-        - { happens: cacheResumed }
-        - { never: nodeNotReady }
+        en: When the stall ends, the breaker closes, and the last renewal of `node-1` reaches the cache. The 50 seconds start only then.
+        zh: 停滞结束时，断路器闭合，`node-1` 的最后一次续约也才进入缓存。50 秒从那时才开始计算。
     - at: 170s
       in: enabled
       say:
-        en: With the breaker, `node-1` is tainted **90 seconds later**, so `web` waits that much longer for its eviction. That is the price of keeping `api`.
-        zh: 有断路器时，`node-1` **晚了 90 秒**才被添加污点，`web` 的驱逐也就要多等这么久。这就是保住 `api` 的代价。
+        en: With the breaker, `node-1` is tainted **90 seconds later** than without, so `web` waits that much longer for its eviction. That is the price of keeping `api`.
+        zh: 有断路器时，`node-1` 被添加污点的时间**晚了 90 秒**，`web` 的驱逐也就要多等这么久。这就是保住 `api` 的代价。
       assert:
         - { in: disabled, happens: tainted Node node-1, at: 70s..71s }
         - { happens: tainted Node node-1, at: 160s..161s }
         - { never: evicted Pod shop/api, at: ">= 0s" }
+    - say:
+        en: The breaker is on, and `node-1` fails shortly after the watch stalls. Drag to change how long the stall lasts.
+        zh: 断路器已启用，`node-1` 在监视停滞后不久发生故障。拖动滑块，改变停滞的时长。
+      assert: [{ happens: nodeDown Node node-1, after: cacheStalled, before: cacheResumed }]
+      goals: [{ say: { en: Open the breaker, zh: 让断路器打开 }, happens: breakerOpened }]
+      slider:
+        label: { en: Length of the stall, zh: 停滞时长 }
+        values:
+          - 15s
+          - value: 30s
+            say:
+              en: No cached Lease expires during so short a stall, so the breaker stays closed.
+              zh: 停滞这么短，缓存中没有 Lease 过期，因此断路器保持闭合。
+            assert: [{ never: breakerOpened }]
+          - 60s
+          - 90s
+          - value: 120s
+            say:
+              en: The breaker has no timeout. The failure stays hidden for as long as the cache is stale.
+              zh: 断路器没有超时。只要缓存一直过时，故障就一直不会被发现。
+            assert: [{ happens: breakerOpened, times: 1 }, { never: nodeNotReady, before: breakerClosed }]
+        after: 17500ms
+        actions:
+          - *stall
+          - { at: 10s, fault: { nodeOutage: { node: node-1 } } }
+          - { at: $value, fault: { cacheResumes: { kind: Lease } } }
+        at: tainted Node node-1
+        plot: { label: { en: Time of the taint, zh: 添加污点的时刻 }, time: tainted Node node-1 }
+    - in: enabled
+      say:
+        en: The breaker, on by default since Kubernetes 1.37, confirms an expired Lease with the API server. It protects healthy nodes from a stale cache, and detects real failures later.
+        zh: 断路器从 Kubernetes 1.37 起默认启用，它会向 API 服务器确认过期的 Lease。它保护健康的节点不受过时缓存的影响，代价是更晚发现真正的故障。
+      assert: [{ happens: breakerOpened }, { never: evicted }]
   challenge:
     task:
       en: "The breaker is on. Find its blind spot: make `node-2` fail, keep that unnoticed until 3 minutes, and then let the controller find it."
@@ -211,7 +197,7 @@ lesson:
         at: "< 3m"
         why:
           en: The breaker was closed when a Lease expired. It opens only for a Lease that was renewed after the watch stalled, so the stall has to come first.
-          zh: 某个 Lease 过期时，熔断器是关闭的。只有在监视停滞之后续约过的 Lease 才会让它打开，所以必须先让监视停滞。
+          zh: 某个 Lease 过期时，断路器是关闭的。只有在监视停滞之后续约过的 Lease 才会让它打开，所以必须先让监视停滞。
       - say:
           en: "`node-2` is tainted in the end"
           zh: "`node-2` 最终被添加污点"
@@ -221,7 +207,7 @@ lesson:
           zh: 只有恢复检查之后，并且还有别的节点处于就绪状态，控制器才会给 `node-2` 添加污点。
     hint:
       en: An open breaker pauses the checks of all nodes. It opens when an expired cached Lease has a newer copy in the API server.
-      zh: 熔断器打开后会暂停对所有节点的检查。当缓存中已过期的 Lease 在 API 服务器中有更新的版本时，它就会打开。
+      zh: 断路器打开后会暂停对所有节点的检查。当缓存中已过期的 Lease 在 API 服务器中有更新的版本时，它就会打开。
     why:
       en: For as long as the cache is stale, a real failure goes unnoticed. The breaker trades late detection for fewer false alarms.
       zh: 只要缓存一直过时，真实的故障就不会被发现。断路器用更晚的发现换取更少的误报。

@@ -2,7 +2,7 @@
 kubeloupe: v1
 controllers: [garbagecollector, kubelet, statefulset, nodelifecycle, tainteviction, podgc]
 settle: true
-until: 9m
+until: 7m
 objects:
   - &node1
     apiVersion: v1
@@ -31,8 +31,8 @@ lesson:
   show: [containers]
   steps:
     - say:
-        en: A StatefulSet never has two Pods with the same name, so that two copies of `db-0` never run at once. Disconnect the node that runs `db-0`.
-        zh: StatefulSet 绝不会同时有两个同名的 Pod，以免两个 `db-0` 同时运行。请断开运行 `db-0` 的节点。
+        en: A StatefulSet gives each of its Pods a fixed name. `db-0` is a database, and two copies of it could corrupt its data.
+        zh: StatefulSet 给每个 Pod 一个固定的名称。`db-0` 是一个数据库，同时运行两个副本可能会损坏它的数据。
       assert: [{ has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-1 } } }] }]
       options:
         - label: { en: Cut its network, zh: 切断它的网络 }
@@ -41,34 +41,31 @@ lesson:
           actions: [{ fault: { nodeOutage: { node: node-1, cause: network } } }]
     - at: evictionScheduled Pod shop/db-0
       say:
-        en: After 50 seconds without heartbeats, the node's Ready condition is Unknown, which kubectl prints as NotReady. The node is tainted as unreachable, and the Pod tolerates that for 300 seconds.
-        zh: 50 秒没有心跳之后，节点的 Ready 状况变为 Unknown，kubectl 把它显示为 NotReady。节点被打上 unreachable 污点，Pod 可以容忍它 300 秒。
+        en: After 50 seconds without heartbeats, the node is Unknown and tainted. The Pod tolerates that for 300 seconds.
+        zh: 50 秒没有心跳之后，节点变为 Unknown 并被添加污点。Pod 可以容忍它 300 秒。
       assert:
         - { happens: nodeNotReady Node node-1 (Unknown), at: 50s..51s }
         - { happens: terminating Pod shop/db-0, at: 350s..351s }
-      options:
-        - label: { en: Wait 5 minutes, zh: 等待 5 分钟 }
-    - at: terminating Pod shop/db-0
-      ask:
-        en: "`db-0` is evicted. It stays Terminating until its kubelet confirms that the containers have stopped. If you do nothing, when is a new `db-0` created?"
-        zh: "`db-0` 被驱逐了。在 kubelet 确认容器已经停止之前，它会一直处于 Terminating 状态。如果你什么也不做，新的 `db-0` 何时创建？"
+    - ask:
+        en: If you do nothing, when does `node-2` get a new `db-0`?
+        zh: 如果你什么也不做，`node-2` 上何时会出现新的 `db-0`？
       time: created Pod shop/db-0
       choices:
         - value: 350s
-          label: { en: Now, zh: 现在 }
+          label: { en: When the old one is evicted, zh: 旧的被驱逐时 }
           why:
-            en: A ReplicaSet would create a Pod now, under another name. A StatefulSet needs this name, and it is still taken.
-            zh: ReplicaSet 会立即用另一个名称创建 Pod。但 StatefulSet 需要的正是这个名称，而它还被占用着。
+            en: A ReplicaSet would create a Pod then, under another name. A StatefulSet needs this name, and it is still taken.
+            zh: ReplicaSet 会在那时用另一个名称创建 Pod。但 StatefulSet 需要的正是这个名称，而它还被占用着。
         - value: 385s
-          label: { en: After the grace period, zh: 宽限期结束后 }
+          label: { en: After its grace period, zh: 它的宽限期结束后 }
           why:
             en: The kubelet enforces the grace period, and it cannot be reached. The API server removes nothing by itself.
             zh: 宽限期由 kubelet 执行，而它已经失联。API 服务器不会自行移除对象。
         - value: never
           label: { en: Not while the node is away, zh: 只要节点不恢复就不会 }
       why:
-        en: Kubernetes cannot know that the old Pod has stopped, so it prefers no copy to two.
-        zh: Kubernetes 无法得知旧的 Pod 是否已经停止，所以宁可一个也没有，也不要同时有两个。
+        en: The old Pod stays Terminating, and keeps its name. Kubernetes cannot know that it has stopped, and prefers no copy to two.
+        zh: 旧的 Pod 一直处于 Terminating，占着它的名称。Kubernetes 无法得知它是否已经停止，所以宁可一个也没有，也不要同时有两个。
     - at: 7m
       say:
         en: The grace period is over, but the container still runs, because its kubelet has not heard of the deletion. Kubernetes cannot see or stop it. What do you do?
@@ -76,6 +73,7 @@ lesson:
       options:
         - label: { en: Force its deletion, zh: 强制删除 }
           on: Pod shop/db-0
+          set: &longer { until: 9m }
           kubectl: kubectl delete pod db-0 --force --grace-period=0
           steps:
             - at: secondCopy Pod shop/db-0
@@ -93,14 +91,13 @@ lesson:
                 - { has: [{ ref: Pod *, count: 1, with: { spec: { volumes: [] } } }] }
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
+          set: *longer
           kubectl: kubectl delete node node-1
           steps:
             - at: removed Node node-1
               say:
                 en: The Node object is gone, but the machine still runs. The Node was not the Pod's owner, so the garbage collector does not react.
                 zh: Node 对象消失了，但机器还在运行。Node 并不是 Pod 的属主，所以垃圾收集器没有任何反应。
-              options:
-                - label: { en: Wait a minute, zh: 等待一分钟 }
             - at: secondCopy Pod shop/db-0
               say:
                 en: Another controller, PodGC, force-deletes the Pods of a missing Node after about a minute. The old container has not stopped, so **two databases now run**.
@@ -110,20 +107,19 @@ lesson:
                 - { happens: removed Pod shop/db-0, at: 475s..485s }
         - label: { en: Power it off, zh: 切断它的电源 }
           on: Node node-1
+          set: *longer
           actions: [{ fault: { nodeOutage: { node: node-1, cause: power } } }]
     - at: poweredOff Node node-1
       say:
         en: Now the container has stopped. To Kubernetes, the node looks the same as before, so `db-0` stays Terminating. You have to report that the machine is off.
         zh: 现在容器停止了。但在 Kubernetes 看来，节点和之前没有区别，所以 `db-0` 仍处于 Terminating 状态。你必须告诉它机器已经关机。
+    - ask:
+        en: You add the `out-of-service` taint, which is your promise that the machine is shut down. Which objects are removed?
+        zh: 你添加 `out-of-service` 污点，以此保证这台机器已经关机。哪些对象会被移除？
       options:
         - label: &outOfService { en: Mark it as out of service, zh: 标记为停止服务 }
-          on: Node node-1
           after: 1s
           kubectl: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
-    - at: request Node node-1
-      ask:
-        en: The `out-of-service` taint is your promise that the machine is shut down, so Kubernetes stops waiting for its kubelet. Which objects will be removed?
-        zh: "`out-of-service` 污点代表你保证这台机器已经关机，于是 Kubernetes 不再等待它的 kubelet。哪些对象会被移除？"
       all: removed
       choices:
         - value: Pod shop/db-0
@@ -135,13 +131,8 @@ lesson:
             en: A taint does not delete a Node. It stays, so that the machine can return after its repair.
             zh: 污点不会删除 Node。Node 会保留下来，机器修好之后还可以回来。
       why:
-        en: The taint frees the node's Pods, and keeps the Node. Kubernetes also detaches their volumes without the usual wait of 6 minutes.
-        zh: 这个污点放行节点上的 Pod，同时保留 Node。Kubernetes 还会立即解除这些 Pod 的卷挂接，不必像通常那样等待 6 分钟。
-    - at: removed Pod shop/db-0
-      say:
-        en: The PodGC controller force-deletes every Terminating Pod of a node that is not ready and has this taint. On a real cluster, it checks every 20 seconds.
-        zh: 对于未就绪且带有这个污点的节点，PodGC 控制器会强制删除其上所有 Terminating 的 Pod。在真实集群中，它每 20 秒检查一次。
-      assert: [{ happens: removed Pod shop/db-0, at: 421s..441s }]
+        en: PodGC force-deletes the Terminating Pods of a node that is not ready and has this taint. Their volumes are detached at once, and the Node stays.
+        zh: 对于未就绪且带有这个污点的节点，PodGC 会强制删除其上 Terminating 的 Pod。它们的卷会立即解除挂接，Node 则保留。
     - at: 425s
       say:
         en: The name is free, so a new `db-0` starts on `node-2`. It is the only copy that runs. The taint keeps new Pods away from `node-1`.
@@ -149,6 +140,38 @@ lesson:
       assert:
         - { has: [{ ref: Pod shop/db-0, count: 1, with: { spec: { nodeName: node-2 } } }] }
         - { never: secondCopy, at: ">= 0s" }
+    - say:
+        en: Here, you add the taint without checking the machine. Switch what really happened to it.
+        zh: 这一次，你没有检查机器就添加了污点。切换一下它实际遇到的情况。
+      goals: [{ say: { en: Run two databases at once, zh: 让两个数据库同时运行 }, happens: secondCopy }]
+      slider:
+        label: { en: "`node-1` has lost", zh: "`node-1` 失去了" }
+        values:
+          - value: power
+            label: { en: Its power, zh: 电源 }
+            say:
+              en: Your promise was true, so only the new `db-0` runs.
+              zh: 你的保证属实，所以只有新的 `db-0` 在运行。
+            assert: [{ happens: created Pod shop/db-0 }, { never: secondCopy }]
+          - value: network
+            label: { en: Its network, zh: 网络 }
+            say:
+              en: Kubernetes does exactly the same, because it cannot check your promise. The old container still runs.
+              zh: Kubernetes 的做法完全相同，因为它无法核实你的保证。旧的容器还在运行。
+            assert: [{ happens: secondCopy Pod shop/db-0 }]
+        set: { until: 2m }
+        actions:
+          - { at: 1s, fault: { nodeOutage: { node: node-1, cause: $value } } }
+          - at: 90s
+            patch:
+              kind: Node
+              name: node-1
+              type: merge
+              spec:
+                taints:
+                  - { key: node.kubernetes.io/unreachable, effect: NoSchedule }
+                  - { key: node.kubernetes.io/unreachable, effect: NoExecute }
+                  - { key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }
     - say:
         en: Forced deletion, deleting the Node and this taint all free the name, but none of them stops a container. **Power the machine off first**, then add the taint, and remove it after the repair.
         zh: 强制删除、删除 Node 和这个污点都能空出名称，但都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。

@@ -2,12 +2,13 @@
 kubeloupe: v1
 controllers: [kubelet, replicaset, nodelifecycle]
 latency: { podStart: 12s }
-until: 2m
+until: 1m
 objects:
   - &node1 { apiVersion: v1, kind: Node, metadata: { name: node-1 }, status: &up { conditions: [{ type: Ready, status: "True" }] } }
   - &node2 { apiVersion: v1, kind: Node, metadata: { name: node-2 }, status: *up }
   - { apiVersion: v1, kind: Node, metadata: { name: node-3 }, status: *up }
-  - apiVersion: apps/v1
+  - &webSet
+    apiVersion: apps/v1
     kind: ReplicaSet
     metadata: &web { name: web, namespace: shop, uid: web }
     spec:
@@ -57,102 +58,137 @@ lesson:
     zh: 为什么我的排空操作永远结束不了？
   view: nodes
   steps:
-    - ask:
-        en: "`node-1` needs a new kernel. A PodDisruptionBudget requires that two `web` Pods stay ready. If you drain the node and then only wait, which Pods are evicted?"
-        zh: "`node-1` 需要升级内核。一个 PodDisruptionBudget 要求始终有两个 `web` Pod 就绪。如果你排空这个节点，然后只是等待，哪些 Pod 会被驱逐？"
-      assert: [{ has: [{ ref: PodDisruptionBudget shop/web-budget, with: { spec: { minAvailable: 2 } } }] }]
-      all: evicted
-      choices:
-        - value: Pod shop/mail-a
-          why:
-            en: No budget selects `mail-a`, so nothing holds it.
-            zh: 没有预算选中 `mail-a`，因此没有什么能留住它。
-        - value: Pod shop/web-a
-          why:
-            en: There are three `web` Pods, but a budget counts only those that are ready.
-            zh: "`web` 有三个 Pod，但预算只统计就绪的那些。"
-        - value: Pod shop/web-c
-          why:
-            en: A drain touches only the Pods of its own node.
-            zh: 排空只涉及所在节点上的 Pod。
-      why:
-        en: Without `web-a`, only one `web` Pod would be ready.
-        zh: 没有了 `web-a`，就只剩一个就绪的 `web` Pod。
     - say:
-        en: Drain the node, and watch kubectl's requests.
-        zh: 排空这个节点，并观察 kubectl 的请求。
+        en: "`node-1` needs a new kernel. `kubectl drain` **cordons** it, so that it gets no new Pods, and then asks the API server to evict each of its Pods."
+        zh: "`node-1` 需要升级内核。`kubectl drain` 会先**封锁**它，使它不再接收新的 Pod，然后请求 API 服务器逐个驱逐它上面的 Pod。"
+    - ask:
+        en: "`mail-a` is the only replica of `mail`. You drain `node-1`. When is `mail-a` evicted?"
+        zh: "`mail-a` 是 `mail` 唯一的副本。你排空 `node-1`，`mail-a` 何时被驱逐？"
       options:
-        - label: { en: Drain it, zh: 排空它 }
-          on: Node node-1
+        - label: { en: Drain `node-1`, zh: 排空 `node-1` }
           after: 1s
           kubectl: kubectl drain node-1
-    - at: cordoned Node node-1
-      say:
-        en: kubectl first cordons the node, so that replacements are scheduled elsewhere.
-        zh: kubectl 首先封锁节点，让替代的 Pod 调度到别处。
-    - at: evicted Pod shop/mail-a
-      say:
-        en: Then it asks the API server to evict each Pod. `mail-a` has no budget, so it goes at once, before any replacement is ready.
-        zh: 然后它请求 API 服务器驱逐每个 Pod。`mail-a` 没有预算，因此立即离开，此时还没有任何替代的 Pod 就绪。
-      assert: [{ never: podReady }]
+      time: evicted Pod shop/mail-a
+      choices:
+        - value: 1s
+          label: { en: At once, zh: 立即 }
+        - value: 13s
+          label: { en: Once a replacement is ready, zh: 替代的 Pod 就绪之后 }
+          why:
+            en: A drain starts no Pods. The ReplicaSet creates a replacement only after the eviction.
+            zh: 排空不会启动任何 Pod。ReplicaSet 要在驱逐之后才会创建替代的 Pod。
+        - value: never
+          label: { en: "Never, because it is the last replica", zh: 不会，因为它是最后一个副本 }
+          why:
+            en: Nothing protects the last replica by default.
+            zh: 默认情况下，最后一个副本不受任何保护。
+      why:
+        en: A drain evicts first, and replacements follow. `mail` is down until its new Pod is ready.
+        zh: 排空是先驱逐，后替换。在新的 Pod 就绪之前，`mail` 无法提供服务。
     - at: evictionRefused Pod shop/web-a
       say:
-        en: The API server refuses to evict `web-a`, with status 429. The budget's gate is closed, because it has no ready Pod to spare.
-        zh: API 服务器以状态码 429 拒绝驱逐 `web-a`。预算的闸门是关着的，因为它没有富余的就绪 Pod。
-      assert: [{ never: evicted Pod shop/web-a }]
-    - at: 24s
+        en: "`web` has a **PodDisruptionBudget**: with `minAvailable: 2`, two of its Pods must stay ready. Only two are, so the budget's gate is closed, and the API server refuses to evict `web-a`."
+        zh: "`web` 有一个 **PodDisruptionBudget**（干扰预算）：`minAvailable: 2` 要求始终有两个 Pod 就绪。现在恰好只有两个，所以预算的闸门关着，API 服务器拒绝驱逐 `web-a`。"
+      assert:
+        - { has: [{ ref: Pod shop/web-*, with: &isReady { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 2 }] }
+        - { never: evicted Pod shop/web-a }
+    - ask:
+        en: If you only wait, how does the drain end?
+        zh: 如果你只是等待，排空会如何结束？
+      options: [{ label: { en: Wait, zh: 等待 } }]
+      time: drainEnded
+      choices:
+        - value: 2s
+          label: { en: It fails now, zh: 现在就失败 }
+          why:
+            en: Status 429 means "try again later", and kubectl does.
+            zh: 状态码 429 的意思是“稍后再试”，kubectl 也正是这样做的。
+        - value: 31s
+          label: { en: It deletes the Pod after a timeout, zh: 超时后直接删除 Pod }
+          why:
+            en: There is no timeout by default. Even with `--timeout`, kubectl gives up and leaves the Pod.
+            zh: 默认没有超时。即使指定了 `--timeout`，kubectl 也只是放弃，并留下这个 Pod。
+        - value: never
+          label: { en: It does not end, zh: 不会结束 }
+      why:
+        en: kubectl retries every 5 seconds, and by default never gives up.
+        zh: kubectl 每 5 秒重试一次，默认永不放弃。
+    - at: 1m
       say:
-        en: kubectl retries every 5 seconds, and by default never gives up. The cause is `web-c`, which hangs on another node. What do you do?
-        zh: kubectl 每 5 秒重试一次，默认永不放弃。原因在于另一个节点上卡住的 `web-c`。你会怎么做？
+        en: The cause is `web-c`, which hangs on another node and never becomes ready. What do you do?
+        zh: 原因在于 `web-c`：它在另一个节点上卡住了，始终无法就绪。你会怎么做？
       assert: [{ never: drainEnded, at: ">= 0s" }]
       options:
         - label: { en: Delete it instead, zh: 改为直接删除 }
           on: Pod shop/web-a
+          set: &longer { until: 2m }
           kubectl: kubectl delete pod web-a
           steps:
             - at: budgetViolated
               say:
                 en: A deletion consults no budget, and neither does `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
                 zh: 删除操作不检查预算，`--disable-eviction` 也一样。排空会结束，但**现在只有一个 Pod 承担全部流量**。
-              assert: [{ happens: drainEnded (drained), at: ">= 24s" }]
+              assert: [{ happens: drainEnded (drained), at: ">= 1m" }]
         - label: { en: Replace the hanging Pod, zh: 替换卡住的 Pod }
           on: Pod shop/web-c
+          set: *longer
           kubectl: kubectl delete pod web-c
-    - at: 30s
-      ask:
-        en: You deleted `web-c` at 24 seconds, and its replacement takes 12 seconds to become ready. When is `web-a` evicted?
-        zh: 你在第 24 秒删除了 `web-c`，替代它的 Pod 需要 12 秒才能就绪。`web-a` 何时被驱逐？
-      assert: [{ happens: podReady Pod shop/web-*, at: 36s..37s }]
-      time: evicted Pod shop/web-a
-      choices:
-        - value: 31s
-          label: { en: At the next retry, zh: 下一次重试时 }
-          why:
-            en: The new Pod exists, but a budget counts it only once it is ready.
-            zh: 新的 Pod 已经存在，但只有就绪之后才会计入预算。
-        - value: 41s
-          label: { en: At the first retry after it is ready, zh: 它就绪之后的第一次重试时 }
-        - value: never
-          label: { en: Only if you drain again, zh: 只有再次排空才会 }
-          why:
-            en: kubectl is still running, and repeats its request.
-            zh: kubectl 仍在运行，并会重复它的请求。
-      why:
-        en: Nothing queues an eviction. It succeeds only if it arrives while the gate is open.
-        zh: 驱逐请求不会排队。只有在闸门打开时到达，它才会成功。
     - at: podReady Pod shop/web-*
       say:
-        en: Three `web` Pods are ready, and the gate opens for one of them.
-        zh: 三个 `web` Pod 都已就绪，闸门为其中一个打开。
-      assert: [{ has: [{ ref: Pod shop/web-*, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 3 }] }]
+        en: The replacement is ready. That makes three ready `web` Pods, and the gate opens for one of them.
+        zh: 替代的 Pod 就绪了。现在有三个 `web` Pod 就绪，闸门为其中一个打开。
+      assert: [{ has: [{ ref: Pod shop/web-*, with: *isReady, count: 3 }] }]
     - at: evicted Pod shop/web-a
       say:
         en: The next retry succeeds. The gate closes behind `web-a` until its replacement is ready, which is how a budget paces a drain.
         zh: 下一次重试成功了。闸门在 `web-a` 身后关闭，直到它的替代者就绪。预算就是这样控制排空节奏的。
+    - say:
+        en: Now all three `web` Pods are healthy, and run on `node-1`. Drag to change the budget, and watch the drain.
+        zh: 现在三个 `web` Pod 都是健康的，而且都在 `node-1` 上。拖动滑块修改预算，观察排空的过程。
+      assert: [{ has: [{ ref: ReplicaSet shop/web, with: { spec: { replicas: 3 } } }] }]
+      goals:
+        - { say: { en: Drain one Pod at a time, zh: 每次只驱逐一个 Pod }, happens: drainEnded (drained), at: "> 30s" }
+        - { say: { en: Make the drain hang, zh: 让排空卡住 }, never: drainEnded }
+      slider:
+        label: "`minAvailable`"
+        values:
+          - value: 0
+            say:
+              en: All Pods go at once. The drain is fast, but `web` is down until a replacement is ready.
+              zh: 所有 Pod 同时离开。排空很快，但在替代的 Pod 就绪之前，`web` 无法提供服务。
+            assert: [{ happens: evicted, times: 3, before: podReady }]
+          - value: 1
+            say:
+              en: One Pod keeps serving until the replacements of the others are ready.
+              zh: 有一个 Pod 继续提供服务，直到其他 Pod 的替代者就绪。
+            assert: [{ happens: evicted, times: 2, before: podReady }]
+          - value: 2
+            say:
+              en: Each eviction waits for the replacement of the previous Pod.
+              zh: 每次驱逐都要等上一个 Pod 的替代者就绪。
+            assert: [{ happens: evicted, times: 1, before: podReady }]
+          - value: 3
+            say:
+              en: The budget needs every replica, so its gate never opens.
+              zh: 预算需要全部副本，所以闸门永远不会打开。
+            assert: [{ never: evicted }]
+        set:
+          objects:
+            - *node1
+            - *node2
+            - *webSet
+            - { apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: *budget, spec: { minAvailable: $value, selector: *selector } }
+            - *webA
+            - { apiVersion: v1, kind: Pod, metadata: { name: web-b, namespace: shop, labels: *labels, ownerReferences: *owner }, spec: *onNode1, status: *ready }
+            - { apiVersion: v1, kind: Pod, metadata: { name: web-c, namespace: shop, labels: *labels, ownerReferences: *owner }, spec: *onNode1, status: *ready }
+        after: 1s
+        kubectl: kubectl drain node-1
+        at: drainEnded
+        plot: { label: { en: End of the drain, zh: 排空结束的时刻 }, time: drainEnded }
     - at: drainEnded
       say:
-        en: The node is empty, and stays cordoned until you uncordon it. When a drain hangs, run `kubectl get pdb -A`, and look for 0 allowed disruptions.
-        zh: 节点已经清空，并保持封锁，直到你解除封锁。排空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。
+        en: A drain evicts Pods only as fast as their budgets allow. When one hangs, run `kubectl get pdb -A`, and look for 0 allowed disruptions.
+        zh: 排空驱逐 Pod 的速度不会超过预算的允许。排空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。
       assert: [{ happens: drainEnded (drained) }, { never: budgetViolated, at: ">= 0s" }]
   challenge:
     task:

@@ -61,25 +61,21 @@ lesson:
   view: nodes
   steps:
     - say:
-        en: Four different events are all called "eviction", and each leaves its own trace. Start with a memory leak in `web-a`, whose limit is 500Mi.
-        zh: 有四种不同的情况都被称为“驱逐”，它们各自留下不同的痕迹。先从 `web-a` 的内存泄漏开始，它的内存上限是 500Mi。
-      assert: [{ has: [{ ref: Pod shop/web-a, with: { spec: { containers: [{ resources: { limits: { memory: 500Mi } } }] } } }] }]
-      options:
-        - label: { en: Let it use 600Mi, zh: 让它使用 600Mi }
-          on: Pod shop/web-a
-          after: 1s
-          actions: [{ useMemory: { namespace: shop, pod: web-a, quantity: 600Mi } }]
-    - at: containerRestarted Pod shop/web-a
-      say:
-        en: "**A container restart** is no eviction. The kernel kills the container, and the Pod stays. The trace is a restart count, and `OOMKilled` as the last state."
-        zh: "**容器重启**并不是驱逐。内核杀死容器，Pod 保留不变。痕迹是重启次数，以及上一次状态中的 `OOMKilled`。"
-      assert: [{ keeps: [Pod shop/web-a] }, { never: evicted }]
-    - ask:
-        en: Next, `db` uses 680Mi of the 700Mi that it requests, and `web-a` uses 400Mi, having requested 100Mi. The node has 1024Mi. Which Pod is evicted?
-        zh: 接下来，`db` 请求了 700Mi，使用 680Mi；`web-a` 请求了 100Mi，使用 400Mi。节点共有 1024Mi。哪个 Pod 会被驱逐？
+        en: A container's memory **request** is what its node reserves for it. Its **limit** is the most that it may use. `db` requests 700Mi. Each `web` Pod requests 100Mi, with a limit of 500Mi.
+        zh: 容器的内存**请求量**是节点为它预留的量，**上限**是它最多可以使用的量。`db` 请求了 700Mi；每个 `web` Pod 请求 100Mi，上限是 500Mi。
       assert:
         - { has: [{ ref: Pod shop/db, with: { spec: { containers: [{ resources: { requests: { memory: 700Mi } } }] } } }] }
-        - { has: [{ ref: Node node-1, with: { status: { allocatable: { memory: 1024Mi } } } }] }
+        - { has: [{ ref: Pod shop/web-*, count: 3, with: { spec: { containers: [{ resources: { requests: { memory: 100Mi }, limits: { memory: 500Mi } } }] } } }] }
+    - ask:
+        en: "`db` grows to 680Mi of its requested 700Mi, and `web-a` to 400Mi. Together, that is more than `node-1` has. Which Pod does the kubelet evict?"
+        zh: "`db` 请求了 700Mi，用到了 680Mi；`web-a` 用到了 400Mi。两者之和超过了 `node-1` 的内存。kubelet 会驱逐哪个 Pod？"
+      assert: [{ has: [{ ref: Node node-1, with: { status: { allocatable: { memory: 1024Mi } } } }] }]
+      options:
+        - label: { en: Fill the memory of `node-1`, zh: 占满 `node-1` 的内存 }
+          after: 1s
+          actions:
+            - &dbGrows { useMemory: { namespace: shop, pod: db, quantity: 680Mi } }
+            - useMemory: { namespace: shop, pod: web-a, quantity: 400Mi }
       next: evicted
       choices:
         - value: Pod shop/db
@@ -88,55 +84,69 @@ lesson:
             zh: "`db` 用得最多，也没有预算，但它没有超过自己的请求量。"
         - Pod shop/web-a
       why:
-        en: The kubelet starts with the Pods that exceed their requests. Among them, it takes the lowest priority, and then the largest excess.
-        zh: kubelet 先处理超过请求量的 Pod，其中优先级最低的在前，然后是超出最多的。
-    - say:
-        en: The budget of `web` allows no disruption at all. See whether that helps.
-        zh: "`web` 的预算不允许任何干扰。看看这有没有用。"
-      options:
-        - label: { en: Fill its memory, zh: 占满它的内存 }
-          on: Node node-1
-          after: 1s
-          actions:
-            - useMemory: { namespace: shop, pod: db, quantity: 680Mi }
-            - useMemory: { namespace: shop, pod: web-a, quantity: 400Mi }
-    - at: memoryUsed Pod shop/web-a
-      say:
-        en: The kubelet ranks its Pods, and checks the node's memory every 10 seconds.
-        zh: kubelet 给它的 Pod 排序，并且每 10 秒检查一次节点的内存。
-      assert: [{ happens: evicted (memory), at: 10s..11s }]
+        en: The kubelet ignores budgets, and starts with the Pods that exceed their requests. Among them, it takes the lowest priority, and then the largest excess.
+        zh: kubelet 不考虑预算，先处理超过请求量的 Pod，其中优先级最低的在前，然后是超出最多的。
     - at: 20s
       say:
-        en: "**Memory pressure** ignores the budget. The trace is the Pod itself: it remains as Failed, with the reason `Evicted`, beside its replacement."
-        zh: "**内存压力**不考虑预算。痕迹就是 Pod 本身：它以 Failed 状态、`Evicted` 原因保留下来，与替代它的 Pod 并存。"
+        en: "That was **memory pressure**. Its trace is the Pod itself, which remains as Failed, with the reason `Evicted`, beside its replacement."
+        zh: 这就是**内存压力**。它的痕迹是 Pod 本身：Pod 以 Failed 状态、`Evicted` 原因保留下来，与替代它的 Pod 并存。
       assert:
         - { happens: evicted Pod shop/web-a (memory) }
         - { happens: budgetViolated }
         - { has: [{ ref: Pod shop/web-a, with: { status: { phase: Failed, reason: Evicted } } }] }
+    - ask:
+        en: Next, `web-b` grows to 600Mi, past its limit. Its node has memory to spare. What happens to it?
+        zh: 接下来，`web-b` 用到了 600Mi，超过了上限，而它的节点还有富余的内存。它会怎样？
+      assert: [{ has: [{ ref: Node node-2, with: { status: { allocatable: { memory: 1024Mi } } } }] }]
+      options:
+        - label: { en: Let `web-b` use 600Mi, zh: 让 `web-b` 使用 600Mi }
+          after: 1s
+          actions: [{ useMemory: { namespace: shop, pod: web-b, quantity: 600Mi } }]
+      count: containerRestarted Pod shop/web-b
+      choices:
+        - value: 0
+          label: { en: It is evicted too, zh: 同样被驱逐 }
+          why:
+            en: The kubelet evicts when the node runs short. A memory limit is enforced by the kernel, which knows nothing of Pods.
+            zh: kubelet 只在节点内存不足时才驱逐。内存上限由内核执行，而内核并不知道 Pod 的存在。
+        - value: 1
+          label: { en: Its container restarts, zh: 它的容器重启 }
+      why:
+        en: The kernel kills the container, and the kubelet starts it again in the same Pod.
+        zh: 内核杀死容器，kubelet 随后在同一个 Pod 中重新启动它。
+    - at: 30s
+      say:
+        en: "**A container restart** is no eviction. Its trace is a restart count, and `OOMKilled` as the last state. For a third way, try to drain `node-2`."
+        zh: "**容器重启**并不是驱逐。它的痕迹是重启次数，以及上一次状态中的 `OOMKilled`。再看第三种方式：试着排空 `node-2`。"
+      assert: [{ keeps: [Pod shop/web-b] }, { never: evicted Pod shop/web-b }]
       options:
         - label: { en: Drain it, zh: 排空它 }
           on: Node node-2
           kubectl: kubectl drain node-2
-    - at: evictionRefused Pod shop/web-b
-      say:
-        en: "**A drain** uses the Eviction API, and is the only one of the four that a budget can stop."
-        zh: "**排空**使用 Eviction API，是四种情况中唯一能被预算阻止的。"
-      assert: [{ never: evicted Pod shop/web-b }]
-      options:
-        - label: { en: Allow one disruption, zh: 允许一次干扰 }
-          on: Pod shop/web-b
-          after: 1s
-          kubectl: kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
+          steps:
+            - at: evictionRefused Pod shop/web-b
+              say:
+                en: The budget needs every `web` Pod, so the API server refuses. Only a drain, or another client of the Eviction API, can be stopped like this.
+                zh: 预算需要全部 `web` Pod，所以 API 服务器拒绝了请求。只有排空，或者 Eviction API 的其他客户端，才能被这样拦住。
+              assert: [{ never: evicted Pod shop/web-b, at: ">= 0s" }]
+        - label: { en: "Relax the budget, then drain", zh: 先放宽预算再排空 }
+          on: Node node-2
+          kubectl:
+            - kubectl patch pdb web-budget --type=merge -p '{"spec":{"minAvailable":2}}'
+            - kubectl drain node-2
     - at: evicted Pod shop/web-b
       say:
-        en: The Pod is deleted, so its trace is brief. Its `DisruptionTarget` condition says `EvictionByEvictionAPI`. Afterwards, only the cordoned node remains.
-        zh: Pod 被删除，所以痕迹很短暂：它的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。
+        en: "**A drain** deletes the Pod, so its trace is brief. The Pod's `DisruptionTarget` condition says `EvictionByEvictionAPI`. Afterwards, only the cordoned node remains."
+        zh: "**排空**会删除 Pod，所以痕迹很短暂：Pod 的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。"
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
-    - at: 40s
+    - at: 50s
       ask:
         en: Finally, `node-3` fails, and `web-c` tolerates that for 30 seconds. By then, the budget has no Pod to spare. Is `web-c` evicted?
         zh: 最后，`node-3` 发生故障，`web-c` 可以容忍 30 秒。到那时，预算已经没有富余的 Pod。`web-c` 会被驱逐吗？
       assert: [{ has: [{ ref: Pod shop/web-c, with: { spec: { tolerations: [{ tolerationSeconds: 30 }] } } }] }]
+      options:
+        - label: { en: Cut the power of `node-3`, zh: 切断 `node-3` 的电源 }
+          actions: [{ fault: { nodeOutage: { node: node-3 } } }]
       count: evicted Pod shop/web-c
       choices:
         - value: 0
@@ -146,25 +156,48 @@ lesson:
             zh: 因污点而驱逐的控制器发送的是普通的 DELETE 请求，从不读取预算。
         - { value: 1, label: { en: "Yes", zh: 会 } }
       why:
-        en: A budget restrains only clients of the Eviction API.
-        zh: 预算只约束使用 Eviction API 的客户端。
-    - say:
-        en: Let the node fail.
-        zh: 让这个节点发生故障。
-      options:
-        - label: { en: Cut its power, zh: 切断它的电源 }
-          on: Node node-3
-          actions: [{ fault: { nodeOutage: { node: node-3 } } }]
+        en: A budget restrains only clients of the Eviction API, such as a drain.
+        zh: 预算只约束使用 Eviction API 的客户端，例如排空。
     - at: evicted Pod shop/web-c
       say:
-        en: "**A NoExecute taint** makes a controller delete the Pod, whatever the budget says. The condition says `DeletionByTaintManager`, and on a dead node the Pod stays Terminating."
-        zh: "**NoExecute 污点**会让控制器删除 Pod，不管预算怎么规定。状况中写着 `DeletionByTaintManager`；在故障节点上，Pod 会一直处于 Terminating 状态。"
+        en: "**A NoExecute taint** leaves the condition `DisruptionTarget` too, but with the reason `DeletionByTaintManager`. On a dead node, the Pod stays Terminating."
+        zh: "**NoExecute 污点**同样会留下 `DisruptionTarget` 状况，但原因是 `DeletionByTaintManager`。在故障节点上，Pod 会一直处于 Terminating 状态。"
       assert:
         - { has: [{ ref: Pod shop/web-c, with: { status: { conditions: [{ type: DisruptionTarget, reason: DeletionByTaintManager }] } } }] }
         - { never: removed Pod shop/web-c, at: ">= 0s" }
     - say:
-        en: A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a tainted node to the control plane.
-        zh: 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向排空，带污点的节点指向控制平面。
+        en: Back on `node-1`, `db` uses 680Mi of the node's 1024Mi. Drag to change how much `web-a` uses.
+        zh: 回到 `node-1`：节点共有 1024Mi，`db` 用了 680Mi。拖动滑块，改变 `web-a` 的用量。
+      assert: [{ happens: memoryUsed Pod shop/db }]
+      goals:
+        - { say: { en: Get it evicted, zh: 让它被驱逐 }, happens: evicted Pod shop/web-a }
+        - { say: { en: Get its container restarted, zh: 让它的容器重启 }, happens: containerRestarted Pod shop/web-a }
+      slider:
+        label: { en: Memory used by `web-a`, zh: "`web-a` 的内存用量" }
+        values:
+          - 100Mi
+          - 200Mi
+          - value: 300Mi
+            say:
+              en: A Pod may exceed its request for as long as the node has room.
+              zh: 只要节点还有余量，Pod 就可以超过它的请求量。
+            assert: [{ never: evicted }]
+          - value: 400Mi
+            say:
+              en: The Pod is within its limit, but the node has run out.
+              zh: Pod 没有超过上限，但节点的内存耗尽了。
+            assert: [{ happens: evicted Pod shop/web-a (memory) }]
+          - value: 600Mi
+            say:
+              en: A sudden spike hits the limit before the kubelet's next check, so the Pod stays.
+              zh: 用量突增，赶在 kubelet 下一次检查之前撞上了上限，因此 Pod 保留了下来。
+            assert: [{ never: evicted }]
+        set: { until: 20s }
+        after: 1s
+        actions: [*dbGrows, { useMemory: { namespace: shop, pod: web-a, quantity: $value } }]
+    - say:
+        en: A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a tainted node to the control plane. A budget stops only the drain.
+        zh: 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向排空，带污点的节点指向控制平面。预算只能拦住排空。
   challenge:
     task:
       en: Every night, `report` and `web-a` both exceed their requests, and `node-1` runs out of memory. Change `web-a` so that it keeps running.

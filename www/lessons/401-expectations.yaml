@@ -47,34 +47,27 @@ lesson:
   steps:
     - at: 1s
       say:
-        en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones in the API server. Here, watch events take 5 seconds to reach the cache.
-        zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并在 API 服务器中创建缺少的部分。这里的监视事件需要 5 秒才能到达缓存。
+        en: In each **sync**, the ReplicaSet controller counts the Pods in its cache, and creates the missing ones. Here, watch events take 5 seconds to reach the cache.
+        zh: 每次**同步**时，ReplicaSet 控制器统计缓存中的 Pod，并创建缺少的部分。这里的监视事件需要 5 秒才能到达缓存。
       assert: [{ has: [{ ref: Pod *, count: 0 }] }]
       options:
-        - label:
-            en: Scale `web` to 3
-            zh: 把 `web` 扩容到 3
+        - label: { en: Scale `web` to 3, zh: 把 `web` 扩容到 3 }
           on: ReplicaSet shop/web
           kubectl: kubectl scale replicaset web --replicas=3
-    - at: expectsCreations
-      say:
-        en: "Before it sends any request, the real controller records its **expectations**: 3 creations that it has not observed yet."
-        zh: 真实的控制器在发送请求之前先记下**预期**：有 3 次创建尚未观察到。
-      assert: [{ in: real, happens: expectsCreations (3) }]
     - at: batch (2)
       say:
-        en: Both controllers have created 3 Pods. The ADD events are still on their way, so both caches are empty.
-        zh: 两个控制器都创建了 3 个 Pod。ADD 事件还在路上，因此两边的缓存都是空的。
+        en: "Both controllers have created 3 Pods, and both caches are still empty. The real one has also recorded its **expectations**: 3 creations that it has not observed yet."
+        zh: 两个控制器都创建了 3 个 Pod，两边的缓存也都还是空的。真实的控制器还记下了它的**预期**：有 3 次创建尚未观察到。
       assert:
+        - { in: real, happens: expectsCreations (3) }
         - { happens: created, times: 3 }
         - { never: observed }
     - in: naive
       ask:
-        en: Another sync starts at once. **Without** expectations, how many more Pods are created before the first event arrives?
-        zh: 下一次同步马上开始。**停用**预期时，在第一个事件到达之前还会创建几个 Pod？
+        en: Another sync starts at once. **Without** expectations, how many more Pods are created?
+        zh: 下一次同步马上开始。**停用**预期时，还会再创建几个 Pod？
       assert: [{ happens: created, times: 3 }]
       count: created
-      before: observed
       choices:
         - value: 0
           why:
@@ -86,106 +79,104 @@ lesson:
             zh: 一次同步不会只创建一个 Pod，而是补足全部差额。
         - 3
       why:
-        en: The sync counts 0 Pods in the cache and wants 3.
-        zh: 同步时缓存中有 0 个 Pod，而期望是 3 个。
-    - at: 1500ms
-      say:
-        en: Without expectations, that makes 6 Pods. The real controller also counts 0 of 3, but it still expects 3 events, so it creates nothing.
-        zh: 停用预期时，这样就有了 6 个 Pod。真实的控制器同样数到 0 个，但它还在等 3 个事件，因此不会创建。
-      assert:
-        - { in: naive, has: [{ ref: Pod *, count: 6 }] }
-        - { in: real, has: [{ ref: Pod *, count: 3 }] }
-        - { has: [{ ref: Pod *, count: 0, cached: true }] }
-    - at: fulfilled
-      in: real
-      say:
-        en: Each Pod that reaches the cache lowers the counter, whichever event brings it there. At 0, the controller can scale again. Expectations that are 5 minutes old no longer count.
-        zh: 每有一个 Pod 到达缓存，计数就减一，无论是哪种事件带来的。减到 0 后，控制器可以再次扩缩容。超过 5 分钟的预期不再生效。
-      assert: [{ happens: observed, times: 3 }]
+        en: The sync counts 0 Pods in the cache and wants 3. The real controller counts the same, but it still expects 3 events, so it creates nothing.
+        zh: 同步时缓存中有 0 个 Pod，而需要的是 3 个。真实的控制器数到的一样多，但它还在等 3 个事件，因此不会创建。
     - at: terminating
       nth: 3
       in: naive
       say:
-        en: The other controller now counts 6 Pods, and has to delete 3 of them.
-        zh: 另一个控制器现在数到 6 个 Pod，只好删除其中 3 个。
+        en: Each Pod that reaches the cache lowers the real controller's counter. At 0, it can scale again. The other controller now counts 6 Pods, and has to delete 3.
+        zh: 每有一个 Pod 到达缓存，真实控制器的计数就减一，减到 0 后就可以再次扩缩容。另一个控制器现在数到 6 个 Pod，只好删除其中 3 个。
       assert:
+        - { in: real, happens: observed, times: 3 }
+        - { in: real, happens: fulfilled }
         - { happens: created, times: 6 }
         - { happens: terminating, times: 3 }
     - in: naive
       say:
-        en: These runs use Kubernetes 1.35. Since 1.36, the controller has a second guard. It also waits until its cache has its own writes, which alone would prevent these duplicates.
-        zh: 这两次运行使用的是 Kubernetes 1.35。从 1.36 起，控制器有了第二道防线：它还会等到缓存中出现自己的写入之后再同步，仅凭这一点就能避免这些重复的 Pod。
+        en: "These runs use Kubernetes 1.35. Since 1.36, the controller has a second guard: it also waits until its cache has the Pods that it created."
+        zh: 这两次运行使用的是 Kubernetes 1.35。从 1.36 起，控制器有了第二道防线：它还会等到缓存中出现自己创建的 Pod 之后再同步。
       assert: [{ happens: created, times: 6 }]
       options:
-        - label:
-            en: Replay on 1.36
-            zh: 在 1.36 上重放
+        - label: { en: Replay on 1.36, zh: 在 1.36 上重放 }
           set: { kubernetes: "1.36" }
           steps:
             - at: 10s
               say:
                 en: On 1.36, both controllers create only 3 Pods. The one without expectations skips its syncs until its cache has caught up.
-                zh: 在 1.36 上，两个控制器都只创建了 3 个 Pod。没有期望的那个会跳过同步，直到缓存追上为止。
+                zh: 在 1.36 上，两个控制器都只创建了 3 个 Pod。停用预期的那个会跳过同步，直到缓存追上为止。
               assert:
                 - { happens: created, times: 3 }
                 - { in: naive, happens: syncWaits (staleCache) }
+        - label: { en: Stay on 1.35, zh: 继续使用 1.35 }
     - at: 20s
-      say:
-        en: Back on 1.35, a quota now limits the namespace to 8 Pods. The controller does not know about it.
-        zh: 回到 1.35。现在有一个配额把命名空间限制为 8 个 Pod，而控制器并不知道。
+      in: real
+      ask:
+        en: A quota now limits the namespace to 8 Pods, and the controller does not know. You scale `web` to 100. How many requests does the API server reject in the first sync?
+        zh: 现在有一个配额把命名空间限制为 8 个 Pod，而控制器并不知道。你把 `web` 扩容到 100。第一次同步中，API 服务器会拒绝多少个请求？
       assert:
         - { happens: fault (quota) }
         - { has: [{ ref: Pod *, count: 3 }] }
       options:
-        - label:
-            en: Scale `web` to 100
-            zh: 把 `web` 扩容到 100
-          on: ReplicaSet shop/web
+        - label: { en: Scale `web` to 100, zh: 把 `web` 扩容到 100 }
           kubectl: kubectl scale replicaset web --replicas=100
-    - at: batch (2)
-      say:
-        en: Each sync needs 97 Pods, but does not send 97 requests at once. With **slow start**, it sends 1, then 2, and doubles each batch until one has a failure.
-        zh: 两边的同步都需要 97 个 Pod，但不会一次发出 97 个请求。通过**慢启动**，它先发 1 个，再发 2 个，每批翻倍，直到某一批出现失败。
-      assert:
-        - { in: real, happens: expectsCreations (97) }
-        - { happens: created, times: 5, at: 20s..21s }
-        - { has: [{ ref: Pod *, count: 6 }] }
-    - in: real
-      ask:
-        en: There are 6 Pods, and the quota is 8. How many requests does the API server reject in this sync?
-        zh: 现在有 6 个 Pod，配额是 8。本次同步中，API 服务器会拒绝几个请求？
-      assert: [{ has: [{ ref: Pod *, count: 6 }] }]
       detail: batchFailed
       choices:
-        - value: 1
+        - value: 0
+          label: { en: None, zh: 一个也没有 }
           why:
-            en: The requests of a batch are sent together, so the first rejection cannot stop the others.
-            zh: 同一批请求是一起发出的，第一个被拒绝并不能拦住其余的。
-        - 2
-        - value: 4
-          why:
-            en: The next batch has 4 requests, but the quota still has room for 2.
-            zh: 下一批有 4 个请求，但配额还容得下 2 个。
+            en: The controller does not read quotas. It learns of one only from a rejection.
+            zh: 控制器不读取配额，只有被拒绝后才知道它的存在。
+        - value: 2
+          label: { en: A few, zh: 少数几个 }
         - value: 92
+          label: { en: All 92 that do not fit, zh: 放不下的全部 92 个 }
           why:
-            en: 92 Pods do not fit, but the controller stops after the first batch with a failure.
-            zh: 有 92 个 Pod 放不下，但控制器在第一个出现失败的批次之后就停止了。
+            en: The controller does not send all of its requests at once.
+            zh: 控制器不会一次发出全部请求。
       why:
-        en: The next batch has 4 requests, and 2 of them fit the quota. A batch with a failure is the last one.
-        zh: 下一批有 4 个请求，其中 2 个在配额之内。某一批出现失败后，就不再发送后续批次。
+        en: With **slow start**, it sends batches of 1, 2, 4 and so on, and stops after the first batch with a failure.
+        zh: 通过**慢启动**，它按 1、2、4……个一批发送请求，某一批出现失败后就停止。
     - at: batchFailed
+      in: real
       say:
-        en: 2 requests fail, and 90 are never sent. The real controller subtracts all 92 from its expectations, because no watch event will come for them.
-        zh: 2 个请求失败，另外 90 个根本没有发出。真实的控制器把这 92 个全部从期望中减去，因为它们不会有监视事件。
+        en: 2 requests failed, and 90 were never sent. The controller subtracts all 92 from its expectations, because no watch event will come for them.
+        zh: 2 个请求失败，另外 90 个根本没有发出。控制器把这 92 个全部从预期中减去，因为它们不会有监视事件。
       assert:
         - { happens: batchFailed (2) }
         - { has: [{ ref: Pod *, count: 8 }] }
-        - { in: real, happens: expectsCreations (92), at: ">= 0s" }
+        - { happens: expectsCreations (92), at: ">= 0s" }
+    - say:
+        en: Expectations are on. You scale `web` to 3, and a change to its labels starts another sync at 5 min 30 s. Drag to slow the watch down.
+        zh: 预期已启用。你把 `web` 扩容到 3，之后在 5 分 30 秒时，它的标签变化又触发了一次同步。拖动滑块，让监视变慢。
+      assert: [{ happens: scaled (3) }]
+      goals: [{ say: { en: Get duplicate Pods anyway, zh: 仍然得到重复的 Pod }, happens: created, times: ">= 4" }]
+      slider:
+        label: { en: Watch delay, zh: 监视延迟 }
+        values:
+          - 5s
+          - 1m
+          - 4m
+          - value: 6m
+            say: &expired
+              en: Expectations expire after 5 minutes, so that a lost event cannot block the controller forever. This sync trusted an empty cache.
+              zh: 预期会在 5 分钟后过期，以免丢失的事件永远阻塞控制器。这次同步相信了空的缓存。
+            assert: &duplicates [{ happens: expired }, { happens: created, times: ">= 6" }]
+          - { value: 8m, say: *expired, assert: *duplicates }
+        set: { until: 335s }
+        actions:
+          - { fault: { lagEvents: { kind: Pod, by: $value } } }
+          - { at: 1s, scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 3 } }
+          - { at: 330s, patch: { kind: ReplicaSet, namespace: shop, name: web, type: merge, metadata: { labels: { team: shop } } } }
+        plot:
+          label: { en: Pods created, zh: 创建的 Pod 数 }
+          count: created
+          threshold: { above: 4m, label: { en: Expiry, zh: 过期 } }
     - at: batchFailed (1)
       in: real
       say:
-        en: Each retry starts with a batch of 1, so it costs one rejected request instead of 92. Expectations prevent duplicates, and slow start keeps failures cheap.
-        zh: 每次重试都从 1 个请求开始，因此只有 1 个请求被拒绝，而不是 92 个。预期防止重复创建，慢启动降低失败的代价。
+        en: Expectations make the controller wait for its own Pods, for up to 5 minutes. Slow start keeps failures cheap, so each retry here costs one rejected request.
+        zh: 预期让控制器等待自己创建的 Pod，最多等 5 分钟。慢启动降低了失败的代价，所以这里每次重试只有一个请求被拒绝。
       assert:
         - { happens: batchFailed (1) }
         - { never: batch (2), at: ">= 0s", after: batchFailed }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
 kubeloupe: v1
-title: The template hash and collisions
+title: The template hash
 kubernetes: "1.37"
 controllers: [deployment, replicaset, kubelet]
 objects:
@@ -19,31 +19,40 @@ expect:
     - { ref: ReplicaSet shop/web-5669f7dd7f, fate: created }
 lesson:
   title:
-    en: The template hash and collisions
-    zh: 模板哈希与冲突
+    en: The template hash
+    zh: 模板哈希
   question:
     en: Where does a name like web-5669f7dd7f come from?
     zh: web-5669f7dd7f 这样的名称从何而来？
   view: hash
   steps:
     - at: 10s
-      say:
-        en: A Deployment has one ReplicaSet for each version of its Pod template, and derives its name from that template. Change the Deployment, and watch the name.
-        zh: Deployment 的每个 Pod 模板版本对应一个 ReplicaSet，其名称由模板推导而来。请修改 Deployment，观察名称。
+      ask:
+        en: A Deployment runs its Pods through ReplicaSets, whose names end in a hash. You scale `web` from 2 to 3. Which ReplicaSet runs the Pods then?
+        zh: Deployment 通过 ReplicaSet 来运行 Pod，而 ReplicaSet 的名称以一个哈希值结尾。你把 `web` 从 2 扩容到 3。之后由哪个 ReplicaSet 运行这些 Pod？
+      assert: [{ has: [{ ref: Pod *, count: 2 }] }]
       options:
-        - label:
-            en: Scale to 3 replicas
-            zh: 扩容到 3 个副本
-          on: Deployment shop/web
+        - label: { en: Scale to 3 replicas, zh: 扩容到 3 个副本 }
           kubectl: kubectl scale deployment web --replicas=3
-          steps:
-            - at: rolledOut
-              say:
-                en: "`replicas` is not part of the template, so the name stays. The same ReplicaSet gets a third Pod."
-                zh: "`replicas` 不属于模板，因此名称不变。同一个 ReplicaSet 多了一个 Pod。"
-        - label:
-            en: Change the image to `web:v2`
-            zh: 把镜像改为 `web:v2`
+      count: created
+      before: rolledOut
+      choices:
+        - value: 0
+          label: { en: The same one, zh: 还是原来那个 }
+        - value: 1
+          label: { en: "A new one, with another hash", zh: 一个哈希不同的新 ReplicaSet }
+          why:
+            en: Only part of the Deployment is hashed, and `replicas` is outside that part.
+            zh: 参与哈希的只是 Deployment 的一部分，`replicas` 不在其中。
+      why:
+        en: Only the **Pod template**, `spec.template`, is hashed. A Deployment has one ReplicaSet for each version of it.
+        zh: 参与哈希的只有 **Pod 模板**，即 `spec.template`。模板的每个版本对应一个 ReplicaSet。
+    - at: 20s
+      say:
+        en: The image is part of the template. Change it, and follow the new name down the picture.
+        zh: 镜像是模板的一部分。修改它，然后顺着图往下看新名称是怎么来的。
+      options:
+        - label: { en: Change the image to `web:v2`, zh: 把镜像改为 `web:v2` }
           on: Deployment shop/web
           command: kubectl set image deployment/web web=web:v2
           actions:
@@ -52,106 +61,96 @@ lesson:
                 kind: Deployment
                 metadata: { name: web, namespace: shop, uid: web }
                 spec:
-                  replicas: 2
+                  replicas: 3
                   selector: { matchLabels: { app: web } }
                   template:
                     metadata: { labels: { app: web } }
                     spec: { containers: [{ name: web, image: "web:v2" }] }
-    - at: serialized
-      say:
-        en: No ReplicaSet has this template, so it needs a name. First, the controller prints the template as text, with its empty fields and the API server's defaults.
-        zh: 没有哪个 ReplicaSet 使用这个模板，因此需要一个新名称。首先，控制器把模板输出为文本，其中包括空字段和 API 服务器填入的默认值。
     - at: hashed
       say:
-        en: FNV-1a, a simple and fast hash function, reduces the text to a 32-bit sum. One changed character gives a completely different sum.
-        zh: FNV-1a 是一种简单快速的哈希函数，它把文本算成 32 位校验和。仅改动一个字符，校验和就完全不同。
+        en: The controller prints the template as text, with the API server's defaults. FNV-1a, a simple hash function, reduces that text to a 32-bit sum.
+        zh: 控制器把模板输出为文本，其中包括 API 服务器填入的默认值。FNV-1a 是一种简单的哈希函数，它把这段文本算成 32 位校验和。
       assert: [{ happens: hashed (4235143802) }]
     - at: named
       say:
-        en: Each digit of the sum maps to a character that is not a vowel, so the result cannot spell a word. It becomes the end of the name, and the value of the label `pod-template-hash`.
-        zh: 校验和的每一位数字都映射为一个非元音字符，因此结果不会拼成单词。它成为名称的后缀，也是标签 `pod-template-hash` 的值。
-    - at: rolledOut
+        en: Each digit maps to a character that is not a vowel, so the hash cannot spell a word. It ends the ReplicaSet's name, and becomes the **label** `pod-template-hash`.
+        zh: 每一位数字都映射为一个非元音字符，因此哈希值不会拼成单词。它既是 ReplicaSet 名称的后缀，也是**标签** `pod-template-hash` 的值。
+    - at: created
       say:
-        en: The new ReplicaSet has created its own Pods, and the first has deleted its Pods. Each has its `pod-template-hash` in its selector and on its Pods, so neither counts the Pods of the other.
-        zh: 新的 ReplicaSet 创建了自己的 Pod，第一个 ReplicaSet 则删除了它的 Pod。两者的选择器和 Pod 上都带有各自的 `pod-template-hash`，所以不会把对方的 Pod 算作自己的。
-    - at: 30s
+        en: Both versions have the label `app=web`, so that alone would select the Pods of both. The controller adds the hash label to each ReplicaSet's **selector** and Pods, so that the selectors never overlap.
+        zh: 两个版本都带有标签 `app=web`，只靠它会同时选中两者的 Pod。控制器把哈希标签加到每个 ReplicaSet 的**选择器**和 Pod 上，使这些选择器互不重叠。
+      assert:
+        - has:
+            - { ref: ReplicaSet shop/web-5669f7dd7f, with: { spec: { selector: { matchLabels: { app: web, pod-template-hash: 5669f7dd7f } } } } }
+            - { ref: ReplicaSet shop/web-8679587d46, with: { spec: { selector: { matchLabels: { app: web, pod-template-hash: 8679587d46 } } } } }
+    - at: 1m
       say:
-        en: The first ReplicaSet stays at 0 for rollbacks. With only 32 bits, two templates can have the same sum. This `web:v3` has an annotation that was chosen to collide with `web:v1`.
-        zh: 第一个 ReplicaSet 保持 0 个副本，以备回滚。校验和只有 32 位，两个模板可能得到相同的值。这个 `web:v3` 带有一个特意挑选的注解，会与 `web:v1` 冲突。
-      assert: [{ has: [{ ref: ReplicaSet shop/web-5669f7dd7f, count: 1, with: { spec: { replicas: 0 } } }] }]
+        en: New Pods have replaced the old ones, which is called a **rollout**. You can select one version too, with `kubectl get pods -l pod-template-hash=8679587d46`.
+        zh: 新的 Pod 已经替换了旧的，这个过程叫作**上线**。你也可以只选择某一个版本：`kubectl get pods -l pod-template-hash=8679587d46`。
+      assert:
+        - has:
+            - { ref: Pod *, count: 3, with: { metadata: { labels: { pod-template-hash: 8679587d46 } } } }
+            - { ref: ReplicaSet shop/web-5669f7dd7f, with: { spec: { replicas: 0 } } }
+    - ask:
+        en: "`web:v2` has a bug, so you change the image back to `web:v1`. Which ReplicaSet runs the Pods then?"
+        zh: "`web:v2` 有缺陷，于是你把镜像改回 `web:v1`。之后由哪个 ReplicaSet 运行这些 Pod？"
       options:
-        - label:
-            en: Apply the colliding `web:v3`
-            zh: 应用会冲突的 `web:v3`
-          on: Deployment shop/web
-          # `kubeloupe hash --find-collision web:v3` finds this annotation, which gives the template the hash of web:v1.
+        - label: { en: Go back to `web:v1`, zh: 改回 `web:v1` }
+          command: kubectl set image deployment/web web=web:v1
           actions:
             - update:
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata: { name: web, namespace: shop, uid: web }
                 spec:
-                  replicas: 2
+                  replicas: 3
                   selector: { matchLabels: { app: web } }
                   template:
-                    metadata: { labels: { app: web }, annotations: { kubeloupe/collides: 06aa07pn } }
-                    spec: { containers: [{ name: web, image: "web:v3" }] }
-          expect: [{ ref: ReplicaSet shop/web-7ddc7747f4, fate: created }]
-    - at: named
-      ask:
-        en: The template for `web:v3` gets the name of the first ReplicaSet, which runs `web:v1`. How many ReplicaSets are created?
-        zh: "`web:v3` 的模板得到了第一个 ReplicaSet 的名称，而后者运行的是 `web:v1`。会创建几个 ReplicaSet？"
+                    metadata: { labels: { app: web } }
+                    spec: { containers: [{ name: web, image: "web:v1" }] }
       count: created
+      before: rolledOut
       choices:
         - value: 0
-          why:
-            en: Using the first ReplicaSet would run `web:v1`. The controller compares the templates, and sees that they differ.
-            zh: 沿用第一个 ReplicaSet 就会运行 `web:v1`。控制器会比较模板，发现两者不同。
-        - 1
-        - value: 2
-          why:
-            en: The first request fails, because its name is taken. Only the retry creates a ReplicaSet.
-            zh: 第一次请求因名称已被占用而失败。只有重试才会创建 ReplicaSet。
-      why:
-        en: Each version of the template needs its own ReplicaSet, so the controller has to find another name.
-        zh: 模板的每个版本都需要自己的 ReplicaSet，因此控制器必须另找一个名称。
-    - at: collision
-      say:
-        en: The request fails, because the name is taken by a ReplicaSet with another template. The controller sets `collisionCount` to 1 and retries.
-        zh: 请求失败，因为名称已被另一个模板的 ReplicaSet 占用。控制器把 `collisionCount` 设为 1 并重试。
-      assert: [{ happens: collision (1) }]
-    - at: 1m
-      say:
-        en: "The count is hashed after the text, which gives a new sum, and so a free name and a new label. The hash is not how the controller finds a template's ReplicaSet: for that, it compares the templates."
-        zh: 计数接在文本之后参与哈希，得到新的校验和，也就有了未被占用的名称和新的标签。控制器并不靠哈希来查找模板对应的 ReplicaSet，而是直接比较模板。
-    - ask:
-        en: The count stays at 1, so `web:v1` would now get another hash than before. If you roll back to it, how many ReplicaSets are created?
-        zh: 计数保持为 1，因此 `web:v1` 现在的哈希会与原来不同。如果回滚到它，会创建几个 ReplicaSet？
-      assert: [{ happens: collision, times: 1 }]
-      count: created
-      choices:
-        - 0
+          label: { en: The first one, zh: 第一个 }
         - value: 1
+          label: { en: A third one, zh: 新建的第三个 }
           why:
-            en: A hash is computed only if no ReplicaSet has an equal template, and the first one has.
-            zh: 只有在没有 ReplicaSet 的模板与之相等时才会计算哈希，而第一个正好相等。
+            en: A ReplicaSet stands for a template, not for a rollout, and this template has one already.
+            zh: ReplicaSet 对应的是模板，而不是某一次上线，而这个模板已经有一个了。
       why:
-        en: The controller looks for an equal template first, whatever the name of its ReplicaSet.
-        zh: 控制器先查找相等的模板，与 ReplicaSet 的名称无关。
+        en: The controller first looks for a ReplicaSet with an equal template, and hashes only if it finds none. `kubectl rollout undo` relies on this.
+        zh: 控制器先查找模板相等的 ReplicaSet，找不到时才计算哈希。`kubectl rollout undo` 靠的正是这一点。
     - say:
-        en: The first ReplicaSet still has the `web:v1` template.
-        zh: 第一个 ReplicaSet 仍然保存着 `web:v1` 模板。
-      options:
-        - label:
-            en: Roll back to `web:v1`
-            zh: 回滚到 `web:v1`
-          on: Deployment shop/web
-          command: kubectl rollout undo deployment/web --to-revision=1
-          actions: [{ update: *original }]
+        en: Type your own image tag, and watch the hash. Try changing a single character.
+        zh: 输入你自己的镜像标签，观察哈希值。试试只改动一个字符。
+      slider:
+        label: { en: Image tag, zh: 镜像标签 }
+        editable: true
+        values:
+          - v2
+          - v3
+          - value: v1
+            say:
+              en: The template is unchanged, so nothing rolls out.
+              zh: 模板没有变化，因此不会上线。
+            assert: [{ has: [{ ref: ReplicaSet *, count: 1 }] }]
+        after: 10s
+        actions:
+          - update:
+              apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: web, namespace: shop, uid: web }
+              spec:
+                replicas: 2
+                selector: { matchLabels: { app: web } }
+                template:
+                  metadata: { labels: { app: web } }
+                  spec: { containers: [{ name: web, image: "web:$value" }] }
     - at: rolledOut
       say:
-        en: Nothing is hashed. The first ReplicaSet is scaled up under its old name, and creates new Pods. For the same reason, an upgrade that changes the hash does not replace your Pods.
-        zh: 这次没有计算哈希。第一个 ReplicaSet 以原来的名称扩容，并创建新的 Pod。同理，即使升级改变了哈希结果，也不会替换你的 Pod。
+        en: Any change to the template, even to its metadata, starts a rollout. The hash names the new ReplicaSet, and as a label it keeps the versions' Pods apart.
+        zh: 模板的任何变化，哪怕只是元数据，都会触发上线。哈希值为新的 ReplicaSet 命名，并作为标签把不同版本的 Pod 区分开。
   challenge:
     task:
       en: The Pods read their configuration only at startup, and it has changed. Make the Deployment replace them without running another image. Then return to the first ReplicaSet.
