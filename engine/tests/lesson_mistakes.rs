@@ -176,3 +176,47 @@ fn generated_text_carries_the_key_that_overrides_it() {
         json!(["goalLost", null])
     );
 }
+
+#[test]
+fn a_challenge_in_a_third_language_has_no_sentence_that_cannot_be_replaced() {
+    let text = |en, es| format!("{{ en: {en}, es: {es} }}");
+    let challenge = format!(
+        "  steps: [{{ say: a }}]
+  challenge:
+    task: {}
+    hint: b
+    goals: [{{ say: c, happens: removed Job shop/report }}]",
+        text("Delete", "Borra")
+    );
+    let with_kubectl = job_lesson(&format!("{challenge}\n    right: [[kubectl delete job report]]"));
+    for (lang, is_described) in [("en", true), ("zh", true), ("es", false)] {
+        let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
+        let exercise = read_script(&with_kubectl).exercise(lang, layout);
+        let turn = exercise.unwrap().unwrap().play("kubectl delete secret token");
+        let turn: Value = serde_json::from_str(&turn).unwrap();
+        assert_eq!(
+            turn["message"].is_object(),
+            is_described,
+            "{lang}: {}",
+            turn["message"]
+        );
+    }
+    let with_setting = format!(
+        "{challenge}
+    settings:
+      - label: {}
+        options:
+          - {{ name: keep }}
+          - name: drop
+            label: {}
+            set: {{ actions: [{{ delete: {{ kind: Job, namespace: shop, name: report }} }}] }}
+    right: [[drop]]",
+        text("Action", "Acción"),
+        text("Delete", "Borrar")
+    );
+    let file = compile(&job_lesson(&with_setting), "es");
+    assert_eq!(
+        file["lesson"]["challenge"]["solution"][0]["spans"][0]["text"],
+        "Acción: Borrar"
+    );
+}

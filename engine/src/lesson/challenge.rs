@@ -7,6 +7,7 @@ use super::format::{ChallengeSpec, MistakeSpec, Overrides, SettingSpec, parse_at
 use super::goal::Goal;
 use super::moves::AuthoredMove;
 use super::scenario_draft::ScenarioDraft;
+use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Text};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
@@ -174,6 +175,10 @@ impl Challenge {
 
     /// The first correct solution: commands, or lines of the form `setting: option`.
     pub fn solution(&self, lang: Lang) -> Vec<String> {
+        self.solution_for(&ReaderLanguage::new(lang.tag(), ""))
+    }
+
+    pub(super) fn solution_for(&self, language: &ReaderLanguage) -> Vec<String> {
         if self.settings.is_empty() {
             return self.right[0].clone();
         }
@@ -182,11 +187,11 @@ impl Challenge {
             .iter()
             .zip(self.options_for_solution(&self.right[0]))
             .map(|(setting, option)| {
-                let option = setting.options[option].label.plain(lang);
+                let option = language.plain_text(&setting.options[option].label);
                 tr!(
-                    lang,
+                    language.generated_text_lang,
                     lesson_labelled_value,
-                    label = setting.label.plain(lang),
+                    label = language.plain_text(&setting.label),
                     value = option
                 )
             });

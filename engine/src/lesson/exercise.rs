@@ -81,13 +81,18 @@ impl Exercise {
             self.language.generated_text_lang,
             Clip::default(),
         );
+        let shows_notes = self.language.is_built_in_language(&self.attempt.challenge.task);
         let output = self
             .attempt
             .apply_input(input, lang)
             .map(|(command, outcome)| Output {
                 command,
+                // In a third language, notes remain only if nothing else explains a failure.
+                notes: match shows_notes || outcome.failed && outcome.output.is_empty() {
+                    true => outcome.notes,
+                    false => Vec::new(),
+                },
                 text: outcome.output,
-                notes: outcome.notes,
                 failed: outcome.failed,
             });
         let cursor = &self.attempt.cursor;
@@ -202,7 +207,7 @@ impl Exercise {
             can_undo: !self.history.is_empty(),
             moves: attempt.offered_moves(language),
             message: previous
-                .map(|(previous, _)| feedback(attempt, previous, &self.wrong_solutions, language)),
+                .and_then(|(previous, _)| feedback(attempt, previous, &self.wrong_solutions, language)),
             output,
             outlook: self.outlook(),
         };

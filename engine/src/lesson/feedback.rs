@@ -12,13 +12,13 @@ use kubeloupe_formats::text::Lang;
 const MAX_NAMES: usize = 3;
 
 /// Describes `attempt`, which the latest input produced from `previous`. `wrong_solutions` are the ones that the author
-/// explained, each simulated to its end.
+/// explained, each simulated to its end. A description that `strings` cannot replace is omitted in a third language.
 pub(super) fn feedback(
     attempt: &Attempt,
     previous: &Attempt,
     wrong_solutions: &[(Attempt, Text)],
     language: &ReaderLanguage,
-) -> Message {
+) -> Option<Message> {
     let (challenge, lang) = (&attempt.challenge, language.generated_text_lang);
     let authored_or = |explanation: Option<&Text>, key, text: &str| match explanation {
         Some(explanation) => language.rich_text(explanation),
@@ -47,9 +47,9 @@ pub(super) fn feedback(
     } else if let Some(hint) = last_goal_hint(attempt) {
         ("neutral", language.rich_text(hint))
     } else {
-        ("neutral", describe_input(attempt, previous, language))
+        ("neutral", describe_input(attempt, previous, language)?)
     };
-    Message { tone, text }
+    Some(Message { tone, text })
 }
 
 /// Whether the attempt has the same changes and unmet goals as a wrong solution, and a wait that is at least as long.
@@ -74,7 +74,7 @@ fn last_goal_hint(attempt: &Attempt) -> Option<&Text> {
 }
 
 /// The latest key event, or else the objects that changed, or else what is still in progress.
-fn describe_input(attempt: &Attempt, previous: &Attempt, language: &ReaderLanguage) -> RichText {
+fn describe_input(attempt: &Attempt, previous: &Attempt, language: &ReaderLanguage) -> Option<RichText> {
     let (cursor, story, lang) = (&attempt.cursor, attempt.story(), language.generated_text_lang);
     let new_events = cursor.animation_start.event + 1..=cursor.moment.event;
     let mut key_frames = story.key_frames().into_iter();
@@ -83,9 +83,10 @@ fn describe_input(attempt: &Attempt, previous: &Attempt, language: &ReaderLangua
         .map(|index| story.events()[index].caption(lang).to_owned())
         .or_else(|| describe_changes(&Changes::between(previous.world(), attempt.world()), lang));
     if let Some(description) = description {
-        return language.rich_text(&Text::generated(lang, &description));
+        let is_readable = language.is_built_in_language(&attempt.challenge.task);
+        return is_readable.then(|| language.rich_text(&Text::generated(lang, &description)));
     }
-    if let Some(event) = attempt.events_ahead().next() {
+    Some(if let Some(event) = attempt.events_ahead().next() {
         let seconds = (event.time - attempt.now())
             .0
             .unsigned_abs()
@@ -103,7 +104,7 @@ fn describe_input(attempt: &Attempt, previous: &Attempt, language: &ReaderLangua
         language.replaceable_text(&text, Some("waited"), Some(time))
     } else {
         language.replaceable_text(tr!(lang, lesson_feedback_unchanged), Some("unchanged"), None)
-    }
+    })
 }
 
 fn describe_changes(changes: &Changes, lang: Lang) -> Option<String> {

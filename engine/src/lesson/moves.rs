@@ -71,7 +71,7 @@ impl Attempt {
         if challenge.settings.is_empty() {
             return self.describe_inputs(&challenge.right[0], language);
         }
-        let lines = challenge.solution(lang).into_iter();
+        let lines = challenge.solution_for(language).into_iter();
         lines
             .map(|line| language.rich_text(&Text::generated(lang, &line)))
             .collect()

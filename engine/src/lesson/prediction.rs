@@ -277,7 +277,7 @@ impl Question<'_> {
         };
         let reason = match event.or_else(last_important_event) {
             Some(event) => reason_from_event(event),
-            None => Text::literal(|lang| tr!(lang, lesson_reason_unaffected, subject = subject)),
+            None => Text::sentence(|lang| tr!(lang, lesson_reason_unaffected, subject = subject)),
         };
         Choice {
             label: Text::literal(|_| subject.to_owned()),
@@ -376,7 +376,7 @@ impl Question<'_> {
 fn single_answer_choice(label: Text, correct: bool, event: Option<&KeyEvent>) -> Choice {
     let reason = correct.then(|| match event {
         Some(event) => reason_from_event(event),
-        None => Text::literal(|lang| tr!(lang, lesson_reason_answer, answer = label.plain(lang))),
+        None => Text::sentence(|lang| tr!(lang, lesson_reason_answer, answer = label.plain(lang))),
     });
     Choice {
         label,
@@ -388,7 +388,7 @@ fn single_answer_choice(label: Text, correct: bool, event: Option<&KeyEvent>) ->
 }
 
 fn reason_from_event(event: &KeyEvent) -> Text {
-    Text::literal(|lang| {
+    Text::sentence(|lang| {
         let time = format_duration(lang, event.time - Time::START);
         tr!(
             lang,

@@ -42,13 +42,20 @@ impl Text {
     /// Generated text, which is not parsed as Markdown. If it is the same in English and Chinese, it gets no language
     /// tag.
     pub(super) fn literal(text: impl Fn(Lang) -> String) -> Self {
-        let mut translations =
-            Vec::from(Lang::ALL.map(|lang| single_span_translation(lang.tag(), text(lang), false)));
+        let Text(mut translations) = Text::sentence(text);
         if translations[0].1 == translations[1].1 {
             translations.truncate(1);
             translations[0].0.clear();
         }
         Text(translations)
+    }
+
+    /// A generated sentence. It always has its language tags: the app loads the Chinese messages on demand, and until then
+    /// both translations are English.
+    pub(super) fn sentence(text: impl Fn(Lang) -> String) -> Self {
+        Text(Vec::from(Lang::ALL.map(|lang| {
+            single_span_translation(lang.tag(), text(lang), false)
+        })))
     }
 
     /// Generated text in one language.
@@ -158,6 +165,11 @@ impl ReaderLanguage {
             .into_iter()
             .map(|span| span.text)
             .collect()
+    }
+
+    /// Whether the reader's translation of `text` is in a language in which the engine can generate sentences.
+    pub(super) fn is_built_in_language(&self, text: &Text) -> bool {
+        matches!(primary_subtag(&self.rich_text(text).lang), "en" | "zh")
     }
 
     /// Whether the translations of `first` and `second` that are chosen for this reader are in the same language.
