@@ -57,11 +57,14 @@ export async function single(read, level = 9) {
   return page.replace(/(http-equiv="Content-Security-Policy" content=")[^"]*/, (_, before) => before + policy);
 }
 
-/** An inline module cannot be imported, so wasm-bindgen's bindings put their exports on the element with this id. */
-function withExportsOn(id, bindings) {
-  if (/^import\b/m.test(bindings)) throw new Error(`${id} imports other files, which one page cannot hold`);
-  const names = [...bindings.matchAll(/^export (?:async )?(?:function|class) (\w+)/gm)].map(([, name]) => name);
-  return `${bindings}\ndocument.getElementById("${id}").exports = { default: __wbg_init, ${names.join(", ")} };\n`;
+/** An inline module cannot be imported, so it puts its exports on the element with this id. */
+function withExportsOn(id, code) {
+  if (/^import\b/m.test(code)) throw new Error(`${id} imports other files, which one page cannot hold`);
+  // wasm-bindgen exports declarations, and both it and esbuild end with a list such as `export { a as default }`.
+  const declared = [...code.matchAll(/^export (?:async )?(?:function|class) (\w+)/gm)].map(([, name]) => name);
+  const [, list = ""] = [...code.matchAll(/\bexport ?\{([\w$, ]+)\}/g)].at(-1) ?? [];
+  const listed = list.split(",").map((item) => item.replace(/(\S+) as (\S+)/, "$2: $1"));
+  return `${code}\ndocument.getElementById("${id}").exports = { ${[...declared, ...listed].join(", ")} };\n`;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {

@@ -6,14 +6,7 @@ import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { copied, WORKBENCH } from "../e2e/helpers/app.mjs";
-import {
-  listedRoutes,
-  openFile,
-  openLessonFile,
-  openSourceDialog,
-  savedDrawings,
-  settingsState,
-} from "./helpers/app-state.mjs";
+import { openFile, openLessonFile, openSourceDialog, savedDrawings, settingsState } from "./helpers/app-state.mjs";
 import { frozenPath } from "./helpers/fixtures.mjs";
 import { navigate, visit } from "./helpers/visit.mjs";
 import { chooseMore, chooseSource, chooseVersion, click, LABELS, press, stableState } from "./record/controls.mjs";
@@ -180,15 +173,17 @@ if (since("b0935944")) {
 if (since("ff55295")) {
   test("lessons", async (t) => {
     const page = await open(t, "#/learn");
-    const routes = await listedRoutes(page);
     const names = readdirSync(path("www/lessons")).filter((name) => name.endsWith(".yaml"));
     recorded.lessons = {};
-    for (const [index, name] of names.sort().entries()) {
+    for (const name of names.sort()) {
       const file = `lessons/${name}`;
       writeFixture(file, readFileSync(path(`www/${file}`)));
       await navigate(page, "#/learn");
       await openLessonFile(page, frozenPath(file, RELEASE));
-      recorded.lessons[file] = { route: routes[index], state: await stableState(page) };
+      recorded.lessons[file] = {
+        route: `#/learn/${name.replace(/^\d+-|\.yaml$/g, "")}`,
+        state: await stableState(page),
+      };
     }
   });
 }

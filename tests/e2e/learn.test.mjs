@@ -4,6 +4,7 @@ import { after, test } from "node:test";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { CHAPTERS, ENTRIES, go, routeAfter } from "./helpers/course.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { activate, atPage, feedback, LESSONS, leave, plain, player, playSteps, solve } from "./helpers/lesson.mjs";
 import { chooseMore, download, sourceShown } from "./helpers/shell.mjs";
@@ -103,7 +104,7 @@ test("the home page has one button and three entries, and shares its settings wi
     await page.locator('.sheet input[type="file"]').first().setInputFiles(file("pod.json", POD));
   };
   for (const [go, text, hash] of [
-    [() => page.getByRole("link", { name: "Learn" }).click(), `0 of ${LESSONS.length} completed`, "#/learn"],
+    [() => page.getByRole("link", { name: "Learn" }).click(), `0 of ${ENTRIES.length} completed`, "#/learn"],
     [openFile, "pod.json", "#/deletion"],
     [() => send(page, "drop", POD), "mine.yaml", "#/deletion"],
     [() => page.getByRole("button", { name: "Draw" }).click(), "My drawing", "#/deletion"],
@@ -128,11 +129,11 @@ test("the home page has one button and three entries, and shares its settings wi
 
 test("every lesson can be completed with the keyboard", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
-  await eventuallyEqual(() => page.locator(".lessons li").count(), LESSONS.length);
+  await eventuallyEqual(() => page.locator(".chapter").count(), CHAPTERS.length);
   await activate(page, page.locator(".lessons a").first());
   // One lesson of each view also goes through the slower checks.
   const samples = new Map(LESSONS.map(({ id, view = "deletion" }) => [view, id]));
-  for (const [index, { id, title, view = "deletion", steps, challenge }] of LESSONS.entries()) {
+  for (const { id, title, view = "deletion", steps, challenge } of LESSONS) {
     await t.test(id, async () => {
       // Each lesson is reached from the one before, unless that one failed.
       await page.evaluate((id) => location.assign(`#/learn/${id}`), id);
@@ -151,10 +152,11 @@ test("every lesson can be completed with the keyboard", async (t) => {
         await player(page, "[data-solved]").waitFor();
       }
       await activate(page, page.locator("a.next"));
-      await eventuallyEqual(() => route(page), LESSONS[index + 1] ? `#/learn/${LESSONS[index + 1].id}` : "#/learn");
+      await eventuallyEqual(() => route(page), routeAfter(id));
     });
   }
-  await eventuallyEqual(() => page.locator(".lesson-list .completed").count(), LESSONS.length);
+  await go(page, "#/learn");
+  await page.getByText(`${LESSONS.length} of ${ENTRIES.length} completed`).waitFor();
   await assertAccessible(page);
 });
 
@@ -185,7 +187,7 @@ test("the user's own files", async (t) => {
     const link = await copied(page, /#\/learn\/file\/./);
 
     await page.reload();
-    await problem("files are not stored");
+    await atPage(page, 1);
     await page.goto(link);
     await atPage(page, 1);
     await page.goto(link.slice(0, -20));
@@ -216,7 +218,7 @@ test("the user's own files", async (t) => {
     await page.evaluate(() => localStorage.clear());
     await choose(...files);
     await page.getByText("0 of 2 completed").waitFor();
-    await page.locator(".loupe-progress input").setInputFiles(file(name, bytes));
+    await page.locator('.loupe-progress input[type="file"]').setInputFiles(file(name, bytes));
     await page.getByText("1 of 2 completed").waitFor();
   });
 
@@ -235,7 +237,7 @@ test("the user's own files", async (t) => {
     // An embedded course identifies a lesson by its URL.
     const lessons = [{ id: "/course/10.de.json", page: 1, completed: true }];
     const progress = file("progress.json", JSON.stringify({ kubeloupeProgress: 1, lessons }));
-    await page.locator(".loupe-progress input").setInputFiles(progress);
+    await page.locator('.loupe-progress input[type="file"]').setInputFiles(progress);
     await page.getByText("1 von 2").waitFor();
     await page.getByRole("link", { name: "Ten" }).click();
     await page.getByText("Lektion 1 · Ten").waitFor();
@@ -249,7 +251,7 @@ test("a reload keeps the step, and damaged or blocked storage is ignored", async
   await page.getByText("Page not found: #/learn/nothing").waitFor();
   const damaged = { [`kubeloupe.lesson.${first.id}`]: '{"page":', [`kubeloupe.lesson.${second.id}`]: '{"page":999}' };
   await page.evaluate((items) => void Object.assign(localStorage, items), damaged);
-  await page.locator(".lessons a").nth(1).click();
+  await page.locator(`.lessons a[href="#/learn/${second.id}"]`).click();
   await atPage(page, second.steps.length);
   await page.goto(page.url().replace(second.id, first.id));
   await atPage(page, 0);

@@ -174,7 +174,7 @@ test("the single-file app runs from disk", async (t) => {
   const page = join(folder, "kubeloupe.html");
   const read = async (name) => Buffer.from(await (await fetch(`${APP_URL}/${name}`)).arrayBuffer());
   writeFileSync(page, await single(read, 1));
-  const context = await browser.newContext({ reducedMotion: "reduce" });
+  const context = await browser.newContext({ reducedMotion: "reduce", permissions: ["clipboard-write"] });
   t.after(() => context.close());
   await context.setOffline(true);
   const opened = await context.newPage();
@@ -194,5 +194,10 @@ test("the single-file app runs from disk", async (t) => {
   await opened.goBack();
   await opened.locator(".puzzles a").first().click();
   await opened.getByText("Moves so far: 0").waitFor();
+  await opened.getByRole("button", { name: "Copy link" }).click();
+  await opened.getByText("Others cannot open this link").waitFor();
+  await opened.evaluate(() => location.assign("#/learn/class"));
+  await opened.getByLabel("Add progress files").setInputFiles(file("a.json", '{"kubeloupeProgress":1,"lessons":[]}'));
+  await opened.getByRole("rowheader", { name: "a.json" }).waitFor();
   assert.deepEqual(faults, []);
 });

@@ -92,7 +92,7 @@ pub(crate) fn build_app_and_tarball(workspace: &Workspace) -> TaskResult<PathBuf
     let bindings = build_package(workspace, Profile::Optimised)?;
     site::assemble(
         workspace,
-        &site::bundle_script(workspace)?,
+        &site::bundle_scripts(workspace)?,
         &bindings,
         Some(&lessons::precompute(workspace, &bindings, None)?),
         &workspace.path("dist/app"),

@@ -60,10 +60,10 @@ pub(crate) fn test_app(context: &Context, counts: &mut TestCounts) -> TaskResult
     let site = workspace.target_dir().join("site/tested");
     // Precompute only one lesson, so that the tests cover both precomputed lessons and those that the app computes.
     let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
-    let script = site::bundle_script(workspace)?;
+    let scripts = site::bundle_scripts(workspace)?;
     site::assemble(
         workspace,
-        &script,
+        &scripts,
         &bindings,
         Some(&lessons),
         &site,

@@ -76,7 +76,7 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult {
 fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> TaskResult {
     site::assemble(
         workspace,
-        &site::bundle_script(workspace)?,
+        &site::bundle_scripts(workspace)?,
         &modules::build_app(workspace, profile)?,
         None,
         folder,

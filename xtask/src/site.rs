@@ -18,6 +18,8 @@ use crate::{
 
 /// The name of the app's script in `index.html`.
 pub(crate) const SCRIPT: &str = "boot.js";
+/// The scripts that the app imports on demand. Each is bundled from the file of that name in `web/npm/src/site`.
+const LAZY_SCRIPTS: [&str; 2] = ["class-results", "puzzle-player"];
 /// The service worker that caches the app for offline use.
 const SERVICE_WORKER: &str = "www/offline/worker.js";
 /// Replaces the service worker during development, and unregisters itself.
@@ -56,18 +58,24 @@ impl Site<'_> {
     }
 }
 
-/// Bundles `web/npm/src/site` and returns the script.
-pub(crate) fn bundle_script(workspace: &Workspace) -> TaskResult<String> {
+/// Bundles `web/npm/src/site`, and returns the name and the code of each script.
+pub(crate) fn bundle_scripts(workspace: &Workspace) -> TaskResult<Vec<(String, String)>> {
     let package = workspace.npm_package_dir();
     npm::install_bundler(&package)?;
-    process::read_stdout(Command::new(npm::find_node()?).arg(package.join("bundler/app-script.mjs")))
+    let (node, bundler) = (npm::find_node()?, package.join("bundler/app-script.mjs"));
+    let bundle = |entry| process::read_stdout(Command::new(&node).arg(&bundler).arg(entry));
+    let mut scripts = vec![(SCRIPT.to_owned(), bundle("main")?)];
+    for entry in LAZY_SCRIPTS {
+        scripts.push((format!("{entry}.js"), bundle(entry)?));
+    }
+    Ok(scripts)
 }
 
-/// Writes `index.html` and its assets to `out`. `script` comes from [`bundle_script`], `bindings` from
+/// Writes `index.html` and its assets to `out`. `scripts` comes from [`bundle_scripts`], `bindings` from
 /// [`crate::modules::build_app`], and `lessons` from [`crate::lessons::precompute`].
 pub(crate) fn assemble(
     workspace: &Workspace,
-    script: &str,
+    scripts: &[(String, String)],
     bindings: &Path,
     lessons: Option<&Path>,
     out: &Path,
@@ -96,7 +104,7 @@ pub(crate) fn assemble(
     }
     // One style sheet takes fewer round trips than several, and compresses better.
     let mut style_sheet_name = Some(site.write("app.css", &concatenate_style_sheets(workspace, &page)?)?);
-    let html = page.replace_asset_tags(|asset| {
+    let mut html = page.replace_asset_tags(|asset| {
         let file = asset.file.rsplit('/').next().unwrap_or(&asset.file);
         let bytes = read(&workspace.path(&asset.file))?;
         Ok(match asset.kind {
@@ -107,7 +115,12 @@ pub(crate) fn assemble(
             AssetKind::Icon => format!("<link rel=\"icon\" href=\"./{}\">", site.write(file, &bytes)?),
         })
     })?;
-    let html = html.replace(SCRIPT, &site.write(SCRIPT, script.as_bytes())?);
+    for (name, code) in scripts {
+        match name.as_str() {
+            SCRIPT => html = html.replace(SCRIPT, &site.write(name, code.as_bytes())?),
+            _ => site.write_and_register(name, code.as_bytes())?,
+        }
+    }
     let (head, rest) = html
         .split_once("  </head>")
         .ok_or("index.html: the head is not closed")?;
@@ -216,7 +229,8 @@ mod tests {
         let lessons = folder.join("lessons");
         recreate_folder(&lessons).unwrap();
         write(&lessons.join("a.en.wide.json"), b"{}").unwrap();
-        assemble(&workspace, "", &bindings, Some(&lessons), &out, naming).unwrap();
+        let scripts = ["boot.js", "lazy.js"].map(|name| (name.to_owned(), String::new()));
+        assemble(&workspace, &scripts, &bindings, Some(&lessons), &out, naming).unwrap();
         let read = |file: &str| fs::read_to_string(out.join(file)).unwrap();
         let (worker, html) = (read("offline.js"), read("index.html"));
         for line in worker.lines().filter_map(|line| line.strip_prefix("  \"./")) {
@@ -239,6 +253,7 @@ mod tests {
             "/kubeloupe-yaml-",
             "_bg.wasm\",",
             "/boot-",
+            "/lazy-",
             "/app-",
             "/icon-",
         ] {

@@ -10,13 +10,12 @@ pub(crate) fn find_or_install(workspace: &Workspace) -> TaskResult<PathBuf> {
     tools::install_with_conda_or_cargo(workspace, "trunk", VERSION)
 }
 
-/// Adds the app's script and texts to the site that Trunk is building.
+/// Adds the app's scripts and texts to the site that Trunk is building.
 pub(crate) fn add_files(workspace: &Workspace) -> TaskResult {
     let folder = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").ok_or("only Trunk runs this command")?);
-    files::write(
-        &folder.join(site::SCRIPT),
-        site::bundle_script(workspace)?.as_bytes(),
-    )?;
+    for (name, code) in site::bundle_scripts(workspace)? {
+        files::write(&folder.join(name), code.as_bytes())?;
+    }
     texts::write(workspace, &folder)
 }
 

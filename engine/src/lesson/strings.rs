@@ -11,9 +11,10 @@ const KEYS: &str = "back next play pause replay explore untried try return retur
     goalFailed challenge selectObject wait:time undo reset hint nextMove solution hideSolution hintUndo \
     hintSolvable hintFromStart solved loading retry \
     prompt promptAbout:namespace output completions run lesson:number nextLesson puzzle:number nextPuzzle \
-    completed progress:done:total export import imported:count:total importInvalid:name delete \
+    completed progress:done:total export import imported:count:total importInvalid:name name delete \
     deleteForeground deleteOrphan deleteForce removeFinalizer removeOwner addOwner never allGoalsMet \
-    goalLost goalsMetForNow unchanged inProgress:time waited:time deadEnd";
+    goalLost goalsMetForNow unchanged inProgress:time waited:time deadEnd \
+    start continue allLessons review:count reviewTitle nextQuestion copyLink copied linkAbout";
 
 /// Warns about unknown keys and placeholders.
 pub(super) fn warnings(strings: &[(String, Text)]) -> Vec<LessonError> {

@@ -57,6 +57,7 @@ player_puzzle = Puzzle { $number }
 player_next_puzzle = Next puzzle
 player_completed = Completed
 player_progress = { $done } of { $total } completed
+player_name = Your name (optional)
 player_export = Export progress
 player_import = Import progress
 player_imported = Progress was imported for { $count } of the { $total } lessons in the file.

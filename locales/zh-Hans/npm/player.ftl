@@ -57,6 +57,7 @@ player_puzzle = 谜题 { $number }
 player_next_puzzle = 下一个谜题
 player_completed = 已完成
 player_progress = 共 { $total } 节，已完成 { $done } 节
+player_name = 你的姓名（可选）
 player_export = 导出进度
 player_import = 导入进度
 player_imported = 文件中共有 { $total } 节课，已导入其中 { $count } 节的进度。

@@ -180,7 +180,7 @@ export async function savedDrawings(page) {
 export const exportProgress = async (page) =>
   JSON.parse((await download(page, page.locator(".loupe-progress .export"))).bytes);
 
-export const importProgress = (page, path) => page.locator(".loupe-progress input").setInputFiles(path);
+export const importProgress = (page, path) => page.locator('.loupe-progress input[type="file"]').setInputFiles(path);
 
 /** Opens a lesson, a puzzle or the files of a course from the lesson list. */
 export const openLessonFile = (page, path) => page.locator('.lesson-own input[type="file"]').setInputFiles(path);

@@ -1,4 +1,4 @@
-// Bundles the app's script, `boot.js`, and prints it.
+// Bundles one of the app's scripts from `src/site/ENTRY.ts`, and prints it: `node app-script.mjs ENTRY`.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
@@ -9,7 +9,7 @@ const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.
 writeMessages();
 await build({
   absWorkingDir: fileURLToPath(new URL("..", import.meta.url)),
-  entryPoints: ["src/site/main.ts"],
+  entryPoints: [`src/site/${process.argv[2]}.ts`],
   alias: { "kubeloupe-tab-keys": "../../www/tab-keys.json" },
   bundle: true,
   charset: "utf8",

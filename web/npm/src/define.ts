@@ -265,7 +265,7 @@ export class KubeLoupe extends Base {
       ...course?.label("puzzle", title),
       start: course?.progress.puzzle,
       emit: (type, puzzle) => {
-        course?.save({ page: 0, completed: type === "complete", puzzle });
+        course?.savePuzzle(type, puzzle);
         if (type !== "complete") return;
         this.#emit(type, { lesson, title, program: [...puzzle.program], ...(course && { course: course.count }) });
       },
@@ -285,7 +285,7 @@ export class KubeLoupe extends Base {
       engine: (onProgress) => loadEngine(file.source.text, this.#attributes.lang, onProgress),
       loadValues: valueLoaders.get(file),
       emit: (type, detail) => {
-        course?.save({ page: view.position.page, completed: type === "complete" });
+        course?.saveLesson(file, view.position.page, type, detail);
         const source = { lesson, ...(course && type === "complete" && { course: course.count }) };
         this.#emit(type, type === "step" ? detail : { ...source, ...detail });
       },

@@ -22,6 +22,13 @@ export function button(className: string, label: Node | string, onClick: () => v
   return element;
 }
 
+/** Offers a text as a download. */
+export function saveFile(name: string, text: string, type: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type }));
+  create("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
 /** The position at which a box of `size` is closest to `wanted`, within `space`. */
 const fit = (wanted: number, size: number, space: number, margin = 6): number =>
   Math.max(margin, Math.min(wanted, space - size - margin));

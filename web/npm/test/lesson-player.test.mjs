@@ -52,7 +52,10 @@ async function open(t, attributes, { files = {}, width = 732, height = 1200, exp
 test("every built-in lesson is at most 150 kB with the element", () => {
   const size = (file) => gzipSync(readFileSync(new URL(file, DIST))).length;
   const files = readdirSync(new URL("lessons", DIST));
-  assert.equal(files.length, 2 * readdirSync(new URL("../../../www/lessons", import.meta.url)).length);
+  const sources = ["lessons", "incidents"].flatMap((name) =>
+    readdirSync(new URL(`../../../www/${name}`, import.meta.url)),
+  );
+  assert.equal(files.length, 2 * sources.filter((name) => name.endsWith(".yaml")).length);
   for (const file of files) {
     assert.ok(size("define.js") + size("style.css") + size(`lessons/${file}`) <= 150_000, file);
   }

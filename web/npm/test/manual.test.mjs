@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
+import { parse } from "yaml";
 import { figure } from "../dist/figure.js";
 import { program } from "./helpers/cli.mjs";
 import { node } from "./helpers/project.mjs";
@@ -53,6 +54,23 @@ test("the manual's counts are those of the files", () => {
   const [, results] = read("docs/recordings.md").split("\n## ");
   const rows = [...results.matchAll(/ of ([\d,]+) \|/g)].map(([, count]) => Number(count.replace(",", "")));
   assert.equal(sum(rows), counts.recordings);
+});
+
+test("the plans of the chapters have the course's titles, objectives and sizes", () => {
+  const chapters = parse(read("www/course.yaml"));
+  const plan = (_, number) => {
+    const { title, objectives, symptom } = chapters[number - 1];
+    const count = (folder) => list(`www/${folder}`, ".yaml").filter((file) => file.includes(`/${number}`)).length;
+    const part = (count, kind, minutes) => `${count} ${kind} in ${count * minutes} minutes`;
+    const timing = symptom
+      ? `${part(count("lessons"), "lessons", 5)}, then ${part(count("incidents"), "incidents", 5)}: "${symptom.en}"`
+      : `${part(list("www/puzzles", ".yaml").length, "puzzles", 10)}.`;
+    const items = objectives.map(({ en }) => `- ${en}\n`).join("");
+    return `## ${number} ${title.en}\n\n**Objectives:**\n\n${items}\n**Timing:** ${timing}`;
+  };
+  const text = read("docs/course.md");
+  assert.equal(text.match(/^## \d/gm).length, chapters.length);
+  assertGenerated("docs/course.md", text.replace(/^## (\d+)[^#]*?\*\*Timing:\*\*.*/gm, plan));
 });
 
 test("the manual lists every page, and stays short", () => {

@@ -1,7 +1,10 @@
 import { button, create, setAttributes } from "../dom.js";
 import { isPuzzleName, isUrl } from "../lesson/course-file.js";
-import { fileId, type LessonProgress, loadProgress, progressButtons, saveProgress } from "../lesson/progress.js";
+import { changesOf, fileId, loadProgress, puzzleChanges, saveProgress } from "../lesson/progress.js";
+import { progressButtons } from "../lesson/progress-buttons.js";
+import type { LessonProgress } from "../lesson/progress-file.js";
 import { type Strings, Wording } from "../lesson/strings.js";
+import type { FrameFile } from "../lesson/types.js";
 import type { Source } from "./source.js";
 
 interface Entry {
@@ -74,7 +77,7 @@ export class Course {
   }
 
   get progress(): LessonProgress {
-    return loadProgress(this.#lessons[this.#index]?.id ?? "");
+    return loadProgress(this.#id);
   }
 
   /** Names the current entry, once its file has arrived, and returns the labels for its player. */
@@ -87,9 +90,20 @@ export class Course {
     return { kicker, onward: next && { label, onSelect: () => this.#open(index + 1) } };
   }
 
-  save(progress: LessonProgress): void {
-    saveProgress(this.#lessons[this.#index]?.id ?? "", progress);
+  /** Stores an event of the lesson player. */
+  saveLesson(file: FrameFile, page: number, type: string, detail: object): void {
+    saveProgress(this.#id, { page, ...changesOf(this.#id, file, type, detail) });
     this.#render();
+  }
+
+  /** Stores an event of the puzzle player. */
+  savePuzzle(type: string, puzzle: LessonProgress["puzzle"]): void {
+    saveProgress(this.#id, puzzleChanges(type, puzzle));
+    this.#render();
+  }
+
+  get #id(): string {
+    return this.#lessons[this.#index]?.id ?? "";
   }
 
   #render(): void {

@@ -8,15 +8,15 @@ const MAX_LESSONS = 100;
 export interface OpenedFile {
   name: string;
   text: string;
-  format: "course" | "frames" | "puzzle" | "other";
+  format: "course" | "frames" | "progress" | "puzzle" | "other";
   isLesson: boolean;
 }
 
 export interface OpenedCourse {
   /** Without a list, the lessons are in the order of their names. */
   list: CourseFile | undefined;
-  /** An entry without a file is built in, or missing. */
-  entries: { name: string; file: OpenedFile | undefined }[];
+  /** An entry without a file is built in, or missing. A hosted file has its path as `id`. */
+  entries: { name: string; file: OpenedFile | undefined; id?: string }[];
   warnings: string[];
 }
 
@@ -29,6 +29,7 @@ export function arrangeFiles(files: OpenedFile[], lang: string): OpenedCourse {
   const lessonNames = files.filter(({ isLesson }) => isLesson).map(({ name }) => name);
   const names = list?.lessons ?? lessonNames.sort(new Intl.Collator("en", { numeric: true }).compare);
   if (names.length > MAX_LESSONS) throw new Error(messages.site_too_many_lessons(lang, { limit: MAX_LESSONS }));
+  if (names.length === 0) throw new Error(messages.site_progress_not_lessons(lang, { names: namesOf(files) }));
   const entries = names.map((name) => ({ name, file: findFile(files, name) }));
   const unused = files.filter((file) => file !== listFile && !entries.some((entry) => entry.file === file));
   const warnings = unused.length > 0 ? [messages.site_files_unused(lang, { names: namesOf(unused) })] : [];

@@ -69,9 +69,10 @@ const DEFAULTS = {
   import: messages.player_import,
   imported: messages.player_imported,
   importInvalid: messages.player_import_invalid,
+  name: messages.player_name,
 };
 
-/** The keys of text that the engine generates. `Span.key` refers to them. */
+/** The keys of text that the engine generates, to which `Span.key` refers, and then of text that only the app has. */
 const GENERATED = [
   "delete",
   "deleteForeground",
@@ -88,6 +89,15 @@ const GENERATED = [
   "inProgress",
   "waited",
   "deadEnd",
+  "start",
+  "continue",
+  "allLessons",
+  "review",
+  "reviewTitle",
+  "nextQuestion",
+  "copyLink",
+  "copied",
+  "linkAbout",
 ];
 const KEYS = [...Object.keys(DEFAULTS), ...GENERATED];
 const UNITS = ["hours", "minutes", "seconds"] as const;

@@ -20,7 +20,7 @@ export interface PuzzlePlayerOptions extends Labels, Pick<LessonPlayerOptions, "
   engine: PuzzleEngine;
   source: PuzzleSource;
   start?: PuzzleState | undefined;
-  emit(type: "change" | "complete", state: PuzzleState): void;
+  emit(type: "change" | "hint" | "complete", state: PuzzleState): void;
 }
 
 export class PuzzlePlayer {
@@ -123,7 +123,10 @@ export class PuzzlePlayer {
       kicker: this.#options.kicker,
       header: this.header,
       onPhase: (phase) => phase === this.#phaseName || this.#switchTo(phase),
-      onHint: () => this.#phase.hint(),
+      onHint: () => {
+        this.#phase.hint();
+        this.#emit("hint");
+      },
       onGo: () => showGo(this.#view.element, lang, puzzle.go(attempt.program)),
       onReset: () => {
         attempt.edit({ program: puzzle.level.program, selected: 0 });
@@ -176,7 +179,7 @@ export class PuzzlePlayer {
   }
 
   /** Listeners run later, so that they can call the player. */
-  #emit(type: "change" | "complete"): void {
+  #emit(type: "change" | "hint" | "complete"): void {
     queueMicrotask(() => this.#isClosed || this.#options.emit(type, this.state));
   }
 }

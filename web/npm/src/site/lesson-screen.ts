@@ -2,15 +2,19 @@ import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
 import { scenarioOf, type TryRequest } from "../lesson/engine.js";
 import { LessonPlayer } from "../lesson/player.js";
-import { loadProgress, saveProgress } from "../lesson/progress.js";
+import { changesOf, loadProgress, saveProgress } from "../lesson/progress.js";
+import type { Strings } from "../lesson/strings.js";
 import type { FrameFile } from "../lesson/types.js";
-import { labels, shareControls } from "./header.js";
-import type { Course, Lesson } from "./library.js";
+import { menuItem } from "../shell/controls.js";
+import { builtInCourse, type Course, type Lesson } from "./library.js";
 import { prepareFor } from "./module.js";
-import { report, withProgress } from "./notices.js";
+import { announce, report, withProgress } from "./notices.js";
 import { playerHost } from "./player-host.js";
 import { language } from "./preferences.js";
+import { withPage } from "./routes.js";
 import { layout, type Screen, warningList } from "./screen.js";
+import { type Link, labels, nameOf } from "./sequence.js";
+import { copyLink, isThirdLanguage, shareControls } from "./share.js";
 import type { Workbench } from "./workbench.js";
 
 /** Plays one lesson and stores the reader's progress. */
@@ -23,6 +27,9 @@ export class LessonScreen implements Screen {
   readonly #share = create("div", { class: "share" });
   readonly #place = playerHost("site-lesson");
   #player: LessonPlayer | undefined;
+  #file: FrameFile | undefined;
+  #startPage: number | undefined;
+  #debrief: Link | undefined;
   /** The language and layout of the latest update. */
   #version = "";
 
@@ -42,13 +49,28 @@ export class LessonScreen implements Screen {
     if (version === this.#version) return;
     this.#version = version;
     const file = await withProgress(this.element, (onProgress) => this.#lesson.load(lang, stage, onProgress));
+    const debrief = await this.#findDebrief(file);
     if (version !== this.#version) return;
-    if (own) this.#share.replaceChildren(...shareControls(own.link, messages.site_link_about(lang)));
+    [this.#file, this.#debrief] = [file, debrief];
+    const options = { strings: this.#strings, isTranslated: isThirdLanguage(file.lesson?.lang ?? lang) };
+    if (own) this.#share.replaceChildren(...shareControls(this.#link, options));
     if (this.#player !== undefined) return this.#player.setFile(file, lang, labels(this.#lesson, this.#course));
     this.#player = this.#createPlayer(file);
     if (own) this.#player.header.append(this.#share);
     this.element.replaceChildren(...warningList(messages.site_warnings(lang), own?.warnings ?? []), this.#place.host);
     this.#player.mount(this.#place.content);
+  }
+
+  seek(page: number): void {
+    this.#startPage = page;
+    this.#player?.seek(page);
+  }
+
+  menuItems(): HTMLElement[] {
+    const [link, player] = [this.#link, this.#player];
+    if (link === null || player === undefined) return [];
+    const copy = () => copyLink(withPage(link, player.position.page), this.#strings).then(announce);
+    return [menuItem(messages.site_copy_step(language()), copy)];
   }
 
   handleKey(event: KeyboardEvent): boolean {
@@ -68,18 +90,41 @@ export class LessonScreen implements Screen {
     this.#player?.close();
   }
 
+  get #link(): string | null {
+    const { link, own, route } = this.#lesson;
+    return link ?? (own ? own.link : route);
+  }
+
+  get #strings(): Strings {
+    return { ...this.#course?.strings, ...this.#file?.lesson?.strings };
+  }
+
+  /** The link to the lesson that explains the challenge, within this course if it has that lesson. */
+  async #findDebrief({ lesson }: FrameFile): Promise<Link | undefined> {
+    const find = ({ lessons }: Course) => lessons.find(({ id }) => id === lesson?.challenge?.debrief);
+    if (lesson?.challenge?.debrief === undefined) return undefined;
+    const course = this.#course && find(this.#course) ? this.#course : await withProgress(this.element, builtInCourse);
+    const entry = find(course);
+    return entry && { label: `${nameOf(entry, course)} · ${entry.title(language())}`, href: entry.route };
+  }
+
   #createPlayer(file: FrameFile): LessonPlayer {
     const { id } = this.#lesson;
     return new LessonPlayer({
       file,
       layout: "page",
       lang: language(),
-      start: { page: loadProgress(id).page },
+      start: { page: this.#startPage ?? loadProgress(id).page },
+      debrief: () => this.#debrief,
       ...labels(this.#lesson, this.#course),
       engine: (onProgress) => prepareFor([file.source.text], language(), onProgress),
       loadValues: async () => this.#lesson.loadValues?.(language(), layout()),
       onTry: (request) => this.#openInWorkbench(request),
-      emit: (type) => saveProgress(id, { page: this.#player?.position.page ?? 0, completed: type === "complete" }),
+      emit: (type, detail) =>
+        saveProgress(id, {
+          page: this.#player?.position.page ?? 0,
+          ...changesOf(id, this.#file ?? file, type, detail),
+        }),
     });
   }
 

@@ -1,6 +1,6 @@
 // The built-in lessons and puzzles. Lessons are precomputed if the site has their files, and otherwise come from the engine.
 import * as messages from "../../dist/locales/messages.js";
-import { isPuzzleName } from "../lesson/course-file.js";
+import { isIncidentName, isPuzzleName } from "../lesson/course-file.js";
 import { parseFrameFile } from "../lesson/frame-file.js";
 import type { Strings } from "../lesson/strings.js";
 import type { FrameFile } from "../lesson/types.js";
@@ -24,11 +24,15 @@ export interface Puzzle extends Listing {
 }
 
 interface Listing {
-  /** Identifies the stored progress: the id of a built-in lesson or puzzle, or a file's checksum. */
+  /** Identifies the stored progress: the id of a built-in entry, a hosted file's path, or an opened file's checksum. */
   id: string;
+  /** The place of a built-in entry, such as `2.3`. A chapter's incidents are numbered apart from its lessons. */
+  number?: string;
   /** The name of the file that the user opened. */
-  file?: string;
+  file?: string | undefined;
   route: string;
+  /** Opens the entry with its course on another device, if `route` does not. */
+  link?: string | undefined;
   title(lang: Language): string;
   question(lang: Language): string;
   /** The language of the title and the question, if it can differ from the reader's. */
@@ -45,7 +49,36 @@ export interface Course {
   warnings: string[];
   /** Replacements for the player's strings, from a course list. */
   strings?: Strings | undefined;
+  /** Opens the user's course on another device. `null` means that its files do not fit into a link. */
+  link?: string | null;
+  /** Only the built-in course has chapters. */
+  chapters?: Chapter[];
 }
+
+export interface Chapter {
+  number: number;
+  route: string;
+  title(lang: Language): string;
+  objectives(lang: Language): string[];
+  recap(lang: Language): string[];
+  /** What the incidents have in common. */
+  symptom(lang: Language): string;
+  /** Its lessons, or its puzzles. */
+  lessons: Entry[];
+  incidents: Entry[];
+  capstone: Entry | undefined;
+}
+
+type Translations = Record<Language, string>;
+
+/** A file or a chapter in the list that `www/build.rs` writes. A chapter has the fields of `www/course.yaml`. */
+type Listed = BuiltInList[number] & {
+  chapter: number;
+  objectives?: Translations[];
+  recap?: Translations[];
+  symptom?: Translations;
+  capstone?: string;
+};
 
 /** With the engine in the offline cache, a download that takes longer is not worth waiting for. */
 const CACHED_ENGINE_MS = 2000;
@@ -54,31 +87,48 @@ const files = new Map<string, Promise<string | undefined>>();
 
 export const isPuzzle = (entry: Entry): entry is Puzzle => "source" in entry;
 
-/** The entries that are numbered together. The built-in lessons and puzzles are apart, but a user's course mixes them. */
-export function sectionOf({ route, lessons }: Course, hasPuzzles: boolean): Entry[] {
-  return route === LEARN ? lessons.filter((entry) => isPuzzle(entry) === hasPuzzles) : lessons;
+export async function builtInCourse(onProgress?: OnProgress): Promise<Course> {
+  const list: Listed[] = JSON.parse(await read(LIST_FILE, (module) => module.lessonList(), onProgress));
+  const files = list.filter(({ recap }) => !recap);
+  const chapters = list.filter(({ recap }) => recap).map((chapter) => toChapter(chapter, files));
+  const lessons = chapters.flatMap(({ lessons, incidents }) => [...lessons, ...incidents]);
+  return { route: LEARN, title: messages.site_list_title, lessons, chapters, warnings: [] };
 }
 
-export async function builtInCourse(onProgress?: OnProgress): Promise<Course> {
-  const list: BuiltInList = JSON.parse(await read(LIST_FILE, (module) => module.lessonList(), onProgress));
-  const lessons = list
-    .filter(({ id }) => !id.startsWith("chapter/"))
-    .map(
-      ({ id, title, question }): Entry => ({
-        id,
-        route: `${LEARN}/${id}`,
-        title: (lang) => title[lang],
-        question: (lang) => question[lang],
-        ...(isPuzzleName(id)
-          ? { source: (module) => ({ name: id, text: module.lessonSource(id) ?? "" }) }
-          : {
-              load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress),
-              loadValues: async (lang, layout) =>
-                parseFrameFile(id, (await download(valuesFileName(precomputedName(id, lang, layout)))) ?? "", lang),
-            }),
-      }),
-    );
-  return { route: LEARN, title: messages.site_list_title, lessons, warnings: [] };
+function toChapter({ id, chapter, title, objectives = [], recap = [], ...listed }: Listed, files: Listed[]): Chapter {
+  const entries = (areIncidents: boolean) =>
+    files
+      .filter((file) => file.chapter === chapter && isIncidentName(file.id) === areIncidents)
+      .map((file, index) => toEntry(file, `${chapter}.${index + 1}`));
+  const lessons = entries(false);
+  return {
+    number: chapter,
+    route: `${LEARN}/${id}`,
+    title: (lang) => title[lang],
+    objectives: (lang) => objectives.map((line) => line[lang]),
+    recap: (lang) => recap.map((line) => line[lang]),
+    symptom: (lang) => listed.symptom?.[lang] ?? "",
+    lessons,
+    incidents: entries(true),
+    capstone: lessons.find(({ id }) => id === listed.capstone),
+  };
+}
+
+function toEntry({ id, title, question }: Listed, number: string): Entry {
+  return {
+    id,
+    number,
+    route: `${LEARN}/${id}`,
+    title: (lang) => title[lang],
+    question: (lang) => question[lang],
+    ...(isPuzzleName(id)
+      ? { source: (module) => ({ name: id, text: module.lessonSource(id) ?? "" }) }
+      : {
+          load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress),
+          loadValues: async (lang, layout) =>
+            parseFrameFile(id, (await download(valuesFileName(precomputedName(id, lang, layout)))) ?? "", lang),
+        }),
+  };
 }
 
 export async function loadBuiltIn(id: string, lang: Language, layout: Layout, onProgress: OnProgress) {

@@ -7,7 +7,7 @@ import { isBehindProxy } from "./routes.js";
 import { NARROW } from "./screen.js";
 import { Site } from "./site.js";
 
-// The lesson list has the player's buttons for progress.
+// A course's page has the player's buttons for progress.
 document.adoptedStyleSheets = [PLAYER_SHEET];
 restorePreferences();
 

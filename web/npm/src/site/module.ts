@@ -35,6 +35,8 @@ export async function prepareFor(texts: string[], lang: string, onProgress?: OnP
   return module;
 }
 
+export const loadPuzzlePlayer = () => importAsset<typeof import("./puzzle-player.js")>("puzzle-player.js");
+
 function isJson(text: string): boolean {
   try {
     JSON.parse(text);

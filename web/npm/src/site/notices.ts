@@ -15,6 +15,16 @@ export function report(error: unknown): void {
   problem.show(error);
 }
 
+/** Shows a confirmation over any screen, for as long as it takes to read. */
+export function announce(text: string | undefined): void {
+  if (text === undefined) return;
+  const notice = create("div", { class: "waiting announcement", role: "status" });
+  document.querySelector("main")?.append(notice);
+  // A screen reader announces only changes of a region that already exists.
+  requestAnimationFrame(() => notice.append(text));
+  setTimeout(() => notice.remove(), 3000 + 60 * text.length);
+}
+
 /**
  * Runs a download until it succeeds. Meanwhile, `parent` shows its progress, or its error and a button that tries
  * again. `extra` is a way out, such as a Cancel button.

@@ -1,66 +1,107 @@
-// Lessons, puzzles and courses from the user's files and links. They are kept only in memory.
+// Lessons, puzzles and courses from the user's files and links.
 import * as messages from "../../dist/locales/messages.js";
+import { isUrl } from "../lesson/course-file.js";
 import { parseFrameFile } from "../lesson/frame-file.js";
-import { arrangeFiles, type OpenedFile } from "../lesson/opened-files.js";
-import { fileId } from "../lesson/progress.js";
+import type { OpenedCourse, OpenedFile } from "../lesson/opened-files.js";
+import { fileId, loadProgress, mergeProgress, readStored, writeStored } from "../lesson/progress.js";
 import { plain } from "../lesson/script.js";
 import type { FrameFile } from "../lesson/types.js";
-import { readLevel } from "../puzzle-host.js";
 import type { Level } from "../puzzle-types.js";
 import { draw, type Layout } from "./compile.js";
+import { type LoadModule, linkTo } from "./course-links.js";
 import { isCrash } from "./crash.js";
 import { builtInCourse, type Course, type Entry, type Lesson, type Puzzle } from "./library.js";
-import { type Module, type OnProgress, prepare, prepareFor } from "./module.js";
+import { loadPuzzlePlayer, type Module, prepare } from "./module.js";
 import { type Language, language } from "./preferences.js";
-import { COURSE, LESSON_FILE } from "./routes.js";
+import { below, COURSE, LEARN, LESSON_FILE } from "./routes.js";
+import { layout } from "./screen.js";
 
 type Problem = { message: string; line?: number };
 
-/** The text of the lesson in a link, and the module that can read it. The text is missing if the link is damaged. */
-export async function unpackLink(route: string, onProgress: OnProgress): Promise<[Module, string | undefined]> {
-  const text = (await prepare(language(), onProgress)).unpackLesson(route.slice(LESSON_FILE.length + 1));
-  return [await prepareFor(text === undefined ? [] : [text], language()), text];
+interface Versioned {
+  /** The same for a corrected version of the file: its title and its number of steps. */
+  outline?: string;
 }
 
-/** One lesson or puzzle, or a course if there are several or a list. Throws an error for people if a file is invalid. */
-export async function readFiles(module: Module, files: OpenedFile[], layout: Layout): Promise<Entry | Course> {
-  const lang = language();
-  const { list, entries, warnings } = arrangeFiles(files, lang);
-  const isSingle = list === undefined && entries.length === 1;
+// Each of these functions throws an error for people if a file is invalid.
+
+/** The lesson or puzzle in a link. */
+export async function readLink(route: string, loadModule: LoadModule): Promise<Entry> {
+  const text = (await loadModule([])).unpackLesson(route.slice(LESSON_FILE.length + 1));
+  if (text === undefined) throw new Error(messages.link_broken(language()));
+  const module = await loadModule([text]);
+  const entry = await readEntry(module, JSON.parse(module.classifyFile("lesson", text)), route);
+  continueEarlierVersions([entry]);
+  return entry;
+}
+
+/** One lesson or puzzle, or a course if there are several or a list. */
+export async function readFiles(opened: OpenedCourse, loadModule: LoadModule): Promise<Entry | Course> {
+  const file = opened.list === undefined && opened.entries.length === 1 ? opened.entries[0]?.file : undefined;
+  if (file === undefined) return readCourse(opened, COURSE, loadModule);
+  const entry = await readEntry(await loadModule([file.text]), file, LESSON_FILE);
+  entry.own?.warnings.push(...opened.warnings);
+  continueEarlierVersions([entry]);
+  return entry;
+}
+
+export async function readCourse(opened: OpenedCourse, route: string, loadModule: LoadModule): Promise<Course> {
+  const { list, entries, warnings } = opened;
   const lessons: Entry[] = [];
-  for (const [index, { name, file }] of entries.entries()) {
-    const route = isSingle ? LESSON_FILE : `${COURSE}/${index + 1}`;
-    const lesson = file
-      ? readEntry(module, file, route, layout)
-      : (await builtInCourse()).lessons.find(({ id }) => id === name);
-    if (lesson === undefined) throw new Error(messages.site_file_missing(lang, { name }));
-    lessons.push({ ...lesson, route });
+  for (const [index, { name, file, id }] of entries.entries()) {
+    const entry = file ? await readEntry(await loadModule([file.text]), file, "") : await findBuiltIn(name);
+    // A hosted file may have been opened from disk before.
+    if (id !== undefined) mergeProgress(id, loadProgress(entry.id));
+    lessons.push({ ...entry, ...(id && { id, file: undefined }), route: below(route, index + 1) });
     // Each lesson takes a simulation, so let the page respond in between.
     await new Promise((resume) => setTimeout(resume));
   }
-  if (isSingle && lessons[0]) {
-    lessons[0].own?.warnings.push(...warnings);
-    return lessons[0];
+  continueEarlierVersions(lessons.filter(({ file }) => file !== undefined));
+  const link = route === COURSE ? linkTo(opened, await loadModule([]), sourceOf) : route;
+  for (const [index, entry] of lessons.entries()) {
+    entry.link = link ? below(link, index + 1) : entry.number && `${LEARN}/${entry.id}`;
   }
   const title = (lang: Language) => list?.title ?? messages.site_course_title(lang);
-  return { route: COURSE, title, lessons, warnings, strings: list?.strings };
+  return { route, title, lessons, warnings, strings: list?.strings, link };
 }
 
-/** Reads a puzzle, a lesson or a lesson's frame file. Throws an error for people if it is invalid. */
-export function readEntry(module: Module, file: OpenedFile, route: string, layout: Layout): Entry {
-  return file.format === "puzzle" ? readPuzzle(module, file, route) : readLesson(module, file, route, layout);
+async function findBuiltIn(name: string): Promise<Entry> {
+  if (isUrl(name)) throw new Error(messages.site_file_missing(language(), { name }));
+  const { lessons } = await builtInCourse();
+  const entry = lessons.find(({ id }) => id === name);
+  if (entry) return entry;
+  throw new Error(messages.site_unknown_lesson(language(), { name, names: lessons.map(({ id }) => id).join(", ") }));
 }
 
-function readPuzzle(module: Module, { name, text }: OpenedFile, route: string): Puzzle {
+/** An edit changes a file's checksum. The new version gets the progress of the last file with the same outline. */
+function continueEarlierVersions(entries: (Entry & Versioned)[]): void {
+  for (const { id, outline = "" } of entries) {
+    if (entries.filter((other) => other.outline === outline).length > 1) continue;
+    const key = `version.${fileId(outline)}`;
+    const earlier = readStored(key) ?? id;
+    if (!entries.some((other) => other.id === earlier)) mergeProgress(id, loadProgress(earlier));
+    writeStored(key, id);
+  }
+}
+
+/** A frame file is much larger than the lesson that it was made from. */
+const sourceOf = ({ text, format }: OpenedFile): string => (format === "frames" ? JSON.parse(text).source.text : text);
+
+async function readEntry(module: Module, file: OpenedFile, route: string): Promise<Entry & Versioned> {
+  return file.format === "puzzle" ? readPuzzle(module, file, route) : readLesson(module, file, route, layout());
+}
+
+async function readPuzzle(module: Module, { name, text }: OpenedFile, route: string): Promise<Puzzle & Versioned> {
+  const { readLevel } = await loadPuzzlePlayer();
   const levels = new Map<Language, Level>();
   const level = (lang: Language): Level => {
     const level = levels.get(lang) ?? readLevel({ engine: module, source: { name, text }, lang });
     levels.set(lang, level);
     return level;
   };
-  // An invalid file fails here, before it replaces what is open.
-  level(language());
   return {
+    // An invalid file fails here, before it replaces what is open.
+    outline: plain(level(language()).title) || text,
     id: fileId(text),
     file: name,
     route,
@@ -72,7 +113,12 @@ function readPuzzle(module: Module, { name, text }: OpenedFile, route: string): 
   };
 }
 
-function readLesson(module: Module, { name, text, format }: OpenedFile, route: string, layout: Layout): Lesson {
+function readLesson(
+  module: Module,
+  { name, text, format }: OpenedFile,
+  route: string,
+  layout: Layout,
+): Lesson & Versioned {
   const precomputed = format === "frames";
   const files = new Map<string, FrameFile>();
   let warnings: string[] | undefined;
@@ -97,6 +143,7 @@ function readLesson(module: Module, { name, text, format }: OpenedFile, route: s
   const script = (lang: Language) => (files.get(`${lang} ${layout}`) ?? first).lesson;
   const source = precomputed ? first.source.text : text;
   return {
+    outline: `${plain(first.lesson?.title) || first.title || name} ${first.lesson?.scenes.length}`,
     id: fileId(source),
     file: name,
     route,

@@ -1,18 +1,19 @@
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../dom.js";
-import { loadProgress, saveProgress } from "../lesson/progress.js";
+import { loadProgress, puzzleChanges, saveProgress } from "../lesson/progress.js";
 import type { PuzzlePlayer } from "../puzzle/player.js";
-import puzzleStyles from "../puzzle/styles.js";
-import { resumePuzzle } from "../puzzle-host.js";
 import type { PuzzleState } from "../puzzle-state.js";
-import { labels, shareControls } from "./header.js";
 import type { Course, Puzzle } from "./library.js";
-import { type Module, prepare } from "./module.js";
+import { loadPuzzlePlayer, type Module, prepare } from "./module.js";
 import { report, withProgress } from "./notices.js";
 import { playerHost } from "./player-host.js";
 import { language } from "./preferences.js";
 import { currentRoute, LEARN, splitState } from "./routes.js";
 import { type Screen, warningList } from "./screen.js";
+import { labels } from "./sequence.js";
+import { isThirdLanguage, shareControls } from "./share.js";
+
+type PlayerScript = Awaited<ReturnType<typeof loadPuzzlePlayer>>;
 
 /** Plays one puzzle and stores the learner's work. The state in a link replaces that work only after a change. */
 export class PuzzleScreen implements Screen {
@@ -23,7 +24,8 @@ export class PuzzleScreen implements Screen {
   readonly #puzzle: Puzzle;
   readonly #course: Course | undefined;
   readonly #share = create("div", { class: "share" });
-  readonly #place = playerHost("site-lesson", puzzleStyles);
+  #place: ReturnType<typeof playerHost> | undefined;
+  #isPresenting = false;
   #player: PuzzlePlayer | undefined;
   /** The language of the latest update. */
   #lang = "";
@@ -39,11 +41,15 @@ export class PuzzleScreen implements Screen {
     const [lang, { own }] = [language(), this.#puzzle];
     if (lang === this.#lang) return;
     this.#lang = lang;
-    const module = await withProgress(this.element, (onProgress) => prepare(lang, onProgress));
+    const [module, script] = await withProgress(this.element, (onProgress) =>
+      Promise.all([prepare(lang, onProgress), loadPuzzlePlayer()]),
+    );
     if (lang !== this.#lang) return;
     this.#offerLink(module);
     if (this.#player !== undefined) return this.#player.setLanguage(lang, labels(this.#puzzle, this.#course));
-    this.#player = this.#createPlayer(module);
+    this.#place = playerHost("site-lesson", script.styles);
+    this.present(this.#isPresenting);
+    this.#player = this.#createPlayer(module, script);
     this.#player.header.append(this.#share);
     this.element.replaceChildren(...warningList(messages.site_warnings(lang), own?.warnings ?? []), this.#place.host);
     this.#player.mount(this.#place.content);
@@ -58,7 +64,8 @@ export class PuzzleScreen implements Screen {
   }
 
   present(isPresenting: boolean): void {
-    this.#place.content.toggleAttribute("data-presenting", isPresenting);
+    this.#isPresenting = isPresenting;
+    this.#place?.content.toggleAttribute("data-presenting", isPresenting);
   }
 
   close(): void {
@@ -69,18 +76,25 @@ export class PuzzleScreen implements Screen {
   #offerLink(module: Module): void {
     const [{ id, own }, hadFocus] = [this.#puzzle, this.#share.matches(":focus-within")];
     const state = () => module.packLesson("", JSON.stringify(this.#player?.state)) ?? "";
-    const about = own ? messages.site_link_about(language()) : "";
-    this.#share.replaceChildren(...shareControls(own ? own.link : `${LEARN}/${id}`, about, state));
+    const isTranslated = isThirdLanguage(this.#puzzle.textLanguage?.(language()) ?? language());
+    this.#share.replaceChildren(
+      ...shareControls(own ? own.link : `${LEARN}/${id}`, {
+        strings: this.#course?.strings,
+        isTranslated,
+        suffix: state,
+      }),
+    );
     if (hadFocus) this.#share.querySelector("button")?.focus();
   }
 
-  #createPlayer(engine: Module): PuzzlePlayer {
+  #createPlayer(engine: Module, { resumePuzzle }: PlayerScript): PuzzlePlayer {
     const [lang, { id, source }, [, packed]] = [language(), this.#puzzle, splitState(this.route)];
     const reportLink = () => packed && report(messages.site_state_broken(lang));
     const start = packed === undefined ? loadProgress(id).puzzle : unpackState(engine, packed);
     if (!start) reportLink();
     const emit = (type: string, puzzle: PuzzleState) => {
-      saveProgress(id, { page: 0, completed: type === "complete", puzzle });
+      saveProgress(id, puzzleChanges(type, puzzle));
+      if (type === "hint") return;
       if (currentRoute() === this.route) history.replaceState(null, "", this.#puzzle.route);
       this.route = this.#puzzle.route;
       // This removes "Copied", because that link has an earlier state.

@@ -2,21 +2,37 @@
 
 export const HOME = "#/";
 export const LEARN = "#/learn";
-/** The list's section of puzzles. A puzzle appends a slash and its id. */
+/** The last chapter. A puzzle appends a slash and its id. */
 export const PUZZLES = `${LEARN}/puzzles`;
 /** A lesson file that the user opened. A link appends a slash and the packed text. */
 export const LESSON_FILE = `${LEARN}/file`;
-/** The list of a course that the user opened. Its lessons append a slash and their number. */
+/** The list of a course that the user opened. A link adds a query, which `course-links.ts` reads. */
 export const COURSE = `${LEARN}/course`;
+/** The table of a class's progress files. */
+export const CLASS = `${LEARN}/class`;
 
 /** The address's fragment without trailing slashes. */
 export const currentRoute = (): string => location.hash.replace(/\/+$/, "");
+
+/** A route below that of a course or a chapter, with the same query. */
+export const below = (route: string, part: string | number): string => route.replace(/(?=\?)|$/, `/${part}`);
+
+/** A link to a step of a lesson. People count steps from 1. */
+export const withPage = (route: string, page: number): string =>
+  `${route}${route.includes("?") ? "&" : "?"}step=${page + 1}`;
+
+export function splitPage(link: string): [route: string, page?: number] {
+  const [, route, step] = /^(#\/learn\/.+)[?&]step=([1-9]\d*)$/.exec(link) ?? [];
+  return route === undefined ? [link] : [route, Number(step) - 1];
+}
 
 /** Splits a link to a puzzle into its route and the learner's packed state, if it has one. */
 export function splitState(link: string): [route: string, state?: string] {
   const [, route = link, state] = /^(#\/learn\/(?:puzzles|file)\/[^/]+)\/(.+)$/.exec(link) ?? [];
   return [route, state];
 }
+
+export const containsFiles = (link: string): boolean => link.startsWith(`${LESSON_FILE}/`) || link.includes("?files=");
 
 export const isHome = (route: string): boolean => route === "" || route === "#";
 

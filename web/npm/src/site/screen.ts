@@ -9,6 +9,10 @@ export interface Screen {
   update(): Promise<void>;
   /** Takes the focus, which the previous screen has lost. */
   focus?(): void;
+  /** Shows a step of a lesson. It can be called before `update`. */
+  seek?(page: number): void;
+  /** Its items in the "⋯" menu. */
+  menuItems?(): HTMLElement[];
   present?(isPresenting: boolean): void;
   /** Returns whether it used a key that was pressed outside it. */
   handleKey?(event: KeyboardEvent): boolean;

@@ -1,4 +1,4 @@
-// Shows the screen that the address names: the home page, the lesson list, a lesson or the workbench.
+// Shows the screen that the address names: the home page, a page of a course, a lesson or the workbench.
 import * as messages from "../../dist/locales/messages.js";
 import type { OpenedFile } from "../lesson/opened-files.js";
 import { AppShell } from "../shell/app-shell.js";
@@ -9,7 +9,7 @@ import { aboutItems, Navigation, themeItems } from "./navigation.js";
 import { problem, report, withProgress } from "./notices.js";
 import { language, storeLanguage } from "./preferences.js";
 import { placeholder, Router } from "./router.js";
-import { currentRoute, isLink, isSiteRoute, LEARN } from "./routes.js";
+import { currentRoute, isLink, isSiteRoute, LEARN, splitPage } from "./routes.js";
 import type { Screen } from "./screen.js";
 import { DEFAULT_LENS, Workbench } from "./workbench.js";
 
@@ -30,7 +30,8 @@ export class Site {
     },
     menuItems: (common) => {
       const present = menuItem(messages.present_start(language()), () => this.#present(true), { key: "P" });
-      return [...(this.#canPresent ? [present] : []), ...common, ...themeItems(), ...aboutItems()];
+      const own = [...(this.#canPresent ? [present] : []), ...(this.#screen?.menuItems?.() ?? [])];
+      return [...own, ...common, ...themeItems(), ...aboutItems()];
     },
   });
   readonly #workbench = new Workbench(this.#shell, (type, detail) => {
@@ -53,7 +54,9 @@ export class Site {
   /** Shows the screen of the current address. */
   async navigate(): Promise<void> {
     problem.dismiss();
-    const route = currentRoute();
+    const [route, page] = splitPage(currentRoute());
+    // From here on the stored progress has the step, so a reload must not return to that of the link.
+    if (page !== undefined) history.replaceState(null, "", route);
     this.#route = route;
     if (!isSiteRoute(route)) return this.#showWorkbench(route);
     this.#workbench.player?.cover();
@@ -62,7 +65,7 @@ export class Site {
       const waiting = placeholder("lesson");
       this.#show(waiting);
       try {
-        screen = await this.#router.findLesson(route, waiting.element);
+        screen = await this.#router.find(route, waiting.element);
       } catch (error) {
         if (this.#screen !== waiting) return;
         report(error);
@@ -71,6 +74,7 @@ export class Site {
       if (this.#screen !== waiting || screen === undefined) return;
     }
     this.#show(screen);
+    if (page !== undefined) screen.seek?.(page);
     await screen.update();
     if (document.activeElement?.matches("body, .top a")) screen.focus?.();
     // The download starts once the screen is painted. A failure is shown only where the user waits for the module.

@@ -1,4 +1,4 @@
-//! Recognises lessons, puzzles and courses among the inputs. The workbench passes them to its host, which plays them.
+//! Recognises lessons, puzzles, courses and progress files among the inputs. The workbench passes them to its host.
 
 use super::{Input, Inputs, is_scenario};
 use kubeloupe_engine::lesson;
@@ -23,6 +23,7 @@ pub struct OpenedFile<'a> {
 enum Format {
     Course,
     Frames,
+    Progress,
     Puzzle,
     Other,
 }
@@ -33,11 +34,14 @@ impl Inputs {
         let files = Vec::from_iter(self.files.iter().map(classify));
         // A folder of dumps stays a cluster even if it has a lesson, unless the lesson references them all.
         let has_objects = self.files.iter().zip(&files).any(|(input, file)| {
-            !file.is_lesson && (input.blob.is_some() || file.text.contains("apiVersion"))
+            !file.is_lesson
+                && file.format != Format::Progress
+                && (input.blob.is_some() || file.text.contains("apiVersion"))
         });
         let is_playable = files.iter().any(|file| file.format == Format::Course)
             || files.iter().any(|file| file.is_lesson) && (!has_objects || self.scenario().is_some());
-        is_playable.then_some(files)
+        let is_class = !has_objects && files.iter().any(|file| file.format == Format::Progress);
+        (is_playable || is_class).then_some(files)
     }
 }
 
@@ -49,6 +53,8 @@ pub fn classify(file: &Input) -> OpenedFile<'_> {
         (Format::Course, false)
     } else if has_json_key(file, "kubeloupeFigure") {
         (Format::Frames, mentions_lesson)
+    } else if has_json_key(file, "kubeloupeProgress") {
+        (Format::Progress, false)
     } else if is_puzzle(text) {
         (Format::Puzzle, is_scenario(file))
     } else {
@@ -149,6 +155,13 @@ mod tests {
         let (yaml, json) = ("kubeloupe: v1\npuzzle: [\n", r#"{"kubeloupe":"v1","puzzle":{}}"#);
         assert_eq!(classify(&[yaml, json, LESSON]), Some(vec![true; 3]));
         assert_eq!(classify(&["kubeloupe: v1\ntitle: A puzzle\n"]), None);
+    }
+
+    #[test]
+    fn progress_files_go_to_the_host_unless_they_are_among_dumps() {
+        let progress = r#"{ "kubeloupeProgress": 1, "lessons": [{ "title": "The apiVersion" }] }"#;
+        assert_eq!(classify(&[progress, "notes"]), Some(vec![false; 2]));
+        assert_eq!(classify(&[progress, POD]), None);
     }
 
     #[test]

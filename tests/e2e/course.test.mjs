@@ -1,0 +1,191 @@
+// The chapters of the built-in course, the review of missed predictions, and links to steps.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { copied, openApp } from "./helpers/app.mjs";
+import { assertAccessible } from "./helpers/axe.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { answer, CHAPTERS, ENTRIES, go, rightChoices, storeProgress } from "./helpers/course.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { atPage, plain, player, solve } from "./helpers/lesson.mjs";
+import { chooseMore } from "./helpers/shell.mjs";
+
+const browser = await startBrowser(after);
+const CONTEXT = { viewport: { width: 1280, height: 720 }, locale: "en-US", reducedMotion: "reduce", hash: "#/learn" };
+const DONE = { page: 0, completed: true };
+const [FIRST, SECOND] = CHAPTERS;
+
+const link = (page, name) => page.getByRole("link", { name, exact: true });
+const texts = (page, selector) => () => page.locator(selector).allInnerTexts();
+const route = (page) => () => new URL(page.url()).hash;
+const english = (lines) => lines.map(plain);
+const titles = (entries) => entries.map(({ title }) => plain(title));
+
+test("the course has chapters, each with its lessons, recap and incidents", async (t) => {
+  const requests = [];
+  const page = await openApp(browser, t, {
+    ...CONTEXT,
+    before: (page) => page.on("request", (request) => requests.push(request.url())),
+  });
+
+  await t.test("the cards follow the files, and the simulator starts to download", async () => {
+    await eventuallyEqual(
+      texts(page, ".chapter h2"),
+      titles(CHAPTERS).map((title, index) => `${index + 1} ${title}`),
+    );
+    for (const [index, { lessons, incidents, symptom }] of CHAPTERS.entries()) {
+      const card = page.locator(".chapter").nth(index);
+      assert.deepEqual(await texts(card, "li")(), titles(lessons.slice(0, 5)));
+      assert.deepEqual(await texts(card, ".remaining")(), lessons.length > 5 ? [`and ${lessons.length - 5} more`] : []);
+      if (incidents.length > 0) assert.equal(await card.locator(".finale span").innerText(), `“${plain(symptom)}”`);
+    }
+    assert.equal(await link(page, "Start: 1.1").getAttribute("href"), FIRST.lessons[0].route);
+    await eventuallyEqual(() => requests.some((url) => /kubeloupe-www.*\.wasm$/.test(url)), true);
+    await assertAccessible(page);
+  });
+
+  await t.test("progress marks the cards, and Continue follows the last lesson that was opened", async () => {
+    const [unaided, aided] = FIRST.incidents;
+    const last = SECOND.lessons.at(-1);
+    await storeProgress(page, {
+      [FIRST.lessons[0].id]: DONE,
+      [unaided.id]: DONE,
+      [aided.id]: { ...DONE, help: "hint" },
+      [last.id]: { page: 999 },
+    });
+    await go(page, last.route);
+    await atPage(page, last.steps.length);
+    await player(page).getByText(`Lesson 2.${SECOND.lessons.length} · `).waitFor();
+    await link(page, "Learn").click();
+    assert.equal(await link(page, `Continue: 2.${SECOND.lessons.length}`).getAttribute("href"), last.route);
+    assert.deepEqual(await texts(page, ".completed")(), titles(FIRST.lessons.slice(0, 1)));
+    assert.deepEqual(await texts(page, ".current .suggested")(), titles([last]));
+    await page.getByText(`1 of ${FIRST.incidents.length} solved without help`).waitFor();
+    await page.getByText(`3 of ${ENTRIES.length} completed`).waitFor();
+    await page.emulateMedia({ colorScheme: "dark" });
+    await assertAccessible(page);
+  });
+
+  await t.test("a chapter's page lists all of it, in both languages", async () => {
+    for (const { route, title, objectives, recap, lessons, incidents } of CHAPTERS) {
+      await go(page, route);
+      await eventuallyEqual(texts(page, "h1"), [plain(title)]);
+      assert.deepEqual(await texts(page, ".objectives li")(), english(objectives));
+      assert.deepEqual(await texts(page, ".recap li")(), english(recap));
+      assert.deepEqual(await texts(page, ".entries b")(), titles([...lessons, ...incidents]));
+    }
+    await go(page, `${FIRST.route}/incidents`);
+    await page.locator(".incidents h2:focus").waitFor();
+    assert.deepEqual((await texts(page, ".incidents small")()).slice(0, 2), ["Solved", "Solved with help"]);
+    await assertAccessible(page);
+    await chooseMore(page, "中文");
+    await eventuallyEqual(texts(page, "h1"), [FIRST.title.zh]);
+    await chooseMore(page, "English");
+    await go(page, `#/learn/chapter/${CHAPTERS.length + 1}`);
+    await page.locator(".problem", { hasText: "Page not found" }).waitFor();
+  });
+
+  await t.test("the recap leads to the incidents, and the last one to the next chapter", async () => {
+    await go(page, `${SECOND.route}/recap`);
+    await link(page, "Go to the incidents").click();
+    await eventuallyEqual(route(page), SECOND.incidents[0].route);
+    await player(page).getByText("Incident 2.1 · ").waitFor();
+    const { route: lastRoute, challenge } = SECOND.incidents.at(-1);
+    await go(page, lastRoute);
+    await player(page).getByText(`Incident 2.${SECOND.incidents.length} · `).waitFor();
+    await page.keyboard.press("End");
+    await page.getByRole("button", { name: "Hint", exact: true }).click();
+    await solve(page, challenge, challenge.right[0]);
+    const debrief = ENTRIES.find(({ id }) => id === challenge.debrief);
+    const toLesson = player(page).locator(".feedback a", { hasText: plain(debrief.title) });
+    assert.equal(await toLesson.getAttribute("href"), debrief.route);
+    await link(page, "Next chapter").click();
+    await eventuallyEqual(route(page), CHAPTERS[2].route);
+    await go(page, SECOND.route);
+    await page.getByText("Solved with help").waitFor();
+  });
+});
+
+test("a missed prediction returns until it is answered correctly", async (t) => {
+  const lesson = SECOND.lessons[0];
+  const steps = [...lesson.steps.entries()].filter(([, { ask }]) => ask).slice(0, 2);
+  const questions = steps.map(([, { ask }]) => plain(ask));
+  const page = await openApp(browser, t, CONTEXT);
+  const asks = (index) =>
+    eventuallyEqual(async () => plain(await page.locator(".caption").textContent()), questions[index]);
+  const right = [];
+  for (const [index, [step]] of steps.entries()) {
+    await go(page, `${lesson.route}?step=${step + 1}`);
+    await asks(index);
+    await answer(page);
+    right.push(await rightChoices(page));
+    // Revealing is the right answer to a question in which nothing applies.
+    if (right[index].length === 0) {
+      await page.reload();
+      await answer(page, 0);
+    }
+  }
+  const stored = () => page.evaluate((id) => JSON.parse(localStorage.getItem(`kubeloupe.lesson.${id}`)), lesson.id);
+  const { answers, ...before } = await stored();
+
+  await t.test("at the end of its chapter", async () => {
+    await go(page, `${SECOND.route}/recap`);
+    await page.getByText(`2.1 · ${questions[0]}`).waitFor();
+    await assertAccessible(page);
+    await link(page, "Review 2 misses").click();
+    await asks(0);
+    await assertAccessible(page);
+    await answer(page, ...right[0]);
+    await page.getByRole("button", { name: "Next question" }).click();
+    await asks(1);
+    await answer(page, ...(right[1].length > 0 ? [] : [0]));
+    assert.equal(await page.locator("a.next").getAttribute("href"), SECOND.incidents[0].route);
+  });
+
+  await t.test("under Review, in another language, without changing the first answers or the step", async () => {
+    await link(page, "Learn").click();
+    await link(page, "Review 1 miss").click();
+    await asks(1);
+    await chooseMore(page, "中文");
+    await player(page).getByText("复习 1 / 1").waitFor();
+    await answer(page, ...right[1]);
+    await chooseMore(page, "English");
+    await link(page, "All lessons").click();
+    await page.locator(".chapters").waitFor();
+    assert.equal(await page.getByRole("link", { name: /^Review/ }).count(), 0);
+    assert.deepEqual(await stored(), { ...before, answers: answers.map((one) => ({ ...one, missed: false })) });
+  });
+
+  await t.test("after its lesson was edited, while stale and damaged records are dropped", async () => {
+    const reworded = { ...answers[0], question: "An earlier wording" };
+    const moved = { ...answers[1], step: 0, key: "" };
+    const removed = { ...answers[0], question: "A removed question", key: "" };
+    await storeProgress(page, { [lesson.id]: { answers: [removed, null, reworded, { step: "1" }, moved, removed] } });
+    await go(page, "#/learn/review");
+    for (const index of [0, 1]) {
+      await asks(index);
+      await answer(page, ...right[index]);
+      await page.locator(".next:visible").click();
+    }
+    await link(page, "All lessons").waitFor();
+    await page.reload();
+    await page.getByText("There is nothing to review.").waitFor();
+    await assertAccessible(page);
+  });
+});
+
+test("a link names a step, and then the stored progress takes over", async (t) => {
+  const [lesson] = FIRST.lessons;
+  const permissions = ["clipboard-read", "clipboard-write"];
+  const page = await openApp(browser, t, { ...CONTEXT, permissions, hash: `${lesson.route}?step=3` });
+  await atPage(page, 2);
+  await chooseMore(page, "Copy a link to this step");
+  assert.equal(new URL(await copied(page, /step=/)).hash, `${lesson.route}?step=3`);
+  await page.getByRole("status").getByText("Copied.").waitFor();
+  await assertAccessible(page);
+  await page.keyboard.press("Home");
+  await atPage(page, 0);
+  await page.reload();
+  await atPage(page, 0);
+  await go(page, `${lesson.route}?step=999`);
+  await atPage(page, lesson.steps.length);
+});

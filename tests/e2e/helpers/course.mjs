@@ -1,0 +1,55 @@
+// Reads the built-in course from its files, and sets up the reader's progress.
+import { readdirSync, readFileSync } from "node:fs";
+import { parse } from "yaml";
+
+const WWW = new URL("../../../www/", import.meta.url);
+const read = (path) => parse(readFileSync(new URL(path, WWW), "utf8"));
+
+function entries(folder, section, prefix) {
+  const names = readdirSync(new URL(folder, WWW)).filter((name) => name.endsWith(".yaml"));
+  return names.sort().map((name) => {
+    const id = prefix + name.replace(/^\d+-|\.yaml$/g, "");
+    return { ...read(`${folder}/${name}`)[section], id, route: `#/learn/${id}`, chapter: Number(name[0]) };
+  });
+}
+
+const [LESSONS, INCIDENTS] = [entries("lessons", "lesson", ""), entries("incidents", "lesson", "incidents/")];
+
+/** The last chapter has the puzzles as its `lessons`. */
+export const CHAPTERS = read("course.yaml").map((chapter, index, all) => {
+  const isInChapter = (entry) => entry.chapter === index + 1;
+  const lessons = index === all.length - 1 ? entries("puzzles", "puzzle", "puzzles/") : LESSONS.filter(isInChapter);
+  return { ...chapter, route: `#/learn/chapter/${index + 1}`, lessons, incidents: INCIDENTS.filter(isInChapter) };
+});
+
+export const ENTRIES = CHAPTERS.flatMap(({ lessons, incidents }) => [...lessons, ...incidents]);
+
+/** Where the main button leads at the end of a lesson. */
+export function routeAfter(id) {
+  const { route, lessons } = CHAPTERS.find(({ lessons }) => lessons.some((lesson) => lesson.id === id));
+  return lessons[lessons.findIndex((lesson) => lesson.id === id) + 1]?.route ?? `${route}/recap`;
+}
+
+export const go = (page, route) => page.evaluate((route) => location.assign(route), route);
+
+/** Stores a record of progress for each id. */
+export const storeProgress = (page, records) =>
+  page.evaluate((records) => {
+    for (const [id, record] of Object.entries(records)) {
+      localStorage.setItem(`kubeloupe.lesson.${id}`, JSON.stringify(record));
+    }
+  }, records);
+
+/** Selects the answers with these indexes and checks them. Without any, it reveals the answer. */
+export async function answer(page, ...choices) {
+  await page.locator(".options button").first().waitFor();
+  for (const index of choices) await page.locator(".options button").nth(index).click();
+  await page.locator("button.next").click();
+  await page.locator(".feedback").waitFor();
+}
+
+/** The indexes of the right answers of the question that was just checked. */
+export const rightChoices = (page) =>
+  page
+    .locator(".options button")
+    .evaluateAll((all) => all.flatMap(({ dataset }, index) => (dataset.result === "right" ? index : [])));
