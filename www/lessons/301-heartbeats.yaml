@@ -88,8 +88,8 @@ lesson:
         en: The Pods are marked not ready. Next, the node gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay. Any other is **evicted**, which here means deleted.
         zh: Pod 被标记为未就绪。接下来，节点会被添加 NoExecute **污点**，这个标记要求 Pod 离开。带有匹配**容忍度**的 Pod 可以留下，其余的会被**驱逐**，在这里也就是被删除。
     - ask:
-        en: The toleration of `api` has `tolerationSeconds` set to 60, and that of `agent` omits the field. The manifest of `web` has no toleration. Which Pod is evicted first?
-        zh: "`api` 的容忍度把 `tolerationSeconds` 设为 60，`agent` 的容忍度省略了这个字段，而 `web` 的清单中没有写容忍度。哪个 Pod 最先被驱逐？"
+        en: "`api` has a toleration of 60 seconds, `agent` one without a time, and the manifest of `web` has none. Which is evicted first?"
+        zh: "`api` 的容忍度是 60 秒，`agent` 的容忍度没有写时间，而 `web` 的清单中没有写容忍度。哪个 Pod 最先被驱逐？"
       assert: [{ has: [{ ref: Pod shop/api, with: { spec: { tolerations: [{ tolerationSeconds: 60 }] } } }] }]
       next: evicted
       choices:
@@ -145,8 +145,8 @@ lesson:
           steps:
             - at: untainted
               say:
-                en: The kubelet is back and finishes both deletions. Its next heartbeat makes the node Ready.
-                zh: kubelet 恢复后完成了两次删除。下一次心跳让节点重新变为 Ready。
+                en: The kubelet is back and finishes both deletions. Its next heartbeat makes the node Ready. A real kubelet would also mark `agent` Ready again.
+                zh: kubelet 恢复后完成了两次删除。下一次心跳让节点重新变为 Ready。真实的 kubelet 还会把 `agent` 重新标记为就绪。
         - label: { en: Delete the Node, zh: 删除 Node }
           on: Node node-1
           set: { until: 12m }

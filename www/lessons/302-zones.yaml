@@ -123,7 +123,7 @@ lesson:
           - 9
           - value: 10
             say:
-              en: A full disruption, so the queue drains at the normal rate.
+              en: A full disruption, so the queue empties at the normal rate.
               zh: 这是完全中断，因此队列以正常速率排空。
             assert: [{ happens: evicted, times: 10 }]
         default: 2
@@ -185,12 +185,12 @@ lesson:
       en: A partial disruption needs at least 3 nodes that are not ready. The controller counts Node objects, not machines.
       zh: 部分中断需要至少 3 个未就绪的节点。控制器统计的是 Node 对象，而不是机器。
     why:
-      en: With fewer than 3 Nodes not ready, the zone is Normal again, and its queue drains. Deleting one destroyed Node is enough for that.
+      en: With fewer than 3 Nodes not ready, the zone is Normal again, and its queue empties. Deleting one destroyed Node is enough for that.
       zh: 未就绪的 Node 少于 3 个后，可用区恢复为 Normal，队列随之排空。为此只需删除一个被烧毁的 Node。
     endings:
       - has: [{ ref: Node zone-b-*, count: 2 }]
         say:
-          en: All three Nodes are deleted, so PodGC removes their Pods. Deleting one would have been enough. With only 2 nodes not ready, the zone is Normal, and its queue drains.
+          en: All three Nodes are deleted, so PodGC removes their Pods. Deleting one would have been enough. With only 2 nodes not ready, the zone is Normal, and its queue empties.
           zh: 三个 Node 都已删除，PodGC 会移除它们的 Pod。其实删除一个就够了：只有 2 个节点未就绪时，可用区恢复为 Normal，队列随之排空。
     right:
       - [delete Node zone-b-03, wait, wait]
@@ -202,5 +202,5 @@ lesson:
           zh: 部分中断没有超时。只要数量不变，速率就一直是 0。
       - do: [cut Node zone-b-04, cut Node zone-b-05, wait 2m]
         why:
-          en: The zone is now fully disrupted, so its queue drains, but you took down two working nodes.
+          en: The zone is now fully disrupted, so its queue empties, but you took down two working nodes.
           zh: 可用区现在完全中断，队列得以放行，但你关掉了两个正常的节点。

@@ -9,8 +9,8 @@ lesson:
     en: Recovery from a total outage
     zh: 从全面中断中恢复
   question:
-    en: The network is back. Will all the overdue evictions happen at once?
-    zh: 网络恢复了，积压的驱逐会一下子全部发生吗？
+    en: Do overdue evictions burst after an outage?
+    zh: 中断结束后，积压的驱逐会一起爆发吗？
   view: nodes
   steps:
     - at: 100s
@@ -21,7 +21,7 @@ lesson:
       options:
         - label: { en: Disconnect `zone-a`, zh: 断开 `zone-a` }
           actions: [&zoneAFails { fault: { zoneOutage: { zone: zone-a } } }]
-      count: untainted
+      count: evictionCancelled
       choices:
         - value: 0
           label: { en: "They stay, and the Pods are evicted", zh: 保留，Pod 随后被驱逐 }
@@ -110,8 +110,7 @@ lesson:
         actions: [*zoneAFails, *zoneBFails, &zoneAReturns { at: 2m, fault: { zoneRecovers: { zone: zone-a } } }]
         at: 142s
         plot: { label: { en: Tainted nodes in `zone-b`, zh: "`zone-b` 中带污点的节点数" }, count: tainted Node zone-b-* }
-    - at: end
-      say:
+    - say:
         en: A total outage evicts nothing, and leaves no burst behind. The limiter restarts empty and admits one node at a time, and each Pod gets its full toleration again.
         zh: 全面中断不会驱逐任何 Pod，事后也不会出现突发。限速器从空的状态重新开始，每次只放行一个节点，每个 Pod 也重新获得完整的容忍时间。
   challenge:

@@ -47,7 +47,7 @@ lesson:
         en: Circuit breaker on
         zh: 启用断路器
   steps:
-    - at: 17s
+    - at: 17400ms
       say:
         en: Kubelets renew their Leases in the API server (upper bar), but the node controller reads its cache (lower bar). The cluster runs twice, without and with a safeguard called the **circuit breaker**.
         zh: kubelet 在 API 服务器中续约 Lease（上方进度条），而节点控制器读取的是它的缓存（下方进度条）。集群运行两次，分别禁用和启用一种叫作**断路器**的保护机制。
@@ -62,7 +62,7 @@ lesson:
       options:
         - label: { en: Stall the watch for 90 seconds, zh: 让监视停滞 90 秒 }
           # The stall starts between the renewals of the two Leases, so their cached copies expire in different checks.
-          after: 500ms
+          after: 100ms
           actions:
             - &stall { fault: { cacheStalls: { kind: Lease } } }
             - { at: 90s, fault: { cacheResumes: { kind: Lease } } }

@@ -41,14 +41,15 @@ lesson:
           actions: [{ fault: { nodeOutage: { node: node-1, cause: network } } }]
     - at: evictionScheduled Pod shop/db-0
       say:
-        en: After 50 seconds without heartbeats, the node is Unknown and tainted. The Pod tolerates that for 300 seconds.
-        zh: 50 秒没有心跳之后，节点变为 Unknown 并被添加污点。Pod 可以容忍它 300 秒。
+        en: After 50 seconds without heartbeats, the node is NotReady and tainted. The Pod tolerates that for 300 seconds.
+        zh: 50 秒没有心跳之后，节点变为 NotReady 并被添加污点。Pod 可以容忍它 300 秒。
       assert:
         - { happens: nodeNotReady Node node-1 (Unknown), at: 50s..51s }
         - { happens: terminating Pod shop/db-0, at: 350s..351s }
     - ask:
         en: If you do nothing, when does `node-2` get a new `db-0`?
         zh: 如果你什么也不做，`node-2` 上何时会出现新的 `db-0`？
+      options: [{ label: { en: Wait, zh: 等待 } }]
       time: created Pod shop/db-0
       choices:
         - value: 350s

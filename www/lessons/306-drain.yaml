@@ -2,7 +2,7 @@
 kubeloupe: v1
 controllers: [kubelet, replicaset, nodelifecycle]
 latency: { podStart: 12s }
-until: 1m
+until: 2m
 objects:
   - &node1 { apiVersion: v1, kind: Node, metadata: { name: node-1 }, status: &up { conditions: [{ type: Ready, status: "True" }] } }
   - &node2 { apiVersion: v1, kind: Node, metadata: { name: node-2 }, status: *up }
@@ -90,58 +90,62 @@ lesson:
         en: "`web` has a **PodDisruptionBudget**: with `minAvailable: 2`, two of its Pods must stay ready. Only two are, so the budget's gate is closed, and the API server refuses to evict `web-a`."
         zh: "`web` 有一个 **PodDisruptionBudget**（干扰预算）：`minAvailable: 2` 要求始终有两个 Pod 就绪。现在恰好只有两个，所以预算的闸门关着，API 服务器拒绝驱逐 `web-a`。"
       assert:
-        - { has: [{ ref: Pod shop/web-*, with: &isReady { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 2 }] }
+        - { has: [{ ref: Pod shop/web-*, with: { status: { conditions: [{ type: Ready, status: "True" }] } }, count: 2 }] }
         - { never: evicted Pod shop/web-a }
-    - ask:
-        en: If you only wait, how does the drain end?
-        zh: 如果你只是等待，排空会如何结束？
-      options: [{ label: { en: Wait, zh: 等待 } }]
-      time: drainEnded
-      choices:
-        - value: 2s
-          label: { en: It fails now, zh: 现在就失败 }
-          why:
-            en: Status 429 means "try again later", and kubectl does.
-            zh: 状态码 429 的意思是“稍后再试”，kubectl 也正是这样做的。
-        - value: 31s
-          label: { en: It deletes the Pod after a timeout, zh: 超时后直接删除 Pod }
-          why:
-            en: There is no timeout by default. Even with `--timeout`, kubectl gives up and leaves the Pod.
-            zh: 默认没有超时。即使指定了 `--timeout`，kubectl 也只是放弃，并留下这个 Pod。
-        - value: never
-          label: { en: It does not end, zh: 不会结束 }
-      why:
-        en: kubectl retries every 5 seconds, and by default never gives up.
-        zh: kubectl 每 5 秒重试一次，默认永不放弃。
-    - at: 1m
+    - at: 24s
       say:
-        en: The cause is `web-c`, which hangs on another node and never becomes ready. What do you do?
-        zh: 原因在于 `web-c`：它在另一个节点上卡住了，始终无法就绪。你会怎么做？
+        en: kubectl keeps retrying, and by default never gives up. The cause is `web-c`, which hangs on another node. What do you do?
+        zh: kubectl 不断重试，默认永不放弃。原因在于另一个节点上卡住的 `web-c`。你会怎么做？
       assert: [{ never: drainEnded, at: ">= 0s" }]
       options:
         - label: { en: Delete it instead, zh: 改为直接删除 }
           on: Pod shop/web-a
-          set: &longer { until: 2m }
+          after: 1s
           kubectl: kubectl delete pod web-a
           steps:
-            - at: budgetViolated
-              say:
+            - ask:
+                en: The budget has refused every eviction of `web-a`. Does it refuse `kubectl delete pod` too?
+                zh: 预算拒绝了对 `web-a` 的每一次驱逐。它也会拒绝 `kubectl delete pod` 吗？
+              count: budgetViolated
+              choices:
+                - value: 0
+                  label: { en: "Yes", zh: 会 }
+                  why:
+                    en: An eviction is a request of its own, and the API server checks budgets only for that one.
+                    zh: 驱逐是一种单独的请求，API 服务器只对这种请求检查预算。
+                - { value: 1, label: { en: "No", zh: 不会 } }
+              why:
                 en: A deletion consults no budget, and neither does `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
                 zh: 删除操作不检查预算，`--disable-eviction` 也一样。排空会结束，但**现在只有一个 Pod 承担全部流量**。
-              assert: [{ happens: drainEnded (drained), at: ">= 1m" }]
-        - label: { en: Replace the hanging Pod, zh: 替换卡住的 Pod }
+              assert: [{ happens: drainEnded (drained), at: ">= 24s" }]
+        - label: { en: Replace it, zh: 替换它 }
           on: Pod shop/web-c
-          set: *longer
           kubectl: kubectl delete pod web-c
-    - at: podReady Pod shop/web-*
-      say:
-        en: The replacement is ready. That makes three ready `web` Pods, and the gate opens for one of them.
-        zh: 替代的 Pod 就绪了。现在有三个 `web` Pod 就绪，闸门为其中一个打开。
-      assert: [{ has: [{ ref: Pod shop/web-*, with: *isReady, count: 3 }] }]
+    - at: 27s
+      ask:
+        en: You deleted `web-c`, and its replacement is starting. When is `web-a` evicted?
+        zh: 你删除了 `web-c`，替代它的 Pod 正在启动。`web-a` 何时被驱逐？
+      time: evicted Pod shop/web-a
+      choices:
+        - value: 36s
+          label: { en: The moment the new Pod is ready, zh: 新的 Pod 就绪的那一刻 }
+          why:
+            en: The API server does not remember a refused eviction, so kubectl has to ask again.
+            zh: API 服务器不会记住被拒绝的驱逐，kubectl 必须再次请求。
+        - value: 41s
+          label: { en: A few seconds after that, zh: 在那之后几秒 }
+        - value: never
+          label: { en: Only if you drain again, zh: 只有再次排空才会 }
+          why:
+            en: kubectl is still running, and repeats its request.
+            zh: kubectl 仍在运行，并会重复它的请求。
+      why:
+        en: The gate opens when the new Pod is ready, and the next retry passes. Nothing queues an eviction.
+        zh: 新的 Pod 就绪时闸门打开，下一次重试便得以通过。驱逐请求不会排队。
     - at: evicted Pod shop/web-a
       say:
-        en: The next retry succeeds. The gate closes behind `web-a` until its replacement is ready, which is how a budget paces a drain.
-        zh: 下一次重试成功了。闸门在 `web-a` 身后关闭，直到它的替代者就绪。预算就是这样控制排空节奏的。
+        en: The gate closes behind `web-a` until its replacement is ready, which is how a budget paces a drain.
+        zh: 闸门在 `web-a` 身后关闭，直到它的替代者就绪。预算就是这样控制排空节奏的。
     - say:
         en: Now all three `web` Pods are healthy, and run on `node-1`. Drag to change the budget, and watch the drain.
         zh: 现在三个 `web` Pod 都是健康的，而且都在 `node-1` 上。拖动滑块修改预算，观察排空的过程。
@@ -173,6 +177,7 @@ lesson:
               zh: 预算需要全部副本，所以闸门永远不会打开。
             assert: [{ never: evicted }]
         set:
+          until: 1m
           objects:
             - *node1
             - *node2

@@ -120,7 +120,7 @@ lesson:
         zh: "**容器重启**并不是驱逐。它的痕迹是重启次数，以及上一次状态中的 `OOMKilled`。再看第三种方式：试着排空 `node-2`。"
       assert: [{ keeps: [Pod shop/web-b] }, { never: evicted Pod shop/web-b }]
       options:
-        - label: { en: Drain it, zh: 排空它 }
+        - label: { en: Drain `node-2`, zh: 排空 `node-2` }
           on: Node node-2
           kubectl: kubectl drain node-2
           steps:
@@ -139,7 +139,7 @@ lesson:
         en: "**A drain** deletes the Pod, so its trace is brief. The Pod's `DisruptionTarget` condition says `EvictionByEvictionAPI`. Afterwards, only the cordoned node remains."
         zh: "**排空**会删除 Pod，所以痕迹很短暂：Pod 的 `DisruptionTarget` 状况写着 `EvictionByEvictionAPI`。之后就只剩下被封锁的节点。"
       assert: [{ has: [{ ref: Pod shop/web-b, with: { status: { conditions: [{ type: DisruptionTarget, reason: EvictionByEvictionAPI }] } } }] }]
-    - at: 50s
+    - at: 70s
       ask:
         en: Finally, `node-3` fails, and `web-c` tolerates that for 30 seconds. By then, the budget has no Pod to spare. Is `web-c` evicted?
         zh: 最后，`node-3` 发生故障，`web-c` 可以容忍 30 秒。到那时，预算已经没有富余的 Pod。`web-c` 会被驱逐吗？

@@ -54,14 +54,14 @@ lesson:
   steps:
     - at: 4s
       say:
-        en: "`web-a` is ready, and `web-b` runs but is not ready. `web-c` has just become ready. Watch events take 5 seconds, so in the cache it is still Pending."
-        zh: "`web-a` 已就绪，`web-b` 在运行但未就绪。`web-c` 刚刚就绪，但监视事件需要 5 秒才能到达，所以它在缓存中仍是 Pending。"
+        en: "From left to right: `web-a` is ready, `web-b` runs but is not ready, and `web-c` has just become ready. Watch events take 5 seconds, so in the cache it is still Pending."
+        zh: "从左到右：`web-a` 已就绪，`web-b` 在运行但未就绪，`web-c` 刚刚就绪。监视事件需要 5 秒才能到达，所以它在缓存中仍是 Pending。"
       assert:
         - { has: [{ ref: Pod shop/web-c, with: { status: *ready }, cached: false }] }
         - { has: [{ ref: Pod *, cached: true, count: 2 }] }
     - ask:
-        en: You scale `web` from 3 to 2. Which Pod does the controller delete first?
-        zh: 你把 `web` 从 3 缩容到 2。控制器先删除哪个 Pod？
+        en: "`web-b` is not ready, and `web-c` has only just become ready. You scale `web` from 3 to 2. Which Pod does the controller delete first?"
+        zh: "`web-b` 未就绪，`web-c` 刚刚才就绪。你把 `web` 从 3 缩容到 2。控制器先删除哪个 Pod？"
       assert: [{ has: [{ ref: Pod *, count: 3 }] }]
       options:
         - label: &scale { en: Scale `web` to 2, zh: 把 `web` 缩容到 2 }
@@ -106,6 +106,7 @@ lesson:
         en: It still counts 3 Pods, and now `web-b` ranks first.
         zh: 它仍然数到 3 个 Pod，而现在排在最前面的是 `web-b`。
     - at: 8s
+      in: naive
       say:
         en: Without expectations, only one Pod is left of the 2 that you wanted. The real controller also counts 3, but it deletes nothing while it expects a deletion.
         zh: 停用预期时，你想要 2 个 Pod，却只剩下一个。真实的控制器同样数到 3 个，但只要还在等待一次删除，它就不会再删。
@@ -147,12 +148,13 @@ lesson:
         en: Expectations are off here, and you scale down 2 seconds after `web-c` becomes ready. Drag to change the delay of the watch.
         zh: 这里停用了预期，而你在 `web-c` 就绪 2 秒后缩容。拖动滑块，改变监视的延迟。
       assert: [{ happens: scaled (2), at: 4s..5s }]
-      goals: [{ say: { en: Lose a Pod too many, zh: 多删掉一个 Pod }, happens: terminating, times: 2 }]
+      goals: [{ say: { en: Delete one Pod too many, zh: 多删掉一个 Pod }, happens: terminating, times: 2 }]
       slider:
         label: { en: Watch delay, zh: 监视延迟 }
         values:
-          - 500ms
+          - { value: 500ms, label: 0.5s }
           - value: 1500ms
+            label: 1.5s
             say:
               en: The cache already knows that `web-c` is ready. Every sync picks `web-b`, and deleting it again does no harm.
               zh: 缓存已经知道 `web-c` 就绪了。每次同步选中的都是 `web-b`，重复删除它并没有害处。

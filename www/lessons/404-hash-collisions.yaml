@@ -76,30 +76,9 @@ lesson:
       assert:
         - { happens: collision, times: 1 }
         - { happens: rolledOut ReplicaSet shop/web-7ddc7747f4 }
-    - ask:
-        en: The count stays at 1, so `web:v1` would now get another hash than before. You roll back to it. Which ReplicaSet runs the Pods then?
-        zh: 计数保持为 1，因此 `web:v1` 现在的哈希值会与原来不同。你回滚到它，之后由哪个 ReplicaSet 运行这些 Pod？
-      assert: [{ happens: collision (1) }]
-      options:
-        - label: { en: Roll back to `web:v1`, zh: 回滚到 `web:v1` }
-          command: kubectl rollout undo deployment/web --to-revision=1
-          actions: [{ update: *v1 }]
-      count: created
-      before: rolledOut
-      choices:
-        - value: 0
-          label: { en: "The first one, under its old name", zh: 第一个，沿用原来的名称 }
-        - value: 1
-          label: { en: "A new one, named after the new hash", zh: 一个以新哈希值命名的 ReplicaSet }
-          why:
-            en: A hash is computed only if no ReplicaSet has an equal template, and the first one has.
-            zh: 只有在没有 ReplicaSet 的模板与之相等时才会计算哈希，而第一个正好相等。
-      why:
-        en: The controller finds a ReplicaSet by its template, whatever its name. So an upgrade of Kubernetes that changes only the hash replaces no Pods either.
-        zh: 控制器按模板查找 ReplicaSet，与名称无关。因此，即使 Kubernetes 升级改变了哈希结果，也不会仅因此就替换 Pod。
     - say:
-        en: "`revisionHistoryLimit` is how many old ReplicaSets a Deployment keeps. Here, `web` runs `web:v1`, then two other versions, and then the colliding `web:v3`."
-        zh: "`revisionHistoryLimit` 是 Deployment 保留的旧 ReplicaSet 数量。这里，`web` 先运行 `web:v1`，再运行另外两个版本，最后是会冲突的 `web:v3`。"
+        en: "`revisionHistoryLimit` is how many old ReplicaSets are kept. Here, two more versions come between `web:v1` and `web:v3`."
+        zh: "`revisionHistoryLimit` 是保留的旧 ReplicaSet 数量。这里，`web:v1` 和 `web:v3` 之间还有两个版本。"
       assert: [{ happens: template, times: 4 }]
       goals: [{ say: { en: Avoid the collision, zh: 避免冲突 }, has: [{ ref: ReplicaSet shop/web-5669f7dd7f, with: { spec: { replicas: 2 } } }] }]
       slider:
@@ -136,10 +115,8 @@ lesson:
                 template: { metadata: { labels: *labels }, spec: { containers: [{ name: web, image: "web:v2.1" }] } }
           - at: 30s
             update: { apiVersion: apps/v1, kind: Deployment, metadata: *web, spec: { revisionHistoryLimit: $value, replicas: 2, selector: *selector, template: *template3 } }
-        plot: { label: { en: Collisions, zh: 冲突次数 }, count: collision }
-    - at: rolledOut
-      say:
-        en: How likely is it by chance? The name starts with `web`, so only this Deployment's ReplicaSets count. By default, those are the current one and up to 10 old ones.
+    - say:
+        en: How likely is a collision by chance? The name starts with `web`, so only this Deployment's ReplicaSets count. By default, those are the current one and up to 10 old ones.
         zh: 偶然发生冲突的可能性有多大？名称以 `web` 开头，所以只有这个 Deployment 自己的 ReplicaSet 才算数。默认情况下，也就是当前的一个，加上最多 10 个旧的。
       assert: [{ has: [{ ref: ReplicaSet *, count: 3 }, { ref: ReplicaSet shop/web-*, count: 3 }] }]
     # 2^32 / 11 = 390,451,572 rollouts, which take 10,690 years at 100 a day.
@@ -147,7 +124,29 @@ lesson:
         en: That is 11 of about 4.3 billion sums, or **1 rollout in 390 million**. At 100 rollouts a day, expect one collision in 10,000 years.
         zh: 约 43 亿个校验和中占了 11 个，也就是**每 3.9 亿次上线才有 1 次**。即使每天上线 100 次，平均也要一万年才会遇到一次冲突。
       assert: [{ happens: collision, times: 1 }]
-    - say:
+    - ask:
+        en: "`collisionCount` stays at 1, so `web:v1` would now get another hash than before. You roll back to it. Which ReplicaSet runs the Pods then?"
+        zh: "`collisionCount` 保持为 1，因此 `web:v1` 现在的哈希值会与原来不同。你回滚到它，之后由哪个 ReplicaSet 运行这些 Pod？"
+      assert: [{ happens: collision (1) }]
+      options:
+        - label: { en: Roll back to `web:v1`, zh: 回滚到 `web:v1` }
+          command: kubectl rollout undo deployment/web --to-revision=1
+          actions: [{ update: *v1 }]
+      count: created
+      before: rolledOut
+      choices:
+        - value: 0
+          label: { en: "The first one, under its old name", zh: 第一个，沿用原来的名称 }
+        - value: 1
+          label: { en: "A new one, named after the new hash", zh: 一个以新哈希值命名的 ReplicaSet }
+          why:
+            en: A hash is computed only if no ReplicaSet has an equal template, and the first one has.
+            zh: 只有在没有 ReplicaSet 的模板与之相等时才会计算哈希，而第一个正好相等。
+      why:
+        en: The controller finds a ReplicaSet by its template, whatever its name. So an upgrade of Kubernetes that changes only the hash replaces no Pods either.
+        zh: 控制器按模板查找 ReplicaSet，与名称无关。因此，即使 Kubernetes 升级改变了哈希结果，也不会仅因此就替换 Pod。
+    - at: rolledOut
+      say:
         en: A collision is rare and harmless. The controller raises `collisionCount`, and hashes again. A hash only provides a name, so do not use it to compare templates.
         zh: 冲突既罕见又无害：控制器增加 `collisionCount`，再重新计算哈希。哈希值只是用来起名的，不要用它来比较模板。
   challenge:
