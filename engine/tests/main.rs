@@ -2,6 +2,7 @@
 
 mod built_in_lessons;
 mod common;
+mod control_loop_picture;
 mod deletion_picture;
 mod events;
 mod expectations_picture;

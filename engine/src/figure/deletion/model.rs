@@ -191,6 +191,12 @@ impl Model {
                 .filter(|owner| !conceals_causes && is_shown(owner.uid))
                 .collect();
         }
+        if conceals_causes {
+            // Without edges to arrange them, objects of one kind stay together.
+            let kinds: Vec<_> = records.iter().map(|record| record.object.kind).collect();
+            let rank = |kind| kinds.iter().position(|&other| other == kind).unwrap_or(0);
+            sort_by_key(&mut records, |record| rank(record.object.kind));
+        }
         let mut model = Model::new(world, records, Preview::default(), limit)?;
         // A figure includes a CustomResourceDefinition mostly to declare a kind.
         model.edges.retain(|edge| {
