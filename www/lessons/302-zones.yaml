@@ -124,7 +124,7 @@ lesson:
           - value: 10
             say:
               en: A full disruption, so the queue empties at the normal rate.
-              zh: 这是完全中断，因此队列以正常速率排空。
+              zh: 这是完全中断，因此队列以正常速率清空。
             assert: [{ happens: evicted, times: 10 }]
         default: 2
         set: { generate: { nodesPerZone: 10 }, until: 8m }
@@ -186,12 +186,12 @@ lesson:
       zh: 部分中断需要至少 3 个未就绪的节点。控制器统计的是 Node 对象，而不是机器。
     why:
       en: With fewer than 3 Nodes not ready, the zone is Normal again, and its queue empties. Deleting one destroyed Node is enough for that.
-      zh: 未就绪的 Node 少于 3 个后，可用区恢复为 Normal，队列随之排空。为此只需删除一个被烧毁的 Node。
+      zh: 未就绪的 Node 少于 3 个后，可用区恢复为 Normal，队列随之清空。为此只需删除一个被烧毁的 Node。
     endings:
       - has: [{ ref: Node zone-b-*, count: 2 }]
         say:
           en: All three Nodes are deleted, so PodGC removes their Pods. Deleting one would have been enough. With only 2 nodes not ready, the zone is Normal, and its queue empties.
-          zh: 三个 Node 都已删除，PodGC 会移除它们的 Pod。其实删除一个就够了：只有 2 个节点未就绪时，可用区恢复为 Normal，队列随之排空。
+          zh: 三个 Node 都已删除，PodGC 会移除它们的 Pod。其实删除一个就够了：只有 2 个节点未就绪时，可用区恢复为 Normal，队列随之清空。
     right:
       - [delete Node zone-b-03, wait, wait]
       - [delete Node zone-b-01, delete Node zone-b-02, delete Node zone-b-03]

@@ -25,8 +25,8 @@ lesson:
     en: A StatefulSet's Pod on a dead node
     zh: 故障节点上的 StatefulSet Pod
   question:
-    en: A node is gone. Why does nothing replace my database Pod?
-    zh: 节点没了，为什么我的数据库 Pod 一直没有被替换？
+    en: A node is gone. When is my database Pod replaced?
+    zh: 节点没了，我的数据库 Pod 何时才会被替换？
   hide: [ControllerRevision]
   show: [containers]
   steps:

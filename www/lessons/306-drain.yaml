@@ -98,7 +98,7 @@ lesson:
         zh: kubectl 不断重试，默认永不放弃。原因在于另一个节点上卡住的 `web-c`。你会怎么做？
       assert: [{ never: drainEnded, at: ">= 0s" }]
       options:
-        - label: { en: Delete it instead, zh: 改为直接删除 }
+        - label: { en: Delete `web-a`, zh: 删除 `web-a` }
           on: Pod shop/web-a
           after: 1s
           kubectl: kubectl delete pod web-a
@@ -118,7 +118,7 @@ lesson:
                 en: A deletion consults no budget, and neither does `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
                 zh: 删除操作不检查预算，`--disable-eviction` 也一样。排空会结束，但**现在只有一个 Pod 承担全部流量**。
               assert: [{ happens: drainEnded (drained), at: ">= 24s" }]
-        - label: { en: Replace it, zh: 替换它 }
+        - label: { en: Replace `web-c`, zh: 替换 `web-c` }
           on: Pod shop/web-c
           kubectl: kubectl delete pod web-c
     - at: 27s
