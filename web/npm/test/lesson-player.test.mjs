@@ -106,7 +106,9 @@ test("a precomputed lesson is played by keyboard, and loads the simulator only f
   await player.locator(".prompt-log", { hasText: 'pod "orders-0" deleted' }).waitFor();
   assert.deepEqual([await goals(), await events("complete")()], [["false", "true"], []]);
   await press(player, "30 s warten");
-  await eventuallyEqual(events("complete"), [{ lesson: "kurs/backup.json", title: "Eine Datenbank löschen", help: "hint" }]);
+  await eventuallyEqual(events("complete"), [
+    { lesson: "kurs/backup.json", title: "Eine Datenbank löschen", help: "hint" },
+  ]);
   assert.equal(await player.locator(".clock").textContent(), "31 s");
 
   await press(player, "Open in the workbench");
@@ -196,10 +198,19 @@ test("a course goes from lesson to lesson, and its progress survives a reload an
   await page.locator('.loupe-player[data-page="1"]').getByText("Lesson 2").waitFor();
   await assertAccessible(page);
 
+  await press(player, "Show answer");
+  await player.press("End");
+  await press(player, "Hint");
+  await player.press("Home");
+  await player.press("ArrowRight");
+  await page.getByLabel("Your name").fill("Kim");
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Export progress")]);
   const buffer = readFileSync(await download.path());
+  const { name, lessons: records } = JSON.parse(buffer);
+  const firstAnswers = records[1].answers.map(({ step, choices, correct }) => [step, choices, correct]);
+  assert.deepEqual([name, records[1].help, firstAnswers], ["Kim", "hint", [[1, [], false]]]);
   assert.deepEqual(
-    JSON.parse(buffer).lessons.map(({ id, page, completed }) => [id, page, completed]),
+    records.map(({ id, page, completed }) => [id, page, completed]),
     [
       ["/kurs/kurz", 3, true],
       ["/kurs/backup.json", 1, false],
