@@ -93,7 +93,7 @@ lesson:
       why:
         en: The collector reads **only metadata**. It never sees `spec`, and so works for any kind, even a custom one like App.
         zh: 垃圾收集器**只读取元数据**。它从不查看 `spec`，因此适用于任何资源类型，包括 App 这样的自定义类型。
-    - at: removed Secret shop/token
+    - at: 2s
       ask:
         en: Now you delete `green` with the orphan policy, which adds a finalizer. A worker must remove that, and a reference. Which goes first, if `theme` is to survive?
         zh: 现在你用孤立策略删除 `green`，这会添加一个 Finalizer。工作线程要移除它，还要移除一个引用。要让 `theme` 保留下来，必须先移除哪一个？
@@ -114,7 +114,7 @@ lesson:
       why:
         en: "`green` goes through `attemptToOrphan`. Its finalizer keeps it until every reference to it is removed."
         zh: "`green` 经过 `attemptToOrphan`。它的 Finalizer 会把它保留到所有指向它的引用都被移除为止。"
-    - at: removed App shop/green
+    - at: 4s
       ask:
         en: You create `stray`, whose owner is an App `red` that the collector has never seen. Which object does a worker check first?
         zh: 你创建了 `stray`，它的属主是垃圾收集器从未见过的 App `red`。工作线程会先检查哪个对象？
