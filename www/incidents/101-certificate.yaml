@@ -1,0 +1,90 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+# The delay gives the reader time to inspect the Secret before the garbage collector sees it.
+latency: { watch: 20s, podStart: 2s }
+objects:
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: web, namespace: shop, uid: 7c41 }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: web, namespace: shop }
+  - apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: settings
+      namespace: shop
+      ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: 7c41 }]
+
+lesson:
+  title:
+    en: The shop's certificate
+    zh: 商店的证书
+  question:
+    en: Why does the Secret keep disappearing?
+    zh: 这个 Secret 为什么总是消失？
+  show: [uids]
+  challenge:
+    incident: true
+    debrief: owners
+    task:
+      en: We rebuilt the cluster this morning, and it is still slow. I have just restored the Secret `tls` for the third time. Both earlier copies vanished within a minute, and nobody deleted them. Make it last. The gateway starts at minute 3, and needs it.
+      zh: 今天早上我们重建了集群，它现在仍然很慢。我刚刚第三次恢复了 Secret `tls`。前两次它都在一分钟内消失了，可是没有人删除过它。请让它保留下来，网关将在第 3 分钟启动，需要用到它。
+    wait: 1m
+    startAt: 61s
+    set:
+      actions:
+        - at: 1m
+          create: &secret
+            apiVersion: v1
+            kind: Secret
+            metadata:
+              name: tls
+              namespace: shop
+              ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: web, uid: e90b }]
+        - at: 3m
+          create:
+            apiVersion: v1
+            kind: Pod
+            metadata: { name: gateway, namespace: shop }
+            spec: { volumes: [{ name: tls, secret: { secretName: tls } }] }
+    moves:
+      - name: restore
+        label: { en: Restore the Secret again, zh: 再次恢复 Secret }
+        command: kubectl create -f backup/tls.yaml
+        actions: [{ create: *secret }]
+    goals:
+      - say: { en: The gateway starts and its Secret lasts, zh: 网关已启动，它的 Secret 不再消失 }
+        has:
+          - { ref: Pod shop/gateway, with: &live { metadata: { deletionTimestamp: null } } }
+          - { ref: Secret shop/tls, with: *live, without: { metadata: { ownerReferences: [{ kind: Pod }] } } }
+      - say: { en: The rest of the shop is kept, zh: 商店的其余对象都保留 }
+        keeps: [Deployment shop/web, Service shop/web, ConfigMap shop/settings]
+        why:
+          en: The shop has lost an object that was working, and that does not help the Secret.
+          zh: 商店失去了一个原本正常的对象，而这对 Secret 毫无帮助。
+    hint:
+      en: Run `kubectl get secret tls -o yaml` while the Secret exists. Compare its metadata with that of the objects that stay.
+      zh: 趁 Secret 还在，运行 `kubectl get secret tls -o yaml`，把它的元数据与那些没有消失的对象比较一下。
+    why:
+      en: The backup's owner reference had the UID `e90b`, but the rebuilt Deployment has `7c41`. The garbage collector found no such owner, and deleted each copy. Remove or rewrite owner references before you restore objects.
+      zh: 备份中的属主引用写的是 UID `e90b`，而重建后的 Deployment 是 `7c41`。垃圾收集器找不到这个属主，于是每次都把 Secret 删除。恢复对象之前，应先移除或改写属主引用。
+    right:
+      - - kubectl get secret tls -o yaml
+        - kubectl get deployment web -o yaml
+        - &disown kubectl patch secret tls -p '{"metadata":{"ownerReferences":null}}'
+        - wait 2m
+      - - kubectl patch secret tls --type=json -p '[{"op":"replace","path":"/metadata/ownerReferences/0/uid","value":"7c41"}]'
+        - wait 2m
+      - [wait, restore, *disown, wait]
+    wrong:
+      - [wait 3m]
+      - do: [wait, restore, wait]
+        why:
+          en: The same backup gives the same result. Look at the Secret before it vanishes.
+          zh: 同样的备份只会带来同样的结果。请在 Secret 消失之前查看它。
+      - do: ['kubectl patch secret tls -p ''{"metadata":{"finalizers":["example.com/keep"]}}''', wait]
+        why:
+          en: A finalizer only delays a deletion. The Secret is now Terminating, which cannot be undone.
+          zh: Finalizer 只能推迟删除。Secret 现在处于 Terminating 状态，而且无法撤销。
+      - [kubectl delete deployment web, wait]

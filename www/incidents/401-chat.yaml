@@ -1,0 +1,101 @@
+# yaml-language-server: $schema=../../web/npm/src/lesson.schema.json
+kubeloupe: v1
+controllers: [garbagecollector, kubelet, deployment, replicaset]
+latency: { podStart: 1m }
+objects:
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: chat, namespace: shop, uid: a1f3, creationTimestamp: &created "2026-02-12T09:00:00Z" }
+    spec:
+      replicas: 3
+      strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+      selector: { matchLabels: &app { app: chat } }
+      template:
+        metadata: { labels: *app }
+        spec: &pod { terminationGracePeriodSeconds: 5, containers: [{ name: chat, image: "chat:v7" }] }
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata:
+      name: chat-748585786c
+      namespace: shop
+      uid: b27c
+      creationTimestamp: *created
+      labels: &labels { app: chat, pod-template-hash: 748585786c }
+      ownerReferences: [{ apiVersion: apps/v1, kind: Deployment, name: chat, uid: a1f3, controller: true, blockOwnerDeletion: true }]
+    spec: { replicas: 3, selector: { matchLabels: *labels }, template: { metadata: { labels: *labels }, spec: *pod } }
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      name: chat-748585786c-65whp
+      namespace: shop
+      creationTimestamp: *created
+      labels: *labels
+      ownerReferences: &owner
+        - { apiVersion: apps/v1, kind: ReplicaSet, name: chat-748585786c, uid: b27c, controller: true, blockOwnerDeletion: true }
+    spec: &scheduled { nodeName: node-1, terminationGracePeriodSeconds: 5, containers: [{ name: chat, image: "chat:v7" }] }
+    status: &ready { phase: Running, conditions: [{ type: Ready, status: "True", lastTransitionTime: *created }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: chat-748585786c-n6ll6, namespace: shop, creationTimestamp: *created, labels: *labels, ownerReferences: *owner }
+    spec: *scheduled
+    status: *ready
+  # The youngest Pod is replaced first.
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: chat-748585786c-769nl, namespace: shop, creationTimestamp: &young "2026-03-04T09:00:00Z", labels: *labels, ownerReferences: *owner }
+    spec: *scheduled
+    status: { phase: Running, conditions: [{ type: Ready, status: "True", lastTransitionTime: *young }] }
+  - { apiVersion: v1, kind: ConfigMap, metadata: { name: settings, namespace: shop, creationTimestamp: "2026-03-05T09:00:00Z" } }
+
+lesson:
+  title:
+    en: The support chat
+    zh: 客服聊天
+  question:
+    en: Nothing was released. Why was a Pod replaced?
+    zh: 没有发布任何东西，Pod 为什么被替换了？
+  view: hash
+  challenge:
+    incident: true
+    debrief: template-hash
+    task:
+      en: A `chat` Pod has just been replaced, and a third of our customers lost their conversations. The image has not changed for weeks. Today people only re-created `settings` and did some bookkeeping, which can wait. Keep the two remaining old Pods running.
+      zh: 刚才有一个 `chat` Pod 被替换了，三分之一的客户因此丢失了会话。镜像已经几周没有变过。今天大家只是重建了 `settings`，还做了些不着急的登记工作。请让剩下的两个旧 Pod 继续运行。
+    wait: 1m
+    startAt: 90s
+    set:
+      actions:
+        - { at: 10s, patch: { kind: Deployment, namespace: shop, name: chat, type: strategic, spec: { template: { metadata: { labels: { team: support } } } } } }
+        - { at: 80s, patch: { kind: Deployment, namespace: shop, name: chat, type: strategic, spec: { template: { metadata: { labels: { cost-center: sales } } } } } }
+    goals:
+      - say: { en: The two old Pods keep running, zh: 两个旧 Pod 继续运行 }
+        keeps: [Pod shop/chat-748585786c-65whp, Pod shop/chat-748585786c-n6ll6]
+        why:
+          en: Another old Pod is being deleted, and its customers lose their conversations.
+          zh: 又有一个旧 Pod 正在被删除，它的客户会丢失会话。
+      - say: { en: "`chat` settles at three Pods, which it manages", zh: "`chat` 稳定在三个由它管理的 Pod" }
+        has:
+          - { ref: Pod *, with: { metadata: { deletionTimestamp: null } }, count: 3 }
+          - { ref: Pod *, with: { metadata: { deletionTimestamp: null, ownerReferences: [{ uid: b27c, controller: true }] }, status: { phase: Running } }, count: 3 }
+          - { ref: ReplicaSet shop/chat-748585786c, with: { metadata: { deletionTimestamp: null, ownerReferences: [{ uid: a1f3, controller: true }] } } }
+      - say: { en: The Deployment and its settings are kept, zh: Deployment 及其配置都保留 }
+        keeps: [Deployment shop/chat, ConfigMap shop/settings]
+        why:
+          en: "`chat` needs both. Without its Deployment, it can no longer be updated."
+          zh: 这两者 `chat` 都需要。没有了 Deployment，它就无法再更新。
+    hint:
+      en: Read `kubectl events`, and compare the ReplicaSets with `kubectl get rs --show-labels`. `kubectl rollout history` numbers them.
+      zh: 先看 `kubectl events`，再用 `kubectl get rs --show-labels` 比较各个 ReplicaSet。`kubectl rollout history` 会列出它们的修订版本号。
+    why:
+      en: Two labels were added to the Pod template, one at a time. Each changed its hash, which created a ReplicaSet and started a rollout. Revision 1 matches the old Pods again. Put such labels on the Deployment itself, or add them with the next release.
+      zh: 有人先后向 Pod 模板添加了两个标签。每一次都改变了模板的哈希，从而创建新的 ReplicaSet 并触发滚动更新。修订版本 1 与旧的 Pod 重新吻合。这类标签应加在 Deployment 自身上，或者随下一次发布一起添加。
+    right:
+      - [kubectl get rs --show-labels, kubectl rollout history deployment chat, kubectl rollout undo deployment chat --to-revision=1, wait 2m]
+      - ['kubectl patch deployment chat -p ''{"spec":{"template":{"metadata":{"labels":{"team":null,"cost-center":null}}}}}''', wait 2m]
+    wrong:
+      - [wait 3m]
+      - do: [kubectl rollout undo deployment chat, wait 2m]
+        why:
+          en: That went back only one revision, whose template also differs from that of the old Pods. The rollout continued.
+          zh: 这只回退了一个修订版本，而它的模板同样与旧 Pod 的不同，所以滚动更新还在继续。
+      - [kubectl delete deployment chat --cascade=orphan, wait]
