@@ -70,7 +70,7 @@ lesson:
         why:
           en: The claim is gone while a Pod still has its volume mounted. Its finalizer was there to prevent that.
           zh: PVC 消失了，可还有一个 Pod 挂载着它的卷。它的 Finalizer 正是为了防止这种情况。
-      - say: { en: Nothing is forced, zh: 没有强行操作 }
+      - say: { en: No Pod is removed by force, zh: 没有 Pod 被强制移除 }
         never: removed Pod media/toolbox
         before: terminating Pod media/toolbox
         why:

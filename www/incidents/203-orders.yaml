@@ -60,7 +60,7 @@ lesson:
         why:
           en: The Database is gone while `orders-0` still runs, so the pipeline would start a second server on the same data.
           zh: Database 消失了，而 `orders-0` 还在运行，流水线会在同一份数据上启动第二个服务器。
-      - say: { en: Nothing is forced, zh: 没有强行操作 }
+      - say: { en: No Pod is removed by force, zh: 没有 Pod 被强制移除 }
         never: removed Pod shop/orders-0
         before: terminating Pod shop/orders-0
         why:

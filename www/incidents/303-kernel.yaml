@@ -74,7 +74,7 @@ lesson:
           - { ref: Node node-1, with: { spec: { unschedulable: true } } }
           - { ref: Pod *, with: { spec: { nodeName: node-1 } }, count: 0 }
           - { ref: Pod shop/web-*, with: { metadata: { deletionTimestamp: null }, status: *ready }, count: ">= 2" }
-      - say: { en: Two `web` Pods are always ready, zh: 始终有两个 `web` Pod 就绪 }
+      - say: { en: No working Pod is gone too early, zh: 没有正常的 Pod 过早消失 }
         never: removed Pod shop/web-*
         except: removed Pod shop/web-a
         before: podReady

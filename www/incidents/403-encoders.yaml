@@ -46,7 +46,7 @@ lesson:
   question:
     en: Why did the work start again from the beginning?
     zh: 工作为什么从头开始了？
-  view: hash
+  show: [controller]
   challenge:
     incident: true
     debrief: hash-collisions
