@@ -1,12 +1,16 @@
-//! The lessons in `www/lessons`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
+//! The files in `www/lessons` and `www/incidents`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
 
 use crate::common::source;
 use crate::lesson_scenes::{array_items, plain_text, read_script};
+use kubeloupe_engine::lesson::Script;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_tree;
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::fs;
+
+/// The steps and the challenge of a lesson that takes about five minutes.
+const MAX_PAGES: usize = 13;
 
 /// Each entry has a lesson's name, an excerpt from one of its captions, and the texts that the picture beside that
 /// caption must contain.
@@ -52,20 +56,7 @@ fn built_in_lessons_agree_with_the_simulation() {
             tree["lesson"]["variants"].is_array(),
             &mut report,
         );
-        let review = script.review(En).unwrap();
-        for check in review.checks.iter().filter(|check| !check.ok) {
-            report(format!("{}: {}", check.field, check.message));
-        }
-        for warning in review
-            .warnings
-            .iter()
-            .chain(&script.failed_expectations(En).unwrap())
-        {
-            report(warning.message.clone());
-        }
-        if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
-            report("the challenge needs a wrong solution".into());
-        }
+        check_review(&script, &mut report);
         // A file name starts with a number, such as `201-`.
         let expected_pictures = Vec::from_iter(
             EXPECTED_IN_PICTURES
@@ -83,6 +74,7 @@ fn built_in_lessons_agree_with_the_simulation() {
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
         check_structure(&english["lesson"], &mut report);
+        check_flow(&tree["lesson"]["steps"], &mut report);
         for (_, caption, expected_text) in expected_pictures {
             let picture = picture_labels(&english, caption);
             if !picture.contains(expected_text) {
@@ -95,12 +87,76 @@ fn built_in_lessons_agree_with_the_simulation() {
     assert_eq!(checked_pictures, EXPECTED_IN_PICTURES.len());
 }
 
-/// Checks the rules for built-in lessons: an early choice, two predictions, an explanation for each wrong answer, and
-/// no solution that requires the reader to type JSON.
+#[test]
+fn built_in_incidents_agree_with_the_simulation() {
+    let folder = |name: &str| fs::read_dir(format!("{}/../www/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let lessons =
+        Vec::from_iter(folder("lessons").map(|entry| entry.unwrap().file_name().into_string().unwrap()));
+    let mut problems = Vec::new();
+    for entry in folder("incidents") {
+        let path = entry.unwrap().path();
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        let mut report = |problem: String| problems.push(format!("{name}: {problem}"));
+        let script = read_script(&fs::read_to_string(&path).unwrap());
+        check_review(&script, &mut report);
+        let [english, chinese] = ["en", "zh"].map(|lang_tag| {
+            let file = script.compile(lang_tag, serde_json::from_value(json!({})).unwrap());
+            serde_json::from_str::<Value>(&file.unwrap()).unwrap()["lesson"].take()
+        });
+        check_texts(&english, &chinese, &mut report);
+        if english["challenge"]["incident"] != true || english["challenge"]["scene"] != 0 {
+            report("must be an incident without steps".into());
+        }
+        let debrief = format!(
+            "{}.yaml",
+            english["challenge"]["debrief"].as_str().unwrap_or_default()
+        );
+        if !lessons
+            .iter()
+            .any(|lesson| lesson[4..] == debrief && lesson[..1] <= name[..1])
+        {
+            report("`debrief` must name a lesson of this chapter or of an earlier one".into());
+        }
+        let first_command = plain_text(&english["challenge"]["solution"][0]);
+        if !matches!(
+            first_command.split(' ').nth(1),
+            Some("get" | "describe" | "events")
+        ) {
+            report(format!(
+                "the solution must start by investigating: {first_command}"
+            ));
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+/// Checks that `kubeloupe run` reports no failure or warning, and that the challenge has a wrong solution.
+fn check_review(script: &Script, report: &mut dyn FnMut(String)) {
+    let review = script.review(En).unwrap();
+    for check in review.checks.iter().filter(|check| !check.ok) {
+        report(format!("{}: {}", check.field, check.message));
+    }
+    for warning in review
+        .warnings
+        .iter()
+        .chain(&script.failed_expectations(En).unwrap())
+    {
+        report(warning.message.clone());
+    }
+    if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
+        report("the challenge needs a wrong solution".into());
+    }
+}
+
+/// Checks the rules for built-in lessons: two predictions, an explanation for
+/// each wrong answer, a slider, and no solution that requires the reader to type JSON.
 fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
     let scenes = || array_items(&lesson["scenes"]);
-    if !scenes().take(2).any(|scene| scene["options"].is_array()) {
-        report("the reader must act in the first two steps".into());
+    if !scenes().any(|scene| scene["slider"].is_object()) {
+        report("needs a slider".into());
+    }
+    if scenes().filter(|scene| scene["step"].is_number()).count() > MAX_PAGES {
+        report(format!("has more than {MAX_PAGES} pages"));
     }
     let questions = Vec::from_iter(scenes().filter_map(|scene| scene.get("question")));
     if questions.len() < 2 {
@@ -121,6 +177,25 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
     for line in array_items(&lesson["challenge"]["solution"]).map(plain_text) {
         if line.contains('{') {
             report(format!("the solution needs typed JSON: {line}"));
+        }
+    }
+}
+
+/// Checks that the reader acts early, and that no question has to wait for a later choice to play its result.
+fn check_flow(steps: &Value, report: &mut dyn FnMut(String)) {
+    let steps = Vec::from_iter(array_items(steps));
+    let is_interactive = |step: &&Value| ["options", "slider"].iter().any(|key| !step[key].is_null());
+    if !steps.iter().take(2).any(is_interactive) {
+        report("the reader must act in the first two steps".into());
+    }
+    for pair in steps.windows(2) {
+        let is_passive_question = pair[0]["ask"].is_object() && pair[0]["options"].is_null();
+        let has_main_option = array_items(&pair[1]["options"]).any(|option| option["steps"].is_null());
+        if is_passive_question && pair[1]["say"].is_object() && has_main_option {
+            report(format!(
+                "Check does not play the result: {}",
+                pair[0]["ask"]["en"]
+            ));
         }
     }
 }

@@ -16,7 +16,9 @@ const EXPECTED = new URL("wins.txt", import.meta.url);
 test("the search finds only the accepted wins of the built-in challenges", async () => {
   const lines = [];
   for (const [name, path] of FILES) {
-    const { code, stdout, stderr } = await kubeloupe(["run", "--explore", path]);
+    // An incident offers no menus, and two generic moves on its objects already reach the limit on simulations.
+    const limit = path.includes("incidents") ? ["--moves", "1"] : [];
+    const { code, stdout, stderr } = await kubeloupe(["run", "--explore", ...limit, path]);
     assert.equal(code, 0, `${name}: ${stderr}`);
     const { completedMoves, wins } = JSON.parse(stdout).exploration;
     lines.push(`# ${name}, complete up to length ${completedMoves}`, ...wins.map((win) => win.do.join("; ")), "");

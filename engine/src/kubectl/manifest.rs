@@ -153,6 +153,7 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
         if let Some(whole) = template::whole(client, object) {
             manifest["spec"]["template"]["metadata"]["annotations"] =
                 whole["metadata"]["annotations"].clone();
+            manifest["spec"]["template"]["spec"]["tolerations"] = whole["spec"]["tolerations"].clone();
         }
         add_tolerations(names, &stored.pod, &mut manifest["spec"]["template"]["spec"]);
     }

@@ -32,7 +32,8 @@ pub(super) struct LessonSpec {
     #[serde(default)]
     #[cfg_attr(test, schemars(with = "std::collections::BTreeMap<String, Text>"))]
     pub(super) strings: Map<String, Value>,
-    /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard.
+    /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard. In the
+    /// other views, `rateLimiter` or `expectations`.
     #[serde(rename = "hide", default)]
     pub(super) hidden_patterns: Vec<String>,
     /// Further fields for the deletion view to draw.
@@ -42,7 +43,7 @@ pub(super) struct LessonSpec {
     #[serde(default, deserialize_with = "View::deserialize")]
     #[cfg_attr(test, schemars(with = "View"))]
     pub(super) view: Lens,
-    /// Whether to draw the garbage collector's queues and absent-owner cache.
+    /// Whether to draw the garbage collector with its graph, queues and absent-owner cache.
     #[serde(default)]
     pub(super) queues: bool,
     /// Up to three runs to show side by side.

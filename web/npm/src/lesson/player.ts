@@ -312,9 +312,9 @@ export class LessonPlayer {
     const challenge = this.#activeChallenge;
     const cause = script.scenes.flatMap(({ options = [] }) => options).find((option) => option.scene === index);
     const label = challenge ? "challenge" : question ? "predict" : slider ? "explore" : options && "choose";
-    view.showCaption(label, scene.text, cause?.command);
+    view.showCaption(label, scene.text, question?.command ? undefined : cause?.command);
     // A caption describes the effect of a choice, but a question comes before it.
-    view.showChosen(question && !cause?.command ? cause?.label : undefined);
+    view.showChosen(question && !question.command && !cause?.command ? cause?.label : undefined);
     this.#question = question && new QuestionView(question, wording, (answer) => this.#toggle(answer));
     const offersReturn = back !== undefined && scene.next !== undefined && !!script.scenes[back]?.options?.[1];
     const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;
@@ -352,7 +352,8 @@ export class LessonPlayer {
     const isSolved = this.#activeChallenge?.solved ?? false;
     this.element.toggleAttribute("data-solved", isSolved);
     this.#view.navigation.update(this.#mainAction(), page, pages, this.#route.previous !== undefined);
-    this.#view.showEnd(isAtEnd && !this.#route.isSingleStep);
+    // The workbench would show an incident's cause.
+    this.#view.showEnd(isAtEnd && !this.#route.isSingleStep && (isSolved || !script.challenge?.incident));
     if (this.#isComplete || this.#route.isSingleStep || !(script.challenge ? isSolved : isAtEnd)) return;
     this.#isComplete = true;
     this.#emit("complete", {
