@@ -44,13 +44,18 @@ async function stepFigures(page) {
 }
 
 async function stepPlayer(page) {
-  await page.locator(".loupe-player .choices button, .loupe-player .next:not(.quiet)").first().click();
-  await page.locator('.loupe-player:not([data-scene="0"])').waitFor();
+  await page
+    .locator(".loupe-player .choices button, .loupe-player .next:not(.quiet), [data-kind=question] .next")
+    .first()
+    .click();
+  await page.locator('.loupe-player:not([data-scene="0"]), .loupe-player .feedback').first().waitFor();
 }
 
 /** The id of the lesson whose file in this layout is largest after gzip. */
 function largestLesson(layout) {
-  const files = readdirSync(`${APP}lessons`).filter((name) => name.includes(`.en.${layout}`) && !/^home\./.test(name));
+  const files = readdirSync(`${APP}lessons`).filter(
+    (name) => name.includes(`.en.${layout}`) && !/^home\.|\.values/.test(name),
+  );
   const sized = files.map((name) => [gzipSync(readFileSync(`${APP}lessons/${name}`)).length, name.split(".")[0]]);
   return sized.sort(([a], [b]) => b - a)[0][1];
 }

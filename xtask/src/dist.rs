@@ -157,6 +157,9 @@ fn report_sizes(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
     let mut app_files = files::list(&site)?;
     app_files.retain(|path| path.is_file());
     let lessons = site.join("lessons");
+    // The values of a slider load later, on demand.
+    let mut first_lesson_files = files::list(&lessons)?;
+    first_lesson_files.retain(|path| !files::name(path).contains(".values"));
     let page_files = [
         files_with_prefixes(&site, &["index.html", "app-", "boot-", "icon-"])?,
         files_with_prefixes(&lessons, &["list-"])?,
@@ -213,7 +216,7 @@ fn report_sizes(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
         },
         Artifact {
             name: "largest lesson (app)",
-            files: with_largest_file(&page_files, files::list(&lessons)?)?,
+            files: with_largest_file(&page_files, first_lesson_files)?,
             ceiling_kb: Some(LESSON_CEILING_KB),
         },
         Artifact {
