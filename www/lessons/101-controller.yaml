@@ -48,8 +48,8 @@ lesson:
   steps:
     - at: 1s
       say:
-        en: The **API server** stores every object, and kubectl talks only to it. Here it stores a ReplicaSet that asks for 3 Pods, and those Pods.
-        zh: "**API 服务器**保存所有对象，kubectl 只与它通信。这里它保存着一个要求有 3 个 Pod 的 ReplicaSet，以及这些 Pod。"
+        en: The **API server** stores every object, and kubectl talks only to it. Here it stores a ReplicaSet, `rs/web`, that asks for 3 Pods (`replicas`), and those Pods.
+        zh: "**API 服务器**保存所有对象，kubectl 只与它通信。这里它保存着一个要求有 3 个 Pod（`replicas`）的 ReplicaSet `rs/web`，以及这些 Pod。"
       assert: [{ has: [{ ref: Pod *, count: 3 }] }]
     - say:
         en: A ReplicaSet is only data. A separate program, a **controller**, keeps making the actual state match the desired state. Give it some work.
@@ -60,11 +60,11 @@ lesson:
           kubectl: kubectl delete pod web-c
     - at: 2s
       say:
-        en: The Pod is marked as Terminating. The controller keeps a request open, a **watch**, on which the API server reports each change. We have slowed this event down.
-        zh: 这个 Pod 被标记为正在终止。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它报告每一次变化。我们放慢了这个事件。
+        en: The Pod is *Terminating* while it shuts down. The controller keeps a request open, a **watch**, on which the API server reports each change as an *event*. We have slowed this one down.
+        zh: 这个 Pod 在关闭期间处于*正在终止*状态。控制器保持着一个不关闭的请求，即**监视**，API 服务器通过它把每一次变化报告为一个*事件*。我们放慢了这个事件。
     - ask:
-        en: The controller's **informer** receives each event, and updates its *cache*, a local copy of the objects. Then it notes which object needs a check. Which one?
-        zh: 控制器的 **Informer** 接收每个事件，并更新*缓存*，即对象的本地副本。然后它记下哪个对象需要检查。是哪一个？
+        en: The controller's **informer** receives each event, and updates its *cache*, a local copy of the objects. Then it notes which object in the namespace `shop` needs a check. Which one?
+        zh: 控制器的 **Informer** 接收每个事件，并更新*缓存*，即对象的本地副本。然后它记下命名空间 `shop` 中的哪个对象需要检查。是哪一个？
       next: queued
       choices:
         - value: Pod shop/web-c
@@ -95,15 +95,15 @@ lesson:
             en: The controller does not know why a Pod is missing. It only compares numbers.
             zh: 控制器不知道 Pod 为什么少了，它只比较数量。
       why:
-        en: The worker finds fewer Pods than desired, and sends a request to create one. This pass of comparing and acting is a **sync**.
-        zh: 工作线程发现 Pod 比期望的少，于是发出请求再创建一个。这样一轮比较和行动称为一次**同步**。
+        en: The worker finds fewer Pods than desired, and sends a request (POST) to create one. This pass of comparing and acting is a **sync**.
+        zh: 工作线程发现 Pod 比期望的少，于是发出请求（POST）再创建一个。这样一轮比较和行动称为一次**同步**。
     - at: podReady
       say:
         en: The controller created only an object. The Pod is assigned to a node, whose agent, the **kubelet**, starts the container and reports that it is ready.
         zh: 控制器只是创建了一个对象。Pod 被分配到某个节点，该节点上的代理 **kubelet** 启动容器，并报告它已就绪。
     - ask:
-        en: That report is a change too, so another event is on its way, and causes another sync. How many Pods does that sync create?
-        zh: 这个报告也是一次变化，所以又有一个事件正在路上，并将引起又一次同步。这次同步会创建几个 Pod？
+        en: That report is a change too, and the cache does not have it yet. Its event causes another sync. How many Pods does that sync create?
+        zh: 这个报告也是一次变化，而缓存中还没有它。它的事件将引起又一次同步。这次同步会创建几个 Pod？
       count: created
       before: removed
       choices:
@@ -116,8 +116,8 @@ lesson:
         en: The actual state matches the desired state, so there is nothing to do. An extra sync is harmless.
         zh: 实际状态已符合期望状态，因此无事可做。多同步一次没有坏处。
     - say:
-        en: The controller knows only what its cache says. Change the delay of the watch, and see when the same deletion gets its replacement.
-        zh: 控制器只知道缓存里的内容。请改变监视的延迟，看看同样的删除何时得到替代的 Pod。
+        en: The controller knows only what its cache says. The Pod is deleted a second after the start. Change the delay of the watch, and see when it is replaced.
+        zh: 控制器只知道缓存里的内容。Pod 在开始一秒后被删除。请改变监视的延迟，看看它何时被替换。
       slider:
         label: { en: Delay of the watch, zh: 监视的延迟 }
         values:

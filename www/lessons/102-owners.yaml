@@ -41,8 +41,8 @@ lesson:
   show: [uids]
   steps:
     - say:
-        en: This is a small web app. Its Pod stores data in a PersistentVolumeClaim, or *claim*. The two arrows that point up are *owner references*, from a *dependent* to its *owner*.
-        zh: 这是一个小型 Web 应用，它的 Pod 把数据存放在 PersistentVolumeClaim（*PVC*）中。两个向上的箭头是*属主引用*，从*依赖对象*指向它的*属主*。
+        en: This is a small web app. Its Pod stores data in a PersistentVolumeClaim, or *claim*. The two arrows that point up are *owner references*, from a *dependent* to its *owner*. Each object also has an identifier, its `uid`.
+        zh: 这是一个小型 Web 应用，它的 Pod 把数据存放在 PersistentVolumeClaim（*PVC*）中。两个向上的箭头是*属主引用*，从*依赖对象*指向它的*属主*。每个对象还有一个标识符，即 `uid`。
       assert: [{ has: [{ ref: "* *", count: 2, without: { metadata: { ownerReferences: [] } } }] }]
     - ask:
         en: You delete the Deployment. Which other objects disappear?
@@ -73,8 +73,8 @@ lesson:
         zh: 删除只沿着属主引用逐层传播。
     - at: removed Pod shop/web-1-a
       say:
-        en: The API server removed only the Deployment. A controller, the *garbage collector*, then deleted each object whose owner was gone. The Pod had a *grace period* of 30 seconds in which to stop.
-        zh: API 服务器只移除了 Deployment。随后，一个叫做*垃圾收集器*的控制器逐个删除了失去属主的对象。Pod 有 30 秒的*宽限期*用来停止。
+        en: The API server removed only the Deployment. A controller, the *garbage collector*, then deleted each object whose owner was gone. The Pod had a *grace period* of 30 seconds in which to stop, and then the kubelet removed it.
+        zh: API 服务器只移除了 Deployment。随后，一个叫做*垃圾收集器*的控制器逐个删除了失去属主的对象。Pod 有 30 秒的*宽限期*用来停止，之后 kubelet 移除了它。
       assert:
         - { happens: removed ReplicaSet shop/web-1, after: removed Deployment shop/web }
         - { happens: removed Pod shop/web-1-a, at: 30s..31s }

@@ -34,8 +34,8 @@ lesson:
   show: [labels, controller]
   steps:
     - say:
-        en: "This ReplicaSet wants one Pod with the labels in its *selector*. `controller: true` on the reference marks it as the owner that manages `web-a`, or the Pod's *controller* for short."
-        zh: "这个 ReplicaSet 需要一个 Pod，其标签要与它的*选择算符*匹配。引用上的 `controller: true` 表明它是负责管理 `web-a` 的属主，简称这个 Pod 的*控制器*。"
+        en: "This ReplicaSet wants one Pod with the labels in its *selector*. `controller: true` on the reference marks it as the owner that manages `web-a`, or the Pod's *controller* for short. The arrow is thick because of `blockOwnerDeletion`, which matters only in the next chapter."
+        zh: "这个 ReplicaSet 需要一个 Pod，其标签要与它的*选择算符*匹配。引用上的 `controller: true` 表明它是负责管理 `web-a` 的属主，简称这个 Pod 的*控制器*。箭头较粗是因为 `blockOwnerDeletion`，下一章才会用到它。"
     - ask:
         en: You change the label of `web-a` to `app=debug`. What does the ReplicaSet do?
         zh: 你把 `web-a` 的标签改为 `app=debug`。ReplicaSet 会怎么做？
@@ -57,8 +57,8 @@ lesson:
         zh: 它需要一个带有 `app=web` 的 Pod，却一个也没有。
     - at: 30s
       say:
-        en: "`web-a` no longer matches, so the ReplicaSet has *released* it by removing its reference. The Pod runs on without an owner, and you can debug it undisturbed."
-        zh: "`web-a` 不再匹配，所以 ReplicaSet 移除了自己的引用，*释放*了它。这个 Pod 没了属主，继续运行，你可以不受打扰地调试它。"
+        en: "`web-a` no longer matches, so the ReplicaSet has *released* it by removing its reference, with a PATCH request. The Pod runs on without an owner, and you can debug it undisturbed."
+        zh: "`web-a` 不再匹配，所以 ReplicaSet 用 PATCH 请求移除了自己的引用，*释放*了它。这个 Pod 没了属主，继续运行，你可以不受打扰地调试它。"
       assert: [{ has: [{ ref: Pod shop/web-a, with: { metadata: { ownerReferences: [], deletionTimestamp: null } } }] }]
     - ask:
         en: You give `web-a` its old label back. How many Pods does the ReplicaSet delete?

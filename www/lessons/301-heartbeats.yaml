@@ -56,12 +56,12 @@ lesson:
   steps:
     - at: 10s
       say:
-        en: The node controller never contacts a node. It only watches for **heartbeats**. Every 10 seconds, each kubelet renews a small object called a Lease. The bar shows the time since then.
-        zh: 节点控制器从不主动联系节点，只观察**心跳**：每个 kubelet 每 10 秒续约一个叫作 Lease 的小对象。进度条显示距上次续约的时间。
+        en: The *node controller* checks the health of the nodes in each group, or *zone*, from their **heartbeats** alone. Every 10 seconds, each kubelet renews a small object called a Lease. The bar shows the time since then.
+        zh: "*节点控制器*只通过**心跳**来检查每组节点（即每个*可用区*）的健康状况：每个 kubelet 每 10 秒续约一个叫作 Lease 的小对象。进度条显示距上次续约的时间。"
       assert: [{ has: [{ ref: Lease *, count: 2, with: { spec: { renewTime: "*:00:0*" } } }] }]
     - ask:
-        en: "`node-1` loses power. Its Ready condition is True now. What does it become?"
-        zh: "`node-1` 断电了。它的 Ready 状况现在是 True，之后会变成什么？"
+        en: "`node-1` loses power. Its health, the *Ready condition* in its status, is True now. What does it become?"
+        zh: "`node-1` 断电了。它的健康状况，即状态中的 *Ready 状况*，现在是 True，之后会变成什么？"
       options:
         - label: { en: Cut the power of `node-1`, zh: 切断 `node-1` 的电源 }
           actions: [{ fault: { nodeOutage: { node: node-1 } } }]
@@ -85,11 +85,11 @@ lesson:
         zh: 控制器分不清节点是宕机还是失联。50 秒没有心跳后，它把状况设为 Unknown，kubectl 把它显示为 NotReady。
     - at: podNotReady Pod shop/web
       say:
-        en: The Pods are marked not ready. Next, the node gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay. Any other is **evicted**, which here means deleted.
-        zh: Pod 被标记为未就绪。接下来，节点会被添加 NoExecute **污点**，这个标记要求 Pod 离开。带有匹配**容忍度**的 Pod 可以留下，其余的会被**驱逐**，在这里也就是被删除。
+        en: The Pods are marked not ready. Next, the node gets a NoExecute **taint**, a mark that tells Pods to leave. A Pod with a matching **toleration** can stay for a time, or forever. Otherwise it is **evicted**, which here means deleted. The API server adds a toleration to each new Pod that has none.
+        zh: Pod 被标记为未就绪。接下来，节点会被添加 NoExecute **污点**，这个标记要求 Pod 离开。带有匹配**容忍度**的 Pod 可以留下一段时间，或一直留下；否则就会被**驱逐**，在这里也就是被删除。API 服务器会给没有容忍度的新 Pod 添加一个。
     - ask:
-        en: "`api` has a toleration of 60 seconds, `agent` one without a time, and the manifest of `web` has none. Which is evicted first?"
-        zh: "`api` 的容忍度是 60 秒，`agent` 的容忍度没有写时间，而 `web` 的清单中没有写容忍度。哪个 Pod 最先被驱逐？"
+        en: "`api` has a toleration of 60 seconds, `agent` one without a time, and `web` has the one that the API server added. Which is evicted first?"
+        zh: "`api` 的容忍度是 60 秒，`agent` 的容忍度没有写时间，而 `web` 的容忍度是 API 服务器添加的。哪个 Pod 最先被驱逐？"
       assert: [{ has: [{ ref: Pod shop/api, with: { spec: { tolerations: [{ tolerationSeconds: 60 }] } } }] }]
       next: evicted
       choices:
@@ -202,8 +202,8 @@ lesson:
           time: evicted Pod shop/api
           threshold: { above: 120, label: { en: Power returns, zh: 恢复供电 } }
     - say:
-        en: A silent node is tainted after about 50 seconds, and its Pods are evicted when their tolerations end. They stay Terminating until someone confirms that they have stopped.
-        zh: 没有心跳的节点在大约 50 秒后被添加污点，它的 Pod 在各自的容忍时间结束时被驱逐。在有人确认它们已经停止之前，它们会一直处于 Terminating。
+        en: "**Recap.** A silent node is tainted after about 50 seconds, and its Pods are evicted when their tolerations end. They stay Terminating until someone confirms that they have stopped."
+        zh: "**小结。** 没有心跳的节点在大约 50 秒后被添加污点，它的 Pod 在各自的容忍时间结束时被驱逐。在有人确认它们已经停止之前，它们会一直处于 Terminating。"
       assert: [{ happens: tainted Node node-1, at: 60s..61s }]
   challenge:
     task:

@@ -28,8 +28,8 @@ lesson:
         zh: 这些节点变为 Unknown，进入所在可用区的队列。节点必须从可用区的**限速器**拿到**令牌**，才会被添加 NoExecute 污点。在此之前，它的 Pod 是安全的。
     - at: 70s
       say:
-        en: A token arrives every 10 seconds. It admits one node, however many Pods that node runs. Now both nodes are tainted, and their Pods' timers run.
-        zh: 每 10 秒产生一个令牌。一个令牌放行一个节点，与节点上有多少 Pod 无关。现在两个节点都有了污点，它们的 Pod 正在倒计时。
+        en: A token arrives every 10 seconds. It admits one node, however many Pods that node runs. Now both nodes are tainted, and their Pods' timers run. The bar shows the share of nodes that are not ready, with a threshold.
+        zh: 每 10 秒产生一个令牌。一个令牌放行一个节点，与节点上有多少 Pod 无关。现在两个节点都有了污点，它们的 Pod 正在倒计时。进度条显示未就绪节点的比例，以及一个阈值。
       assert:
         - { happens: tainted, times: 2 }
         - { happens: tainted Node zone-b-01, at: 50s..51s }
@@ -60,8 +60,8 @@ lesson:
         zh: 至少 3 个节点、且至少 55% 的节点未就绪：这是**部分中断**。它更像是网络问题，于是速率降为 0。节点超过 50 个的可用区则只会放慢速度。已经开始的计时不受影响。
     - at: 130s
       say:
-        en: The third node stays queued, but only just. The controller queues a node before it lowers the rate, and a token was waiting. On a real cluster, the node often takes it.
-        zh: 第三个节点留在了队列中，但只差一点。控制器先把节点入队，再降低速率，而当时正好有一个令牌在等待。在真实集群中，节点常常会抢先拿到它。
+        en: The third node stays queued, but only just. A token was waiting, and the rate dropped before the node could take it. On a real cluster, the order is often the reverse.
+        zh: 第三个节点留在了队列中，但只差一点。当时正好有一个令牌在等待，而速率在节点拿到它之前降了下来。在真实集群中，顺序常常相反。
       assert:
         - { happens: nodeNotReady, times: 3 }
         - { never: tainted Node zone-b-03, at: ">= 0s" }
@@ -132,8 +132,8 @@ lesson:
         plot: { label: { en: Pods evicted in 8 minutes, zh: 8 分钟内被驱逐的 Pod 数 }, count: evicted, threshold: { above: 5, label: 55% } }
     - at: 10m
       say:
-        en: Each zone taints one node every 10 seconds. In a partial disruption, a small zone stops. In a full disruption, with every node down, it continues at the normal rate.
-        zh: 每个可用区每 10 秒给一个节点添加污点。部分中断时，小型可用区会停下来；而在所有节点都宕机的完全中断中，它会以正常速率继续。
+        en: "**Recap.** In each zone, the controller taints one node every 10 seconds. In a partial disruption, it stops for a small zone. In a full disruption, with every node down, it continues at the normal rate."
+        zh: "**小结。** 在每个可用区中，控制器每 10 秒给一个节点添加污点。部分中断时，它在小型可用区中会停下来；而在所有节点都宕机的完全中断中，它会以正常速率继续。"
       assert: [{ happens: tainted, times: 5 }]
   challenge:
     task:

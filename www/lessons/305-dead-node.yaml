@@ -174,8 +174,8 @@ lesson:
                   - { key: node.kubernetes.io/unreachable, effect: NoExecute }
                   - { key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }
     - say:
-        en: Forced deletion, deleting the Node and this taint all free the name, but none of them stops a container. **Power the machine off first**, then add the taint, and remove it after the repair.
-        zh: 强制删除、删除 Node 和这个污点都能空出名称，但都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。
+        en: "**Recap.** Forced deletion, deleting the Node and this taint all free the name, but none of them stops a container. **Power the machine off first**, then add the taint, and remove it after the repair."
+        zh: "**小结。** 强制删除、删除 Node 和这个污点都能空出名称，但都不会停止容器。**先关闭机器的电源**，再添加污点，等节点修好之后把污点移除。"
   challenge:
     task:
       en: Two nodes are unreachable. `node-1` is powered off for repair. `node-2` has only lost its network. Bring both Pods back by minute 4, without risking a second copy.

@@ -103,18 +103,8 @@ lesson:
           after: 1s
           kubectl: kubectl delete pod web-a
           steps:
-            - ask:
-                en: The budget has refused every eviction of `web-a`. Does it refuse `kubectl delete pod` too?
-                zh: 预算拒绝了对 `web-a` 的每一次驱逐。它也会拒绝 `kubectl delete pod` 吗？
-              count: budgetViolated
-              choices:
-                - value: 0
-                  label: { en: "Yes", zh: 会 }
-                  why:
-                    en: An eviction is a request of its own, and the API server checks budgets only for that one.
-                    zh: 驱逐是一种单独的请求，API 服务器只对这种请求检查预算。
-                - { value: 1, label: { en: "No", zh: 不会 } }
-              why:
+            - at: budgetViolated
+              say:
                 en: A deletion consults no budget, and neither does `--disable-eviction`. The drain will end, but **one Pod now serves all traffic**.
                 zh: 删除操作不检查预算，`--disable-eviction` 也一样。排空会结束，但**现在只有一个 Pod 承担全部流量**。
               assert: [{ happens: drainEnded (drained), at: ">= 24s" }]
@@ -192,8 +182,8 @@ lesson:
         plot: { label: { en: End of the drain, zh: 排空结束的时刻 }, time: drainEnded }
     - at: drainEnded
       say:
-        en: A drain evicts Pods only as fast as their budgets allow. When one hangs, run `kubectl get pdb -A`, and look for 0 allowed disruptions.
-        zh: 排空驱逐 Pod 的速度不会超过预算的允许。排空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。
+        en: "**Recap.** A drain evicts Pods only as fast as their budgets allow. When one hangs, run `kubectl get pdb -A`, and look for 0 allowed disruptions."
+        zh: "**小结。** 排空驱逐 Pod 的速度不会超过预算的允许。排空卡住时，请运行 `kubectl get pdb -A`，查找允许的干扰数为 0 的预算。"
       assert: [{ happens: drainEnded (drained) }, { never: budgetViolated, at: ">= 0s" }]
   challenge:
     task:

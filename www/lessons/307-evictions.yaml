@@ -196,8 +196,8 @@ lesson:
         after: 1s
         actions: [*dbGrows, { useMemory: { namespace: shop, pod: web-a, quantity: $value } }]
     - say:
-        en: A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a tainted node to the control plane. A budget stops only the drain.
-        zh: 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向排空，带污点的节点指向控制平面。预算只能拦住排空。
+        en: "**Recap.** A restart count points to the container, an Evicted Pod to the kubelet, a cordoned node to a drain, and a tainted node to the control plane. A budget stops only the drain."
+        zh: "**小结。** 重启次数指向容器，Evicted 状态的 Pod 指向 kubelet，被封锁的节点指向排空，带污点的节点指向控制平面。预算只能拦住排空。"
   challenge:
     task:
       en: Every night, `report` and `web-a` both exceed their requests, and `node-1` runs out of memory. Change `web-a` so that it keeps running.

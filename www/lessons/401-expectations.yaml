@@ -175,8 +175,8 @@ lesson:
     - at: batchFailed (1)
       in: real
       say:
-        en: Expectations make the controller wait for its own Pods, for up to 5 minutes. Slow start keeps failures cheap, so each retry here costs one rejected request.
-        zh: 预期让控制器等待自己创建的 Pod，最多等 5 分钟。慢启动降低了失败的代价，所以这里每次重试只有一个请求被拒绝。
+        en: "**Recap.** Expectations make the controller wait for its own Pods, for up to 5 minutes. Slow start keeps failures cheap, so each retry here costs one rejected request."
+        zh: "**小结。** 预期让控制器等待自己创建的 Pod，最多等 5 分钟。慢启动降低了失败的代价，所以这里每次重试只有一个请求被拒绝。"
       assert:
         - { happens: batchFailed (1) }
         - { never: batch (2), at: ">= 0s", after: batchFailed }

@@ -173,8 +173,8 @@ lesson:
         plot: { label: { en: Pods deleted, zh: 被删除的 Pod 数 }, count: terminating }
     - in: real
       say:
-        en: The controller chooses from its cache, so it can delete the wrong Pod. Expectations keep it from deleting too many, but they cover only its own requests.
-        zh: 控制器根据缓存做选择，所以可能删错 Pod。预期能防止它多删，但只涵盖它自己发出的请求。
+        en: "**Recap.** The controller chooses from its cache, so it can delete the wrong Pod. Expectations keep it from deleting too many, but they cover only its own requests."
+        zh: "**小结。** 控制器根据缓存做选择，所以可能删错 Pod。预期能防止它多删，但只涵盖它自己发出的请求。"
       assert: [{ happens: terminating, times: 1 }]
   challenge:
     task:

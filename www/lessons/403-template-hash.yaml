@@ -149,8 +149,8 @@ lesson:
                   spec: { containers: [{ name: web, image: "web:$value" }] }
     - at: rolledOut
       say:
-        en: Any change to the template, even to its metadata, starts a rollout. The hash names the new ReplicaSet, and as a label it keeps the versions' Pods apart.
-        zh: 模板的任何变化，哪怕只是元数据，都会触发上线。哈希值为新的 ReplicaSet 命名，并作为标签把不同版本的 Pod 区分开。
+        en: "**Recap.** Any change to the template, even to its metadata, starts a rollout. The hash names the new ReplicaSet, and as a label it keeps the versions' Pods apart."
+        zh: "**小结。** 模板的任何变化，哪怕只是元数据，都会触发上线。哈希值为新的 ReplicaSet 命名，并作为标签把不同版本的 Pod 区分开。"
   challenge:
     task:
       en: The Pods read their configuration only at startup, and it has changed. Make the Deployment replace them without running another image. Then return to the first ReplicaSet.

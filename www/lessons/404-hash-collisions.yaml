@@ -147,8 +147,8 @@ lesson:
         zh: 控制器按模板查找 ReplicaSet，与名称无关。因此，即使 Kubernetes 升级改变了哈希结果，也不会仅因此就替换 Pod。
     - at: rolledOut
       say:
-        en: A collision is rare and harmless. The controller raises `collisionCount`, and hashes again. A hash only provides a name, so do not use it to compare templates.
-        zh: 冲突既罕见又无害：控制器增加 `collisionCount`，再重新计算哈希。哈希值只是用来起名的，不要用它来比较模板。
+        en: "**Recap.** A collision is rare and harmless. The controller raises `collisionCount`, and hashes again. A hash only provides a name, so do not use it to compare templates."
+        zh: "**小结。** 冲突既罕见又无害：控制器增加 `collisionCount`，再重新计算哈希。哈希值只是用来起名的，不要用它来比较模板。"
   challenge:
     task:
       en: A script assumes that a template always gets the same hash. Prove it wrong. Run the original `web:v1` template in a ReplicaSet with another name.
