@@ -168,7 +168,7 @@ export class LessonPlayer {
       kicker,
       wording: this.#wording,
       isPage: layout === "page",
-      hasClock: !!file.lesson && file.lens !== "hash",
+      hasClock: !!file.lesson && (file.lens !== "hash" || !!script.challenge?.incident),
       onActivate: (subject) => this.#activate(subject),
       onBack: () => this.#back(),
       onPlay: () => (this.#timer === undefined ? this.play() : this.pause()),

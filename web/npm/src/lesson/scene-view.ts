@@ -191,14 +191,16 @@ export class SceneView {
     }
   }
 
-  /** A slider's goal is met once any tried value meets it. */
+  /** A slider's goal is met once any tried value meets it. It names that value while the picture shows another. */
   #showTriedGoals(): void {
     const { route, view, wording } = this.#options;
     const tried = route.scene.slider?.values.filter(({ name }) => route.trial.tried.has(name)) ?? [];
-    const goals = route.scene.goals?.map(({ text }, goal) => ({
-      text,
-      met: tried.some(({ metGoals }) => metGoals.includes(goal)),
-    }));
+    const goals = route.scene.goals?.map(({ text }, goal) => {
+      const meeting = tried.filter(({ metGoals }) => metGoals.includes(goal));
+      const other = meeting.some(({ name }) => name === route.trial.current) ? undefined : meeting[0];
+      const suffix = other ? [{ text: " (" }, ...other.label.spans, { text: ")" }] : [];
+      return { text: { ...text, spans: [...text.spans, ...suffix] }, met: meeting.length > 0 };
+    });
     view.goals.show(goals ?? [], wording);
     view.goals.reach(Infinity);
   }
