@@ -36,12 +36,12 @@ objects:
     status: &ready { phase: Running, conditions: [{ type: Ready, status: "True" }] }
   - apiVersion: v1
     kind: Pod
-    metadata: { name: web-b, namespace: shop, creationTimestamp: *created, labels: *labels, ownerReferences: *owner }
+    metadata: { name: web-e1, namespace: shop, creationTimestamp: *created, labels: *labels, ownerReferences: *owner }
     spec: *onNode1
     status: *ready
   - apiVersion: v1
     kind: Pod
-    metadata: { name: web-c, namespace: shop, creationTimestamp: *created, labels: *labels, ownerReferences: *owner }
+    metadata: { name: web-e2, namespace: shop, creationTimestamp: *created, labels: *labels, ownerReferences: *owner }
     spec: *onNode1
     status: *ready
   - apiVersion: v1
@@ -75,13 +75,13 @@ lesson:
           - { ref: Pod *, with: { spec: { nodeName: node-1 } }, count: 0 }
           - { ref: Pod shop/web-*, with: { metadata: { deletionTimestamp: null }, status: *ready }, count: ">= 2" }
       - say: { en: No working Pod is gone too early, zh: 没有正常的 Pod 过早消失 }
-        never: removed Pod shop/web-*
-        except: removed Pod shop/web-a
+        # A generated name has no vowel, so this does not match a Pending replacement.
+        never: removed Pod shop/web-e*
         before: podReady
         why:
           en: A working Pod is gone, and no replacement is ready. The budget was preventing exactly that.
           zh: 一个正常的 Pod 消失了，却没有任何替代的 Pod 就绪。预算要防止的正是这种情况。
-      - say: { en: Nothing is forced, zh: 没有强行操作 }
+      - say: { en: Two Pods stay ready, zh: 始终有两个 Pod 就绪 }
         never: budgetViolated
         why:
           en: Fewer than two `web` Pods are ready. Only an eviction waits for the budget.
@@ -101,6 +101,7 @@ lesson:
       zh: "`node-2` 还带着上周升级时留下的污点，所以第一个替代的 Pod 一直处于 Pending 状态。没有富余的就绪 Pod，预算便拒绝了之后的每一次驱逐。排空之前，应先确认有其他节点可以接收这些 Pod。"
     right:
       - [kubectl get pods -o wide, kubectl describe node node-2, kubectl taint node node-2 upgrade-, wait 1m]
+      - [kubectl delete pod web-2zwvz, kubectl taint node node-2 upgrade-, wait 1m]
     wrong:
       - [wait 2m]
       - do: [kubectl drain node-1 --disable-eviction, wait]
