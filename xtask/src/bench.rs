@@ -23,6 +23,9 @@ const MOTION_SECTION: &str = "motion";
 /// Measures how long the web app takes to judge each of its built-in puzzles in a browser.
 const PUZZLES_SECTION: &str = "puzzles";
 
+/// Measures how soon a lesson's picture follows its slider, and when the simulator arrives. Runs only when it is named.
+const COURSE_SECTION: &str = "course";
+
 /// Takes `[--dist FOLDER] [SECTION…]`.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     let (dist_folder, names) = match options {
@@ -32,7 +35,13 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     let known_sections = [
         &NODE_SECTIONS[..],
         &NATIVE_SECTIONS,
-        &[FIGURES_SECTION, MOTION_SECTION, PUZZLES_SECTION, TAB_SECTION],
+        &[
+            COURSE_SECTION,
+            FIGURES_SECTION,
+            MOTION_SECTION,
+            PUZZLES_SECTION,
+            TAB_SECTION,
+        ],
     ]
     .concat();
     if let Some(unknown) = names.iter().find(|name| !known_sections.contains(name)) {
@@ -53,9 +62,11 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         let mut cargo = process::cargo(workspace, &args);
         process::run(cargo.args(["--bin", "bench", "--"]).args(native_sections))?;
     }
-    if names.contains(&FIGURES_SECTION) {
-        dist::build_app_and_tarball(workspace)?;
-        run_in_browser(workspace, FIGURES_SECTION)?;
+    for section in [COURSE_SECTION, FIGURES_SECTION] {
+        if names.contains(&section) {
+            dist::build_app_and_tarball(workspace)?;
+            run_in_browser(workspace, section)?;
+        }
     }
     if names.contains(&MOTION_SECTION) {
         dist::build_app_and_tarball(workspace)?;
