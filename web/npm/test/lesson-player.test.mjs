@@ -162,13 +162,18 @@ test("on a phone, a built-in lesson keeps its caption and Next on screen, and ex
   await player.locator(".term-definition").waitFor();
   await assertAccessible(page);
 
-  for (const file of readdirSync(new URL("lessons", DIST)).filter((name) => name.endsWith(".zh.js"))) {
+  const names = Object.entries({ lessons: "", incidents: "incidents/" }).flatMap(([folder, prefix]) =>
+    readdirSync(new URL(`../../../www/${folder}`, import.meta.url)).map(
+      (file) => prefix + file.replace(/^\d+-|\.yaml$/g, ""),
+    ),
+  );
+  for (const name of names) {
     const text = await page.locator("kube-loupe").evaluate(async (one, name) => {
       one.setAttribute("lesson", name);
       await one.begin();
       return one.shadowRoot.querySelector(".caption")?.textContent;
-    }, file.split(".")[0]);
-    assert.match(text, /\p{Script=Han}/u, file);
+    }, name);
+    assert.match(text, /\p{Script=Han}/u, name);
   }
   assert.doesNotMatch(site.requests.join(), /wasm|player/);
 });

@@ -343,7 +343,9 @@ export class LessonPlayer {
     const marked = scene.question?.answers.filter(({ correct }, index) =>
       response.checked && !this.#isRevealing ? correct : response.selected.has(index),
     );
-    this.#view.pictures.select((marked ?? []).map(({ on }) => on));
+    // A result shows the answer itself, and a ring would cross its labels.
+    const showsResult = response.checked && this.#scenes.hasResult;
+    this.#view.pictures.select(showsResult ? [] : (marked ?? []).map(({ on }) => on));
     this.#showNavigation();
   }
 

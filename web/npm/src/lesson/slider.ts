@@ -60,7 +60,11 @@ export class SliderView {
       : [this.#input ?? "", create("div", { class: "marks", "aria-hidden": "true" }, ...this.#marks), heading];
     const chart = plot && [
       create("p", { class: "plot-label", "aria-hidden": "true" }, richText(plot.label)),
-      create("ol", { class: "plot", "aria-label": plain(plot.label), lang: plot.label.lang }, ...this.#bars),
+      create(
+        "ol",
+        { class: plot.threshold ? "plot divided" : "plot", "aria-label": plain(plot.label), lang: plot.label.lang },
+        ...this.#bars,
+      ),
     ];
     this.element = create("div", { class: "slider" }, ...(chart ?? []), ...control);
     this.element.style.setProperty("--values", String(values.length));
