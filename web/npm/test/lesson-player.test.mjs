@@ -174,8 +174,9 @@ test("on a phone, a built-in lesson keeps its caption and Next on screen, and ex
       return one.shadowRoot.querySelector(".caption")?.textContent;
     }, name);
     assert.match(text, /\p{Script=Han}/u, name);
+    // An incident starts with its challenge, which needs the simulator.
+    if (!name.startsWith("incidents/")) assert.doesNotMatch(site.requests.join(), /wasm|player/);
   }
-  assert.doesNotMatch(site.requests.join(), /wasm|player/);
 });
 
 test("a course goes from lesson to lesson, and its progress survives a reload and travels as a file", async (t) => {
