@@ -78,7 +78,7 @@ lesson:
             en: It deletes only the surplus, and it still wants one Pod.
             zh: 它只删除多余的部分，仍然需要保留一个 Pod。
       why:
-        en: A ReplicaSet *adopts* every Pod that matches its selector and has no controller, whoever created it. It then has one too many.
+        en: A ReplicaSet *adopts* every Pod that matches its selector and has no controller, whoever created it. It then has one more Pod than it wants.
         zh: 只要 Pod 与选择算符匹配、又没有控制器，ReplicaSet 就会*收养*它，无论它是谁创建的。这样一来就多出了一个。
     - at: terminating Pod *
       say:

@@ -37,7 +37,6 @@ site_no_link = This is too large for a link. Send the files instead, or host the
 
 site_drop_here = Drop files to open them
 site_dismiss = Dismiss
-site_go_home = Go to the home page
 site_warnings = Warnings
 site_load_failed = The simulator could not be loaded.
 site_unknown_route = Page not found: { $route }

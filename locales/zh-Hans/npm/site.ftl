@@ -37,7 +37,6 @@ site_no_link = 内容过大，链接容纳不下。请直接发送文件，或�
 
 site_drop_here = 松开以打开文件
 site_dismiss = 关闭提示
-site_go_home = 前往首页
 site_warnings = 警告
 site_load_failed = 无法加载模拟器。
 site_unknown_route = 找不到页面：{ $route }

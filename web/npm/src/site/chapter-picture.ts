@@ -1,7 +1,7 @@
 // The decorative picture of each chapter. A shape's class is its colour in `www/style/learn.css`.
-import { setAttributes } from "../dom.js";
+import { createSvg } from "../stage/svg.js";
 
-type Shape = [tag: string, attributes: Record<string, string | number>, text?: string];
+type Shape = [tag: Parameters<typeof createSvg>[0], attributes: Record<string, string | number>, text?: string];
 
 const box = (tone: string, x: number, y: number, width = 56, height = 24): Shape => [
   "rect",
@@ -38,8 +38,7 @@ const PICTURES: Shape[][] = [
 
 export function chapterPicture(chapter: number): Element {
   const draw = ([tag, attributes, text = ""]: Shape) => {
-    const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
-    setAttributes(element, attributes);
+    const element = createSvg(tag, attributes);
     element.append(text);
     return element;
   };
