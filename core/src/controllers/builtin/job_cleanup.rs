@@ -91,7 +91,10 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .controller(job)
         .filter(|owner| cx.is_kind(owner.kind, CRON_JOB))?;
     let fields = cx.fields(cron_job);
-    fields["spec"].as_object()?;
+    // The API server sets both limits, so a snapshot that has neither has only the CronJob's metadata.
+    if fields["spec"].is_null() && cx.is_from_snapshot(cron_job) {
+        return None;
+    }
     let failed = has_failed_if_finished(cx, job)?;
     let limit = if failed {
         pods::count_or(&fields["spec"]["failedJobsHistoryLimit"], 1)
