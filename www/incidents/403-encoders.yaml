@@ -60,7 +60,7 @@ lesson:
         - { at: 10s, patch: { kind: ReplicaSet, namespace: video, name: encoder-8fd4f55cf, type: merge, metadata: { labels: { app: video-encoder } } } }
     goals:
       - say: { en: Only two Pods run, zh: 只有两个 Pod 在运行 }
-        has: [{ ref: Pod *, with: { metadata: { deletionTimestamp: null } }, count: 2 }]
+        has: [{ ref: Pod *, count: 2 }]
       - say: { en: The original Pods keep running, zh: 原来的 Pod 继续运行 }
         keeps: [Pod video/encoder-8fd4f55cf-769nl, Pod video/encoder-8fd4f55cf-p7wr2]
         why:

@@ -153,7 +153,9 @@ pub(super) fn manifest(client: &Client<'_>, object: &Object) -> Value {
         if let Some(whole) = template::whole(client, object) {
             manifest["spec"]["template"]["metadata"]["annotations"] =
                 whole["metadata"]["annotations"].clone();
-            manifest["spec"]["template"]["spec"]["tolerations"] = whole["spec"]["tolerations"].clone();
+            for field in ["terminationGracePeriodSeconds", "tolerations"] {
+                manifest["spec"]["template"]["spec"][field] = whole["spec"][field].clone();
+            }
         }
         add_tolerations(names, &stored.pod, &mut manifest["spec"]["template"]["spec"]);
     }

@@ -210,6 +210,10 @@ fn check_fields(client: &mut Client<'_>, object: &Object, patched_fields: Vec<St
     for field in patched_fields {
         if field == "spec.finalizers" && matches!(object.facts, Facts::Namespace(_)) {
             client.add_note(tr!(lang, kubectl_namespace_finalizers_ignored));
+        } else if field == "spec.template" && matches!(object.facts, Facts::Deployment(_)) {
+            return Err(Error::Simulator(
+                tr!(lang, kubectl_patch_unsupported_template).into(),
+            ));
         } else if !supported_fields
             .iter()
             .chain(&PRECONDITION_FIELDS)

@@ -50,6 +50,10 @@ fn unsupported_commands_are_reported_and_change_nothing() {
             r#"patch deploy web -p '{"spec":{"replicas":1,"template":{"spec":{"hostNetwork":true}}}}'"#,
             "In spec.template, you can patch",
         ),
+        (
+            r#"patch deploy web --type=json -p '[{"op":"remove","path":"/spec/template/spec/tolerations"}]'"#,
+            "kubectl rollout undo restores",
+        ),
         ("rollout status deploy/web", "rollout status is not supported"),
         ("rollout restart sts/db", "not simulated for statefulset.apps/db"),
         ("set image pod/held main=a", "not simulated for pod/held"),
