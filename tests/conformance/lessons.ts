@@ -77,6 +77,7 @@ async function predict(scenario: Scenario, simulate: Simulate): Promise<Checkpoi
     ({ verb, ref }) => ["create", "delete"].includes(verb) && Object.hasOwn(KINDS, ref.split(" ")[0] ?? ""),
   );
   const times = [...changes, ...(scenario.actions ?? [])].map(({ at }) => seconds(at)).sort((a, b) => a - b);
+  if (times.length === 0) times.push(0);
   const pauses = times.flatMap((time, index) => {
     const next = times[index + 1];
     if (next === undefined) return [time + END_SECONDS];
