@@ -86,12 +86,12 @@ test("the course has chapters, each with its lessons, recap and incidents", asyn
 
   await t.test("the recap leads to the incidents, and the last one to the next chapter", async () => {
     await go(page, `${SECOND.route}/recap`);
-    await link(page, "Go to the incidents").click();
+    await link(page, "Try an incident").click();
     await eventuallyEqual(route(page), SECOND.incidents[0].route);
-    await player(page).getByText("Incident 2.1 · ").waitFor();
+    await player(page).getByText("Incident 2A · ").waitFor();
     const { route: lastRoute, challenge } = SECOND.incidents.at(-1);
     await go(page, lastRoute);
-    await player(page).getByText(`Incident 2.${SECOND.incidents.length} · `).waitFor();
+    await player(page).getByText("Incident 2C · ").waitFor();
     await page.keyboard.press("End");
     await page.getByRole("button", { name: "Hint", exact: true }).click();
     await solve(page, challenge, challenge.right[0]);

@@ -126,8 +126,8 @@ lesson:
         zh: 指向不存在的属主的引用是*悬空*的。API 服务器不加检查就接受了它，而垃圾收集器不到一秒就删除了 Secret。
       assert: [{ happens: created Secret shop/tls, at: 32s..33s }, { happens: removed Secret shop/tls, at: 32s..33s }]
     - say:
-        en: Suppose that the new `web` has the UID `f58b`. Edit the Secret's `metadata.ownerReferences` before you restore it.
-        zh: 假设新的 `web` 的 UID 是 `f58b`。恢复 Secret 之前，请先修改它的 `metadata.ownerReferences`。
+        en: Try again in another cluster, where `web` got the UID `f58b`. Edit the Secret's `metadata.ownerReferences` before you restore it.
+        zh: 在另一个集群中再试一次，那里的 `web` 得到的 UID 是 `f58b`。恢复 Secret 之前，请先修改它的 `metadata.ownerReferences`。
       goals:
         - say: { en: The Secret stays and has an owner, zh: Secret 得以保留，并且有属主 }
           has: [{ ref: Secret shop/tls, without: { metadata: { ownerReferences: [] } } }]

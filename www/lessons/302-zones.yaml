@@ -10,8 +10,8 @@ lesson:
     en: Zones and the eviction rate limiter
     zh: 可用区与驱逐限速器
   question:
-    en: Why can a bigger outage cause fewer evictions?
-    zh: 为什么故障范围越大，驱逐反而可能越少？
+    en: A zone fails, node by node. How fast are its Pods evicted?
+    zh: 一个可用区的节点接连发生故障。它的 Pod 会以多快的速度被驱逐？
   view: nodes
   steps:
     - say:

@@ -89,5 +89,7 @@ eviction_drain_state = { $end ->
    *[running] kubectl waits until the evicted Pods are gone.
     }
 eviction_memory_title = { $node } uses { $used } of { $allocatable }
+eviction_memory_title_unused = { $node } has { $allocatable }
+eviction_memory_pod_unused = requests { $requested }
 eviction_memory_pod = uses { $used }, requests { $requested }
 eviction_memory_rule = When memory runs out, the kubelet evicts from the top. It ignores budgets.

@@ -68,7 +68,7 @@ site_quoted = “{ $text }”
 site_incidents_about = They share one symptom: “{ $symptom }” The causes differ. Investigate with kubectl, and repair the cause without losing data.
 site_incidents_solved = { $done } of { $total } solved without help
 site_solved_with_help = Solved with help
-site_to_incidents = Go to the incidents
+site_to_incidents = Try an incident
 site_next_incident = Next incident
 
 site_review = Review

@@ -80,5 +80,7 @@ eviction_drain_state = { $end ->
    *[running] kubectl 等待已驱逐的 Pod 消失。
     }
 eviction_memory_title = { $node } 已用 { $used }，共 { $allocatable }
+eviction_memory_title_unused = { $node } 共有 { $allocatable }
+eviction_memory_pod_unused = 请求 { $requested }
 eviction_memory_pod = 使用 { $used }，请求 { $requested }
 eviction_memory_rule = 内存耗尽时，kubelet 从上往下驱逐，并且不考虑预算。

@@ -314,7 +314,8 @@ export class LessonPlayer {
     const label = challenge ? "challenge" : question ? "predict" : slider ? "explore" : options && "choose";
     view.showCaption(label, scene.text, question?.command ? undefined : cause?.command);
     // A caption describes the effect of a choice, but a question comes before it.
-    view.showChosen(question && !question.command && !cause?.command ? cause?.label : undefined);
+    const rejoins = script.scenes.some(({ options = [] }) => options[1] && cause?.main && options.includes(cause));
+    view.showChosen(question && !question.command && !cause?.command && !rejoins ? cause?.label : undefined);
     this.#question = question && new QuestionView(question, wording, (answer) => this.#toggle(answer));
     const offersReturn = back !== undefined && scene.next !== undefined && !!script.scenes[back]?.options?.[1];
     const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;

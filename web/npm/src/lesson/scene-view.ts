@@ -78,6 +78,7 @@ export class SceneView {
     const { slider } = route.scene;
     const onChange = (name: string) => {
       route.trial.current = name;
+      this.#slider?.element.toggleAttribute("data-changed", true);
       void this.#showValue(false);
     };
     const onEdit = () => void values.startEngine().catch(() => {});

@@ -26,7 +26,7 @@ export interface Puzzle extends Listing {
 interface Listing {
   /** Identifies the stored progress: the id of a built-in entry, a hosted file's path, or an opened file's checksum. */
   id: string;
-  /** The place of a built-in entry, such as `2.3`. A chapter's incidents are numbered apart from its lessons. */
+  /** The place of a built-in entry, such as `2.3` for a lesson or `2C` for an incident. */
   number?: string;
   /** The name of the file that the user opened. */
   file?: string | undefined;
@@ -99,7 +99,9 @@ function toChapter({ id, chapter, title, objectives = [], recap = [], ...listed 
   const entries = (areIncidents: boolean) =>
     files
       .filter((file) => file.chapter === chapter && isIncidentName(file.id) === areIncidents)
-      .map((file, index) => toEntry(file, `${chapter}.${index + 1}`));
+      .map((file, index) =>
+        toEntry(file, `${chapter}${areIncidents ? String.fromCharCode(65 + index) : `.${index + 1}`}`),
+      );
   const lessons = entries(false);
   return {
     number: chapter,

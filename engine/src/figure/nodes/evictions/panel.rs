@@ -106,16 +106,23 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &Layout, drawing: &mut Drawing) {
                     .iter()
                     .fold(0, |sum, pod| pod.used.saturating_add(sum)),
             );
-            draw_title(
-                &tr!(
-                    scene.lang,
+            let (lang, allocatable) = (scene.lang, &memory.allocatable);
+            let title = match used {
+                0 => tr!(
+                    lang,
+                    eviction_memory_title_unused,
+                    node = node,
+                    allocatable = allocatable
+                ),
+                _ => tr!(
+                    lang,
                     eviction_memory_title,
                     node = node,
                     used = format_bytes(used),
-                    allocatable = memory.allocatable
+                    allocatable = allocatable
                 ),
-                false,
-            );
+            };
+            draw_title(&title, false);
             draw_ranking(scene, layout, memory, drawing);
         }
         (None, Some(drain)) => {
@@ -412,12 +419,17 @@ fn draw_ranking(scene: &Scene<'_>, layout: &Layout, memory: &NodeMemory, drawing
         .max(1) as f64;
     for (rank, pod) in memory.ranking.iter().take(layout.row_count).enumerate() {
         let (index, name) = scene.pod(pod.pod);
-        let text = tr!(
-            lang,
-            eviction_memory_pod,
-            used = format_bytes(pod.used),
-            requested = format_bytes(pod.requested)
-        );
+        // A Pod's usage is known only after an action has set it.
+        let requested = format_bytes(pod.requested);
+        let text = match pod.used {
+            0 => tr!(lang, eviction_memory_pod_unused, requested = requested),
+            used => tr!(
+                lang,
+                eviction_memory_pod,
+                used = format_bytes(used),
+                requested = requested
+            ),
+        };
         let group = drawing.group(format!("rank:{index}"), area.x + 12.0, top + rank as f64 * pitch);
         group
             .describe("", format!("{name}: {text}"))
