@@ -152,6 +152,7 @@ function shipReachableTypes() {
   }
   rmSync(join(out, "cli"), { recursive: true });
   rmSync(join(out, "element"), { recursive: true });
+  rmSync(join(out, "image"), { recursive: true });
   rmSync(join(out, "lesson"), { recursive: true });
   rmSync(join(out, "puzzle"), { recursive: true });
   rmSync(join(out, "shell"), { recursive: true });

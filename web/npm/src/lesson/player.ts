@@ -7,16 +7,12 @@ import type { MainAction } from "./navigation.js";
 import { QuestionView } from "./question.js";
 import { Route } from "./route.js";
 import { SceneView } from "./scene-view.js";
-import { plain, scriptOf } from "./script.js";
+import { plain, sceneMs, scriptOf } from "./script.js";
 import { type Strings, Wording } from "./strings.js";
 import { richText } from "./text.js";
 import type { ChallengeIntro, FrameFile } from "./types.js";
 import { type LoadValues, Values } from "./values.js";
 import { View } from "./view.js";
-
-/** Playback shows a scene for this long, plus the time to read its caption or to watch its motion. */
-const SCENE_MS = 1200;
-const CHARACTER_MS = { en: 35, "zh-Hans": 70 };
 
 export interface LessonPlayerOptions {
   file: FrameFile;
@@ -283,11 +279,11 @@ export class LessonPlayer {
   /** Playback stops where the reader has to act. */
   #playOn(): void {
     const { scene, isAtEnd, isAsking } = this.#route;
-    const reading = plain(scene.text).length * CHARACTER_MS[this.#options.file.lang];
+    const delay = sceneMs(plain(scene.text), this.#options.file.lang, this.#scenes.motionMs);
     this.#timer = window.setTimeout(() => {
       this.#advance();
       this.#playOn();
-    }, SCENE_MS + Math.max(reading, this.#scenes.motionMs));
+    }, delay);
     if (isAtEnd || isAsking || scene.slider || (scene.options?.length ?? 0) > 1) this.pause();
   }
 

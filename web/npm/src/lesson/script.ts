@@ -4,6 +4,13 @@ import type { FrameFile, RichText, SceneSheet, Script, Width } from "./types.js"
 
 /** The time to blend two pictures that have no motion between them. */
 const BLEND_MS = 350;
+const SCENE_MS = 1200;
+const CHARACTER_MS = { en: 35, "zh-Hans": 70 };
+
+/** How long playback shows a scene: a pause, plus the time to read its caption or to watch its motion. */
+export function sceneMs(caption: string, lang: FrameFile["lang"], motionMs: number): number {
+  return SCENE_MS + Math.max(caption.length * CHARACTER_MS[lang], motionMs);
+}
 
 export const plain = (text: RichText | undefined): string => text?.spans.map((span) => span.text).join("") ?? "";
 

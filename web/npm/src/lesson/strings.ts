@@ -99,7 +99,7 @@ const GENERATED = [
   "copied",
   "linkAbout",
 ];
-const KEYS = [...Object.keys(DEFAULTS), ...GENERATED];
+export const KEYS = [...Object.keys(DEFAULTS), ...GENERATED];
 const UNITS = ["hours", "minutes", "seconds"] as const;
 
 export type StringKey = keyof typeof DEFAULTS;

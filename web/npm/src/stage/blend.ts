@@ -14,7 +14,7 @@ interface Point {
   readonly y: number;
 }
 
-const NUMBER = /-?\d+(?:\.\d+)?/g;
+export const NUMBER = /-?\d+(?:\.\d+)?/g;
 /** A number that stands alone, and so is not part of a name such as `web-1`. */
 const COUNT = /(?<![\w.-])\d+(?![\w.])/g;
 

@@ -3,7 +3,7 @@ import type { Dial, Group, Ink, Shape } from "../figure-types.js";
 
 type Attributes = Record<string, string | number | undefined>;
 
-interface Markup {
+export interface Markup {
   tag: "rect" | "path" | "text" | "circle";
   attributes: Attributes;
   fill?: Ink;
@@ -51,11 +51,15 @@ function dialMarkup({ x, y, radius, fraction, stroke }: Dial): Markup {
   return { tag: "circle", stroke: stroke.ink, attributes };
 }
 
+export function groupMarkup({ shapes, dials = [] }: Group): Markup[] {
+  return [...shapes.map(shapeMarkup), ...dials.map(dialMarkup)];
+}
+
 const colour = (ink: Ink | undefined) => (ink ? `var(--${ink})` : "none");
 
 /** Makes the children of `parent` show the shapes and dials of `group`. Existing elements are reused. */
 export function drawGroup(parent: SVGElement, group: Group): void {
-  const children = [...group.shapes.map(shapeMarkup), ...(group.dials ?? []).map(dialMarkup)];
+  const children = groupMarkup(group);
   children.forEach(({ tag, attributes, fill, stroke, text }, index) => {
     let element = parent.children[index] as SVGElement | undefined;
     if (element?.tagName !== tag) {
