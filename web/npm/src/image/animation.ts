@@ -8,7 +8,7 @@ import { blockText } from "./caption.js";
 import { finalKeyframe, Page } from "./page.js";
 import { Recorder } from "./recorder.js";
 import { type Column, type Slide, Slides } from "./slides.js";
-import { appearanceMarkup, during, loop } from "./smil.js";
+import { during, layerMarkup, loop } from "./smil.js";
 import { element, type ImageOptions, SvgFile } from "./svg-file.js";
 
 /** A larger animation cuts from picture to picture. If it is still larger, it is refused. */
@@ -58,7 +58,7 @@ function draw(file: FrameFile, { theme, width }: ImageOptions, hasMotion: boolea
   const pictures = (moves: boolean) =>
     Array.from({ length: source.sheet.columns }, (_, column) => {
       const { appearances } = record(page, timeline, column, moves);
-      return page.inColumn(column, appearances.map((one) => appearanceMarkup(svg, one)).join(""));
+      return page.inColumn(column, layerMarkup(svg, appearances));
     }).join("");
   const bar = (share: number, fill: "line" | "accent") => {
     const attributes = { x: 4, y: page.dividerY, width: share * (page.width - 8), height: 2, rx: 1 };
@@ -113,8 +113,9 @@ function record(page: Page, timeline: readonly Timed[], column: number, moves: b
       const sprites = blend(page.drawing(shown ?? keyframe), page.drawing(keyframe), elapses);
       const count = Math.ceil(millis / SAMPLE_MS[elapses ? "elapsing" : "moving"]);
       const timeAt = (sample: number) => time + Math.round((millis * sample) / count);
-      for (let sample = 0; sample < count; sample++) {
-        recorder.add(timeAt(sample), timeAt(sample + 1), sprites(sample / count), sprites((sample + 1) / count));
+      const samples = Array.from({ length: count + 1 }, (_, sample) => sprites(sample / (count || 1)));
+      for (const [sample, from] of samples.slice(0, -1).entries()) {
+        recorder.add(timeAt(sample), timeAt(sample + 1), from, samples[sample + 1]);
       }
       [time, shown] = [time + millis, keyframe];
     }

@@ -49,27 +49,25 @@ export class Slides {
     return this.#slide(index, []);
   }
 
-  /**
-   * The main line from a scene on, with the answer after each question. At a choice that has no main option, each side
-   * branch plays in turn.
-   */
-  play(first = 0, before: Motions = []): Slide[] {
+  /** The main line, with the answer after each question. If a choice has no main option, each branch plays in turn. */
+  play(): Slide[] {
     const { scenes } = this.script;
     const slides: Slide[] = [];
-    let [index, previous]: [number | undefined, Motions] = [first, before];
-    while (index !== undefined) {
-      const { question, options = [], next, back } = scenes[index] as Scene;
-      const [own = [], result] = [this.sheet.scenes[index], this.sheet.results?.[index]];
-      slides.push(this.#slide(index, previous));
-      previous = question && result?.length ? result : own;
+    /** The motions with which each scene that has played ended. */
+    const endings = new Map<number, Motions>();
+    // The scenes of side branches lie between their choice and the step that follows it.
+    for (let index = 0; index < scenes.length; ) {
+      const { question, options } = scenes[index] as Scene;
+      const choice = scenes.findIndex((scene) => scene.options?.some((option) => option.scene === index));
+      const previous = choice >= 0 ? choice : (scenes[index - 1]?.back ?? index - 1);
+      slides.push(this.#slide(index, endings.get(previous) ?? []));
+      const [own = [], result = []] = [this.sheet.scenes[index], this.sheet.results?.[index]];
+      endings.set(index, result.length > 0 ? result : own);
       if (question) {
-        const motions = previous === own ? own.map(() => []) : previous;
-        slides.push({ columns: this.#columns(index, motions, own), caption: this.#answer(question), kind: "answer" });
+        const columns = this.#columns(index, result.length > 0 ? result : own.map(() => []), own);
+        slides.push({ columns, caption: this.#answer(question), kind: "answer" });
       }
-      const main = options.find((option) => option.main);
-      if (!main) slides.push(...options.flatMap(({ scene }) => this.play(scene, previous)));
-      const rejoin: number | undefined = scenes.find((scene) => scene.back === index)?.next;
-      index = back === undefined ? (main?.scene ?? next ?? rejoin) : undefined;
+      index = options?.find(({ main }) => main)?.scene ?? index + 1;
     }
     return slides;
   }
@@ -79,13 +77,17 @@ export class Slides {
     const { text, question, options, slider, goals } = scenes[index] as Scene;
     const cause = scenes.flatMap((scene) => scene.options ?? []).find((option) => option.scene === index);
     const value = slider?.values[slider.default];
-    const caption = [...this.#chosen(cause), { spans: text.spans }, ...commandLines(question?.command)];
+    const caption = [...this.#chosen(cause), text, ...commandLines(question?.command)];
     if (question?.multiple) caption.push(note(this.#wording.text("selectAll")));
     const labels = question?.answers ?? options;
     if (labels) caption.push({ boxes: labels.map(({ label }) => this.#wording.translate(label)) });
     if (slider && value) {
       const spans = [...slider.label.spans, { text: " · " }, ...this.#wording.translate(value.label).spans];
-      caption.push({ boxes: [{ spans }] }, note(messages.image_slider(this.#lang)));
+      caption.push(
+        { boxes: [{ spans }] },
+        ...(value.text ? [value.text] : []),
+        note(messages.image_slider(this.#lang)),
+      );
     }
     if (challenge?.scene === index) {
       caption.push({ boxes: goals?.map(({ text }) => text) ?? [] }, note(messages.image_challenge(this.#lang)));
@@ -102,8 +104,9 @@ export class Slides {
 
   #answer({ answers, why }: Question): Block[] {
     const boxes = answers.map(({ label, correct }) => ({ ...this.#wording.translate(label), isChecked: correct }));
-    const heading = this.#wording.text(answers.some(({ correct }) => correct) ? "rightAnswer" : "explanation");
-    return [{ spans: [{ text: heading, strong: true }], isNote: true }, { boxes }, { spans: why.spans }];
+    const none = { spans: [{ text: messages.image_no_answer(this.#lang) }], isChecked: true };
+    const heading = { spans: [{ text: this.#wording.text("rightAnswer"), strong: true }], isNote: true };
+    return [heading, { boxes: answers.some(({ correct }) => correct) ? boxes : [...boxes, none] }, why];
   }
 
   /** Variants that do not fit side by side are reduced to the one that the scene is about. */

@@ -15,6 +15,9 @@ type Attributes = Markup["attributes"];
 
 const MARGIN = 12;
 const FONT = "Inter, Segoe UI, system-ui, sans-serif";
+const FONT_SIZE = "12";
+/** The values that an element has without the attribute. */
+const DEFAULTS: Attributes = { x: "0", y: "0", "stroke-width": "1", "font-size": FONT_SIZE };
 const TEXT_STYLES =
   ".bold{font-weight:600}.italic{font-style:italic}.struck{text-decoration:line-through}" +
   ".mono{font-family:ui-monospace,Menlo,Consolas,monospace}";
@@ -35,7 +38,7 @@ export function escapeXml(text: string): string {
 /** `content` is markup. Numbers are rounded to two decimals. */
 export function element(tag: string, attributes: Attributes, content = ""): string {
   const written = Object.entries(attributes).map(([name, value]) => {
-    if (value === undefined) return "";
+    if (value === undefined || (tag !== "svg" && String(value) === DEFAULTS[name])) return "";
     return ` ${name}="${typeof value === "number" ? Number(value.toFixed(2)) : escapeXml(value)}"`;
   });
   return `<${tag}${written.join("")}${content ? `>${content}</${tag}>` : "/>"}`;
@@ -93,7 +96,13 @@ export class SvgFile {
       definitions && element("defs", {}, definitions),
     ];
     const root = { xmlns: "http://www.w3.org/2000/svg", viewBox: Object.values(box).join(" "), width, height };
-    const inherited = { "xml:lang": page.lang, "xml:space": "preserve", "font-family": FONT, fill: "none" };
+    const inherited = {
+      "xml:lang": page.lang,
+      "xml:space": "preserve",
+      "font-family": FONT,
+      "font-size": FONT_SIZE,
+      fill: "none",
+    };
     return element("svg", { ...root, role: "img", ...inherited }, head.join("") + background + content);
   }
 

@@ -19,7 +19,7 @@ export const NUMBER = /-?\d+(?:\.\d+)?/g;
 const COUNT = /(?<![\w.-])\d+(?![\w.])/g;
 
 const mix = (from: number, to: number, t: number) => from + (to - from) * t;
-const ease = (t: number) => (1 - Math.cos(Math.PI * t)) / 2;
+export const ease = (t: number) => (1 - Math.cos(Math.PI * t)) / 2;
 
 export const atRest = (group: Group): Sprite => ({ group, x: group.x, y: group.y, opacity: 1 });
 
