@@ -151,7 +151,7 @@ export class Replay {
       const path = `${KINDS[kind]?.replace("shop", this.namespace)}/${name}`;
       await this.plane.kubectl(["delete", "--raw", path, "-f", "-"], { input: JSON.stringify(options) });
     } else if (patch) {
-      const { apiVersion, kind, namespace, name, type = "strategic", ...body } = patch;
+      const { apiVersion, kind, namespace, name, type = "merge", ...body } = patch;
       await this.#sandbox.kubectl("patch", kind, name, `--type=${type}`, "-p", JSON.stringify(body));
     } else if (fault?.nodeOutage) {
       new Sandbox(this.plane, fault.nodeOutage.node).stopKubelet();
