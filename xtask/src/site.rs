@@ -19,7 +19,7 @@ use crate::{
 /// The name of the app's script in `index.html`.
 pub(crate) const SCRIPT: &str = "boot.js";
 /// The scripts that the app imports on demand. Each is bundled from the file of that name in `web/npm/src/site`.
-const LAZY_SCRIPTS: [&str; 2] = ["class-results", "puzzle-player"];
+const LAZY_SCRIPTS: [&str; 3] = ["class-results", "editor", "puzzle-player"];
 /// The service worker that caches the app for offline use.
 const SERVICE_WORKER: &str = "www/offline/worker.js";
 /// Replaces the service worker during development, and unregisters itself.

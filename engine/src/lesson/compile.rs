@@ -321,7 +321,7 @@ fn draw_variants(
     clips
 }
 
-fn compile_answers(prediction: &Prediction, language: &ReaderLanguage) -> Vec<Answer> {
+pub(super) fn compile_answers(prediction: &Prediction, language: &ReaderLanguage) -> Vec<Answer> {
     let answers = prediction.choices.iter().map(|choice| {
         // Omit a choice's reason if it is not in the language of the prediction's explanation (`why`). Generated reasons
         // exist only in English and Chinese.

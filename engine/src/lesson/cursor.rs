@@ -65,6 +65,15 @@ impl Cursor {
         self.story.event_at(self.moment)
     }
 
+    /// The index at which the search for a step's event starts: after the displayed event, unless that is `start` or
+    /// `end`, which several steps can match.
+    pub(super) fn first_searched_event(&self) -> usize {
+        match self.moment == Moment::default() {
+            true => 0,
+            false => (self.moment.event + 1).min(self.story.events().len() - 1),
+        }
+    }
+
     /// The events that the reader has seen, and the rest. The deletion view shows all events of a simulation step at
     /// once.
     pub(super) fn split_events(&self) -> (&[KeyEvent], &[KeyEvent]) {

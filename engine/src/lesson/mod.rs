@@ -28,6 +28,7 @@ mod goal;
 mod linear;
 mod moves;
 mod object_check;
+mod outline;
 mod pattern;
 mod player;
 mod prediction;

@@ -39,6 +39,8 @@ pub struct Script {
     pub(super) scenes: Vec<Scene>,
     /// If `false`, the only scene is the task of an incident.
     pub(super) has_steps: bool,
+    /// See [`ResolvedSteps::step_starts`].
+    pub(super) step_starts: Vec<Cursor>,
     /// One for each entry in the `options` of any step.
     pub(super) branches: Vec<Branch>,
     pub(super) challenge: Option<Challenge>,
@@ -153,6 +155,7 @@ impl Script {
             variant_names: spec.variants.into_iter().map(|spec| spec.name).collect(),
             has_steps: incident.is_none(),
             scenes: resolved_steps.scenes,
+            step_starts: resolved_steps.step_starts,
             branches: resolved_steps.branches,
             warnings: resolved_steps.warnings,
             challenge: challenge.transpose()?,

@@ -112,3 +112,5 @@ class_started = Started
 class_hint = Used a hint
 class_move = Revealed a move
 class_solution = Revealed a solution
+site_figures = Your figures
+site_edit_lesson = Edit a copy

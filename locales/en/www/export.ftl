@@ -16,3 +16,6 @@ link_unsupported_step = This simulation contains a step that cannot be stored in
 link_live_cluster = Data read from a live cluster cannot be shared as a link. Save the scenario instead.
 link_broken = This link is incomplete or damaged. Ask the sender for the full link.
 link_newer = This link requires a newer kubeloupe (link format { $version }). Reload the page or open the link in a newer version.
+share_figure = Figure
+share_make_figure = Make a figure
+share_animation = Animated SVG

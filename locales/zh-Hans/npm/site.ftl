@@ -112,3 +112,5 @@ class_started = 已开始
 class_hint = 用过提示
 class_move = 看过一步操作
 class_solution = 看过解法
+site_figures = 你的插图
+site_edit_lesson = 编辑副本

@@ -16,3 +16,6 @@ link_unsupported_step = 此模拟包含无法存入链接的步骤。请改为�
 link_live_cluster = 从运行中的集群读取的数据无法通过链接分享。请改为保存场景。
 link_broken = 此链接不完整或已损坏。请向发送者索取完整链接。
 link_newer = 此链接需要更新版本的 kubeloupe（链接格式 { $version }）。请刷新页面，或在更新的版本中打开。
+share_figure = 插图
+share_make_figure = 制作插图
+share_animation = SVG 动画

@@ -15,7 +15,7 @@ interface Dependency {
 const TARGET = "wasm32-unknown-unknown";
 const MODULES = ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"];
 /** The packages that `src` imports. `test/notices.test.mjs` checks this list against the imports. */
-const BUNDLED_PACKAGES = ["@fluent/bundle", "leven", "papaparse"];
+const BUNDLED_PACKAGES = ["@fluent/bundle", "fflate", "leven", "papaparse", "yaml"];
 
 const INTRODUCTION = `Third-party notices
 

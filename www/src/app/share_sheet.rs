@@ -55,11 +55,16 @@ pub fn ShareSheet() -> Html {
     };
     let on_link = {
         let (copied, became_private) = (copied.setter(), became_private.clone());
+        let stores = stores.clone();
         move |_| {
             if !became_private.emit(()) {
                 copy_link(stores.clone(), copied.clone());
             }
         }
+    };
+    let on_figure = |is_animation: bool| {
+        let stores = stores.clone();
+        move |_| stores.make_figure(is_animation)
     };
     html! {
         <SheetFrame title={tr!(lang, share_title)} class="share right">
@@ -78,6 +83,13 @@ pub fn ShareSheet() -> Html {
             }
             <hr />
             <dl class="share-formats">
+                if stores.shell.host.is_page() && lens != Lens::Hash {
+                    <dt>{tr!(lang, share_figure)}</dt>
+                    <dd>
+                        <button type="button" class="ghost" onclick={on_figure(false)}>{tr!(lang, share_make_figure)}</button>
+                        <button type="button" class="ghost" onclick={on_figure(true)}>{tr!(lang, share_animation)}</button>
+                    </dd>
+                }
                 <EmbedPanel {disabled} {became_private} />
                 <dt>{tr!(lang, share_scenario)}</dt>
                 <dd>

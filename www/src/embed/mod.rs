@@ -4,6 +4,7 @@ mod exports;
 mod figure;
 mod lesson;
 mod library;
+mod outline;
 mod page;
 mod puzzle;
 mod requests;

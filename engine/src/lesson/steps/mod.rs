@@ -114,6 +114,8 @@ pub(super) struct Branch {
 #[derive(Default)]
 pub(super) struct ResolvedSteps {
     pub scenes: Vec<Scene>,
+    /// The first variant's cursor before each top-level step, and after the last.
+    pub step_starts: Vec<Cursor>,
     pub branches: Vec<Branch>,
     pub warnings: Vec<LessonError>,
 }
@@ -198,6 +200,7 @@ impl Resolver<'_> {
                 Prediction::reject_fields(&field, spec)?;
             }
             self.link_exits(&exits);
+            self.record_step_start(&state);
             if spec.slider.is_some() {
                 let scene = self.slider_scene(field, spec, text, (state.depth == 0).then_some(index))?;
                 exits = vec![self.add_scene(scene)?];
@@ -242,6 +245,7 @@ impl Resolver<'_> {
                 exits = self.add_choice(scene, options, &mut state, has_next_step)?;
             }
         }
+        self.record_step_start(&state);
         // Draw each scene from the run of the latest step that shares its events, so that the layout stays the same.
         for &scene in scenes.iter().rev() {
             let Scene { reveal, cursors, .. } = &mut self.result.scenes[scene];
@@ -258,6 +262,12 @@ impl Resolver<'_> {
             }
         }
         Ok(exits)
+    }
+
+    fn record_step_start(&mut self, state: &StepState) {
+        if state.depth == 0 {
+            self.result.step_starts.push(state.cursors[0].clone());
+        }
     }
 
     /// Adds one scene for each important event of the first variant, for a lesson without steps. Returns the exits.

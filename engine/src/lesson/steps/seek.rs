@@ -56,12 +56,7 @@ fn moment_at_time(cursor: &Cursor, time: Time) -> Moment {
 
 fn find_event(cursor: &Cursor, pattern: &Pattern, nth: usize) -> Option<Moment> {
     let events = cursor.story.events();
-    // Search after the cursor's event, but include that event if it is `start` or `end`, because several steps can
-    // match those.
-    let start_index = match cursor.moment == Moment::default() {
-        true => 0,
-        false => (cursor.moment.event + 1).min(events.len() - 1),
-    };
+    let start_index = cursor.first_searched_event();
     let mut matches = (start_index..events.len()).filter(|&index| pattern.matches(&events[index]));
     matches.nth(nth - 1).map(Moment::at_event)
 }

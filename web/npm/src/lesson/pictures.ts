@@ -151,7 +151,7 @@ export class Pictures {
 }
 
 /** Makes the largest group of each subject a button, and no other group, whatever the file says. */
-function withControls({ groups, keyframes }: Clip, subjects: readonly (string | undefined)[]): Clip {
+export function withControls({ groups, keyframes }: Clip, subjects: readonly (string | undefined)[]): Clip {
   const area = (group: Group) => bounds(group).width * bounds(group).height;
   const drawn = keyframes.at(-1)?.groups.flatMap((index) => groups[index] ?? []) ?? [];
   const candidates = drawn.filter(({ subject }) => subject !== undefined && subjects.includes(subject));

@@ -7,6 +7,7 @@ import type { Strings } from "../lesson/strings.js";
 import type { FrameFile } from "../lesson/types.js";
 import { menuItem } from "../shell/controls.js";
 import { builtInCourse, type Course, type Lesson } from "./library.js";
+import { loadEditor } from "./load-editor.js";
 import { prepareFor } from "./module.js";
 import { announce, report, withProgress } from "./notices.js";
 import { playerHost } from "./player-host.js";
@@ -68,9 +69,11 @@ export class LessonScreen implements Screen {
 
   menuItems(): HTMLElement[] {
     const [link, player] = [this.#link, this.#player];
-    if (link === null || player === undefined) return [];
+    if (player === undefined) return [];
+    const edit = menuItem(messages.site_edit_lesson(language()), () => this.#edit().catch(report));
+    if (link === null) return [edit];
     const copy = () => copyLink(withPage(link, player.position.page), this.#strings).then(announce);
-    return [menuItem(messages.site_copy_step(language()), copy)];
+    return [menuItem(messages.site_copy_step(language()), copy), edit];
   }
 
   handleKey(event: KeyboardEvent): boolean {
@@ -88,6 +91,12 @@ export class LessonScreen implements Screen {
   close(): void {
     this.#version = "";
     this.#player?.close();
+  }
+
+  async #edit(): Promise<void> {
+    const [editor, host] = await loadEditor(this.element);
+    const { name = "", text = "" } = this.#file?.source ?? {};
+    if (this.element.isConnected) editor.openLesson(host, name, text, this.#lesson.own ? "lesson" : "public");
   }
 
   get #link(): string | null {

@@ -10,13 +10,25 @@ import { Home } from "./home.js";
 import { LessonList } from "./lesson-list.js";
 import { LessonScreen } from "./lesson-screen.js";
 import { builtInCourse, type Course, type Entry, isPuzzle, prefetch } from "./library.js";
+import { loadEditor } from "./load-editor.js";
 import { prepareFor } from "./module.js";
 import { withProgress } from "./notices.js";
 import { readCourse, readFiles, readLink } from "./own-lessons.js";
 import { language } from "./preferences.js";
 import { PuzzleScreen } from "./puzzle-screen.js";
 import { ReviewScreen } from "./review-screen.js";
-import { below, CLASS, COURSE, currentRoute, isHome, LEARN, LESSON_FILE, PUZZLES, splitState } from "./routes.js";
+import {
+  below,
+  CLASS,
+  COURSE,
+  currentRoute,
+  isFigureRoute,
+  isHome,
+  LEARN,
+  LESSON_FILE,
+  PUZZLES,
+  splitState,
+} from "./routes.js";
 import { layout, type Screen } from "./screen.js";
 import { markVisited } from "./sequence.js";
 import { forgetFiles, storedFiles, storeFiles } from "./stored-files.js";
@@ -52,6 +64,10 @@ export class Router {
    * progress. Throws an error for people if there is no such screen.
    */
   async find(link: string, waitingRoom: Element): Promise<Screen | undefined> {
+    if (isFigureRoute(link)) {
+      const [editor, host] = await loadEditor(waitingRoom);
+      return link === currentRoute() ? editor.screenFor(host, link) : undefined;
+    }
     const [route] = splitState(link);
     const found = await this.#lookUp(route, waitingRoom);
     if (link !== currentRoute()) return undefined;

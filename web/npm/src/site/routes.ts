@@ -1,4 +1,4 @@
-// The routes of the screens that need no WebAssembly. Every other address belongs to the workbench.
+// The routes of the screens around the workbench, to which every other address belongs.
 
 export const HOME = "#/";
 export const LEARN = "#/learn";
@@ -10,6 +10,8 @@ export const LESSON_FILE = `${LEARN}/file`;
 export const COURSE = `${LEARN}/course`;
 /** The table of a class's progress files. */
 export const CLASS = `${LEARN}/class`;
+/** The user's figures. The editor of one appends a slash and its id. */
+export const FIGURES = "#/figures";
 
 /** The address's fragment without trailing slashes. */
 export const currentRoute = (): string => location.hash.replace(/\/+$/, "");
@@ -36,7 +38,10 @@ export const containsFiles = (link: string): boolean => link.startsWith(`${LESSO
 
 export const isHome = (route: string): boolean => route === "" || route === "#";
 
-export const isSiteRoute = (route: string): boolean => isHome(route) || `${route}/`.startsWith(`${LEARN}/`);
+export const isFigureRoute = (route: string): boolean => `${route}/`.startsWith(`${FIGURES}/`);
+
+export const isSiteRoute = (route: string): boolean =>
+  isHome(route) || isFigureRoute(route) || `${route}/`.startsWith(`${LEARN}/`);
 
 /** Whether a route is meant to be a link to the workbench's state, even a damaged or newer one. */
 export const isLink = (route: string): boolean => /^#v\d+(\/|$)/.test(route);

@@ -3,7 +3,7 @@ import type { Layout } from "./compile.js";
 
 /** What fills the page below the top bar. */
 export interface Screen {
-  readonly name: "home" | "lessons" | "lesson" | "loading" | "workbench";
+  readonly name: "home" | "lessons" | "lesson" | "editor" | "loading" | "workbench";
   readonly element: HTMLElement;
   /** Shows the content in the current language and layout. Resolves when it can be used. */
   update(): Promise<void>;

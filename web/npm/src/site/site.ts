@@ -4,12 +4,14 @@ import type { OpenedFile } from "../lesson/opened-files.js";
 import { AppShell } from "../shell/app-shell.js";
 import { menuItem } from "../shell/controls.js";
 import { isInTextField } from "../shell/drops.js";
+import type { FigureRequest } from "./editor.js";
+import { loadEditor } from "./load-editor.js";
 import { prepare } from "./module.js";
 import { aboutItems, Navigation, themeItems } from "./navigation.js";
 import { problem, report, withProgress } from "./notices.js";
 import { language, storeLanguage } from "./preferences.js";
 import { placeholder, Router } from "./router.js";
-import { currentRoute, isLink, isSiteRoute, LEARN, splitPage } from "./routes.js";
+import { currentRoute, FIGURES, isLink, isSiteRoute, LEARN, splitPage } from "./routes.js";
 import type { Screen } from "./screen.js";
 import { DEFAULT_LENS, Workbench } from "./workbench.js";
 
@@ -31,11 +33,13 @@ export class Site {
     menuItems: (common) => {
       const present = menuItem(messages.present_start(language()), () => this.#present(true), { key: "P" });
       const own = [...(this.#canPresent ? [present] : []), ...(this.#screen?.menuItems?.() ?? [])];
-      return [...own, ...common, ...themeItems(), ...aboutItems()];
+      const figures = menuItem(messages.site_figures(language()), () => location.assign(FIGURES));
+      return [...own, figures, ...common, ...themeItems(), ...aboutItems()];
     },
   });
   readonly #workbench = new Workbench(this.#shell, (type, detail) => {
     if (type === "lens") this.#onLens(detail as string);
+    if (type === "figure") this.#makeFigure(detail as FigureRequest).catch(report);
     if (type === "lessons") this.#openLessons(detail as OpenedFile[]).catch(report);
   });
   readonly #navigation = new Navigation(this.#shell, () => this.#present(false));
@@ -150,6 +154,13 @@ export class Site {
     const route = await this.#router.open(files);
     if (route === currentRoute()) return this.navigate();
     location.hash = route;
+  }
+
+  async #makeFigure(request: FigureRequest): Promise<void> {
+    const boxes = this.#shell.content.querySelectorAll<SVGElement>(".deletion-lens [data-subject]");
+    const drawn = [...boxes].map(({ dataset }) => dataset.subject ?? "");
+    const [editor, host] = await loadEditor();
+    editor.openRun(host, request, drawn);
   }
 
   #present(isPresenting: boolean): void {

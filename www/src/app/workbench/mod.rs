@@ -2,6 +2,7 @@
 
 mod element;
 mod export;
+mod figure;
 mod language;
 mod links;
 mod live_cluster;

@@ -149,6 +149,11 @@ impl DrawingStore {
         true
     }
 
+    /// Whether the open drawing, if there is one, started empty or from built-in data.
+    pub fn is_public(&self) -> Option<bool> {
+        self.with_current(|drawing| !drawing.is_private)
+    }
+
     /// Changes a drawing's name. A blank name is ignored.
     pub fn rename(&self, id: u64, title: &str) {
         let title: String = title.trim().chars().take(MAX_TITLE_CHARS).collect();

@@ -1,0 +1,77 @@
+//! What the app's editor shows of a lesson: its top-level steps, and the events between which they can be placed.
+//! `web/npm/src/editor/outline.ts` has the types of the JSON.
+
+use super::compile::compile_answers;
+use super::{Layout, Script};
+use crate::Lens;
+use crate::figure::Moment;
+use crate::picture::Clip;
+use serde_json::{Value, json};
+
+#[doc(hidden)]
+impl Script {
+    /// The steps, with one still picture each.
+    pub fn outline(&self, language_tag: &str, layout: Layout) -> String {
+        let (language, mut clip) = (self.language(language_tag), Clip::default());
+        let viewport = layout.variant_viewport(1).0;
+        let steps = Value::from_iter(self.top_level_scenes().map(|scene| {
+            let cursor = scene.cursor();
+            cursor.append_static_drawing(&mut clip, viewport, language.generated_text_lang);
+            let first_variant = &scene.cursors[0];
+            let between_events = if first_variant.moment.time.is_some() {
+                0.5
+            } else {
+                0.0
+            };
+            let answers = scene
+                .prediction
+                .as_ref()
+                .map(|prediction| compile_answers(prediction, &language));
+            json!({
+                "text": language.plain_text(&scene.text),
+                "lang": language.rich_text(&scene.text).lang,
+                "event": first_variant.moment.event as f64 + between_events,
+                "seenEvents": cursor.split_events().0.len(),
+                "seconds": first_variant.event().time.0 as f64 / 1e9,
+                "answers": answers,
+            })
+        }));
+        let clip = crate::figure::to_json(&clip);
+        format!(
+            r#"{{"view":"{}","steps":{steps},"clip":{clip}}}"#,
+            self.view.slug()
+        )
+    }
+
+    /// The events of the run in which a step looks for its `at`, and the index at which it starts to look. `step` can
+    /// be the number of steps.
+    pub fn events_before_step(&self, step: usize, language_tag: &str) -> String {
+        let Some(cursor) = self.step_starts.get(step) else {
+            return json!({ "first": 0, "events": [] }).to_string();
+        };
+        let (story, lang) = (&cursor.story, self.language(language_tag).generated_text_lang);
+        let key_frames = story.key_frames();
+        let events = Value::from_iter(story.events().iter().enumerate().map(|(index, event)| {
+            json!({
+                "name": event.name,
+                "subject": event.subject,
+                "detail": event.detail,
+                "seconds": event.time.0 as f64 / 1e9,
+                "caption": event.caption(lang),
+                // The other views leave repetitions out of their generated frames, but can draw them.
+                "isNotable": key_frames.contains(&index) || event.important && self.view != Lens::Deletion,
+            })
+        }));
+        json!({ "first": cursor.first_searched_event(), "events": events }).to_string()
+    }
+
+    /// The picture of one of [`Self::events_before_step`], as a clip.
+    pub fn event_picture(&self, step: usize, event: usize, language_tag: &str, layout: Layout) -> String {
+        let (mut clip, lang) = (Clip::default(), self.language(language_tag).generated_text_lang);
+        if let Some(cursor) = self.step_starts.get(step) {
+            let moment = Moment::at_event(event.min(cursor.story.last_moment().event));
+            (cursor.story).append_drawing(&mut clip, moment, layout.variant_viewport(1).0, lang);
+        }
+        crate::figure::to_json(&clip)
+    }
+}

@@ -1,0 +1,101 @@
+// Turns the run that the workbench shows into a lesson file.
+import * as messages from "../../dist/locales/messages.js";
+import type { Origin } from "./draft.js";
+import { editFile, readFile } from "./lesson-file.js";
+import { type Outline, type Simulate, type View, withOutline } from "./outline.js";
+import { type Manifest, type Scenario, shorten } from "./shorten.js";
+import { placeAt } from "./steps.js";
+import { toYaml } from "./yaml-style.js";
+
+/** The detail of the workbench's `figure` event. */
+export interface FigureRequest {
+  scenario: string;
+  lens: View;
+  origin: Origin;
+  /** The version that a scenario without `kubernetes` has. */
+  defaultVersion: string;
+  /** The objects that the forecast deletes. */
+  deleted: string[] | null;
+  /** Whether the user wants only an animated image. */
+  isAnimation: boolean;
+}
+
+/** The most objects that the deletion view draws. */
+const MAX_OBJECTS = 24;
+/** Lets the simulator read a file before its steps are chosen. */
+const ONE_STEP = [{ say: "." }];
+
+const subjectOf = ({ kind, metadata: { namespace, name } }: Manifest) =>
+  `${kind} ${namespace ? `${namespace}/` : ""}${name}`;
+
+export function parseJson(text: string): Scenario | undefined {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * A lesson file, which has no steps unless the user wrote some. `drawn` are the objects in the workbench's picture. Of a
+ * larger cluster, the file has only those.
+ */
+export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Simulate, lang: string) {
+  const view = request.lens === "deletion" ? undefined : request.lens;
+  const scenario = parseJson(request.scenario);
+  if (scenario === undefined) {
+    const text = editFile(request.scenario, (file) => {
+      if (view && file.lesson?.view === undefined) file.lesson = Object.assign(file.lesson ?? {}, { view });
+    });
+    return { text, warnings: [] };
+  }
+  // The user's actions outdate a scenario's checks and captions.
+  delete scenario.expect;
+  if (scenario.kubernetes === request.defaultVersion) delete scenario.kubernetes;
+  const { objects = [] } = scenario;
+  const isPart = !view && drawn.length > 0 && (objects.length > MAX_OBJECTS || request.origin !== "public");
+  const shown = objects.filter((object) => drawn.includes(subjectOf(object)));
+  const isCut = isPart && scenario.snapshot === true && shown.length < objects.length;
+  if (isCut) scenario.objects = shown;
+  const { hide } = (scenario.lesson ?? {}) as { hide?: string[] };
+  const toText = (scenario: Scenario) => JSON.stringify({ ...scenario, lesson: { view, hide, steps: ONE_STEP } });
+  const short = shorten(scenario, (scenario) => withOutline(simulate, toText(scenario), describeRun));
+  const differing = isCut
+    ? withOutline(simulate, toText(short), (run) => differences(run, request.deleted, shown))
+    : [];
+  const warnings = differing.map((object) => messages.author_differs(lang, { object }));
+  return { text: toYaml({ ...short, lesson: { view, hide } }), warnings };
+}
+
+/** What a reader can see of a run: its events, and the words in its first and last picture. */
+function describeRun(outline: Outline): string {
+  const { events } = outline.runBefore(0);
+  const pictures = [0, events.length - 1].map((event) => outline.eventPicture(0, event).groups);
+  const words = pictures.map((groups) => groups.map(({ label = "" }) => label).sort());
+  return JSON.stringify([events, words]);
+}
+
+/** The objects that are deleted in either the figure or the forecast, but not in both. */
+function differences(outline: Outline, deleted: string[] | null, objects: Manifest[]): string[] {
+  const removed = outline.runBefore(0).events.flatMap(({ name, subject }) => (name === "removed" ? subject : []));
+  return objects.map(subjectOf).filter((one) => deleted && deleted.includes(one) !== removed.includes(one));
+}
+
+/** Gives a file without steps its start, its first event and its end, with their generated captions. */
+export function withFirstSteps(text: string, simulate: Simulate): string {
+  const { lesson } = readFile(text);
+  if (lesson?.steps !== undefined || lesson?.challenge?.incident) return text;
+  const withSteps = (steps: object[]) =>
+    editFile(text, (file) => {
+      file.lesson = Object.assign(file.lesson ?? {}, { steps });
+    });
+  const { events } = withOutline(simulate, withSteps(ONE_STEP), (outline) => outline.runBefore(0));
+  const first = events.findIndex(({ isNotable }, index) => isNotable && index > 0);
+  const chosen = [...new Set([0, Math.max(first, 0), events.length - 1])];
+  return withSteps(
+    chosen.map((event, step) => ({
+      ...(step > 0 && placeAt({ events, first: (chosen[step - 1] ?? 0) + 1 }, event)),
+      say: events[event]?.caption,
+    })),
+  );
+}

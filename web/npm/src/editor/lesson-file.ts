@@ -1,0 +1,166 @@
+// Reads and changes the text of a lesson. A change keeps the comments and the layout of all that it does not touch.
+import {
+  type Document,
+  isCollection,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  type Node,
+  Pair,
+  parseDocument,
+  visit,
+} from "yaml";
+import { createNode, FIELD_ORDER, fitsOneLine, print } from "./yaml-style.js";
+
+/** A string, or one for each language. */
+export type Text = string | Record<string, string>;
+
+export type ChoiceValue = string | number;
+export interface ChoiceSpec {
+  value: ChoiceValue;
+  why?: Text;
+}
+
+export const QUESTION_KINDS = ["all", "next", "time", "count", "detail"] as const;
+export type QuestionKind = (typeof QUESTION_KINDS)[number];
+
+// These types list the fields that the editor knows. The objects keep all others.
+
+export interface StepSpec extends Partial<Record<QuestionKind, string>> {
+  at?: string;
+  nth?: number;
+  say?: Text;
+  ask?: Text;
+  before?: string;
+  choices?: (ChoiceValue | ChoiceSpec)[];
+  why?: Text;
+  options?: unknown;
+  slider?: unknown;
+}
+
+export interface LessonSpec {
+  title?: Text;
+  view?: string;
+  queues?: boolean;
+  hide?: string[];
+  steps?: StepSpec[];
+  challenge?: { incident?: boolean };
+}
+
+export interface FileSpec {
+  title?: string;
+  lesson?: LessonSpec;
+}
+
+type Fields = Record<string, unknown>;
+
+// The simulator has read the text first, and has its own limit on aliases.
+const parse = (text: string) => parseDocument(text.replace(/\r\n?/g, "\n"), { merge: true });
+const toData = (document: Document): FileSpec => JSON.parse(JSON.stringify(document.toJS({ maxAliasCount: -1 })));
+
+export const readFile = (text: string): FileSpec => toData(parse(text));
+
+/** Applies what `change` does to the file's data. A field that it sets to `undefined` is removed. */
+export function editFile(text: string, change: (file: FileSpec) => void): string {
+  const document = parse(text);
+  const file = toData(document);
+  const before = JSON.stringify(file);
+  const nodes = new Map<unknown, Node>();
+  linkNodes(document.contents, file, nodes);
+  change(file);
+  if (JSON.stringify(file) === before) return text;
+  keepFlowCollections(document, text.replace(/\r\n?/g, "\n"));
+  // The first pass can remove an anchor. The second then writes out its aliases.
+  for (let pass = 0; pass < 2; pass++) update(document, document.contents, file, "", nodes);
+  const indent = /^lesson:.*\n(?:\s*#.*\n|\s*\n)*( +)/m.exec(text)?.[1]?.length ?? 2;
+  const printed = print(document, { indent, indentSeq: !/^- /m.test(text) });
+  return text.includes("\r\n") ? printed.replaceAll("\n", "\r\n") : printed;
+}
+
+/** Records the node of each list and map, so that it follows its data to another index. */
+function linkNodes(node: unknown, data: unknown, nodes: Map<unknown, Node>): void {
+  if (!isNode(node) || typeof data !== "object" || data === null) return;
+  nodes.set(data, node);
+  if (isSeq(node)) for (const [index, item] of node.items.entries()) linkNodes(item, (data as unknown[])[index], nodes);
+  if (isMap(node)) for (const { key, value } of node.items) linkNodes(value, (data as Fields)[String(key)], nodes);
+}
+
+/** The library has one style for `[a]` and `{ a: b }`, so those that stay the same are copied from the source. */
+function keepFlowCollections(document: Document, source: string): void {
+  visit(document, (_, node) => {
+    if (!isCollection(node) || !node.flow || !node.range) return;
+    const [text, content, write] = [source.slice(node.range[0], node.range[1]), JSON.stringify(node), node.toString];
+    node.toString = (...context) => {
+      // Writing also registers the anchors inside.
+      const written = write.apply(node, context);
+      return JSON.stringify(node) === content ? text : written;
+    };
+  });
+}
+
+function hasData(document: Document, node: unknown, data: unknown): boolean {
+  try {
+    return isNode(node) && JSON.stringify(node.toJS(document, { maxAliasCount: -1 })) === JSON.stringify(data);
+  } catch {
+    // The node has an alias whose anchor is gone.
+    return false;
+  }
+}
+
+/** Returns `node` with the content `data`, or its replacement. `key` is the field that it belongs to. */
+function update(document: Document, node: unknown, data: unknown, key: string, nodes: Map<unknown, Node>): Node {
+  if (hasData(document, node, data)) return node as Node;
+  if (isSeq(node) && Array.isArray(data)) {
+    const scalars = node.items.filter(isScalar);
+    const old = (item: unknown) => nodes.get(item) ?? scalars.find(({ value }) => value === item);
+    node.items = data.map((item) => update(document, old(item), item, key, nodes));
+  } else if (isMap(node) && typeof data === "object" && data !== null && !Array.isArray(data)) {
+    const fields = Object.entries(data).filter(([, value]) => value !== undefined);
+    const isRemoved = (pair: Pair) => !fields.some(([name]) => name === String(pair.key));
+    for (const [name, value] of fields) {
+      // A field that is only renamed keeps its comments.
+      let pair = node.items.find((pair) => String(pair.key) === name);
+      pair ??= node.items.find((pair) => isRemoved(pair) && hasData(document, pair.value, value));
+      if (pair === undefined) {
+        const rank = (name: string) => FIELD_ORDER.indexOf(name);
+        const next = node.items.findIndex((other) => rank(name) >= 0 && rank(String(other.key)) > rank(name));
+        pair = new Pair(document.createNode(name));
+        node.items.splice(next < 0 ? node.items.length : next, 0, pair);
+      }
+      if (isScalar(pair.key) && String(pair.key) !== name) Object.assign(pair.key, { value: name, source: name });
+      pair.value = update(document, pair.value, value, name, nodes);
+    }
+    node.items = node.items.filter((pair) => !isRemoved(pair));
+  } else {
+    const { comment, commentBefore, spaceBefore } = isNode(node) ? node : ({} as Partial<Node>);
+    const created = Object.assign(createNode(document, data, key), { comment, commentBefore, spaceBefore });
+    linkNodes(created, data, nodes);
+    return created;
+  }
+  node.flow &&= key !== "lesson" && fitsOneLine(data);
+  return node;
+}
+
+/** The field of `text` for a language. `undefined` if it is a plain string. */
+function languageKey(text: Text | undefined, lang: string): string | undefined {
+  if (typeof text !== "object" || text === null) return undefined;
+  const keys = Object.keys(text);
+  const [tag, primary] = [lang.toLowerCase(), (tag: string) => tag.toLowerCase().split("-")[0]];
+  return keys.find((key) => key.toLowerCase() === tag) ?? keys.find((key) => primary(key) === primary(tag)) ?? keys[0];
+}
+
+export function textIn(text: Text | undefined, lang: string): string {
+  const key = languageKey(text, lang);
+  return String((key === undefined ? text : (text as Fields)[key]) ?? "");
+}
+
+/** Replaces one language of a text, and keeps the others. */
+export function withText(text: Text | undefined, lang: string, typed: string): Text {
+  const key = languageKey(text, lang);
+  return key === undefined ? typed : Object.assign(text as Record<string, string>, { [key]: typed });
+}
+
+export function titleOf({ title, lesson }: FileSpec, lang: string): string {
+  return textIn(lesson?.title ?? title, lang);
+}

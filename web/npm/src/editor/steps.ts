@@ -1,0 +1,106 @@
+// Adds, moves and removes steps. A step names its event relative to the step before it, so its neighbour may change too.
+import { isCrash } from "../site/crash.js";
+import { editFile, type LessonSpec, type StepSpec } from "./lesson-file.js";
+import { type Outline, type Run, type RunEvent, type Simulate, withOutline } from "./outline.js";
+
+/** A lesson's text, with what was read from it. */
+export interface Lesson {
+  text: string;
+  /** The language of generated text. */
+  lang: string;
+  steps: StepSpec[];
+  outline: Outline;
+  simulate: Simulate;
+}
+
+export const editLesson = (text: string, change: (lesson: LessonSpec) => void): string =>
+  editFile(text, (file) => {
+    file.lesson ??= {};
+    change(file.lesson);
+  });
+
+export const editStep = (text: string, step: number, change: (step: StepSpec) => void): string =>
+  editLesson(text, ({ steps }) => steps?.[step] && change(steps[step]));
+
+/** The shortest `at` and `nth` that select an event. */
+export function placeAt({ events, first }: Run, index: number): Pick<StepSpec, "at" | "nth"> {
+  const { name, subject, detail } = events[index] as RunEvent;
+  if (name === "end") return { at: name, nth: undefined };
+  const similar = events
+    .slice(first, index + 1)
+    .filter((event) => event.name === name && (subject === "" || event.subject === subject));
+  const needsDetail = similar.length > 1 && detail !== "";
+  const nth = similar.filter((event) => !needsDetail || event.detail === detail).length;
+  return {
+    at: [name, subject, needsDetail ? `(${detail})` : ""].filter(Boolean).join(" "),
+    nth: nth > 1 ? nth : undefined,
+  };
+}
+
+/** The index of the first step from `from` that has a moment of its own. */
+const nextPlaced = (steps: StepSpec[], from: number) =>
+  steps.findIndex(({ at }, index) => index >= from && at !== undefined);
+
+/** The events at which a step at index `step` can be, if the steps from `next` follow it. */
+export function eventsBetween({ steps, outline }: Lesson, step: number, next: number): [number, RunEvent][] {
+  const { events, first } = outline.runBefore(step);
+  const limit = outline.steps[nextPlaced(steps, next)]?.event ?? Infinity;
+  const previous = steps[step - 1]?.options || steps[step - 1]?.slider ? -1 : (outline.steps[step - 1]?.event ?? 0);
+  const isFree = (index: number) => index >= Math.max(first, 1) && index < limit && index !== previous;
+  return [...events.entries()].filter(([index, { isNotable, name }]) => isFree(index) && (isNotable || name === "end"));
+}
+
+/** Adds a step before `step`. Without an event, it has the picture of the step before it. */
+export function insertStep(lesson: Lesson, step: number, event: number | undefined, say: string): string {
+  const place = event === undefined ? {} : placeAt(lesson.outline.runBefore(step), event);
+  const text = editLesson(lesson.text, ({ steps }) => steps?.splice(step, 0, { ...place, say }));
+  const next = nextPlaced(lesson.steps, step);
+  return keepPlace(lesson, text, next, next + 1, step, event);
+}
+
+/** With `recaptions`, the step also gets the event's caption. */
+export function moveStep(lesson: Lesson, step: number, event: number | undefined, recaptions: boolean): string {
+  const say = lesson.outline.runBefore(step).events[event ?? (step > 0 ? -1 : 0)]?.caption ?? "";
+  const place =
+    event === undefined ? { at: undefined, nth: undefined } : placeAt(lesson.outline.runBefore(step), event);
+  const text = editStep(lesson.text, step, (spec) => Object.assign(spec, place, recaptions && { say }));
+  const next = nextPlaced(lesson.steps, step + 1);
+  return keepPlace(lesson, text, next, next, step, event);
+}
+
+export function removeStep(lesson: Lesson, step: number): string {
+  const { at, nth } = lesson.steps[step] ?? {};
+  const heir = lesson.steps.findIndex(({ slider }, index) => index > step && !slider);
+  const inherits = heir >= 0 && lesson.steps[heir]?.at === undefined;
+  const text = editLesson(lesson.text, ({ steps = [] }) => {
+    if (inherits) Object.assign(steps[heir] ?? {}, { at, nth });
+    steps.splice(step, 1);
+  });
+  return inherits ? text : keepPlace(lesson, text, heir, heir - 1, step, undefined);
+}
+
+/**
+ * Keeps the step that was at index `before`, and is now at `after`, at its event. The step at `changed` now leaves the
+ * search at `event`, or where it started. The author's own `at` stays if it still selects the same event.
+ */
+function keepPlace(
+  lesson: Lesson,
+  text: string,
+  before: number,
+  after: number,
+  changed: number,
+  event?: number,
+): string {
+  const { outline, simulate, steps } = lesson;
+  const wanted = outline.steps[before]?.event;
+  if (wanted === undefined || !Number.isInteger(wanted) || steps[before]?.at === "end") return text;
+  const { events } = outline.runBefore(before);
+  const place = placeAt({ events, first: event === undefined ? outline.runBefore(changed).first : event + 1 }, wanted);
+  if (place.at === steps[before]?.at && place.nth === steps[before]?.nth) return text;
+  try {
+    if (withOutline(simulate, text, ({ steps }) => steps[after]?.event === wanted)) return text;
+  } catch (error) {
+    if (isCrash(error)) throw error;
+  }
+  return editStep(text, after, (spec) => Object.assign(spec, place));
+}
