@@ -17,6 +17,7 @@ import {
 } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { deflateSync } from "node:zlib";
 import { build, transformSync } from "esbuild";
 import { optionalFluent, writeMessages } from "./bundler/message-script.mjs";
 
@@ -172,7 +173,7 @@ function writeFrames(figure) {
       const text = readFileSync(join(samples, directory, file), "utf8");
       const styles = ["en", "zh"].map((lang) => {
         const { frames, attributes } = figure(text, { name, lens, lang });
-        writeFileSync(join(out, `${name}.${lang}.js`), textModule(frames));
+        writeFileSync(join(out, `${name}.${lang}.js`), deflatedModule(frames));
         return attributes.style;
       });
       return { name, lens, styles };
@@ -197,7 +198,7 @@ function writeLessons(figure) {
     for (const lang of ["en", "zh"]) {
       const path = join(out, `${basename(name)}.${lang}.js`);
       if (existsSync(path) && readFileSync(path, "utf8").startsWith(stamp)) continue;
-      writeFileSync(path, stamp + textModule(figure(text, { name, lang }).frames));
+      writeFileSync(path, stamp + deflatedModule(figure(text, { name, lang }).frames));
     }
     return name;
   });
@@ -224,8 +225,9 @@ function writeTexts() {
   });
 }
 
-function textModule(text) {
-  return transformSync(text, { loader: "text", format: "esm", charset: "utf8", minify: true }).code;
+/** A bundler copies every built-in figure and lesson into a site, so they are compressed. See `element/inflate.ts`. */
+function deflatedModule(text) {
+  return `export default "${deflateSync(text, { level: 9 }).toString("base64")}";`;
 }
 
 /** Writes style.css, and the module with the values that the element gets from the build. */

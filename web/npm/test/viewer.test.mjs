@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { gzipSync } from "node:zlib";
+import { gzipSync, inflateSync } from "node:zlib";
 import { assertAccessible } from "../../../tests/e2e/helpers/axe.mjs";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
 import { eventuallyEqual } from "../../../tests/e2e/helpers/eventually.mjs";
@@ -18,7 +18,8 @@ const SAMPLES = {
   "template-hash": "hash/template-hash.yaml",
 };
 const sample = (path) => readFileSync(new URL(`../../../www/samples/${path}`, import.meta.url), "utf8");
-const frames = async (name, lang = "en") => JSON.parse((await import(`${DIST}frames/${name}.${lang}.js`)).default);
+const frames = async (name, lang = "en") =>
+  JSON.parse(inflateSync(Buffer.from((await import(`${DIST}frames/${name}.${lang}.js`)).default, "base64")));
 const click = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const article = readFileSync(`${ARTICLE["/"]}index.html`, "utf8");
 

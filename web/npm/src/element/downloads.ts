@@ -3,6 +3,7 @@ import { FIGURES, LESSONS } from "../../dist/generated/element.js";
 import * as messages from "../../dist/locales/messages.js";
 import { type FrameFile, parseFrameFile } from "../lesson/frame-file.js";
 import type { OpenedFile } from "../lesson/opened-files.js";
+import { inflate } from "./inflate.js";
 import type { Engine } from "./player-view.js";
 import type { Puzzle } from "./puzzles.js";
 import { readLesson, type Source } from "./source.js";
@@ -75,7 +76,8 @@ export class Downloads {
     const module = await load().catch(() => {
       throw new Error(missing(lang, { name }));
     });
+    const text = await inflate(module.default);
     this.signal.throwIfAborted();
-    return parseFrameFile(name, module.default, lang);
+    return parseFrameFile(name, text, lang);
   }
 }
