@@ -1,9 +1,12 @@
 // Playwright needs its own build of Firefox, so Puppeteer drives the system's over WebDriver BiDi.
 import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { launch } from "puppeteer-core";
 import { serveArticle } from "./helpers/figure.mjs";
-import { install, setting } from "./helpers/project.mjs";
+import { inCheckout, install, kubeloupe, setting } from "./helpers/project.mjs";
 
 async function open(t, url) {
   const browser = await launch({
@@ -38,6 +41,22 @@ test("firefox: a figure steps and opens the player", async (t) => {
   assert.notEqual(await text(page, 'kube-loupe >>> .figure[data-frame="1"] .caption'), first);
   await page.locator("kube-loupe >>> .try").click();
   await page.waitForSelector("kube-loupe >>> .loupe-frame .dock[data-step]", { visible: true });
+});
+
+test("firefox: an animated SVG plays in an image, and loops", { timeout: 180_000 }, async (t) => {
+  const [project, lesson] = [await install(t), "lesson: { steps: [{ say: A }, { at: end, say: B }] }"];
+  await writeFile(join(project, "a.yaml"), `${await readFile(inCheckout("web/npm/examples/owner.yaml"))}${lesson}`);
+  const image = await kubeloupe(project, "figure", "a.yaml", "-o", "a.svg", "--animate");
+  await writeFile(join(project, "a.html"), image);
+  const page = await open(t, pathToFileURL(join(project, "a.html")).href);
+  // The picture must come back after another one.
+  const shown = [];
+  while (new Set(shown).size === shown.length) {
+    t.signal.throwIfAborted();
+    const picture = await page.screenshot({ encoding: "base64" });
+    if (picture !== shown.at(-1)) shown.push(picture);
+  }
+  assert.ok(shown.length >= 3);
 });
 
 test("firefox: the app plays its demo, opens a lesson and steps a simulation", async (t) => {

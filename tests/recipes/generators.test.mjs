@@ -83,7 +83,7 @@ async function createSite(t, name, edit) {
     await cp(join(site, "node_modules/kubeloupe/dist"), join(site, assets), { recursive: true });
     await writeFile(join(site, "owner.yaml"), edit(await readFile(inCheckout("web/npm/examples/owner.yaml"), "utf8")));
     const outputs = ["owner.json", "owner.svg"].flatMap((file) => ["-o", join(dirname(article), file)]);
-    const snippet = await kubeloupe(site, "figure", "owner.yaml", ...outputs);
+    const snippet = await kubeloupe(site, "figure", "owner.yaml", "--strict", ...outputs);
     await appendFile(join(site, article), `\n${markup(snippet)}\n`);
   }
   return site;
@@ -165,5 +165,31 @@ for (const [name, generator] of Object.entries(GENERATORS)) {
         new RegExp(`${article}:${line}: .*Secret shop/dependent`),
       );
     });
+
+    test(`${name}: an invalid lesson section fails the build with file and line`, async (t) => {
+      const lesson = "lesson: { steps: [{ at: deleted Secret *, say: It is gone. }] }";
+      const site = await createSite(t, name, (text) => text.replace("\nexpect:", `\n${lesson}\nexpect:`));
+      const line = (await readFile(join(site, article), "utf8")).split("\n").indexOf(lesson) + 1;
+      await assert.rejects(build(site, new URL("http://127.0.0.1/")), new RegExp(`${article}:${line}: .*deleted`));
+    });
   }
 }
+
+test("vitepress: the reader answers the prediction of a fenced block", async (t) => {
+  const choices = ["ConfigMap shop/owner", "Secret shop/dependent"];
+  const question = `{ ask: What is removed, all: removed, choices: [${choices}], why: The Secret follows its owner. }`;
+  const lesson = `lesson: { steps: [{ say: The Secret has an owner. }, ${question}, { say: Both are gone. }] }`;
+  const site = await createSite(t, "vitepress", (text) => text.replace("\nexpect:", `\n${lesson}\nexpect:`));
+  const url = new URL((await serveSite(t, {}, { folders: { "/": join(site, "out/") }, policy: false })).url);
+  await run(site, GENERATORS.vitepress.command(url));
+  await visit(new URL("deletion.html", url).href, async (page) => {
+    const own = page.locator("kube-loupe").nth(1);
+    await own.scrollIntoViewIfNeeded();
+    await own.getByRole("button", { name: "Next" }).click();
+    for (const name of choices) {
+      await own.locator(".options").getByRole("button", { name }).click();
+    }
+    await own.getByRole("button", { name: "Check" }).click();
+    await own.locator('.feedback[data-result="right"]', { hasText: "The Secret follows its owner." }).waitFor();
+  });
+});

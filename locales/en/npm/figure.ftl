@@ -1,27 +1,32 @@
-figure_summary = Runs a scenario and writes a figure for a web page, or a still image.
+figure_summary = Runs a scenario and writes a figure for a web page, or an SVG image.
 figure_details =
-    NAME.json holds the key frames that <kube-loupe> shows, and the complete scenario. NAME.svg is a still of one frame.
-    With both, the still is the figure's fallback for readers without JavaScript.
+    NAME.json holds the key frames that <kube-loupe> shows, and the complete scenario. NAME.svg is a still of one frame,
+    or an animation. With both, the image is the figure's fallback for readers without JavaScript.
 
     Prints the HTML to paste into a page. On a terminal, also lists the frames.
 
-    Exit code 1 means that a check under `expect` failed. Nothing is written in that case.
+    Exit code 1 means that a check under `expect` failed, or with --strict, any check of the lesson.
+    Nothing is written in that case.
 figure_option_output = the .json or .svg file to write; repeat it for both
 figure_option_lens = the view (default: deletion)
-figure_option_step = the frame that the still shows (default: 0, the first)
+figure_option_step = the frame that the still shows, or all for NAME-1.svg and so on (default: 0, the first)
+figure_option_animate = play all frames in the SVG image, in a loop and without scripts
+figure_option_strict = fail if the `lesson` section is invalid or unused, or if one of its checks fails
 figure_option_theme = the colour theme of the SVG image (default: auto)
-figure_option_width = the width of the still (default: wide)
+figure_option_width = the width of the SVG image (default: wide)
 figure_option_lang = the language of a lesson's text, such as de; messages are in en or zh (default: en)
 figure_warning = warning: { $text }
 figure_needs_scenario = figure needs exactly one scenario file.
 figure_needs_output = figure needs -o NAME.json, -o NAME.svg, or one of each.
-figure_needs_still = --step, --theme and --width apply to a still, so they need -o NAME.svg.
+figure_needs_still = --animate, --step, --theme and --width apply to an image, so they need -o NAME.svg.
 figure_output_exists = { $path } exists and is not a frame file, so it was not overwritten.
 figure_write_failed = cannot write { $path }: { $cause }
 figure_choose_output = Choose another path with -o.
 figure_contains_files = Warning: { $path } contains the complete text of { $files }. Check it for secrets before you publish it.
 figure_needs_text = the scenario must be a string of YAML or JSON
 figure_invalid_lang = invalid lang "{ $value }"; write a language tag, such as en, zh or pt-BR
+figure_invalid_option = invalid { $option } "{ $value }"; valid values: { $choices }
+figure_animate_with_step = an animation plays every frame, so animate cannot be combined with step
 figure_invalid_step = invalid step; this figure has frames 0 to { $last }
 figure_unknown_option = invalid option "{ $option }"; write NAME=VALUE, where NAME is one of { $names }
 figure_no_folder = set the `folder` option to read files

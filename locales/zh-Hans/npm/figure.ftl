@@ -1,27 +1,31 @@
-figure_summary = 运行场景，生成用于网页的插图或静态图片。
+figure_summary = 运行场景，生成用于网页的插图或 SVG 图片。
 figure_details =
-    NAME.json 包含 <kube-loupe> 显示的关键帧和完整的场景。NAME.svg 是其中一帧的静态图片。
-    同时指定两者时，未启用 JavaScript 的读者会看到静态图片。
+    NAME.json 包含 <kube-loupe> 显示的关键帧和完整的场景。NAME.svg 是其中一帧的静态图片，或者是动画。
+    同时指定两者时，未启用 JavaScript 的读者会看到该图片。
 
     此命令输出可粘贴到页面中的 HTML。在终端中还会列出所有帧。
 
-    退出码 1 表示 `expect` 中有检查未通过，此时不会写入任何文件。
+    退出码 1 表示 `expect` 中有检查未通过，或指定 --strict 时课程中有检查未通过，此时不会写入任何文件。
 figure_option_output = 要写入的 .json 或 .svg 文件；重复此选项可同时生成两者
 figure_option_lens = 视图（默认：deletion）
-figure_option_step = 静态图片显示的帧（默认：0，即第一帧）
-figure_option_theme = 静态图片的配色（默认：auto）
-figure_option_width = 静态图的宽度（默认：wide）
+figure_option_step = 静态图片显示的帧；all 表示生成 NAME-1.svg 等每一帧的图片（默认：0，即第一帧）
+figure_option_animate = 在 SVG 图片中循环播放所有帧，无需脚本
+figure_option_strict = `lesson` 部分无效、未被使用或其中的检查失败时，命令失败
+figure_option_theme = SVG 图片的配色（默认：auto）
+figure_option_width = SVG 图片的宽度（默认：wide）
 figure_option_lang = 课程文本的语言，例如 de；消息使用 en 或 zh（默认：en）
 figure_warning = 警告：{ $text }
 figure_needs_scenario = figure 需要且只能指定一个场景文件。
 figure_needs_output = figure 需要 -o NAME.json 或 -o NAME.svg，也可以各指定一个。
-figure_needs_still = --step、--theme 和 --width 只适用于静态图，因此需要 -o NAME.svg。
+figure_needs_still = --animate、--step、--theme 和 --width 只适用于图片，因此需要 -o NAME.svg。
 figure_output_exists = { $path } 已存在且不是帧文件，因此未被覆盖。
 figure_write_failed = 无法写入 { $path }：{ $cause }
 figure_choose_output = 请用 -o 指定其他路径。
 figure_contains_files = 警告：{ $path } 包含 { $files } 的完整内容。发布前请检查其中是否有机密信息。
 figure_needs_text = 场景必须是 YAML 或 JSON 字符串
 figure_invalid_lang = lang 的值 "{ $value }" 无效；请使用语言标签，例如 en、zh 或 pt-BR
+figure_invalid_option = { $option } 的值“{ $value }”无效；有效值：{ $choices }
+figure_animate_with_step = 动画会播放每一帧，因此 animate 不能与 step 同时使用
 figure_invalid_step = step 无效；此插图的帧编号为 0 到 { $last }
 figure_unknown_option = 选项“{ $option }”无效；请写成 NAME=VALUE，其中 NAME 是 { $names } 之一
 figure_no_folder = 请设置 `folder` 选项以读取文件

@@ -5,7 +5,7 @@ import * as messages from "../dist/locales/messages.js";
 import { FigureError, type FigureOptions, type FigureProblem, figure } from "./figure.js";
 import { describeProblem } from "./figure-error.js";
 
-const OPTIONS = ["lens", "lang", "step", "theme", "width"];
+const OPTIONS = ["lens", "lang", "step", "theme", "width", "strict"];
 
 export interface Fence {
   readonly text: string;
@@ -43,11 +43,13 @@ export function renderFence(fence: Fence, defaults: FigureOptions) {
 /** Checks the names of the options. `figure` checks their values. */
 function parseMeta(meta: string, lang: string): FigureOptions {
   const entries = (meta.match(/\S+/g) ?? []).map((option) => {
-    const [, name = "", , value] = /^(\w+)=(["']?)(.+)\2$/.exec(option) ?? [];
+    const [, name = "", , value = ""] =
+      /^(\w+)=(["']?)(.+)\2$/.exec(option === "strict" ? "strict=true" : option) ?? [];
     if (!OPTIONS.includes(name)) {
       const message = messages.figure_unknown_option(lang, { option, names: OPTIONS.join(", ") });
       throw new FigureError("option", "", [{ message }]);
     }
+    if (name === "strict" && ["true", "false"].includes(value)) return [name, value === "true"];
     return [name, name === "step" ? Number(value) : value];
   });
   return Object.fromEntries(entries);

@@ -4,7 +4,10 @@ import * as messages from "../dist/locales/messages.js";
 import { release } from "./disposable.js";
 import { FigureError, type FigureProblem } from "./figure-error.js";
 import { isInside } from "./folder.js";
-import type { Layouts, LessonFile } from "./lesson-types.js";
+import { type Animation, AnimationTooLarge, animation } from "./image/animation.js";
+import { stillSvgs } from "./image/still.js";
+import type { FrameFile } from "./lesson/types.js";
+import type { Layouts } from "./lesson-types.js";
 import { loadPlayer } from "./node-player.js";
 import { type OptionNames, reportUnknown } from "./options.js";
 
@@ -18,12 +21,16 @@ export interface FigureOptions {
   readonly lens?: "deletion" | "nodes" | "expectations" | "hash" | undefined;
   /** A language tag, which selects among a lesson's texts. Generated text is English or Chinese. The default is `en`. */
   readonly lang?: string | undefined;
-  /** The frame that the still shows, from 0. The default is the first. */
-  readonly step?: number | undefined;
-  /** The colours of the still. The default, `auto`, follows the reader's colour scheme. */
+  /** The frame that the still shows, from 0, or `all` for one still of each frame. The default is the first. */
+  readonly step?: number | "all" | undefined;
+  /** Makes `svg` an animation of all frames, which plays without scripts. It cannot be combined with `step`. */
+  readonly animate?: boolean | undefined;
+  /** The colours of the images. The default, `auto`, follows the reader's colour scheme. */
   readonly theme?: "auto" | "light" | "dark" | undefined;
-  /** The width of the still: `wide` (640 px, the default) or `narrow` (288 px). */
+  /** The width of the images: `wide` (640 px, the default) or `narrow` (288 px). */
   readonly width?: "wide" | "narrow" | undefined;
+  /** Throws, instead of warning, if the `lesson` section is invalid or unused, or if one of its checks fails. */
+  readonly strict?: boolean | undefined;
   /** The stages that a lesson is drawn for. The default is 288 and 640 px wide. */
   readonly layouts?: Layouts | undefined;
   /** The folder that contains the scenario's `files`. Without it, no file is read. */
@@ -35,11 +42,20 @@ const OPTIONS: OptionNames<FigureOptions> = {
   lens: true,
   lang: true,
   step: true,
+  animate: true,
+  strict: true,
   theme: true,
   width: true,
   layouts: true,
   folder: true,
 };
+
+const CHOICES = {
+  theme: ["auto", "light", "dark"],
+  width: ["wide", "narrow"],
+  animate: [true, false],
+  strict: [true, false],
+} as const;
 
 /** A simulated and drawn scenario. */
 export interface Figure {
@@ -47,9 +63,11 @@ export interface Figure {
   readonly frames: string;
   /** The attributes for `<kube-loupe>`, other than `src` or `frames`. They reserve the figure's space. */
   readonly attributes: Readonly<Record<string, string>>;
-  /** The still: one frame and its caption, as an SVG document. */
+  /** An SVG document: the first of `stills`, or the animation. */
   readonly svg: string;
-  /** Alternative text for the still. */
+  /** Each frame that `step` selects, with its caption, as SVG documents of equal size. */
+  readonly stills: readonly string[];
+  /** Alternative text for `svg`. */
   readonly alt: string;
   /** The caption of each frame. */
   readonly captions: readonly string[];
@@ -64,7 +82,7 @@ export interface Figure {
  * @throws {FigureError} if the scenario or an option is invalid, or an expectation fails.
  */
 export function figure(scenario: string, options: FigureOptions = {}): Figure {
-  const { name = "scenario.yaml", lens = "", lang = "en", step = 0, theme = "auto", width, layouts, folder } = options;
+  const { name = "scenario.yaml", lens = "", lang = "en", step = 0, animate, strict, layouts, folder } = options;
   reportUnknown("figure", options, OPTIONS);
   const invalid = (message: string) => new FigureError("option", name, [{ message }]);
   if (typeof scenario !== "string") {
@@ -72,6 +90,17 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
   }
   if (!/^[a-z]{2,3}(-[A-Za-z\d]{1,8})*$/.test(lang)) {
     throw invalid(messages.figure_invalid_lang(lang, { value: lang }));
+  }
+  for (const [option, choices] of Object.entries<readonly unknown[]>(CHOICES)) {
+    const value: unknown = Reflect.get(options, option) ?? choices[0];
+    if (!choices.includes(value)) {
+      throw invalid(
+        messages.figure_invalid_option(lang, { option, value: String(value), choices: choices.join(", ") }),
+      );
+    }
+  }
+  if (animate && options.step !== undefined) {
+    throw invalid(messages.figure_animate_with_step(lang));
   }
   const readFile = (file: string) => {
     if (folder === undefined || !isInside(folder, file)) {
@@ -85,21 +114,29 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
   }
   let handle: InstanceType<typeof FigureHandle> | undefined;
   try {
-    // Earlier releases ignored the `lesson` section, so a mistake in it must not fail their builds.
-    handle = new FigureHandle(name, scenario, lens, lang, readFile, layouts === undefined);
-    const warnings: FigureProblem[] = JSON.parse(handle.warnings());
+    // Earlier releases ignored the `lesson` section, so a mistake in it fails only a strict build.
+    handle = new FigureHandle(name, scenario, lens, lang, readFile, !strict && layouts === undefined);
+    const warnings: FigureProblem[] = JSON.parse(handle.warnings(strict));
     const frames = handle.frames(layouts && JSON.stringify(layouts));
-    const file: Omit<LessonFile, "lesson"> = JSON.parse(frames);
+    const file: FrameFile = JSON.parse(frames);
     const captions = file.frames.map(({ caption }) => caption);
-    const svg = captions[step] === undefined ? undefined : handle.still(step, theme, width);
-    if (svg === undefined) {
+    if (step !== "all" && captions[step] === undefined) {
       throw invalid(messages.figure_invalid_step(lang, { last: captions.length - 1 }));
     }
+    const steps = step === "all" ? [...captions.keys()] : [Number(step)];
+    // Images have the default widths, whatever the layouts of the frame file.
+    const drawn: FrameFile = layouts ? JSON.parse(handle.frames()) : file;
+    const stills = stillSvgs(drawn, steps, options);
+    const { svg, warning }: Animation = animate ? animation(drawn, options) : { svg: stills[0] ?? "" };
+    if (warning !== undefined) warnings.push({ message: warning });
     const [wide, narrow] = [file.wide ?? file.narrow, file.narrow ?? file.wide].map((sheet) => sheet?.height ?? 0);
     const style = `--picture-height:${wide}px;--picture-height-narrow:${narrow}px`;
-    const alt = [file.title, captions[step]].filter(Boolean).join(": ");
-    return { frames, attributes: { controls: "figure", style }, svg, alt, captions, warnings };
+    const alt = [file.title, captions[steps[0] ?? 0]].filter(Boolean).join(": ");
+    return { frames, attributes: { controls: "figure", style }, svg, stills, alt, captions, warnings };
   } catch (error) {
+    if (error instanceof AnimationTooLarge) {
+      throw new FigureError("input", name, [{ message: error.message }]);
+    }
     const cause = (error as { cause?: Pick<FigureError, "code" | "problems"> }).cause;
     throw cause?.problems === undefined ? error : new FigureError(cause.code, name, cause.problems);
   } finally {

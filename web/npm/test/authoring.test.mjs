@@ -20,6 +20,8 @@ import { kubeloupe } from "./helpers/cli.mjs";
 
 const OWNER = await readFile(new URL("../examples/owner.yaml", import.meta.url), "utf8");
 const FAILING = OWNER.replace("fate: deleted", "fate: stuck");
+const TYPO = `${OWNER}lesson: { steps: [{ at: deleted Secret *, say: It is gone. }] }\n`;
+const FALSE_CLAIM = `${OWNER}lesson: { steps: [{ at: end, say: It stays., assert: [{ keeps: [Secret shop/dependent] }] }] }\n`;
 const OBJECT = "{ apiVersion: v1, kind: ConfigMap, metadata: { name: extra, namespace: shop, uid: c } }";
 
 const folder = await mkdtemp(join(tmpdir(), "kubeloupe-figure-"));
@@ -55,6 +57,8 @@ test("invalid options are rejected", () => {
     { lang: "French" },
     { width: "tall" },
     { theme: "red" },
+    { strict: "yes" },
+    { animate: true, step: 0 },
   ]) {
     assert.throws(() => figure(OWNER, options), { code: "option", message: new RegExp(Object.keys(options)[0]) });
   }
@@ -89,6 +93,43 @@ test("the CLI writes frames and a still, and prints their snippet", async () => 
   assert.match(again.stderr, /complete text of extra.yaml/);
 });
 
+test("the CLI writes an animation, or stills that have one size and sort in order", async () => {
+  assert.equal((await cli("owner.yaml -o moving.svg --animate")).code, 0);
+  assert.equal(await read("moving.svg"), figure(OWNER, { animate: true }).svg);
+  const steps = Array.from({ length: 10 }, (_, step) => ({ say: "A word. ".repeat(1 + 3 * step) }));
+  const scenario = `${OWNER}lesson: ${JSON.stringify({ steps })}`;
+  const { stdout } = await cli("- -o slides/a.svg --step all", scenario);
+  const names = "01 02 03 04 05 06 07 08 09 10".split(" ").map((number) => `a-${number}.svg`);
+  assert.deepEqual(
+    elements(parseFragment(stdout)).map((image) => attributes(image).src),
+    names,
+  );
+  const stills = await Promise.all(names.map((name) => read(`slides/${name}`)));
+  assert.deepEqual(stills, figure(scenario, { step: "all" }).stills);
+  assert.equal(new Set(stills).size, 10);
+  assert.equal(new Set(stills.map((still) => /viewBox="[^"]*"/.exec(still)[0])).size, 1);
+});
+
+test("strict rejects a lesson that is invalid, unused or wrong, but not a likely misspelling", () => {
+  const unused = `${OWNER}files: [extra.yaml]\nlesson: { steps: [{ say: Hello. }] }\n`;
+  for (const [scenario, code] of [
+    [TYPO, "input"],
+    [unused, "input"],
+    [FALSE_CLAIM, "expectation"],
+  ]) {
+    assert.equal(figure(scenario, { folder }).warnings[0].line, 17);
+    assert.throws(() => figure(scenario, { folder, strict: true }), { code, message: /^scenario.yaml:17: / });
+  }
+  assert.equal(figure(`${OWNER}lesson: { hide: [Secrte] }\n`, { strict: true }).warnings.length, 1);
+});
+
+test("the CLI keeps the line breaks of a warning", async () => {
+  const { code, stderr } = await cli("- -o warned.json", TYPO.replace("deleted Secret", "removed Pod"));
+  assert.equal(code, 0);
+  assert.match(stderr, /warning: .*\n./);
+  assert.doesNotMatch(stderr, /\ufffd/);
+});
+
 test("the CLI writes nothing after an error", async () => {
   await writeFile(join(folder, "dump.json"), "{}");
   for (const [args, input, code, message] of [
@@ -97,6 +138,10 @@ test("the CLI writes nothing after an error", async () => {
     ["owner.yaml -o b.svg -o dump.json", "", 2, /not overwritten/],
     ["owner.yaml -o b.svg -o b.png", "", 2, /needs -o NAME.json/],
     ["owner.yaml -o b.json --step 1", "", 2, /need -o NAME.svg/],
+    ["owner.yaml -o b.json --animate", "", 2, /need -o NAME.svg/],
+    ["owner.yaml -o b.svg --animate --step all", "", 2, /cannot be combined/],
+    ["- -o b.svg --strict", TYPO, 2, /standard input:17: .*deleted/],
+    ["- -o b.svg --strict", FALSE_CLAIM, 1, /standard input:17: .*assert/],
   ]) {
     const result = await cli(args, input);
     assert.match(result.stderr, message);
@@ -145,6 +190,16 @@ for (const [name, render] of Object.entries(RENDERERS)) {
     );
     await assert.rejects(render(fenced(OWNER, "view=nodes")), /page.md:3: .*view=nodes.*lens/);
     await assert.rejects(render(fenced("")), /page.md:\d+: /);
+  });
+
+  test(`${name}: strict is an option of the plugin and of a block`, async (t) => {
+    const warn = t.mock.method(console, "warn", () => {});
+    await assert.rejects(render(fenced(TYPO), { strict: true }), /page.md:20: .*deleted/);
+    await assert.rejects(render(fenced(FALSE_CLAIM, "strict")), /page.md:20: .*assert/);
+    await assert.rejects(render(fenced(OWNER, "strict=no")), /page.md:3: .*true, false/);
+    await render(fenced(TYPO, "strict=false"), { strict: true });
+    await render(fenced(TYPO));
+    assert.equal(warn.mock.callCount(), 2);
   });
 }
 

@@ -36,6 +36,12 @@ test("the manual's images are stills of their scenarios, whose claims hold", asy
   for (const scenario of list("docs/figures", ".yaml")) await node([program, "run", path(scenario)]);
 });
 
+test("the README's animation is that of the built-in foreground figure, and at most 100 kB", () => {
+  const { svg } = figure(read("www/samples/lessons/foreground.yaml"), { animate: true });
+  assertGenerated("docs/foreground.svg", svg);
+  assert.ok(Buffer.byteLength(svg) <= 100_000, `${Buffer.byteLength(svg)} bytes`);
+});
+
 test("the manual's counts are those of the files", () => {
   const lineCount = (file) =>
     String(gunzipSync(readFileSync(path(file))))

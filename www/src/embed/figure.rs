@@ -1,7 +1,7 @@
 //! Compiles a scenario or a lesson, for the player and for `kubeloupe/figure`.
 
 use js_sys::{Error, Function, JSON};
-use kubeloupe_engine::figure::{FigureError, FrameFile, Story, Theme, Width};
+use kubeloupe_engine::figure::{FigureError, FrameFile, Story};
 use kubeloupe_engine::lesson::{
     Exercise, Layout, Layouts, LessonError, Script, is_lesson, scenario_warnings,
 };
@@ -98,10 +98,19 @@ impl FigureHandle {
         }
     }
 
-    /// Likely mistakes, as a JSON list of `{ message, line? }`. Throws if an `expect` of a lesson fails.
-    pub fn warnings(&self) -> Result<String, Error> {
+    /// Likely mistakes, as a JSON list of `{ message, line? }`. Throws if an `expect` of a lesson fails. If
+    /// `is_strict`, it also throws if another check fails, or if the `lesson` section is not used.
+    pub fn warnings(&self, is_strict: Option<bool>) -> Result<String, Error> {
         let (lang, mut problems) = (self.lang, Vec::new());
         let at_field = |field: &str, message: &str, line| problem(&format!("{field}: {message}"), line);
+        let reject_if_strict = |code, problems: &[Value]| match problems.first() {
+            Some(first) if is_strict == Some(true) => Err(js_error(
+                first["message"].as_str().unwrap_or_default(),
+                code,
+                problems,
+            )),
+            _ => Ok(()),
+        };
         let warnings = match &self.content {
             Content::Scenario(played) => {
                 let file = played.0.file();
@@ -110,6 +119,7 @@ impl FigureHandle {
                     bytes: file.text.as_bytes(),
                 };
                 problems.extend(self.ignored_lesson.clone());
+                reject_if_strict("input", &problems)?;
                 scenario_warnings(source, played.0.scenario(), lang)
             }
             Content::Lesson(script) => {
@@ -127,6 +137,7 @@ impl FigureHandle {
                 let review = script.review(lang).map_err(|error| lesson_error(error, lang))?;
                 let failed = review.checks.iter().filter(|check| !check.ok);
                 problems.extend(failed.map(|check| at_field(&check.field, &check.message, check.line)));
+                reject_if_strict("expectation", &problems)?;
                 review.warnings
             }
         };
@@ -136,22 +147,6 @@ impl FigureHandle {
                 .map(|one| at_field(&one.field, &one.message, one.line)),
         );
         Ok(Value::from(problems).to_string())
-    }
-
-    /// One frame of the main line as SVG, if it exists. The default `width` is `wide`.
-    pub fn still(&self, frame: usize, theme: &str, width: Option<String>) -> Result<Option<String>, Error> {
-        let themes = [
-            ("auto", Theme::Auto),
-            ("light", Theme::Light),
-            ("dark", Theme::Dark),
-        ];
-        let theme = choose("theme", theme, themes, self.lang)?;
-        let widths = [("wide", Width::Wide), ("narrow", Width::Narrow)];
-        let width = choose("width", width.as_deref().unwrap_or("wide"), widths, self.lang)?;
-        Ok(match &self.content {
-            Content::Scenario(played) => played.1.still(frame, width, theme),
-            Content::Lesson(script) => script.frame_file(&self.tag).still(frame, width, theme),
-        })
     }
 
     /// The run of a scene, as a scenario.

@@ -15,19 +15,23 @@ import { readSource } from "./sources.js";
 /** `kubeloupe figure` */
 export const figure: Command = {
   name: "figure",
-  synopsis: "SCENARIO -o NAME.json|NAME.svg [--lens NAME] [--step N] [--theme NAME] [--width NAME]",
+  synopsis:
+    "SCENARIO -o NAME.json|NAME.svg [--lens NAME] [--animate | --step N|all] [--theme NAME] [--width NAME] [--strict]",
   summary: tr("figure_summary"),
   details: tr("figure_details"),
   options: {
     output: { value: "FILE", short: "o", help: tr("figure_option_output") },
     lens: { value: "NAME", choices: ["deletion", "nodes", "expectations", "hash"], help: tr("figure_option_lens") },
-    step: { value: "N", help: tr("figure_option_step") },
+    animate: { help: tr("figure_option_animate") },
+    step: { value: "N|all", help: tr("figure_option_step") },
     theme: { value: "NAME", choices: ["auto", "light", "dark"], help: tr("figure_option_theme") },
     width: { value: "NAME", choices: ["wide", "narrow"], help: tr("figure_option_width") },
     lang: { value: "TAG", help: tr("figure_option_lang") },
+    strict: { help: tr("figure_option_strict") },
   },
   async run(given, terminal) {
     const { input, json, svg } = paths(given);
+    const step = given.value("step") === "all" ? "all" : given.integer("step", 32n);
     const { name, bytes } = await readSource(input);
     let result: Figure;
     try {
@@ -39,7 +43,9 @@ export const figure: Command = {
         width: given.value("width") as FigureOptions["width"],
         lens: given.value("lens") as FigureOptions["lens"],
         theme: given.value("theme") as FigureOptions["theme"],
-        step: Number(given.integer("step", 32n) ?? 0),
+        step: typeof step === "bigint" ? Number(step) : step,
+        animate: given.has("animate"),
+        strict: given.has("strict"),
       });
     } catch (error) {
       if (!(error instanceof FigureError)) {
@@ -49,15 +55,18 @@ export const figure: Command = {
       return error.code === "expectation" ? 1 : 2;
     }
     for (const warning of result.warnings) {
-      terminal.remark([`kubeloupe: ${tr("figure_warning", { text: describeProblem(name, warning) })}`]);
+      terminal.remark(`kubeloupe: ${tr("figure_warning", { text: describeProblem(name, warning) })}`.split("\n"));
     }
     let snippet: string[] = [];
     if (json !== undefined) {
       await checkReplaceable(json);
     }
     if (svg !== undefined) {
-      await write(svg, result.svg);
-      snippet = [startTag("img", { src: address(svg), alt: result.alt })];
+      const images = step === "all" ? numbered(svg, result) : [{ path: svg, text: result.svg, alt: result.alt }];
+      for (const { path, text } of images) await write(path, text);
+      // A figure has one fallback.
+      const shown = json === undefined ? images : images.slice(0, 1);
+      snippet = shown.map(({ path, alt }) => startTag("img", { src: address(path), alt }));
     }
     if (json !== undefined) {
       const valuesPath = `${json.slice(0, -".json".length)}.values.json`;
@@ -97,10 +106,20 @@ function paths(given: Arguments) {
   if (outputs.length === 0 || outputs.some((path) => path !== json && path !== svg)) {
     throw new Failure(tr("figure_needs_output"), example);
   }
-  if (svg === undefined && ["step", "theme", "width"].some((option) => given.has(option))) {
+  if (svg === undefined && ["animate", "step", "theme", "width"].some((option) => given.has(option))) {
     throw new Failure(tr("figure_needs_still"), example);
   }
   return { input, json, svg };
+}
+
+/** NAME-1.svg and so on, padded with zeros so that the files sort in order. */
+function numbered(path: string, { stills, captions }: Figure) {
+  const [stem, digits] = [path.slice(0, -".svg".length), String(stills.length).length];
+  return stills.map((text, step) => ({
+    path: `${stem}-${String(step + 1).padStart(digits, "0")}${extname(path)}`,
+    text,
+    alt: captions[step] ?? "",
+  }));
 }
 
 /** The URL of a file from a page in the same folder. */

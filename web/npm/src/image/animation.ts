@@ -36,7 +36,9 @@ interface Timed {
   readonly end: number;
 }
 
-/** @throws {RangeError} if the file would be too large even without motion. */
+export class AnimationTooLarge extends RangeError {}
+
+/** @throws {AnimationTooLarge} if the file would be too large even without motion. */
 export function animatedSvg(file: FrameFile, options: ImageOptions = {}): string {
   return animation(file, options).svg;
 }
@@ -47,7 +49,7 @@ export function animation(file: FrameFile, options: ImageOptions = {}): Animatio
   const moving = draw(file, options, true);
   if (fits(moving)) return { svg: moving };
   const [svg, limit] = [draw(file, options, false), MAX_MEGABYTES];
-  if (!fits(svg)) throw new RangeError(messages.image_too_large(file.lang, { limit }));
+  if (!fits(svg)) throw new AnimationTooLarge(messages.image_too_large(file.lang, { limit }));
   return { svg, warning: messages.image_without_motion(file.lang, { limit }) };
 }
 

@@ -41,9 +41,10 @@ export function layOut(svg: SvgFile, blocks: readonly Block[], fullWidth: number
   const width = fullWidth - 2 * INSET;
   let [markup, y] = ["", 0];
   const write = (lines: Line[], x: number, top: number, { size, lineHeight }: typeof BODY, fill: Ink) => {
+    const codeFill = fill === "ink" ? svg.colour("accent") : undefined;
     lines.forEach(({ spans }, index) => {
       const attributes = { x: INSET + x, y: top + index * lineHeight + size + 1, "font-size": size };
-      markup += svg.shape({ tag: "text", attributes, fill }, spans.map(spanMarkup).join(""));
+      markup += svg.shape({ tag: "text", attributes, fill }, spans.map((span) => spanMarkup(span, codeFill)).join(""));
     });
   };
   for (const block of blocks) {
@@ -76,7 +77,9 @@ export function layOut(svg: SvgFile, blocks: readonly Block[], fullWidth: number
   return { markup, height: Math.max(0, y - GAP) };
 }
 
-function spanMarkup({ text, code, strong, emphasis }: Span): string {
+function spanMarkup({ text, code, strong, emphasis }: Span, codeFill: string | undefined): string {
   const styles = [code && "mono", strong && "bold", emphasis && "italic"].filter(Boolean).join(" ");
-  return styles ? element("tspan", { class: styles }, escapeXml(text)) : escapeXml(text);
+  return styles
+    ? element("tspan", { class: styles, fill: code ? codeFill : undefined }, escapeXml(text))
+    : escapeXml(text);
 }

@@ -68,7 +68,7 @@ export class Page {
   }
 
   #label(column: Column): Laid {
-    const spans = column.label?.spans.map((span) => ({ ...span, strong: true })) ?? [];
-    return layOut(this.#svg, [{ spans }], finalKeyframe(column).width);
+    const spans = column.label?.spans.map((span) => ({ ...span, strong: !column.isSecondary })) ?? [];
+    return layOut(this.#svg, [{ spans, isNote: column.isSecondary }], finalKeyframe(column).width);
   }
 }

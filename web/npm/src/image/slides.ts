@@ -9,6 +9,8 @@ import type { Block } from "./caption.js";
 /** The picture of one variant. */
 export interface Column {
   readonly label: RichText | undefined;
+  /** Whether the caption is about another variant. */
+  readonly isSecondary: boolean;
   /** The picture from which `keyframes` start, unless the slide is the first. */
   readonly start: Keyframe | undefined;
   readonly keyframes: readonly Keyframe[];
@@ -111,12 +113,14 @@ export class Slides {
 
   /** Variants that do not fit side by side are reduced to the one that the scene is about. */
   #columns(index: number, motions: Motions, before: Motions): Column[] {
+    const current = this.script.scenes[index]?.variant;
     const columns = motions.map((keyframes, variant) => ({
+      isSecondary: variant !== (current ?? variant),
       label: motions.length > 1 ? this.script.variants?.[variant] : undefined,
       start: before.length === motions.length ? before[variant]?.at(-1) : undefined,
       keyframes,
     }));
-    const variant = Math.min(this.script.scenes[index]?.variant ?? 0, columns.length - 1);
+    const variant = Math.min(current ?? 0, columns.length - 1);
     return this.sheet.columns > 1 ? columns : columns.slice(variant, variant + 1);
   }
 }

@@ -61,7 +61,7 @@ export class SvgFile {
 
   /** `children` is markup that follows the shape's own text. */
   shape({ tag, attributes, fill, stroke, text = "" }: Markup, children = ""): string {
-    const paint = { fill: this.#colour(fill), stroke: this.#colour(stroke) };
+    const paint = { fill: this.colour(fill), stroke: this.colour(stroke) };
     return element(tag, { ...attributes, ...paint }, escapeXml(text) + children);
   }
 
@@ -106,7 +106,7 @@ export class SvgFile {
     return element("svg", { ...root, role: "img", ...inherited }, head.join("") + background + content);
   }
 
-  #colour(ink: Ink | undefined): string | undefined {
+  colour(ink: Ink | undefined): string | undefined {
     if (ink) this.#usedInks.add(ink);
     return COLOURS.get(ink)?.[this.#theme === "dark" ? "dark" : "light"];
   }
