@@ -4,7 +4,7 @@
 use super::compile::compile_answers;
 use super::{Layout, Script};
 use crate::Lens;
-use crate::figure::Moment;
+use crate::figure::{Moment, Story};
 use crate::picture::Clip;
 use serde_json::{Value, json};
 
@@ -50,7 +50,7 @@ impl Script {
             return json!({ "first": 0, "events": [] }).to_string();
         };
         let (story, lang) = (&cursor.story, self.language(language_tag).generated_text_lang);
-        let key_frames = story.key_frames();
+        let notable = self.notable_events(story);
         let events = Value::from_iter(story.events().iter().enumerate().map(|(index, event)| {
             json!({
                 "name": event.name,
@@ -58,11 +58,30 @@ impl Script {
                 "detail": event.detail,
                 "seconds": event.time.0 as f64 / 1e9,
                 "caption": event.caption(lang),
-                // The other views leave repetitions out of their generated frames, but can draw them.
-                "isNotable": key_frames.contains(&index) || event.important && self.view != Lens::Deletion,
+                "isNotable": notable[index],
             })
         }));
         json!({ "first": cursor.first_searched_event(), "events": events }).to_string()
+    }
+
+    /// For each event, whether it is worth offering as a step.
+    fn notable_events(&self, story: &Story) -> Vec<bool> {
+        let (events, draft) = (story.events(), &self.base_scenario);
+        let mut notable = Vec::from_iter(events.iter().map(|event| event.important));
+        if self.view != Lens::Deletion {
+            return notable;
+        }
+        notable.fill(false);
+        for index in story.key_frames() {
+            // All events of a simulation step have one picture. Without the collector in it, the effect names it best.
+            let position = events[index].position;
+            let effect = (index..events.len())
+                .take_while(|&later| !draft.options.queues && events[later].position == position)
+                .find(|&later| matches!(events[later].name, "removed" | "terminating"));
+            let index = effect.unwrap_or(index);
+            notable[index] = !draft.appearance.hides(&events[index].subject);
+        }
+        notable
     }
 
     /// The picture of one of [`Self::events_before_step`], as a clip.

@@ -72,7 +72,7 @@ function describeRun(outline: Outline): string {
   const { events } = outline.runBefore(0);
   const pictures = [0, events.length - 1].map((event) => outline.eventPicture(0, event).groups);
   const words = pictures.map((groups) => groups.map(({ label = "" }) => label).sort());
-  return JSON.stringify([events, words]);
+  return JSON.stringify([events.map((event) => ({ ...event, caption: "" })), words]);
 }
 
 /** The objects that are deleted in either the figure or the forecast, but not in both. */

@@ -95,7 +95,13 @@ function propose(
     return mixed.length > 1 ? { choices: mixed.sort(), why } : undefined;
   }
   const count = matches.length;
-  if (kind === "count") return { choices: count > 1 ? [0, Math.ceil(count / 2), count, 2 * count] : [0, 1, 2], why };
+  if (kind === "count") {
+    // The place of the answer among the choices must not be the same in every figure.
+    const counts = [0, Math.floor(count / 3), Math.ceil((2 * count) / 3), count, count + Math.ceil(count / 2), 2 * count, 3 * count];
+    const start = (step + count) % 4;
+    const choices = [...new Set(counts.slice(start, start + 4))];
+    return { choices: choices.length > 2 ? choices : [0, 1, 2, 3], why };
+  }
   const [now, then] = [lesson.outline.steps[step]?.seconds ?? 0, first?.seconds ?? 0];
   const times = then - now > 4 ? [now + (then - now) / 5, then, 3 * then] : [then, 2 * then + 30];
   return { choices: [...new Set(times.map(duration)), "never"], why };

@@ -3,7 +3,7 @@ import { Document, isMap, isScalar, isSeq, type Node, type ToStringOptions, visi
 
 /** The order of known fields. It serves the file, objects, actions and steps at once. */
 export const FIELD_ORDER = `kubeloupe title question view kubernetes switches controllers snapshot settle kinds generate
-  at nth in apiVersion kind name namespace uid metadata labels finalizers ownerReferences controller blockOwnerDeletion
+  zones nodesPerZone podsPerNode zone  at nth in apiVersion kind name namespace uid metadata labels finalizers ownerReferences controller blockOwnerDeletion
   spec status objects actions until queues hide show variants say ask all next time count detail before choices value label
   why options slider lesson steps challenge`.split(/\s+/);
 
@@ -37,7 +37,7 @@ function style(node: unknown, key: string, isItem = false): void {
     const rank = (name: unknown) => FIELD_ORDER.indexOf(String(name)) + 1 || FIELD_ORDER.indexOf("lesson") + 0.5;
     if (!/labels|annotations|selector/i.test(key)) node.items.sort((one, other) => rank(one.key) - rank(other.key));
     for (const pair of node.items) style(pair.value, String(pair.key));
-    node.flow = (isItem ? key !== "steps" : !BLOCK_FIELDS.includes(key)) && fitsOneLine(node);
+    node.flow = (isItem ? key !== "steps" && (key !== "actions" || node.items.length > 1) : !BLOCK_FIELDS.includes(key)) && fitsOneLine(node);
   }
 }
 
