@@ -3,6 +3,7 @@ import { strToU8, zipSync } from "fflate";
 import * as messages from "../../dist/locales/messages.js";
 import type { FigureHandle as Handle } from "../../dist/wasm/player.js";
 import { animatedSvg } from "../image/animation.js";
+import { stillSvgs } from "../image/still.js";
 import type { FrameFile } from "../lesson/types.js";
 import { startTag } from "../markup.js";
 import { isCrash } from "../site/crash.js";
@@ -57,10 +58,10 @@ export class Exports {
 
   /** A ZIP file with an image of each step. */
   get stills(): Uint8Array<ArrayBuffer> {
-    const { length } = this.file.frames;
-    const entries = Array.from({ length }, (_, frame) => {
+    const { file } = this;
+    const entries = stillSvgs(file, [...file.frames.keys()]).map((svg, frame, { length }) => {
       const number = String(frame + 1).padStart(String(length).length, "0");
-      return [`${this.name}-${number}.svg`, strToU8(this.#figure.still(frame, "auto") ?? "")];
+      return [`${this.name}-${number}.svg`, strToU8(svg)];
     });
     return zipSync(Object.fromEntries(entries)) as Uint8Array<ArrayBuffer>;
   }

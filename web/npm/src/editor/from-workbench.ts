@@ -53,13 +53,16 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   delete scenario.expect;
   if (scenario.kubernetes === request.defaultVersion) delete scenario.kubernetes;
   const { objects = [] } = scenario;
-  const isPart = !view && drawn.length > 0 && (objects.length > MAX_OBJECTS || request.origin !== "public");
+  const isRead = request.origin === "dump" || request.origin === "liveCluster";
+  const isDump = scenario.snapshot === true && (isRead || objects.length > MAX_OBJECTS);
+  // It is the name of a file or a host.
+  if (isDump) delete scenario.title;
   const shown = objects.filter((object) => drawn.includes(subjectOf(object)));
-  const isCut = isPart && scenario.snapshot === true && shown.length < objects.length;
+  const isCut = isDump && !view && shown.length > 0 && shown.length < objects.length;
   if (isCut) scenario.objects = shown;
   const { hide } = (scenario.lesson ?? {}) as { hide?: string[] };
   const toText = (scenario: Scenario) => JSON.stringify({ ...scenario, lesson: { view, hide, steps: ONE_STEP } });
-  const short = shorten(scenario, (scenario) => withOutline(simulate, toText(scenario), describeRun));
+  const short = shorten(scenario, (scenario) => withOutline(simulate, toText(scenario), describeRun), isDump);
   const differing = isCut
     ? withOutline(simulate, toText(short), (run) => differences(run, request.deleted, shown))
     : [];

@@ -74,7 +74,7 @@ export function editFile(text: string, change: (file: FileSpec) => void): string
   // The first pass can remove an anchor. The second then writes out its aliases.
   for (let pass = 0; pass < 2; pass++) update(document, document.contents, file, "", nodes);
   const indent = /^lesson:.*\n(?:\s*#.*\n|\s*\n)*( +)/m.exec(text)?.[1]?.length ?? 2;
-  const printed = print(document, { indent, indentSeq: !/^- /m.test(text) });
+  const printed = print(document, { indent, indentSeq: !/^( *)\w+:\s*\n\1- /m.test(text) });
   return text.includes("\r\n") ? printed.replaceAll("\n", "\r\n") : printed;
 }
 

@@ -97,7 +97,15 @@ function propose(
   const count = matches.length;
   if (kind === "count") {
     // The place of the answer among the choices must not be the same in every figure.
-    const counts = [0, Math.floor(count / 3), Math.ceil((2 * count) / 3), count, count + Math.ceil(count / 2), 2 * count, 3 * count];
+    const counts = [
+      0,
+      Math.floor(count / 3),
+      Math.ceil((2 * count) / 3),
+      count,
+      count + Math.ceil(count / 2),
+      2 * count,
+      3 * count,
+    ];
     const start = (step + count) % 4;
     const choices = [...new Set(counts.slice(start, start + 4))];
     return { choices: choices.length > 2 ? choices : [0, 1, 2, 3], why };

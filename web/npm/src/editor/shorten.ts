@@ -71,6 +71,20 @@ const CHANGES: Change[] = [
   },
 ];
 
+/** Nobody wrote a dump's fields for this figure, so each stays only if it has an effect. */
+function dumpChanges({ objects = [] }: Scenario): Change[] {
+  const ofKind = (kind: string, change: (object: Manifest) => void) =>
+    eachObject((object) => object.kind === kind && change(object));
+  return [...new Set(objects.map(({ kind }) => kind))].flatMap((kind) => {
+    const fields = new Set(objects.flatMap((object) => (object.kind === kind ? Object.keys(object.spec ?? {}) : [])));
+    return [
+      ...[...fields].map((field) => ofKind(kind, ({ spec }) => spec && delete (spec as Fields)[field])),
+      ofKind(kind, ({ metadata }) => delete metadata.labels),
+      ofKind(kind, (object) => delete object.status),
+    ];
+  });
+}
+
 /** Only owners need a UID, and their name makes a readable one. */
 function shortenUids({ objects = [] }: Scenario): void {
   const short = new Map<string, string>();
@@ -94,7 +108,7 @@ function withChanges(scenario: Scenario, changes: Change[]): Scenario {
 }
 
 /** Makes each change after which `observe` still sees the same run. It throws if the scenario itself is invalid. */
-export function shorten(original: Scenario, observe: (scenario: Scenario) => string): Scenario {
+export function shorten(original: Scenario, observe: (scenario: Scenario) => string, isDump = false): Scenario {
   const expected = observe(original);
   const isSameRun = (scenario: Scenario) => {
     try {
@@ -112,5 +126,5 @@ export function shorten(original: Scenario, observe: (scenario: Scenario) => str
     const half = changes.length >> 1;
     return apply(apply(scenario, changes.slice(0, half)), changes.slice(half));
   };
-  return apply(original, CHANGES);
+  return apply(original, isDump ? [...CHANGES, ...dumpChanges(original)] : CHANGES);
 }

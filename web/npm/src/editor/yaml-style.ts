@@ -8,7 +8,7 @@ export const FIELD_ORDER = `kubeloupe title question view kubernetes switches co
   why options slider lesson steps challenge`.split(/\s+/);
 
 /** The longest collection on one line, without its indentation. An owner reference fits. */
-const LINE_LENGTH = 120;
+const LINE_LENGTH = 130;
 /** These are always written as blocks. */
 const BLOCK_FIELDS = ["", "lesson", "steps", "objects", "actions"];
 /** Strings that some YAML parsers read as another type, although the library does not. */
@@ -37,7 +37,9 @@ function style(node: unknown, key: string, isItem = false): void {
     const rank = (name: unknown) => FIELD_ORDER.indexOf(String(name)) + 1 || FIELD_ORDER.indexOf("lesson") + 0.5;
     if (!/labels|annotations|selector/i.test(key)) node.items.sort((one, other) => rank(one.key) - rank(other.key));
     for (const pair of node.items) style(pair.value, String(pair.key));
-    node.flow = (isItem ? key !== "steps" && (key !== "actions" || node.items.length > 1) : !BLOCK_FIELDS.includes(key)) && fitsOneLine(node);
+    node.flow =
+      (isItem ? key !== "steps" && (key !== "actions" || node.items.length > 1) : !BLOCK_FIELDS.includes(key)) &&
+      fitsOneLine(node);
   }
 }
 

@@ -1,0 +1,309 @@
+// The figure editor: from a run or a lesson file to its exports.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { parse } from "yaml";
+import { copied, openApp } from "./helpers/app.mjs";
+import { assertAccessible } from "./helpers/axe.mjs";
+import { startBrowser } from "./helpers/browser.mjs";
+import { box, finish, menuItem } from "./helpers/deletion-stage.mjs";
+import { openDeletion, openFixture, previewDeletion } from "./helpers/drawers.mjs";
+import {
+  addStep,
+  button,
+  caption,
+  cards,
+  exported,
+  item,
+  makeFigure,
+  object,
+  openInEditor,
+  status,
+} from "./helpers/editor.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { atPage, player } from "./helpers/lesson.mjs";
+import { chooseMore, download, idle, openPasted } from "./helpers/shell.mjs";
+
+const browser = await startBrowser(after);
+const CONTEXT = {
+  viewport: { width: 1280, height: 720 },
+  locale: "en-US",
+  reducedMotion: "reduce",
+  permissions: ["clipboard-read", "clipboard-write"],
+};
+
+const BROKER = `kubeloupe: v1
+title: Deleting a Broker
+controllers: ["*"]
+settle: true
+finalizers:
+  kiln.example/drain: { after: 30s }
+kinds:
+  - { apiVersion: kiln.example/v1, kind: Broker }
+objects:
+  - apiVersion: kiln.example/v1
+    kind: Broker
+    metadata: { name: events, namespace: prod, uid: b, finalizers: [kiln.example/drain] }
+  - apiVersion: v1
+    kind: Service
+    metadata:
+      name: events
+      namespace: prod
+      ownerReferences: &b [{ apiVersion: kiln.example/v1, kind: Broker, name: events, uid: b, controller: true, blockOwnerDeletion: true }]
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: { name: events, namespace: prod, ownerReferences: *b }
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: events } }
+      template: { metadata: { labels: { app: events } }, spec: { containers: [{ name: broker, image: kiln }] } }
+      volumeClaimTemplates: [{ metadata: { name: log } }]
+`;
+
+const stepsOf = async (page) => parse(await exported(page)).lesson.steps;
+const verdicts = (page) => page.locator(".editor-choices .verdict").allInnerTexts();
+const stored = (page, name) =>
+  page.evaluate((name) => Object.keys(window[name]).filter((key) => key.includes(".figure.")).length, name);
+
+test("a figure of four steps with a prediction takes at most 30 pointer actions from an empty canvas", async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
+  await page.evaluate(() => {
+    window.presses = 0;
+    addEventListener("pointerdown", () => window.presses++, true);
+  });
+  await page.locator(".home").getByRole("button", { name: /^Draw/ }).click();
+  await page.locator(".invitation").getByRole("button", { name: "Deployment" }).click();
+  for (const name of ["Deployment web", "ReplicaSet web-1"]) {
+    await page.getByRole("menu", { name, exact: true }).locator(menuItem(page, "Add a dependent")).click();
+  }
+  await box(page, "Pod default/web-1-a").waitFor();
+  await page.keyboard.press("Escape");
+  await box(page, "Deployment default/web").click();
+  await menuItem(page, "Background").click();
+  await makeFigure(page);
+  await page.keyboard.type("A Deployment owns a **ReplicaSet**.\nYou delete it. What goes with it?");
+  await button(page, "Prediction").click();
+  assert.deepEqual(await verdicts(page), ["deleted", "deleted"]);
+  await page.getByLabel("Reason for Pod default/web-1-a").fill("Its owner goes.");
+  await assertAccessible(page);
+  await addStep(page, 3, "deletes ReplicaSet web-1");
+  await page.keyboard.type("The collector: at work.\nAll gone.");
+  assert.match(await cards(page).nth(3).innerText(), /All gone\./);
+  await button(page, "Export").click();
+  await assertAccessible(page);
+  await button(page, "Copy block").click();
+  const block = await copied(page, /^```kubeloupe/);
+  const presses = await page.evaluate(() => window.presses);
+  t.diagnostic(`${presses} pointer actions`);
+  assert.ok(presses <= 30);
+  const { lesson, ...scenario } = parse(block.split("\n").slice(1, -2).join("\n"));
+  assert.deepEqual(Object.keys(scenario), ["kubeloupe", "title", "objects", "actions"]);
+  assert.deepEqual(lesson.steps, [
+    { say: "A Deployment owns a **ReplicaSet**." },
+    {
+      at: "removed Deployment default/web",
+      ask: "You delete it. What goes with it?",
+      all: "removed",
+      choices: [{ value: "Pod default/web-1-a", why: "Its owner goes." }, "ReplicaSet default/web-1"],
+      why: "Finished: 3 objects were deleted.",
+    },
+    { at: "removed ReplicaSet default/web-1", say: "The collector: at work." },
+    { at: "end", say: "All gone." },
+  ]);
+  await page.keyboard.press("Escape");
+
+  await t.test("it survives a reload, and is listed", async () => {
+    assert.equal(await status(page), "Saved");
+    await page.reload();
+    await eventuallyEqual(() => caption(page).inputValue(), "A Deployment owns a **ReplicaSet**.");
+    await chooseMore(page, "Your figures");
+    await page.locator(".editor-drafts li").waitFor();
+    await assertAccessible(page);
+    await button(page, "Delete").click();
+    assert.equal(await stored(page, "localStorage"), 0);
+    await button(page, "Undo").click();
+    await page.locator(".editor-drafts a").click();
+  });
+
+  await t.test("Preview plays the prediction", async () => {
+    await cards(page).nth(1).click();
+    await button(page, "Preview").click();
+    await atPage(page, 1);
+    await button(player(page), "ReplicaSet default/web-1").last().click();
+    await button(page, "Check").click();
+    await page.locator(".feedback", { hasText: "Its owner goes." }).waitFor();
+    await assertAccessible(page);
+    await button(page, "Preview").click();
+  });
+
+  await t.test("captions stay text in every export", async () => {
+    const markup = "</script><img src=x onerror=alert(1)> ```` &amp;";
+    await caption(page).fill(markup);
+    for (const name of ["Animated SVG", "Save frame file"]) assert.doesNotMatch(await exported(page, name), /<img/);
+    assert.equal(JSON.parse(await exported(page, "Save frame file")).frames[1].caption, markup);
+    const archive = await exported(page, "One SVG for each step");
+    assert.equal(new Set(archive.toString("latin1").match(/-\d\.svg/g)).size, 4);
+    await button(page, "Export").click();
+    await button(page, "Copy block").click();
+    await copied(page, /^`````kubeloupe/);
+    await button(page, "Copy HTML").click();
+    await copied(page, /<kube-loupe controls="figure" src="[\w-]+\.json"/);
+    await button(page, "Copy link").click();
+    await page.goto(`${await copied(page, /#\/learn\/file\//)}?step=2`);
+    await eventuallyEqual(() => player(page).locator(".caption").innerText(), markup);
+  });
+});
+
+test("the Broker figure", async (t) => {
+  const page = await openDeletion(browser, t, CONTEXT);
+  await openPasted(page, BROKER);
+  await box(page, "Broker prod/events").click();
+  await menuItem(page, "Background").click();
+  await finish(page);
+  await makeFigure(page);
+
+  await t.test("exports in at most 50 lines", async () => {
+    await page.locator('.editor-canvas [data-control^="ControllerRevision"]').click();
+    await item(page, "Hide in this figure").click();
+    await addStep(page, 3, "removes Broker events");
+    await addStep(page, 4, "deletes StatefulSet events");
+    const text = await exported(page);
+    t.diagnostic(`${text.split("\n").length - 1} lines`);
+    assert.ok(text.split("\n").length <= 51, text);
+    assert.deepEqual(
+      parse(text).lesson.steps.map(({ at }) => at),
+      [
+        undefined,
+        "terminating Broker prod/events",
+        "removed Broker prod/events",
+        "removed StatefulSet prod/events",
+        "end",
+      ],
+    );
+    assert.equal(await page.locator('.editor [data-subject^="ControllerRevision"]').count(), 0);
+  });
+
+  await t.test("is stored only with consent, because it is an unfiltered file", async () => {
+    assert.match(await status(page), /^Not saved/);
+    assert.deepEqual([await stored(page, "localStorage"), await stored(page, "sessionStorage")], [0, 0]);
+    await button(page, "Save in this tab").click();
+    assert.equal(await status(page), "Saved in this tab");
+    assert.deepEqual([await stored(page, "localStorage"), await stored(page, "sessionStorage")], [0, 1]);
+  });
+
+  await t.test("asks about an object, and Undo takes that back", async () => {
+    await cards(page).nth(2).click();
+    await object(page, "PersistentVolumeClaim prod/log-events-1").focus();
+    await page.keyboard.press("Enter");
+    await item(page, "Ask about this object").press("Enter");
+    await page.locator(".editor-choices li", { hasText: "log-events-1" }).getByText("stays").waitFor();
+    await page.keyboard.press("Control+z");
+    assert.deepEqual(await verdicts(page), []);
+    await page.keyboard.press("Control+Shift+z");
+    assert.ok((await verdicts(page)).includes("deleted"));
+  });
+
+  await t.test("explains a change that it cannot make", async () => {
+    await cards(page).last().click();
+    await button(page, "Prediction").click();
+    await page.locator(".problem", { hasText: "Select an earlier step." }).waitFor();
+  });
+});
+
+test("a figure of a dump has only the drawn objects and their kept fields, and stays in the tab", async (t) => {
+  const page = await openDeletion(browser, t, CONTEXT);
+  await openFixture(page, "dumps/shop-cluster/everything.json");
+  await previewDeletion(page, "deployment web");
+  await idle(page);
+  await makeFigure(page);
+  await page.keyboard.type("Ours.");
+  const text = await exported(page);
+  const kinds = ["ConfigMap", "Deployment", "Pod", "Pod", "Pod", "ReplicaSet", "ReplicaSet"];
+  assert.deepEqual(
+    parse(text)
+      .objects.map(({ kind }) => kind)
+      .sort(),
+    kinds,
+  );
+  assert.doesNotMatch(text, /everything|resourceVersion|last-applied|\benv\b|\bdata:|[0-9a-f]{8}-[0-9a-f]{4}/);
+  assert.equal(await page.locator(".editor .input-notes").count(), 0, "it ends as the forecast does");
+  assert.equal(await status(page), "Saved in this tab");
+  assert.equal(await stored(page, "localStorage"), 0);
+});
+
+for (const [lens, answer] of [
+  ["nodes", "18"],
+  ["expectations", "3"],
+]) {
+  test(`the ${lens} lens gives a figure, whose count comes from the run`, async (t) => {
+    const page = await openApp(browser, t, { ...CONTEXT, hash: `#/${lens}` });
+    await page.locator('[data-main]:not([hidden]) .dock[data-complete="true"]').waitFor();
+    await button(page, "Share").click();
+    assert.match((await download(page, button(page, "Animated SVG"))).bytes.toString(), /^<svg /);
+    await makeFigure(page);
+    await button(page, "Prediction").click();
+    assert.equal(await page.locator(".editor-choices li:has(.correct) b").innerText(), answer);
+    await page.getByRole("textbox", { name: "Add a choice" }).fill("1000");
+    await page.keyboard.press("Enter");
+    assert.equal((await stepsOf(page))[0].choices.at(-1), 1000);
+    await assertAccessible(page);
+  });
+}
+
+test("a step keeps its event when its neighbours change", async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/figures" });
+  const steps = "[{ say: A }, { at: terminating Pod *, nth: 2, say: B }, { at: removed Pod *, say: C }, { say: D }]";
+  await openInEditor(
+    page,
+    "a.yaml",
+    `${BROKER}actions: [{ delete: { kind: Broker, namespace: prod, name: events } }]\nlesson:\n  steps: ${steps}\n`,
+  );
+  const places = async () => (await stepsOf(page)).map(({ at, nth }) => [at, nth].join(" ").trim());
+  await addStep(page, 2, "removes Broker events");
+  assert.deepEqual((await places()).slice(1, 3), ["removed Broker prod/events", "terminating Pod * 2"]);
+  await addStep(page, 3, "deletes Pod events-0");
+  assert.deepEqual((await places()).slice(2, 4), ["terminating Pod prod/events-0", "terminating Pod prod/events-1"]);
+  await cards(page).nth(4).click();
+  await button(page, "Remove step").click();
+  assert.deepEqual((await stepsOf(page)).at(-1), { at: "removed Pod *", say: "D" });
+});
+
+test("every built-in lesson and incident opens, and exports unchanged", async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/figures" });
+  for (const folder of ["lessons", "incidents"].map((name) => new URL(`../../www/${name}/`, import.meta.url))) {
+    for (const name of readdirSync(folder)) {
+      const text = readFileSync(new URL(name, folder), "utf8");
+      await openInEditor(page, name, text);
+      await eventuallyEqual(() => cards(page).count(), parse(text).lesson.steps?.length ?? 1);
+      for (const card of await cards(page).all()) await card.evaluate((element) => element.click());
+      assert.equal(await exported(page), text, name);
+    }
+  }
+});
+
+test("a lesson's menu opens a copy, in which one language changes", async (t) => {
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn/owners" });
+  await atPage(page, 0);
+  await chooseMore(page, "Edit a copy");
+  await caption(page).fill("Mine.");
+  const expected = parse(readFileSync(new URL("../../www/lessons/102-owners.yaml", import.meta.url), "utf8"));
+  expected.lesson.steps[0].say.en = "Mine.";
+  assert.deepEqual(parse(await exported(page)), expected);
+
+  await t.test("and a full storage is reported", async () => {
+    await page.evaluate(() => {
+      Storage.prototype.setItem = () => {
+        throw new Error("full");
+      };
+    });
+    await caption(page).fill("More.");
+    assert.equal(await status(page), "Not saved");
+  });
+
+  await t.test("and a file that is no lesson is refused", async () => {
+    await openInEditor(page, "broker.yaml", BROKER);
+    await page.locator(".problem", { hasText: "broker.yaml is not a lesson or frame file." }).waitFor();
+    await openInEditor(page, "broken.yaml", `${BROKER}lesson: { steps: [{ at: gone, say: A }] }`);
+    await page.locator(".problem", { hasText: /broken\.yaml.*27.*unknown event/ }).waitFor();
+  });
+});

@@ -1,0 +1,110 @@
+// The editor's changes to the text of a lesson.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { buildSync } from "esbuild";
+import { parse } from "yaml";
+
+const stdin = {
+  contents: ["lesson-file", "yaml-style", "shorten"].map((name) => `export * from "./${name}.ts";`).join(""),
+  resolveDir: fileURLToPath(new URL("../src/editor", import.meta.url)),
+};
+const alias = { "kubeloupe-tab-keys": fileURLToPath(new URL("../../../www/tab-keys.json", import.meta.url)) };
+const [{ text }] = buildSync({ stdin, alias, bundle: true, format: "esm", write: false }).outputFiles;
+const { editFile, shorten, toYaml, withText } = await import(`data:text/javascript,${encodeURIComponent(text)}`);
+
+const LESSON = `# About the file
+kubeloupe: v1
+objects: [ {kind: Pod} ]
+lesson:
+  steps:
+    - say: &first One # About the first caption
+    # About the second step
+    - { at: end, say: *first }
+  challenge: { task: Try it. }
+`;
+const editSteps = (source, change) => editFile(source, ({ lesson }) => change(lesson.steps));
+
+test("a new caption changes nothing else in each built-in lesson", () => {
+  const folder = new URL("../../../www/lessons/", import.meta.url);
+  for (const name of readdirSync(folder)) {
+    const before = readFileSync(new URL(name, folder), "utf8");
+    const after = editSteps(before, ([step]) => withText(step.say ?? step.ask, "en", "New"));
+    // The library can move a line break between a key and its value.
+    const words = (source) => source.replace(/\s+/g, " ");
+    assert.equal(words(after), words(before.replace(/(^ {2}steps:[\s\S]*?(say|ask):\s+en: ).*/m, "$1New")), name);
+  }
+});
+
+test("comments stay with their step and their text", () => {
+  const after = editSteps(LESSON, (steps) => {
+    Object.assign(steps[0], { ask: steps[0].say, say: undefined, all: "removed", at: "start" });
+    steps.splice(1, 0, { at: "removed Pod a", say: "Two" });
+  });
+  const steps = `    - at: start
+      ask: &first One # About the first caption
+      all: removed
+    - at: removed Pod a
+      say: Two
+`;
+  assert.equal(after, LESSON.replace(/ {4}- say: &first.*\n/, steps));
+});
+
+test("an alias keeps its value when its anchor changes or goes", () => {
+  for (const change of [(steps) => steps.shift(), (steps) => Object.assign(steps[0], { say: "Other" })]) {
+    assert.deepEqual(parse(editSteps(LESSON, change)).lesson.steps.at(-1), { at: "end", say: "One" });
+  }
+});
+
+test("any caption is read back as typed, by both versions of YAML", () => {
+  const captions = [
+    "",
+    "yes",
+    "No",
+    "12",
+    "1:30",
+    "null",
+    "a: b",
+    "*a*",
+    "`a`",
+    "a, b]",
+    "# a",
+    "a #b",
+    "'",
+    "{{ a }}",
+    "2026-01-01",
+    "- a",
+  ];
+  for (const say of captions) {
+    const after = editSteps(LESSON, (steps) => steps.map((step) => Object.assign(step, { say })));
+    for (const version of ["1.1", "1.2"]) {
+      assert.deepEqual(parse(after, { version }).lesson.steps, [{ say }, { at: "end", say }], `${say} ${version}`);
+    }
+  }
+});
+
+test("line ends and indentation stay as they are", () => {
+  const source = "kubeloupe: v1\r\nlesson:\r\n  steps:\r\n  - say: One\r\n";
+  assert.equal(
+    editSteps(source, (steps) => steps.push({ say: "Two" })),
+    `${source}  - say: Two\r\n`,
+  );
+});
+
+test("repeated owners become aliases, and different ones of one kind stay apart", () => {
+  const pod = (name, uid) => ({ metadata: { name, ownerReferences: [{ kind: "Job", uid }] }, kind: "Pod" });
+  const data = { objects: [pod("a", "x"), pod("b", "y"), pod("c", "x"), pod("d", "y")] };
+  assert.equal(toYaml(data).match(/\*job/g).length, 2);
+  assert.deepEqual(parse(toYaml(data)), data);
+});
+
+test("a field is dropped only if the run stays the same", () => {
+  const metadata = { name: "a", resourceVersion: "7", uid: "5eed", creationTimestamp: "2026-01-01T00:00:00Z" };
+  const scenario = { snapshot: true, controllers: ["job"], objects: [{ kind: "Pod", metadata }] };
+  const observe = ({ controllers, objects }) => `${controllers} ${objects[0].metadata.creationTimestamp}`;
+  assert.deepEqual(JSON.parse(JSON.stringify(shorten(scenario, observe))), {
+    controllers: ["job"],
+    objects: [{ kind: "Pod", metadata: { name: "a", creationTimestamp: metadata.creationTimestamp } }],
+  });
+});
