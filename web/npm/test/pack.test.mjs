@@ -33,6 +33,7 @@ test("what is published is what is needed", () => {
       "dist/markdown-it.js",
       "dist/player.js",
       "dist/puzzle.schema.json",
+      "dist/react.js",
       "dist/remark.js",
       "dist/style.css",
       "dist/wasm/engine_bg.wasm",
@@ -65,7 +66,7 @@ test("the types are right however they are resolved", async () => {
   const args = ["--profile", "esm-only", "--format", "json", "--exclude-entrypoints", "./engine.wasm", "./yaml.wasm", "./player.wasm", "./style.css"];
   const { analysis } = JSON.parse(await node([tool("@arethetypeswrong/cli/dist/index.js"), shipped.tarball, ...args]));
   assert.deepEqual(analysis.problems.filter(({ kind, resolutionKind }) => kind !== "CJSResolvesToESM" && resolutionKind !== "node10"), []);
-  assert.deepEqual(Object.keys(analysis.entrypoints).filter((entry) => analysis.entrypoints[entry].hasTypes), [".", "./define", "./figure", "./remark", "./markdown-it", "./inline", "./worker"]);
+  assert.deepEqual(Object.keys(analysis.entrypoints).filter((entry) => analysis.entrypoints[entry].hasTypes), [".", "./define", "./figure", "./remark", "./markdown-it", "./inline", "./worker", "./react"]);
 });
 
 test("an empty project in JavaScript uses every entry", async () => {

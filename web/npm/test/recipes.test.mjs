@@ -1,6 +1,6 @@
 // The element in a plain page and in React. The site generators are tested in tests/recipes.
 import assert from "node:assert/strict";
-import { readFile, symlink } from "node:fs/promises";
+import { cp, mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
@@ -13,6 +13,9 @@ for (const one of ["react", "react-dom", "scheduler"]) {
   await symlink(tool(one), join(shipped.project, "node_modules", one), "junction");
 }
 
+await mkdir(join(shipped.project, "node_modules/@types"));
+
+const react = shipped.example("react");
 const example = (path) => readFile(join(packageFolder, "examples", path), "utf8");
 
 /** Opens a page and waits until its element shows a cluster. */
@@ -34,8 +37,36 @@ test("a page of its own, from an address with a version in it", async (t) => {
 });
 
 test("React, built by Vite", async (t) => {
-  const folder = await shipped.example("react");
+  const folder = await react;
   await node([tool("vite/bin/vite.js"), "build", "--logLevel", "warn"], { cwd: folder });
   const site = await serveSite(t, {}, { folders: { "/": join(folder, "dist/") } });
   await shows(await works(t, `${site.url}/index.html`), "#counts", "7 objects go.");
+});
+
+const ATTRIBUTES = `
+export const all = (
+  <kube-loupe controls="figure" scenario="a" src="a" frames="a" lesson="a" puzzle="a" course="a" strings="a"
+    lens="nodes" step={3} lang="zh" theme="site" class="a" style={{ "--picture-height": "200px", margin: 0 }}>
+    <p>Fallback</p>
+  </kube-loupe>
+);
+// @ts-expect-error: no such mode
+export const mode = <kube-loupe controls="figures" />;
+// @ts-expect-error: no such attribute
+export const name = <kube-loupe senario="foreground" />;
+`;
+
+test("the React example and every attribute type-check with React 18 and 19", async () => {
+  const folder = await react;
+  const types = join(shipped.project, "node_modules/@types");
+  await writeFile(join(folder, "attributes.tsx"), ATTRIBUTES);
+  await cp(tool("@types/react-dom"), join(types, "react-dom"), { recursive: true });
+  for (const version of ["@types/react", "types-react-18"]) {
+    await symlink(tool(version), join(types, "react"), "junction");
+    await node([tool("typescript/bin/tsc")], { cwd: folder });
+    await rm(join(types, "react"));
+    // Only this file needs react-dom, whose installed types are for React 19.
+    for (const path of [join(folder, "main.tsx"), join(types, "react-dom")])
+      await rm(path, { recursive: true, force: true });
+  }
 });

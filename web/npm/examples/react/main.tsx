@@ -1,10 +1,11 @@
+import type { VerdictDetail } from "kubeloupe/define";
 import { useCallback, useState } from "react";
 import { createRoot } from "react-dom/client";
-import { KubeLoupe } from "./KubeLoupe.jsx";
+import { KubeLoupe } from "./KubeLoupe.js";
 
 function Page() {
-  const [counts, setCounts] = useState({});
-  const onVerdict = useCallback((verdict) => setCounts(verdict.counts), []);
+  const [counts, setCounts] = useState<VerdictDetail["counts"]>({});
+  const onVerdict = useCallback((verdict: VerdictDetail) => setCounts(verdict.counts), []);
   return (
     <main>
       <h1>What goes?</h1>
@@ -16,4 +17,4 @@ function Page() {
   );
 }
 
-createRoot(document.querySelector("#root")).render(<Page />);
+createRoot(document.querySelector("#root") as HTMLElement).render(<Page />);
