@@ -158,3 +158,13 @@ test("tabs keep their own clusters, and do not overwrite each other's settings",
   await first.locator("html[lang='zh-Hans'][data-theme='light']").waitFor();
   await sourceShown(first, sample);
 });
+
+test("a policy that blocks WebAssembly is reported with the directive that it lacks", async (t) => {
+  const strictPolicy = async (route) => {
+    const headers = { "content-type": "text/html", "content-security-policy": "default-src 'self'" };
+    await route.fulfill({ response: await route.fetch(), headers });
+  };
+  const before = (page) => page.route(`${APP_URL}/`, strictPolicy);
+  const page = await openApp(browser, t, { ...CONTEXT, before, expected: /Content Security Policy/ });
+  await page.getByText("The site must add 'wasm-unsafe-eval' to script-src.").waitFor();
+});

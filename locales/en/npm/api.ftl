@@ -12,6 +12,7 @@ module_fetch_failed = kubeloupe: cannot fetch { $url }; check the URL and the pa
 module_read_failed = kubeloupe: cannot read { $url }; check the path or reinstall the package
 module_not_found = kubeloupe: { $url } returned HTTP 404; serve the package's wasm folder next to its scripts, or, with Vite or Astro, set `optimizeDeps.exclude` to `["kubeloupe"]` in the Vite configuration
 module_wrong_type = kubeloupe: { $url } has Content-Type "{ $type }"; configure the server to send application/wasm
+module_blocked = The page's Content Security Policy blocks WebAssembly, which the simulator needs. The site must add 'wasm-unsafe-eval' to script-src.
 module_out_of_memory = the input needs more memory than WebAssembly can allocate; include fewer namespaces or resource types
 module_text_too_long = the text exceeds the maximum length of a JavaScript string; use a smaller input or select fewer objects
 module_internal_error = an internal error occurred ({ $cause }); please report it with your input

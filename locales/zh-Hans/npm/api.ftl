@@ -12,6 +12,7 @@ module_fetch_failed = kubeloupe：无法获取 { $url }；请检查 URL 和页�
 module_read_failed = kubeloupe：无法读取 { $url }；请检查路径或重新安装软件包
 module_not_found = kubeloupe：{ $url } 返回了 HTTP 404；请将软件包的 wasm 文件夹与其脚本放在同一目录，若使用 Vite 或 Astro，请在 Vite 配置中把 `optimizeDeps.exclude` 设为 `["kubeloupe"]`
 module_wrong_type = kubeloupe：{ $url } 的 Content-Type 为 "{ $type }"；请将服务器配置为发送 application/wasm
+module_blocked = 此页面的内容安全策略禁止使用 WebAssembly，而模拟器需要它。网站必须在 script-src 中添加 'wasm-unsafe-eval'。
 module_out_of_memory = 输入所需的内存超过了 WebAssembly 能分配的上限；请减少命名空间或资源类型的数量
 module_text_too_long = 文本超过了 JavaScript 字符串的最大长度；请使用更小的输入，或选择更少的对象
 module_internal_error = 发生内部错误（{ $cause }）；请附上输入报告此问题

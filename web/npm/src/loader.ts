@@ -1,16 +1,21 @@
 import * as messages from "../dist/locales/messages.js";
 import { ModuleError, pageLanguage } from "./errors.js";
+import { policyProblem } from "./policy.js";
 
 /** A WebAssembly module: its URL, a response, its bytes, or the compiled module. */
 export type ModuleSource = string | URL | Response | Promise<Response> | BufferSource | WebAssembly.Module;
 
-/** Fetches or reads a module. Throws a `ModuleError` for a failed request or a wrong content type. */
+/** Fetches or reads a module. Throws a `ModuleError` for a policy that blocks it, a failed request or a wrong content type. */
 export async function readable(source: ModuleSource): Promise<Response | BufferSource | WebAssembly.Module> {
-  if (typeof source === "string" || source instanceof URL) {
-    const file = localFile(source);
-    return file ?? checked(await fetched(source));
-  }
   const ready = await source;
+  const problem = ready instanceof WebAssembly.Module ? undefined : await policyProblem(pageLanguage());
+  if (problem !== undefined) {
+    throw new ModuleError(problem, "module");
+  }
+  if (typeof ready === "string" || ready instanceof URL) {
+    const file = localFile(ready);
+    return file ?? checked(await fetched(ready));
+  }
   return isResponse(ready) ? checked(ready) : ready;
 }
 

@@ -1,4 +1,5 @@
 // Loads the app's WebAssembly module, which has the workbench and the engine.
+import { policyProblem } from "../policy.js";
 import { DockPrompt } from "../shell/dock-prompt.js";
 import { Stage } from "../stage/stage.js";
 import { assetBytes, fetchAsset, importAsset, worksOffline } from "./assets.js";
@@ -17,7 +18,7 @@ const listeners = new Set<OnProgress>();
 
 /** The module, ready for use in a language. A call after a failure tries again. */
 export async function prepare(lang: string, onProgress: OnProgress = () => {}): Promise<Module> {
-  loading ??= load().catch((error: unknown) => {
+  loading ??= load(lang).catch((error: unknown) => {
     [loading, received] = [undefined, 0];
     throw error;
   });
@@ -57,7 +58,9 @@ function loadYaml(): Promise<YamlModule> {
   return yamlLoading;
 }
 
-async function load(): Promise<Module> {
+async function load(lang: string): Promise<Module> {
+  const problem = await policyProblem(lang);
+  if (problem !== undefined) throw new Error(problem);
   // The low priority lets a lesson's file overtake the download.
   const [module, response] = await Promise.all([
     importAsset<Module>("kubeloupe-www.js"),
