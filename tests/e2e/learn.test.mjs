@@ -133,7 +133,7 @@ test("every lesson can be completed with the keyboard", async (t) => {
   await activate(page, page.locator(".lessons a").first());
   // One lesson of each view also goes through the slower checks.
   const samples = new Map(LESSONS.map(({ id, view = "deletion" }) => [view, id]));
-  for (const { id, title, view = "deletion", steps, challenge } of LESSONS) {
+  for (const { id, title, view = "deletion", steps, challenge, hide = [], queues } of LESSONS) {
     await t.test(id, async () => {
       // Each lesson is reached from the one before, unless that one failed.
       await page.evaluate((id) => location.assign(`#/learn/${id}`), id);
@@ -148,6 +148,8 @@ test("every lesson can be completed with the keyboard", async (t) => {
         await sourceShown(page, plain(title));
         await eventuallyEqual(() => route(page), `#/${view}`);
         assert.deepEqual(await page.locator(".problem").allInnerTexts(), []);
+        const hidesParts = view === "deletion" ? !queues || hide.length > 0 : hide.includes("rateLimiter");
+        await eventuallyEqual(() => page.locator(".framing-note:visible").count(), Number(hidesParts));
         await page.goBack();
         await player(page, "[data-solved]").waitFor();
       }

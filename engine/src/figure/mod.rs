@@ -7,6 +7,7 @@ mod control_loop;
 mod deletion;
 mod error;
 mod frame_file;
+mod framing;
 mod hash;
 mod moment;
 mod nodes;
@@ -24,6 +25,7 @@ pub use deletion::{
 pub use error::FigureError;
 pub(crate) use frame_file::to_json;
 pub use frame_file::{Frame, FrameFile, Sheet};
+pub use framing::Framing;
 pub use hash::{HashPipeline, scenario_objects};
 pub(crate) use moment::Moment;
 pub use nodes::{ZoneControl, ZonePicture};

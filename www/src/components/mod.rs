@@ -2,6 +2,7 @@
 
 mod copy_button;
 mod fate_mark;
+mod framing_note;
 mod input_notes;
 mod rule_link;
 mod sheet_frame;
@@ -9,6 +10,7 @@ mod source_name;
 
 pub use copy_button::CopyButton;
 pub use fate_mark::FateMark;
+pub use framing_note::FramingNote;
 pub use input_notes::{InputNotes, MissingInput};
 pub use rule_link::RuleLink;
 pub use sheet_frame::SheetFrame;

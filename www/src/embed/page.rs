@@ -47,11 +47,7 @@ impl Player {
     /// Plays the `source` of a frame file, given as JSON.
     #[wasm_bindgen(js_name = openScenario)]
     pub fn open_scenario(&self, source: &str, lens: &str) {
-        if let Some(file) = ScenarioSource::of_json(&serde_json::from_str(source).unwrap_or_default()) {
-            let file = ScenarioSource {
-                reconcilers: true,
-                ..file
-            };
+        if let Some(file) = ScenarioSource::of_figure(&serde_json::from_str(source).unwrap_or_default()) {
             self.stores()
                 .inspect(|stores| stores.open_in_lens(Lens::from_slug(lens).unwrap_or_default(), file));
         }

@@ -14,6 +14,7 @@ pub(super) fn scenario_source(name: &str, text: &str) -> ScenarioSource {
         minor: None,
         reconcilers: true,
         random_taint_order: true,
+        framing: None,
     }
 }
 
@@ -25,9 +26,8 @@ pub(super) fn example(example: Example, lens: Lens) -> OpenRequest {
 /// Opens the `source` of a frame file at one of its frames. In Deletion, the element seeks afterwards.
 pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<OpenRequest> {
     let file = ScenarioSource {
-        reconcilers: true,
         random_taint_order: true,
-        ..ScenarioSource::of_json(source)?
+        ..ScenarioSource::of_figure(source)?
     };
     let (position, options) = match lens {
         Lens::Deletion | Lens::Hash => (0, Value::Null),

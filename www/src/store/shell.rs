@@ -4,8 +4,9 @@
 use super::observable::Observable;
 use crate::browser::{has_messages, store_setting, stored_setting};
 use crate::host::Host;
-use crate::state::{Busy, Lens, Sheet};
+use crate::state::{Busy, Lens, ScenarioSource, Sheet};
 use kubeloupe_core::versions::{COMPARED_MINORS, DEFAULT_MINOR};
+use kubeloupe_engine::figure::Framing;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
@@ -25,6 +26,8 @@ pub struct ShellState {
     pub presenting: bool,
     /// Whether the presenter has revealed the outcomes.
     pub revealed: bool,
+    /// Whether the user has chosen to see what the open lesson hides.
+    pub ignores_framing: bool,
     pub sheet: Option<Sheet>,
 }
 
@@ -32,6 +35,15 @@ impl ShellState {
     /// Whether a lens is visible.
     pub fn shows(&self, lens: Lens) -> bool {
         !self.covered && self.lens == lens
+    }
+
+    /// What the picture of a scenario omits.
+    pub fn framing(&self, file: Option<&ScenarioSource>) -> Framing {
+        let framing = file.and_then(|file| file.framing.as_deref());
+        framing
+            .filter(|_| !self.ignores_framing)
+            .cloned()
+            .unwrap_or_default()
     }
 }
 
@@ -67,6 +79,7 @@ impl ShellStore {
             visited: Lens::ALL.map(|one| one == lens),
             presenting: false,
             revealed: false,
+            ignores_framing: false,
             // A user who serves the page with `kubectl proxy` wants to read that cluster.
             sheet: host.behind_proxy.then_some(Sheet::LiveCluster),
         };
@@ -112,6 +125,10 @@ impl ShellStore {
 
     pub fn mount_lens(&self, lens: Lens) {
         self.state.update(|state| state.visited[lens as usize] = true);
+    }
+
+    pub fn ignore_framing(&self, ignores: bool) {
+        self.state.update(|state| state.ignores_framing = ignores);
     }
 
     pub fn set_presenting(&self, presenting: bool) {

@@ -86,6 +86,13 @@ impl KeySteps {
         Some(tr!(lang, event_sentences, first = first, second = second))
     }
 
+    /// The name and subject of the event of the key step at `position`.
+    pub(crate) fn event_at(&self, position: usize, names: &Names) -> Option<(&'static str, String)> {
+        let index = self.steps.binary_search_by_key(&position, |step| step.position);
+        let event = &self.steps[index.ok()?].event;
+        Some((event.name_and_detail(names).0, full_name(names, event.subject)))
+    }
+
     /// The classifications of owner references.
     pub fn edges(&self) -> &Arc<EdgeStates> {
         &self.edge_states

@@ -25,7 +25,7 @@ pub use positions::Positions;
 pub(super) use shared_layout::SharedLayout;
 pub(super) use story::{MAX_BOXES, new_painter};
 
-use super::Viewport;
+use super::{Framing, Viewport};
 use crate::events::KeySteps;
 use crate::picture::{Clip, Drawing, Point};
 use crate::recorder::Recorder;
@@ -163,6 +163,7 @@ pub struct DeletionPicture {
     /// The objects in `selection`, and the ones that the run affects.
     model: Model,
     arrangement: Arrangement,
+    framing: Framing,
     layout: LayoutCache,
 }
 
@@ -172,7 +173,7 @@ impl DeletionPicture {
     /// Chooses the objects to draw. This scans the cluster. After an error, the picture is empty.
     pub fn select(&mut self, world: &World, scope: Scope<'_>) -> Result<(), TooManyObjects> {
         self.selection = select::select(world, scope, Self::MAX_OBJECTS);
-        self.set_model(self.selection.clone())
+        self.set_model(world, self.selection.clone())
     }
 
     /// Adds the objects and references that a run affects, and drops those that an earlier run added. After an error,
@@ -180,11 +181,16 @@ impl DeletionPicture {
     pub fn include_run(&mut self, world: &World, key_steps: &KeySteps) -> Result<(), TooManyObjects> {
         let model = self.selection.as_ref();
         self.set_model(
+            world,
             model.and_then(|model| model.with_affected_objects(world, key_steps, Self::MAX_OBJECTS)),
         )
     }
 
-    fn set_model(&mut self, model: Option<Model>) -> Result<(), TooManyObjects> {
+    fn set_model(&mut self, world: &World, mut model: Option<Model>) -> Result<(), TooManyObjects> {
+        if !self.framing.hidden_objects.is_empty() {
+            let is_hidden = |subject: &str| self.framing.hides(subject);
+            model = model.and_then(|model| model.without_hidden(world, &is_hidden, false, Self::MAX_OBJECTS));
+        }
         let result = if model.is_some() {
             Ok(())
         } else {
@@ -192,6 +198,11 @@ impl DeletionPicture {
         };
         self.model = model.unwrap_or_default();
         result
+    }
+
+    /// Returns whether the framing has changed. If so, the objects must be selected again.
+    pub fn set_framing(&mut self, framing: Framing) -> bool {
+        std::mem::replace(&mut self.framing, framing) != self.framing
     }
 
     /// Returns whether the arrangement has changed.
@@ -229,7 +240,7 @@ impl DeletionPicture {
 
     /// In a large viewport, the drawing is smaller, has the same proportions, and must be scaled up.
     pub fn draw(&self, step: Step<'_>, overlays: &Overlays<'_>, viewport: Viewport, lang: Lang) -> Drawing {
-        let state = State::read(&self.model, step, overlays.collector_only);
+        let state = self.read_state(step, overlays);
         self.scene(overlays, viewport, lang).draw(&state)
     }
 
@@ -250,11 +261,11 @@ impl DeletionPicture {
             if playback.step().position != position && !playback.go_to(position) {
                 break;
             }
-            states.push(State::read(&self.model, playback.step(), overlays.collector_only));
+            states.push(self.read_state(playback.step(), overlays));
         }
         playback.go_to(to);
         let step = playback.step();
-        states.push(State::read(&self.model, step, overlays.collector_only));
+        states.push(self.read_state(step, overlays));
         let mut clip = Clip::default();
         motion::animate(
             &self.scene(overlays, viewport, lang),
@@ -265,11 +276,24 @@ impl DeletionPicture {
         clip
     }
 
-    fn scene<'a>(&'a self, overlays: &Overlays<'a>, viewport: Viewport, lang: Lang) -> Scene<'a> {
-        let parts = CollectorParts {
+    fn parts(&self, overlays: &Overlays<'_>) -> CollectorParts {
+        if self.framing.hides_queues && !overlays.collector_only {
+            return CollectorParts::default();
+        }
+        CollectorParts {
             collector_only: overlays.collector_only,
             ..CollectorParts::ALL
-        };
+        }
+    }
+
+    fn read_state(&self, step: Step<'_>, overlays: &Overlays<'_>) -> State {
+        let mut state = State::read(&self.model, step, overlays.collector_only);
+        self.parts(overlays).clear_hidden_parts(&mut state);
+        state
+    }
+
+    fn scene<'a>(&'a self, overlays: &Overlays<'a>, viewport: Viewport, lang: Lang) -> Scene<'a> {
+        let parts = self.parts(overlays);
         let viewport = layout::reduce_viewport(viewport, &self.model, parts);
         Scene {
             model: &self.model,

@@ -72,7 +72,8 @@ impl<'a> ZonePicture<'a> {
         Self::with_limiter(history, viewport, lang, true)
     }
 
-    fn with_limiter(history: &'a NodeHistory, viewport: Viewport, lang: Lang, has_limiter: bool) -> Self {
+    /// Without `has_limiter`, the picture omits the threshold, taint queue and rate limiter.
+    pub fn with_limiter(history: &'a NodeHistory, viewport: Viewport, lang: Lang, has_limiter: bool) -> Self {
         let layout = Layout::new(history, viewport, lang, has_limiter);
         ZonePicture {
             history,

@@ -143,7 +143,7 @@ export class LessonScreen implements Screen {
       prepareFor([source.text], language())
         .then((module) => {
           const file = { ...source, name: this.#lesson.title(language()), text: scenarioOf(module, request) };
-          player.openScenario(JSON.stringify(file), lens);
+          player.openScenario(JSON.stringify({ ...file, lesson: source.text }), lens);
         })
         .catch(report);
     });

@@ -158,6 +158,7 @@ impl Workbench {
 
     pub(super) fn open_scenario(&self, file: ScenarioSource, start: ScenarioStart) {
         self.dismiss_overlays();
+        self.shell.ignore_framing(false);
         let stores = self.clone();
         self.loader.start(Busy::Reading(0, 0), async move |loader, job| {
             let origin = Origin::Scenario(file.clone());

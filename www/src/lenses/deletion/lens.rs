@@ -6,6 +6,7 @@ use super::edit::{EditButtons, EditStatus, Invitation, Popup, Popups, use_editor
 use super::keys::use_deletion_keys;
 use super::presenter::{Content, Inputs, Presenter};
 use crate::cluster::ObjectId;
+use crate::components::FramingNote;
 use crate::hooks::use_main_tag;
 use crate::lenses::deletion::state::{
     DeletionStores, use_deletion, use_drawing, use_forecast, use_playback, use_positions, use_selection,
@@ -15,8 +16,9 @@ use crate::state::Lens;
 use crate::store::{use_cluster, use_shell};
 use crate::ui::{Activation, Stage, use_playhead};
 use kubeloupe_core::object::Time;
-use kubeloupe_engine::figure::Viewport;
+use kubeloupe_engine::figure::{Framing, Viewport};
 use kubeloupe_engine::picture::Point;
+use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -54,6 +56,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             is_authored: drawing.current.is_some() || forecast.played().is_some(),
             is_drawing: drawing.current.is_some(),
             positions,
+            framing: shell.framing(forecast.played_file()),
             targets: forecast.targets.clone(),
             selected,
             outcomes: outcomes.clone(),
@@ -129,6 +132,11 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
         }
         _ => Some(control_id(source, ringed?)),
     });
+    // The canvas draws all objects.
+    let framed = forecast
+        .played_file()
+        .filter(|_| picture.content != Content::Canvas);
+    let hidden_parts = framed.and_then(|file| Some(describe_framing(file.framing.as_deref()?, lang)));
     let choosing = matches!(editor.popup(), Some(Popup::ChooseOwner(_)));
     html! {
         <@{main} ref={root} class={classes!("workspace", "deletion-lens", choosing.then_some("choosing"))} data-main="" data-content={picture.content.name()} data-played={frame.as_ref().is_some_and(|frame| frame.is_end()).then_some("")} {hidden}>
@@ -148,6 +156,7 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
                 <Outcome {open} on_open={&on_open} />
             </div>
             <Notices {open} on_open={&on_open} />
+            <FramingNote text={hidden_parts.unwrap_or_default()} />
             <Stage
                 clip={picture.clip.clone()} label={tr!(lang, graph_title)} {position} {time} playhead={playhead.clone()}
                 acting={Vec::from(ACTING_GROUPS.map(String::from))} selected={Vec::from_iter(ringed)} on_resize={move |size| viewport.set(Some(size))}
@@ -170,5 +179,16 @@ pub fn DeletionLens(&LensProps { hidden }: &LensProps) -> Html {
             </Stage>
             <DeletionDock {playhead} clip={picture.clip} content={picture.content} is_movable={picture.is_movable} />
         </@>
+    }
+}
+
+/// Empty if the framing hides nothing in this lens.
+fn describe_framing(framing: &Framing, lang: Lang) -> String {
+    let objects = framing.hidden_objects.join(", ");
+    match (objects.is_empty(), framing.hides_queues) {
+        (true, false) => String::new(),
+        (true, true) => tr!(lang, framing_queues).to_owned(),
+        (false, false) => tr!(lang, framing_objects, objects = objects),
+        (false, true) => tr!(lang, framing_objects_and_queues, objects = objects),
     }
 }

@@ -10,7 +10,7 @@ use crate::lenses::deletion::model::{DeletionSession, Frame};
 use crate::lenses::deletion::state::DeletionStores;
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::figure::{
-    Arrangement, DeletionPicture, Forecast, Overlays, Playback, Positions, Scope, Step, Viewport,
+    Arrangement, DeletionPicture, Forecast, Framing, Overlays, Playback, Positions, Scope, Step, Viewport,
 };
 use kubeloupe_engine::picture::{Clip, Point, Rect, Transition};
 use kubeloupe_formats::text::Lang;
@@ -43,6 +43,7 @@ pub struct Inputs {
     pub is_authored: bool,
     pub is_drawing: bool,
     pub positions: Rc<Positions>,
+    pub framing: Framing,
     pub targets: Rc<Vec<ObjectId>>,
     pub selected: Option<ObjectId>,
     pub outcomes: Option<Rc<Outcomes>>,
@@ -139,7 +140,9 @@ impl Presenter {
             new_outcomes || before.0 != self.picture.scope,
         );
         let run_ended = inputs.frame.is_none() && self.revision != 0;
-        let new_objects = new_source || run_ended || new_effects || before.0 != self.picture.scope;
+        let new_framing = self.painter.set_framing(inputs.framing.clone());
+        let new_objects =
+            new_source || new_framing || run_ended || new_effects || before.0 != self.picture.scope;
         self.update_content(stores, inputs, new_objects);
         // Among many objects, the painter draws only the edges of the selected one.
         let new_scope =
@@ -171,7 +174,8 @@ impl Presenter {
             _ if position != self.position => Some(Motion::Jump(Transition::Change(120))),
             _ => self
                 .pending
-                .or((new_scope || new_marks || new_arrangement).then_some(Motion::Jump(Transition::CHANGE))),
+                .or((new_scope || new_framing || new_marks || new_arrangement)
+                    .then_some(Motion::Jump(Transition::CHANGE))),
         };
         (self.layout, self.position, self.revision, self.pending) = (layout, position, revision, motion);
         if !matches!(self.picture.content, Content::Objects | Content::Canvas) {

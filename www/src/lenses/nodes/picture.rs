@@ -4,8 +4,10 @@ use super::fault_menu::FaultMenu;
 use super::prompt::NodesPrompt;
 use super::state::{FaultKind, FaultTarget, NodesState, Report};
 use super::text;
+use crate::components::FramingNote;
 use crate::lenses::Dock;
 use crate::state::{Lens, LensSource};
+use crate::store::use_shell;
 use crate::ui::{Activation, Stage, Timeline, use_lang, use_playhead};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::{Viewport, ZoneControl, ZonePicture};
@@ -30,6 +32,7 @@ struct Shown {
     time: Time,
     viewport: Viewport,
     lang: Lang,
+    has_limiter: bool,
 }
 
 /// The stage with the menus of its nodes and zones, and the dock.
@@ -38,11 +41,21 @@ pub fn Picture(props: &Props) -> Html {
     let (lang, StateProps { state }) = (use_lang(), &props.nodes);
     let (viewport, previous) = (use_state_eq(|| None::<Viewport>), use_mut_ref(|| None::<Shown>));
     let (time, report) = (state.cursor(), state.report(state.options.side).cloned());
+    let file = match &state.source {
+        LensSource::Scenario(file) => Some(file),
+        _ => None,
+    };
+    let has_limiter = !use_shell().framing(file).hides_rate_limiter;
+    let framing = file.and_then(|file| file.framing.as_ref());
+    let hidden_parts = framing
+        .filter(|framing| framing.hides_rate_limiter)
+        .map(|_| tr!(lang, framing_rate_limiter).to_owned());
     let shown = report.zip(*viewport).map(|(report, viewport)| Shown {
         report,
         time,
         viewport,
         lang,
+        has_limiter,
     });
     let clip = use_memo(shown, |shown| {
         let previous = previous.replace(shown.clone());
@@ -103,6 +116,7 @@ pub fn Picture(props: &Props) -> Html {
         .map(|report| acting_groups(report, time, &caption, lang));
     html! {
         <>
+        <FramingNote text={hidden_parts.unwrap_or_default()} />
         <Stage
             clip={(*clip).clone()}
             label={tr!(lang, nodes_picture)}
@@ -138,7 +152,12 @@ pub fn Picture(props: &Props) -> Html {
 /// A step forward is animated. Any other change blends to the new drawing.
 fn clip(state: &NodesState, shown: &Shown, previous: Option<Shown>) -> Clip {
     let (picture, time) = (
-        ZonePicture::new(&shown.report.history, shown.viewport, shown.lang),
+        ZonePicture::with_limiter(
+            &shown.report.history,
+            shown.viewport,
+            shown.lang,
+            shown.has_limiter,
+        ),
         shown.time,
     );
     match previous.filter(|previous| previous.viewport == shown.viewport) {

@@ -66,6 +66,7 @@ impl Inputs {
             minor: None,
             reconcilers: true,
             random_taint_order: true,
+            framing: None,
         }))
     }
 }

@@ -92,6 +92,7 @@ impl ExampleScenario {
             minor: None,
             reconcilers: true,
             random_taint_order: true,
+            framing: None,
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The text of a scenario file, with the files that it references.
 
 use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_engine::figure::Framing;
 use kubeloupe_formats::input::Source as Text;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{Scenario, read_scenario_as, read_scenario_without_reconcilers};
@@ -23,6 +24,8 @@ pub struct ScenarioSource {
     /// Whether a random schedule varies `taintDuringPass`. It is off for share links without this field, so
     /// that their step numbers stay valid.
     pub random_taint_order: bool,
+    /// What the pictures omit, if the scenario comes from a lesson. Links and saved files do not have it.
+    pub framing: Option<Rc<Framing>>,
 }
 
 impl ScenarioSource {
@@ -86,10 +89,24 @@ impl ScenarioSource {
             files: files.collect::<Option<Vec<_>>>()?.into(),
             reconcilers: value["reconcilers"] == true,
             random_taint_order: value["randomTaintOrder"] == true,
+            framing: None,
             minor: value["minor"]
                 .as_u64()
                 .and_then(|minor| minor.try_into().ok())
                 .filter(|minor| COMPARED_MINORS.contains(minor)),
+        })
+    }
+
+    /// Reads the `source` of a frame file. Its `lesson`, if any, is the text of the lesson whose framing applies.
+    pub fn of_figure(value: &Value) -> Option<Self> {
+        let lesson = value["lesson"].as_str().map(|text| Text {
+            name: "",
+            bytes: text.as_bytes(),
+        });
+        Some(ScenarioSource {
+            reconcilers: true,
+            framing: lesson.and_then(Framing::of_lesson).map(Rc::new),
+            ..Self::of_json(value)?
         })
     }
 

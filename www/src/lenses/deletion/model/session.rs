@@ -7,6 +7,7 @@ use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault, HistoryError, Schedule, World};
 use kubeloupe_engine::events::KeySteps;
+use kubeloupe_engine::figure::Framing;
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::result::StepResult;
 use kubeloupe_formats::scenario::Scenario;
@@ -150,6 +151,22 @@ impl DeletionSession {
             .last()
             .map_or(Time::START, |&end| self.since_start(end));
         self.recorder.branches[self.branch().0].waits.until(end)
+    }
+
+    /// The position of the next key step in a direction, 1 or -1, that `framing` does not hide.
+    pub fn visible_key_position(&self, direction: isize, framing: &Framing) -> usize {
+        let names = &self.world().cluster().names;
+        let mut offset = direction;
+        loop {
+            let position = self.key_position(offset);
+            if position == 0
+                || position == self.length()
+                || !framing.hides_step(self.key_steps(), position, names)
+            {
+                return position;
+            }
+            offset += direction;
+        }
     }
 
     /// The position that is `offset` key steps away, limited to the start and the end.

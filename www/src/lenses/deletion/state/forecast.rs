@@ -4,7 +4,7 @@ use super::BATCH_STEPS;
 use super::workspace::WorkspaceStore;
 use crate::cluster::{ObjectId, Outcomes};
 use crate::lenses::deletion::model::{IndexedFindings, RevisedForecast, Workspace};
-use crate::state::{Busy, OpenScenario};
+use crate::state::{Busy, OpenScenario, ScenarioSource};
 use crate::store::Observable;
 use crate::store::{Activity, ShellStore};
 use crate::ui::{Job, JobSlot};
@@ -50,6 +50,10 @@ impl ForecastState {
     /// The scenario, if it is played.
     pub fn played(&self) -> Option<&Rc<OpenScenario>> {
         self.scenario.as_ref().filter(|_| self.plays_scenario)
+    }
+
+    pub fn played_file(&self) -> Option<&ScenarioSource> {
+        self.played().map(|played| &played.scenario_file)
     }
 
     /// The outcomes of the played scenario, or of the planned deletion with the selected policy.

@@ -40,6 +40,7 @@ pub fn scenario_file(
         minor: None,
         reconcilers: true,
         random_taint_order: true,
+        framing: None,
     })
 }
 

@@ -130,6 +130,7 @@ impl HashState {
                 minor: None,
                 reconcilers: true,
                 random_taint_order: true,
+                framing: None,
             })
         });
         LensState {
@@ -257,6 +258,7 @@ mod tests {
             minor: None,
             reconcilers: true,
             random_taint_order: true,
+            framing: None,
         };
         let result = run_scenario(&script.read(En).unwrap(), RunOptions::default());
         assert!(

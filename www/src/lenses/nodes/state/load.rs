@@ -48,6 +48,7 @@ pub(super) fn script(text: &str) -> ScenarioSource {
         minor: None,
         reconcilers: true,
         random_taint_order: true,
+        framing: None,
     }
 }
 

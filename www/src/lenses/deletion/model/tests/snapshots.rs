@@ -117,6 +117,7 @@ fn export_gives_the_same_outcome_when_reopened_or_run() {
             minor: None,
             reconcilers: true,
             random_taint_order: true,
+            framing: None,
         };
         let mut played = open_scenario(scenario_file);
         let run = &played.open_scenario().unwrap().outcomes.impact;

@@ -102,7 +102,8 @@ impl PlaybackStore {
             return;
         }
         let moved_by = |offset: isize| {
-            let key_step = self.run(|run| run.key_position(offset));
+            let framing = self.shell.state().framing(self.forecast.state().played_file());
+            let key_step = self.run(|run| run.visible_key_position(offset, &framing));
             key_step
                 .filter(|_| !self.state().shows_all_steps())
                 .unwrap_or(self.position().saturating_add_signed(offset))
