@@ -3,9 +3,10 @@ import { FIGURES } from "../dist/generated/element.js";
 import type { Rescued } from "./crash.js";
 import { button } from "./dom.js";
 import { Attributes } from "./element/attributes.js";
+import { Bookmark } from "./element/bookmark.js";
 import { Course } from "./element/course.js";
-import { Downloads } from "./element/downloads.js";
-import { type Engine, PlayerView } from "./element/player-view.js";
+import { Downloads, type Engine, isPrecomputed } from "./element/downloads.js";
+import type { PlayerView } from "./element/player-view.js";
 import type { Puzzle } from "./element/puzzles.js";
 import { Shell } from "./element/shell.js";
 import {
@@ -50,6 +51,9 @@ const LOAD_MARGIN = { figure: "1200px", player: "240px" };
 
 const DEFAULT_SOURCE: Source = { type: "scenario", name: "shop" };
 
+/** Resolves when the elements that have come near the viewport are loaded. */
+let nearbyLoads: Promise<unknown> = Promise.resolve();
+
 let modules: { module?: ModuleSource; yaml?: ModuleSource } = {};
 
 /**
@@ -90,6 +94,7 @@ export class KubeLoupe extends Base {
 
   readonly #attributes = new Attributes(this);
   readonly #shell = new Shell(this);
+  readonly #bookmark = new Bookmark(this);
   #view: LessonPlayer | PlayerView | undefined;
   /** Takes the place of `#view`. A puzzle has no timeline for the playback methods. */
   #puzzle: PuzzlePlayer | undefined;
@@ -104,27 +109,39 @@ export class KubeLoupe extends Base {
 
   connectedCallback(): void {
     if (this.#loading !== undefined || this.#visibility !== undefined) return;
+    this.#bookmark.connect();
     this.#visibility = new IntersectionObserver(
-      (entries) => entries.some((entry) => entry.isIntersecting) && this.begin(),
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) {
+          const loading = this.begin();
+          nearbyLoads = nearbyLoads.then(() => loading);
+        } else {
+          setTimeout(() => nearbyLoads.then(this.#preload));
+        }
+      },
       { rootMargin: this.#attributes.isFigure ? LOAD_MARGIN.figure : LOAD_MARGIN.player },
     );
     this.#visibility.observe(this);
+    addEventListener("beforeprint", this.#preload);
   }
 
   disconnectedCallback(): void {
+    this.#bookmark.disconnect();
     // An element that is only moved is connected again before this runs.
     queueMicrotask(() => this.isConnected || this.#stop());
   }
 
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
-    // An element that waits to be seen reads its attributes later.
-    if (before === now || this.#applied.lang === "" || !this.isConnected || this.#visibility !== undefined) return;
+    if (before === now || !this.isConnected) return;
+    // An element that waits to be seen reads its attributes later, and drops what it has preloaded.
+    if (this.#visibility !== undefined) this.#task.abort();
+    if (this.#visibility !== undefined || this.#applied.lang === "") return;
     if (name === "lang" || name === "theme") {
       this.#updateAppearance();
     } else if (name === "step" && this.#attributes.step !== undefined) {
       this.seek(this.#attributes.step);
-    } else if (name === "lens" && this.#view instanceof PlayerView) {
-      this.#view.call((player) => player.setLens(now ?? "deletion"));
+    } else if (name === "lens" && this.#player) {
+      this.#player.call((player) => player.setLens(now ?? "deletion"));
     } else {
       this.#opened = undefined;
       void this.#load();
@@ -158,8 +175,8 @@ export class KubeLoupe extends Base {
 
   /** Opens the output of `kubectl get`, or plays a scenario, lesson or puzzle file. A figure also accepts a frame file. */
   async open(text: string, name: string = INLINE_NAME): Promise<void> {
-    if (this.#view instanceof PlayerView) {
-      this.#view.open({ type: "text", name, text });
+    if (this.#player) {
+      this.#player.open({ type: "text", name, text });
     } else {
       this.#opened = { name, text };
       await this.#load();
@@ -188,13 +205,28 @@ export class KubeLoupe extends Base {
     return new Wording(this.#attributes.lang, this.#strings);
   }
 
+  get #player(): PlayerView | undefined {
+    return this.#view instanceof LessonPlayer ? undefined : this.#view;
+  }
+
+  /** Printing cannot wait for a download, so a figure that needs no simulator loads even far from the viewport. */
+  readonly #preload = async (): Promise<void> => {
+    if (this.#visibility === undefined || !this.#attributes.isFigure) return;
+    this.#task.abort();
+    this.#task = new AbortController();
+    const { signal } = this.#task;
+    // An error is reported when the reader comes near.
+    const source = await readSource(this, this.#attributes.lang, signal).catch(() => undefined);
+    if (!signal.aborted && isPrecomputed(source, this.#attributes.get("lens"))) await this.#load(undefined, source);
+  };
+
   #updateAppearance(): void {
     const [before, view, { lang, theme: named }] = [this.#applied, this.#view, this.#attributes];
     const puzzle = this.#puzzle;
     const theme = named === "site" ? this.#shell.site.theme : named;
     this.#applied = { lang, theme };
     this.#shell.setTheme(theme);
-    if (view instanceof PlayerView) {
+    if (view && !(view instanceof LessonPlayer)) {
       if (lang !== before.lang) void view.shell?.setLanguage(lang);
       if (theme !== before.theme) view.shell?.setTheme(theme);
     } else if (puzzle !== undefined && !this.hasAttribute("course") && lang !== before.lang) {
@@ -221,13 +253,15 @@ export class KubeLoupe extends Base {
     return this.#loading;
   }
 
-  async #load(page?: number): Promise<void> {
+  async #load(page?: number, preloaded?: Source): Promise<void> {
     if (!this.isConnected) return;
     this.removeAttribute("data-lesson");
     await this.#replace(async (downloads) => {
       const { lang, signal } = downloads;
       const [source = this.#attributes.isFigure ? undefined : DEFAULT_SOURCE, strings] = await Promise.all([
-        this.#opened ? textSource(this.#opened.name, this.#opened.text, lang) : readSource(this, lang, signal),
+        this.#opened
+          ? textSource(this.#opened.name, this.#opened.text, lang)
+          : (preloaded ?? readSource(this, lang, signal)),
         readStrings(this.#attributes.get("strings"), lang, signal),
       ]);
       signal.throwIfAborted();
@@ -243,7 +277,8 @@ export class KubeLoupe extends Base {
       const puzzle = await downloads.puzzle(source);
       if (puzzle) return this.#showPuzzle(puzzle);
       const file = await downloads.frames(source, this.#attributes.get("lens"));
-      this.#showFrames(file, { start: { page: page ?? this.#attributes.step ?? 0 } });
+      const marked = this.#bookmark.find(file);
+      this.#showFrames(file, { start: marked ?? { page: page ?? this.#attributes.step ?? 0 } });
     });
   }
 
@@ -285,6 +320,7 @@ export class KubeLoupe extends Base {
       engine: (onProgress) => loadEngine(file.source.text, this.#attributes.lang, onProgress),
       loadValues: valueLoaders.get(file),
       emit: (type, detail) => {
+        this.#bookmark.save(view.position);
         course?.saveLesson(file, view.position.page, type, detail);
         const source = { lesson, ...(course && type === "complete" && { course: course.count }) };
         this.#emit(type, type === "step" ? detail : { ...source, ...detail });
@@ -344,7 +380,10 @@ export class KubeLoupe extends Base {
       if (!file.lesson) return this.#showPlayer({ type: "frames", file, moment: file.frames[frame] }, downloads);
       const source = { ...file.source, text: scenarioOf(await downloads.engine(file.source.text), request) };
       const moment = scenario === undefined ? file.lesson.scenes[scene] : { position: 0, seconds: 0 };
-      return this.#showPlayer({ type: "frames", file: { ...file, source }, moment }, downloads);
+      return this.#showPlayer(
+        { type: "frames", file: { ...file, source }, moment, lesson: file.source.text },
+        downloads,
+      );
     });
   }
 
@@ -352,7 +391,7 @@ export class KubeLoupe extends Base {
     const engine = await downloads.engine();
     const builtIn = source.type === "scenario" ? FIGURES.get(source.name) : undefined;
     this.#shell.adopt(engine.sheet());
-    this.#view = new PlayerView(engine, this.#shell.content, {
+    this.#view = new engine.PlayerView(engine, this.#shell.content, {
       ...this.#applied,
       lens: source.type === "frames" ? source.file.lens : this.#attributes.get("lens") || (builtIn?.lens ?? ""),
       controls: this.#attributes.controls,
@@ -412,6 +451,7 @@ export class KubeLoupe extends Base {
   }
 
   #stop(): void {
+    removeEventListener("beforeprint", this.#preload);
     this.#visibility?.disconnect();
     this.#visibility = undefined;
     this.#task.abort();

@@ -7,11 +7,13 @@ import { PLAYER_BYTES, TEXTS } from "../dist/generated/element.js";
 import * as messages from "../dist/locales/messages.js";
 import { EmbeddedShell } from "./element/embedded-shell.js";
 import { shareGestures, withPassivePanels } from "./element/gestures.js";
+import type { OnFailure, Place } from "./element/player-view.js";
 import { Once, type Parser } from "./host.js";
 import { type ModuleSource, readable } from "./loader.js";
 import { DockPrompt } from "./shell/dock-prompt.js";
 import { Stage } from "./stage/stage.js";
 
+export { PlayerView } from "./element/player-view.js";
 export { findPuzzle } from "./element/puzzles.js";
 export { crashBox, FigureHandle, Player, sampleNames };
 
@@ -64,18 +66,6 @@ async function restart(parser: Once<Parser>): Promise<void> {
   setTextLoader(loadText);
   failed = false;
 }
-
-/** A place for a visualizer, with what it is drawn into. */
-export interface Place {
-  frame: HTMLElement;
-  shell: EmbeddedShell;
-  player: Player;
-  /** What `rescue` calls it. */
-  number: number;
-}
-
-/** What is done for an element when the module fails. */
-export type OnFailure = (error: unknown, rescued: Rescued) => void;
 
 /** The places that elements are in. */
 const taken = new Map<Place, OnFailure>();

@@ -4,9 +4,10 @@ import * as messages from "../../dist/locales/messages.js";
 import { type FrameFile, parseFrameFile } from "../lesson/frame-file.js";
 import type { OpenedFile } from "../lesson/opened-files.js";
 import { inflate } from "./inflate.js";
-import type { Engine } from "./player-view.js";
 import type { Puzzle } from "./puzzles.js";
 import { readLesson, type Source } from "./source.js";
+
+export type Engine = typeof import("../player.js");
 
 export class Downloads {
   readonly lang: string;
@@ -80,4 +81,9 @@ export class Downloads {
     this.signal.throwIfAborted();
     return parseFrameFile(name, text, lang);
   }
+}
+
+/** Whether a figure's frames need no engine. */
+export function isPrecomputed(source: Source | undefined, lens: string): boolean {
+  return source?.type === "scenario" ? ["", FIGURES.get(source.name)?.lens].includes(lens) : source?.type === "frames";
 }

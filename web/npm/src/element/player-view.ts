@@ -1,10 +1,31 @@
+// The player in an element. Only `player.ts` imports this, so that it loads with the engine and not with figures.
 import * as messages from "../../dist/locales/messages.js";
+import type { Player } from "../../dist/wasm/player.js";
+import type { Rescued } from "../crash.js";
 import { isUrl } from "../lesson/course-file.js";
 import { arrangeFiles, type OpenedCourse, type OpenedFile } from "../lesson/opened-files.js";
-import type { OnFailure, Place, Player } from "../player.js";
+import type { EmbeddedShell } from "./embedded-shell.js";
 import type { Source } from "./source.js";
 
-export type Engine = typeof import("../player.js");
+/** A player with the elements that it draws into. */
+export interface Place {
+  frame: HTMLElement;
+  shell: EmbeddedShell;
+  player: Player;
+  /** The argument for `rescue`. */
+  number: number;
+}
+
+/** Called for each element when the module crashes. */
+export type OnFailure = (error: unknown, rescued: Rescued) => void;
+
+/** The functions of `player.ts` that a view uses. */
+interface Engine {
+  enter(onFailure: OnFailure): Place;
+  leave(place: Place): void;
+  guarded(action: () => unknown): unknown;
+  sampleNames(): string[];
+}
 
 /** Lenses other than Deletion simulate after the source opens. They appear once they are idle for this long. */
 const SETTLE_MS = 150;
@@ -75,7 +96,12 @@ export class PlayerView {
       } else if (source.type === "frames") {
         const { position = 0, seconds = 0 } = source.moment ?? source.file.frames[0] ?? {};
         if (source.file.lens === "deletion") this.#pendingSeek ??= () => player.openFramePosition(position);
-        if (!player.openFigure(JSON.stringify(source.file.source), JSON.stringify({ position, seconds }))) {
+        if (
+          !player.openFigure(
+            JSON.stringify({ ...source.file.source, lesson: source.lesson }),
+            JSON.stringify({ position, seconds }),
+          )
+        ) {
           throw new Error(messages.element_frames_invalid(lang, { name: source.file.source.name, field: "source" }));
         }
       } else if (source.type === "scenario" && !player.openSample(source.name)) {

@@ -13,7 +13,8 @@ export type Source =
   | { type: "link" | "rescued"; text: string }
   | { type: "scenario" | "lesson" | "puzzle"; name: string }
   | { type: "text"; name: string; text: string; isPuzzle?: boolean }
-  | { type: "frames"; file: FrameFile; moment?: { position: number; seconds: number } | undefined }
+  // The player omits what the `lesson` with this text hides.
+  | { type: "frames"; file: FrameFile; lesson?: string; moment?: { position: number; seconds: number } | undefined }
   // `files` has the lessons that the reader opened.
   | ({ type: "course"; files?: (OpenedFile | undefined)[] } & CourseFile);
 

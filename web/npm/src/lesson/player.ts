@@ -5,7 +5,7 @@ import type { LoadEngine, TryRequest } from "./engine.js";
 import { HELP_LEVELS, type HelpLevel } from "./hints.js";
 import type { MainAction } from "./navigation.js";
 import { QuestionView } from "./question.js";
-import { Route } from "./route.js";
+import { linksTo, Route } from "./route.js";
 import { SceneView } from "./scene-view.js";
 import { plain, sceneMs, scriptOf } from "./script.js";
 import { type Strings, Wording } from "./strings.js";
@@ -13,6 +13,12 @@ import { richText } from "./text.js";
 import type { ChallengeIntro, FrameFile } from "./types.js";
 import { type LoadValues, Values } from "./values.js";
 import { View } from "./view.js";
+
+/** A step of the main line, and the scenes of a side branch after it. */
+export interface Position {
+  page: number;
+  branch?: readonly number[];
+}
 
 export interface LessonPlayerOptions {
   file: FrameFile;
@@ -25,7 +31,7 @@ export interface LessonPlayerOptions {
   heading?: boolean;
   /** Precedes the title. */
   kicker?: string | undefined;
-  start?: { page: number } | undefined;
+  start?: Position | undefined;
   /** Plays only this step of the main line, such as a question for review. */
   only?: number | undefined;
   engine?: LoadEngine;
@@ -72,11 +78,12 @@ export class LessonPlayer {
     this.element.addEventListener("keydown", (event) => this.handleKey(event));
     this.#route = new Route(scriptOf(options.file), options.only);
     this.#route.seek(options.start?.page ?? 0);
+    this.#route.follow(options.start?.branch ?? []);
     this.#build();
   }
 
-  get position(): { page: number } {
-    return { page: this.#route.page };
+  get position(): Position {
+    return { page: this.#route.page, branch: this.#route.branch };
   }
 
   /** Appends the player and draws it at once. Otherwise it draws itself after the browser has given it a size. */
@@ -221,8 +228,7 @@ export class LessonPlayer {
     const { index, scene } = this.#route;
     change();
     const now = this.#route.index;
-    const follows = scene.next === now || !!scene.options?.some((option) => option.scene === now);
-    if (now !== index) this.#keepingFocus(() => this.#showScene(follows));
+    if (now !== index) this.#keepingFocus(() => this.#showScene(linksTo(scene, now)));
     else this.#emitStep();
   }
 

@@ -16,6 +16,10 @@ export interface Trial {
   readonly tried: Set<string>;
 }
 
+/** Whether Next or an option leads from a scene to the one with this index. */
+export const linksTo = ({ next, options }: Scene, index: number): boolean =>
+  next === index || !!options?.some(({ scene }) => scene === index);
+
 export class Route {
   script: Script;
   /** The scenes that led to the current one, which is last. */
@@ -54,6 +58,11 @@ export class Route {
   /** The index in the main line. A side branch has that of its choice. */
   get page(): number {
     return this.#trail.filter((index) => this.script.scenes[index]?.step !== undefined).length - 1;
+  }
+
+  /** The scenes that the reader has taken since leaving the main line. */
+  get branch(): number[] {
+    return this.#trail.slice(this.page + 1);
   }
 
   get pages(): number {
@@ -121,6 +130,14 @@ export class Route {
     const known = this.#trail.indexOf(scene);
     this.#trail = known < 0 ? [...this.#trail, scene] : this.#trail.slice(0, known + 1);
     this.#visited.add(scene);
+  }
+
+  /** Takes the scenes of a `branch` for as long as each is linked to the one before. */
+  follow(branch: readonly number[]): void {
+    for (const scene of branch) {
+      if (!linksTo(this.scene, scene)) return;
+      this.go(scene);
+    }
   }
 
   back(): void {

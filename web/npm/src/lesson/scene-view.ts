@@ -14,6 +14,8 @@ import type { View } from "./view.js";
 
 /** On a page of its own, the wide pictures shrink to this share of their width before the narrow ones replace them. */
 const MIN_WIDE_SCALE = 0.7;
+/** The same in an article, where a column of 600 px still gets the pictures of 640 px. `reserve.css` agrees. */
+const MIN_EMBEDDED_SCALE = 600 / 640;
 /** The room for the tabs or labels of variants. */
 const LABELS_HEIGHT = 44;
 /** The time in which the picture follows a slider. */
@@ -97,7 +99,7 @@ export class SceneView {
     const motions = this.#motions(index);
     if (!sheet || !motions) return;
     const reserved = sheet.height + (script.variants?.[1] ? LABELS_HEIGHT : 0);
-    view.pictures.element.style.setProperty("--sheet-height", `${reserved}px`);
+    view.pictures.element.parentElement?.style.setProperty("--sheet-height", `${reserved}px`);
     view.replay.enable(!challenge && (!!scene.slider || this.#replay().length > 0));
     if (!challenge?.isRunning) this.#playScene(animates ? motions : motions.map((keyframes) => blendTo(keyframes)));
     if (scene.slider) void this.#showValue(false);
@@ -210,7 +212,9 @@ export class SceneView {
     const [{ view, isPage }, narrow, wide] = [this.#options, this.#narrow, this.#wide];
     if (!view.pictures.element.isConnected) return undefined;
     const width = Number.parseFloat(getComputedStyle(view.pictures.element).width);
-    return width < (wide?.width ?? Infinity) * (isPage ? MIN_WIDE_SCALE : 1) ? (narrow ?? wide) : (wide ?? narrow);
+    return width < (wide?.width ?? Infinity) * (isPage ? MIN_WIDE_SCALE : MIN_EMBEDDED_SCALE)
+      ? (narrow ?? wide)
+      : (wide ?? narrow);
   }
 
   #play(clips: Clip[], actions: Action[], seconds: number, onRest?: () => void): void {
