@@ -156,6 +156,7 @@ test("a figure of four steps with a prediction takes at most 30 pointer actions 
 
 test("the Broker figure", async (t) => {
   const page = await openDeletion(browser, t, CONTEXT);
+  page.on("dialog", (dialog) => dialog.accept());
   await openPasted(page, BROKER);
   await box(page, "Broker prod/events").click();
   await menuItem(page, "Background").click();
@@ -201,6 +202,18 @@ test("the Broker figure", async (t) => {
     assert.deepEqual(await verdicts(page), []);
     await page.keyboard.press("Control+Shift+z");
     assert.ok((await verdicts(page)).includes("deleted"));
+  });
+
+  await t.test("keeps a step without a caption, and warns of it", async () => {
+    await addStep(page, 2, "The same moment");
+    await cards(page).first().click();
+    await caption(page).fill("");
+    await page.reload();
+    await eventuallyEqual(() => cards(page).count(), 6);
+    assert.equal(await caption(page).inputValue(), "");
+    await button(page, "Export").click();
+    await page.getByText("Step 2 has an empty caption").waitFor();
+    await page.keyboard.press("Escape");
   });
 
   await t.test("explains a change that it cannot make", async () => {

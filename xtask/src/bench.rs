@@ -26,6 +26,9 @@ const PUZZLES_SECTION: &str = "puzzles";
 /// Measures how soon a lesson's picture follows its slider, and when the simulator arrives. Runs only when it is named.
 const COURSE_SECTION: &str = "course";
 
+/// Measures how soon the editor shows a change. Runs only when it is named.
+const EDITOR_SECTION: &str = "editor";
+
 /// Takes `[--dist FOLDER] [SECTION…]`.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     let (dist_folder, names) = match options {
@@ -37,6 +40,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         &NATIVE_SECTIONS,
         &[
             COURSE_SECTION,
+            EDITOR_SECTION,
             FIGURES_SECTION,
             MOTION_SECTION,
             PUZZLES_SECTION,
@@ -62,7 +66,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
         let mut cargo = process::cargo(workspace, &args);
         process::run(cargo.args(["--bin", "bench", "--"]).args(native_sections))?;
     }
-    for section in [COURSE_SECTION, FIGURES_SECTION] {
+    for section in [COURSE_SECTION, EDITOR_SECTION, FIGURES_SECTION] {
         if names.contains(&section) {
             dist::build_app_and_tarball(workspace)?;
             run_in_browser(workspace, section)?;

@@ -82,3 +82,6 @@ author_open = Open a lesson or frame file
 author_delete = Delete
 author_not_found = This figure is not stored in this browser. Open its lesson file, or make it again from the workbench.
 author_not_a_lesson = { $name } is not a lesson or frame file. Open a scenario or a dump in the workbench, and choose Share, then Make a figure.
+author_too_many = A figure draws at most { $limit } objects, so it starts with these kinds hidden: { $kinds }.
+author_empty = Step { $number } has an empty caption or explanation.
+author_refused = That would not give a valid lesson, so nothing has changed. { $cause }

@@ -82,3 +82,6 @@ author_open = 打开课程文件或帧文件
 author_delete = 删除
 author_not_found = 此浏览器中没有保存这张插图。请打开它的课程文件，或在工作台中重新制作。
 author_not_a_lesson = { $name } 不是课程文件或帧文件。请在工作台中打开场景或转储，然后选择“分享”，再选择“制作插图”。
+author_too_many = 插图最多绘制 { $limit } 个对象，因此一开始隐藏了以下类别：{ $kinds }。
+author_empty = 第 { $number } 步的说明文字或解释是空的。
+author_refused = 这样得到的课程无效，因此没有做任何更改。{ $cause }

@@ -31,9 +31,10 @@ test("a new caption changes nothing else in each built-in lesson", () => {
   for (const name of readdirSync(folder)) {
     const before = readFileSync(new URL(name, folder), "utf8");
     const after = editSteps(before, ([step]) => withText(step.say ?? step.ask, "en", "New"));
-    // The library can move a line break between a key and its value.
-    const words = (source) => source.replace(/\s+/g, " ");
-    assert.equal(words(after), words(before.replace(/(^ {2}steps:[\s\S]*?(say|ask):\s+en: ).*/m, "$1New")), name);
+    // The library can move line breaks and anchors between a key and its value.
+    const words = (source) => source.split(/\s+/).sort();
+    const expected = before.replace(/(^ {2}steps:[\s\S]*?(say|ask):\s+en: ).*/m, "$1New");
+    assert.deepEqual([words(after), parse(after)], [words(expected), parse(expected)], name);
   }
 });
 

@@ -1,5 +1,5 @@
 import * as messages from "../../dist/locales/messages.js";
-import { create } from "../dom.js";
+import { create, saveFile } from "../dom.js";
 import { button } from "../shell/controls.js";
 import { filePicker } from "../site/list-parts.js";
 import { language } from "../site/preferences.js";
@@ -41,6 +41,12 @@ function row(draft: Draft, lang: string): HTMLElement {
     " ",
     create("span", {}, textIn(first?.say ?? first?.ask, lang)),
   );
+  // This works even if a later release can no longer open the figure.
+  const save = button(
+    { class: "ghost" },
+    () => saveFile(`${title}.yaml`, draft.text, "application/yaml"),
+    messages.author_save_yaml(lang),
+  );
   // Until the user leaves the list, the same button restores the figure.
   const toggle = button(
     { class: "ghost" },
@@ -52,5 +58,5 @@ function row(draft: Draft, lang: string): HTMLElement {
     },
     messages.author_delete(lang),
   );
-  return create("li", {}, link, toggle);
+  return create("li", {}, link, save, toggle);
 }

@@ -131,7 +131,8 @@ export class Editor implements Screen, EditorContext {
       if (isCrash(error)) throw error;
       // The editor shows no lines, so their numbers are left out.
       const { message, cause } = error as Error & { cause?: { problems?: { message: string }[] } };
-      this.#host.report(cause?.problems?.[0]?.message ?? message);
+      const problem = cause?.problems?.[0]?.message;
+      this.#host.report(problem === undefined ? message : messages.author_refused(this.lang, { cause: problem }));
       return false;
     }
   }

@@ -28,7 +28,7 @@ export function showExports(parent: HTMLElement, host: EditorHost, draft: Draft,
       async () => {
         try {
           status.textContent = "";
-          status.textContent = (await run()) ?? "";
+          status.prepend((await run()) ?? "", " ");
         } catch (error) {
           if (isCrash(error)) throw error;
           status.textContent = (error as Error).message;
@@ -74,7 +74,11 @@ export function showExports(parent: HTMLElement, host: EditorHost, draft: Draft,
     row(
       messages.author_images(lang),
       messages.author_about_images(lang),
-      save(messages.author_animation(lang), "svg", "image/svg+xml", () => exports.animation),
+      save(messages.author_animation(lang), "svg", "image/svg+xml", () => {
+        const { svg, warning = "" } = exports.animation;
+        status.textContent = warning;
+        return svg;
+      }),
       save(messages.author_stills(lang), "zip", "application/zip", () => exports.stills),
     ),
     row(

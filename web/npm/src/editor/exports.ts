@@ -2,13 +2,13 @@
 import { strToU8, zipSync } from "fflate";
 import * as messages from "../../dist/locales/messages.js";
 import type { FigureHandle as Handle } from "../../dist/wasm/player.js";
-import { animatedSvg } from "../image/animation.js";
+import { type Animation, animation } from "../image/animation.js";
 import { stillSvgs } from "../image/still.js";
 import type { FrameFile } from "../lesson/types.js";
 import { startTag } from "../markup.js";
 import { isCrash } from "../site/crash.js";
 import type { Module } from "../site/module.js";
-import { readFile, titleOf } from "./lesson-file.js";
+import { readFile, type Text, textIn, titleOf } from "./lesson-file.js";
 
 const SETUP = `<link rel="stylesheet" href="/kubeloupe/style.css">
 <script type="module" src="/kubeloupe/define.js"></script>`;
@@ -52,8 +52,8 @@ export class Exports {
     return `${SETUP}\n${startTag("kube-loupe", lesson?.challenge ? { lesson: src } : { controls: "figure", src, style })}</kube-loupe>\n`;
   }
 
-  get animation(): string {
-    return animatedSvg(this.file);
+  get animation(): Animation {
+    return animation(this.file);
   }
 
   /** A ZIP file with an image of each step. */
@@ -75,7 +75,14 @@ export class Exports {
       if (isCrash(error)) throw error;
       problems = (error as { cause: { problems: typeof problems } }).cause.problems;
     }
-    return problems.map(({ message, line }) => (line ? messages.site_at_line(this.#lang, { line, message }) : message));
+    const [lang, steps] = [this.#lang, readFile(this.#text).lesson?.steps ?? []];
+    const isEmpty = (text: Text | undefined) => text !== undefined && textIn(text, lang) === "";
+    return [
+      ...steps.flatMap(({ say, ask, why }, step) =>
+        [say, ask, why].some(isEmpty) ? messages.author_empty(lang, { number: step + 1 }) : [],
+      ),
+      ...problems.map(({ message, line }) => (line ? messages.site_at_line(lang, { line, message }) : message)),
+    ];
   }
 
   free(): void {

@@ -22,6 +22,7 @@ export interface FigureRequest {
 
 /** The most objects that the deletion view draws. */
 const MAX_OBJECTS = 24;
+const INCIDENTAL_KINDS = ["ControllerRevision", "Endpoints", "EndpointSlice", "ServiceAccount"];
 /** Lets the simulator read a file before its steps are chosen. */
 const ONE_STEP = [{ say: "." }];
 
@@ -60,14 +61,32 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   const shown = objects.filter((object) => drawn.includes(subjectOf(object)));
   const isCut = isDump && !view && shown.length > 0 && shown.length < objects.length;
   if (isCut) scenario.objects = shown;
-  const { hide } = (scenario.lesson ?? {}) as { hide?: string[] };
+  const surplus = view ? [] : surplusKinds(scenario.objects ?? []);
+  const { hide = surplus.length > 0 ? surplus : undefined } = (scenario.lesson ?? {}) as { hide?: string[] };
   const toText = (scenario: Scenario) => JSON.stringify({ ...scenario, lesson: { view, hide, steps: ONE_STEP } });
   const short = shorten(scenario, (scenario) => withOutline(simulate, toText(scenario), describeRun), isDump);
   const differing = isCut
     ? withOutline(simulate, toText(short), (run) => differences(run, request.deleted, shown))
     : [];
   const warnings = differing.map((object) => messages.author_differs(lang, { object }));
+  if (hide === surplus)
+    warnings.push(messages.author_too_many(lang, { limit: MAX_OBJECTS, kinds: surplus.join(", ") }));
   return { text: toYaml({ ...short, lesson: { view, hide } }), warnings };
+}
+
+/** The kinds to hide so that the rest fits into the picture: incidental ones, and then those with the most objects. */
+function surplusKinds(objects: Manifest[]): string[] {
+  const count = (kind: string) => objects.filter((object) => object.kind === kind).length;
+  const rank = (kind: string) => count(kind) + (INCIDENTAL_KINDS.includes(kind) ? objects.length : 0);
+  const kinds = [...new Set(objects.map(({ kind }) => kind))].sort((one, other) => rank(other) - rank(one));
+  const hidden: string[] = [];
+  // Nodes' Leases and active Namespaces are not drawn anyway.
+  let left = objects.length - count("Lease") - Math.max(0, count("Namespace") - 1);
+  for (const kind of kinds.slice(0, -1).filter((kind) => kind !== "Lease" && kind !== "Namespace")) {
+    if (left > MAX_OBJECTS) hidden.push(kind);
+    left -= count(kind);
+  }
+  return hidden;
 }
 
 /** What a reader can see of a run: its events, and the words in its first and last picture. */

@@ -125,7 +125,7 @@ function choice(context: EditorContext, spec: StepSpec, { label, correct }: Answ
     const text = prediction.editChoices(context.lesson, step, (choices) => {
       const old = choices[index] ?? "";
       const fields = typeof old === "object" ? old : { value: old };
-      const why = withText(fields.why, textLang, typed) || undefined;
+      const why = typed === "" && typeof fields.why !== "object" ? undefined : withText(fields.why, textLang, typed);
       const isBare = why === undefined && Object.keys(fields).every((key) => key === "value" || key === "why");
       choices[index] = isBare ? fields.value : Object.assign(fields, { why });
     });

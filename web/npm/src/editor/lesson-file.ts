@@ -16,6 +16,9 @@ import { createNode, FIELD_ORDER, fitsOneLine, print } from "./yaml-style.js";
 /** A string, or one for each language. */
 export type Text = string | Record<string, string>;
 
+/** Stands for a text that the author has yet to type, because the format has no empty ones. */
+export const NO_TEXT = "…";
+
 export type ChoiceValue = string | number;
 export interface ChoiceSpec {
   value: ChoiceValue;
@@ -59,7 +62,14 @@ type Fields = Record<string, unknown>;
 const parse = (text: string) => parseDocument(text.replace(/\r\n?/g, "\n"), { merge: true });
 const toData = (document: Document): FileSpec => JSON.parse(JSON.stringify(document.toJS({ maxAliasCount: -1 })));
 
-export const readFile = (text: string): FileSpec => toData(parse(text));
+/** The editor reads one text many times, and parsing a long lesson takes longer than a frame. */
+let last = { text: "", file: {} as FileSpec };
+
+/** The result must not be changed. */
+export function readFile(text: string): FileSpec {
+  if (text !== last.text) last = { text, file: toData(parse(text)) };
+  return last.file;
+}
 
 /** Applies what `change` does to the file's data. A field that it sets to `undefined` is removed. */
 export function editFile(text: string, change: (file: FileSpec) => void): string {
@@ -68,14 +78,27 @@ export function editFile(text: string, change: (file: FileSpec) => void): string
   const before = JSON.stringify(file);
   const nodes = new Map<unknown, Node>();
   linkNodes(document.contents, file, nodes);
+  const unchanged = new Map([...nodes].map(([data, node]) => [node as unknown, JSON.stringify(data)]));
   change(file);
   if (JSON.stringify(file) === before) return text;
   keepFlowCollections(document, text.replace(/\r\n?/g, "\n"));
-  // The first pass can remove an anchor. The second then writes out its aliases.
-  for (let pass = 0; pass < 2; pass++) update(document, document.contents, file, "", nodes);
+  const anchors = anchorsOf(document);
+  update(document, document.contents, file, "", nodes, (node, data) => unchanged.get(node) === JSON.stringify(data));
+  // Aliases keep their values, so those of a changed or removed anchor are written out.
+  if (anchorsOf(document) !== anchors) update(document, document.contents, file, "", nodes);
   const indent = /^lesson:.*\n(?:\s*#.*\n|\s*\n)*( +)/m.exec(text)?.[1]?.length ?? 2;
   const printed = print(document, { indent, indentSeq: !/^( *)\w+:\s*\n\1- /m.test(text) });
-  return text.includes("\r\n") ? printed.replaceAll("\n", "\r\n") : printed;
+  last = {
+    text: text.includes("\r\n") ? printed.replaceAll("\n", "\r\n") : printed,
+    file: JSON.parse(JSON.stringify(file)),
+  };
+  return last.text;
+}
+
+function anchorsOf(document: Document): string {
+  const anchored: unknown[] = [];
+  visit(document, (_, node) => void ((isScalar(node) || isCollection(node)) && node.anchor && anchored.push(node)));
+  return JSON.stringify(anchored);
 }
 
 /** Records the node of each list and map, so that it follows its data to another index. */
@@ -108,13 +131,25 @@ function hasData(document: Document, node: unknown, data: unknown): boolean {
   }
 }
 
-/** Returns `node` with the content `data`, or its replacement. `key` is the field that it belongs to. */
-function update(document: Document, node: unknown, data: unknown, key: string, nodes: Map<unknown, Node>): Node {
-  if (hasData(document, node, data)) return node as Node;
+/** Returns `node` with the content `data`, or its replacement. `key` is the field that it belongs to. `isUnchanged` is faster than `hasData`, because it resolves no aliases. */
+function update(
+  document: Document,
+  node: unknown,
+  data: unknown,
+  key: string,
+  nodes: Map<unknown, Node>,
+  isUnchanged?: (node: unknown, data: unknown) => boolean,
+): Node {
+  if (
+    isUnchanged && (isCollection(node) || typeof data === "object")
+      ? isUnchanged(node, data)
+      : hasData(document, node, data)
+  )
+    return node as Node;
   if (isSeq(node) && Array.isArray(data)) {
     const scalars = node.items.filter(isScalar);
     const old = (item: unknown) => nodes.get(item) ?? scalars.find(({ value }) => value === item);
-    node.items = data.map((item) => update(document, old(item), item, key, nodes));
+    node.items = data.map((item) => update(document, old(item), item, key, nodes, isUnchanged));
   } else if (isMap(node) && typeof data === "object" && data !== null && !Array.isArray(data)) {
     const fields = Object.entries(data).filter(([, value]) => value !== undefined);
     const isRemoved = (pair: Pair) => !fields.some(([name]) => name === String(pair.key));
@@ -129,7 +164,7 @@ function update(document: Document, node: unknown, data: unknown, key: string, n
         node.items.splice(next < 0 ? node.items.length : next, 0, pair);
       }
       if (isScalar(pair.key) && String(pair.key) !== name) Object.assign(pair.key, { value: name, source: name });
-      pair.value = update(document, pair.value, value, name, nodes);
+      pair.value = update(document, pair.value, value, name, nodes, isUnchanged);
     }
     node.items = node.items.filter((pair) => !isRemoved(pair));
   } else {
@@ -152,13 +187,15 @@ function languageKey(text: Text | undefined, lang: string): string | undefined {
 
 export function textIn(text: Text | undefined, lang: string): string {
   const key = languageKey(text, lang);
-  return String((key === undefined ? text : (text as Fields)[key]) ?? "");
+  const found = String((key === undefined ? text : (text as Fields)[key]) ?? "");
+  return found === NO_TEXT ? "" : found;
 }
 
 /** Replaces one language of a text, and keeps the others. */
 export function withText(text: Text | undefined, lang: string, typed: string): Text {
   const key = languageKey(text, lang);
-  return key === undefined ? typed : Object.assign(text as Record<string, string>, { [key]: typed });
+  const written = typed || NO_TEXT;
+  return key === undefined ? written : Object.assign(text as Record<string, string>, { [key]: written });
 }
 
 export function titleOf({ title, lesson }: FileSpec, lang: string): string {

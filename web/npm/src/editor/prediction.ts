@@ -3,6 +3,7 @@ import * as messages from "../../dist/locales/messages.js";
 import {
   type ChoiceSpec,
   type ChoiceValue,
+  NO_TEXT,
   QUESTION_KINDS,
   type QuestionKind,
   type StepSpec,
@@ -140,7 +141,7 @@ export function toPrediction(lesson: Lesson, step: number, template: Template): 
 
 export function toCaption(lesson: Lesson, step: number): string {
   const event = lesson.outline.runBefore(step).events[lesson.outline.steps[step]?.event ?? 0];
-  const caption = isGenerated(lesson, step) ? (event?.caption ?? "") : undefined;
+  const caption = isGenerated(lesson, step) ? event?.caption || NO_TEXT : undefined;
   return editStep(lesson.text, step, (spec) =>
     Object.assign(spec, NO_QUESTION, { say: caption ?? spec.ask, ask: undefined }),
   );

@@ -1,6 +1,6 @@
 // Adds, moves and removes steps. A step names its event relative to the step before it, so its neighbour may change too.
 import { isCrash } from "../site/crash.js";
-import { editFile, type LessonSpec, type StepSpec } from "./lesson-file.js";
+import { editFile, type LessonSpec, NO_TEXT, type StepSpec } from "./lesson-file.js";
 import { type Outline, type Run, type RunEvent, type Simulate, withOutline } from "./outline.js";
 
 /** A lesson's text, with what was read from it. */
@@ -60,7 +60,7 @@ export function insertStep(lesson: Lesson, step: number, event: number | undefin
 
 /** With `recaptions`, the step also gets the event's caption. */
 export function moveStep(lesson: Lesson, step: number, event: number | undefined, recaptions: boolean): string {
-  const say = lesson.outline.runBefore(step).events[event ?? (step > 0 ? -1 : 0)]?.caption ?? "";
+  const say = lesson.outline.runBefore(step).events[event ?? (step > 0 ? -1 : 0)]?.caption || NO_TEXT;
   const place =
     event === undefined ? { at: undefined, nth: undefined } : placeAt(lesson.outline.runBefore(step), event);
   const text = editStep(lesson.text, step, (spec) => Object.assign(spec, place, recaptions && { say }));

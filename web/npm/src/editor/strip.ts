@@ -5,7 +5,7 @@ import { Wording } from "../lesson/strings.js";
 import { button, menuItem } from "../shell/controls.js";
 import { Picture } from "../stage/picture.js";
 import type { EditorContext } from "./context.js";
-import { textIn } from "./lesson-file.js";
+import { NO_TEXT, textIn } from "./lesson-file.js";
 import { moveFocus, showMenu } from "./menu.js";
 import { eventsBetween, insertStep } from "./steps.js";
 
@@ -86,7 +86,7 @@ export class Strip {
   #moments(step: number): HTMLElement[] {
     const { lang, lesson } = this.#context;
     const item = (label: string, note: string, event?: number) => {
-      const add = () => insertStep(lesson, step, event, event === undefined ? "" : label);
+      const add = () => insertStep(lesson, step, event, event === undefined ? NO_TEXT : label);
       const element = menuItem(label, () => this.#context.edit(add, step, "caption"));
       element.append(create("span", { class: "menu-note" }, note));
       element.addEventListener("pointermove", () => element.focus({ preventScroll: true }));

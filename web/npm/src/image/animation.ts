@@ -39,11 +39,6 @@ interface Timed {
 export class AnimationTooLarge extends RangeError {}
 
 /** @throws {AnimationTooLarge} if the file would be too large even without motion. */
-export function animatedSvg(file: FrameFile, options: ImageOptions = {}): string {
-  return animation(file, options).svg;
-}
-
-/** Like `animatedSvg`, and reports if it was simplified. */
 export function animation(file: FrameFile, options: ImageOptions = {}): Animation {
   const fits = (svg: string) => new Blob([svg]).size <= MAX_MEGABYTES * 1e6;
   const moving = draw(file, options, true);

@@ -59,7 +59,9 @@ export function openRun(host: EditorHost, request: FigureRequest, drawn: string[
     language(),
   );
   try {
-    saveFile(`${exports.name}.svg`, exports.animation, "image/svg+xml");
+    const { svg, warning } = exports.animation;
+    saveFile(`${exports.name}.svg`, svg, "image/svg+xml");
+    if (warning) warnings.push(warning);
     if (warnings.length > 0) host.report(warnings.join("\n"));
   } finally {
     exports.free();
