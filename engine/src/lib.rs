@@ -32,6 +32,7 @@
 #[macro_use]
 extern crate kubeloupe_formats;
 
+mod budget;
 mod compat;
 #[doc(hidden)]
 pub mod events;

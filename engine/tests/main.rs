@@ -11,6 +11,7 @@ mod hash_picture;
 mod incident_picture;
 mod kubectl;
 mod lesson_challenges;
+mod lesson_limits;
 mod lesson_mistakes;
 mod lesson_results;
 mod lesson_scenes;

@@ -11,11 +11,9 @@ use kubeloupe_core::object::{Object, ObjectMeta};
 use kubeloupe_engine::lesson::{LessonError, parse_at};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{locate, read_scenario_without_reconcilers, read_tree};
+use kubeloupe_formats::scenario::{has_section, locate, read_scenario_without_reconcilers, read_tree};
 use kubeloupe_formats::text::Lang;
-use serde::de::IgnoredAny;
 use serde_json::Value;
-use std::collections::BTreeMap;
 
 const MAX_FILE_KIB: usize = 64;
 const MAX_ACTIONS: usize = 4;
@@ -50,9 +48,11 @@ pub(crate) struct Level {
 pub fn is_puzzle(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}');
     let has_key = |line: &str| ["puzzle", "\"puzzle\""].contains(&line.split(':').next().unwrap_or_default());
-    let json_fields = || serde_json::from_str::<BTreeMap<String, IgnoredAny>>(text);
-    text.contains("puzzle")
-        && (text.lines().any(has_key) || json_fields().is_ok_and(|fields| fields.contains_key("puzzle")))
+    let source = Source {
+        name: "",
+        bytes: text.as_bytes(),
+    };
+    text.contains("puzzle") && (text.split(['\n', '\r']).any(has_key) || has_section(source, "puzzle"))
 }
 
 impl Level {
@@ -256,10 +256,10 @@ fn locate_error(error: LessonError, source: Source<'_>) -> LessonError {
         && let Ok(index) = index.parse::<u64>()
     {
         let field_line = locate(source, program_field).line;
-        let text = String::from_utf8_lossy(source.bytes);
+        let text = String::from_utf8_lossy(source.bytes).replace("\r\n", "\n");
         let is_block_scalar_header = |line: u64| {
             let line = text
-                .lines()
+                .split(['\n', '\r'])
                 .nth(line.saturating_sub(1) as usize)
                 .unwrap_or_default();
             line.trim_end().trim_end_matches(['-', '+']).ends_with('|')

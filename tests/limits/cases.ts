@@ -54,6 +54,57 @@ function lesson(fields: object) {
   });
 }
 
+/** Lessons that are within every other limit, and would each take a minute or more. */
+function expensiveLessons(): Record<string, object> {
+  const outage = [{ fault: { zoneOutage: { zone: "zone-a" } } }];
+  const nodes = (nodesPerZone: number) => ({ generate: { zones: 3, nodesPerZone, podsPerNode: 3 }, until: "1000h" });
+  const choices = (view: string, actions: object[]) => {
+    const options = times(6, () => ({ label: "a", actions, steps: [{ at: "end", say: "a" }] }));
+    return { view, steps: times(14, () => ({ say: "a", options })) };
+  };
+  const workload = (kind: string, replicas: number, name = "a") => {
+    const template = { metadata: { labels: { name } }, spec: { containers: [{ name, image: "a" }] } };
+    const spec = { replicas, selector: { matchLabels: { name } }, template };
+    return object({ name, uid: name }, { apiVersion: "apps/v1", kind, spec });
+  };
+  const deletion = (kind: string) => [{ at: "1m", delete: { ...TARGET, kind, propagationPolicy: "Foreground" } }];
+  const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "a", uid: "a", blockOwnerDeletion: true }];
+  const slider = { label: "a", values: times(12, (i) => i), actions: deletion("ConfigMap") };
+  const goals = times(12, () => ({ say: "a", has: [{ ref: "Pod *" }] }));
+  const solutions = times(12, () => times(12, () => "wait"));
+  return {
+    "options on 900 nodes": { ...nodes(300), lesson: choices("nodes", outage) },
+    goals: {
+      ...nodes(100),
+      actions: outage,
+      lesson: { view: "nodes", steps: times(100, (i) => ({ at: `${i * 10}s`, say: "a", goals })) },
+    },
+    solutions: {
+      ...nodes(100),
+      lesson: {
+        view: "nodes",
+        steps: [{ say: "a" }],
+        challenge: { task: "a", hint: "a", wait: "2000h", set: { actions: outage }, goals, right: solutions },
+      },
+    },
+    sliders: {
+      objects: [object(), ...times(23, (i) => object({ name: `c${i}`, uid: `c${i}`, ownerReferences }))],
+      lesson: { queues: true, steps: times(100, () => ({ say: "a", slider })) },
+    },
+    "a large ReplicaSet": { objects: [workload("Deployment", 4000)], lesson: { view: "expectations" } },
+    "a large StatefulSet": {
+      ...nodes(3),
+      objects: [workload("StatefulSet", 3000)],
+      lesson: choices("nodes", outage),
+    },
+    settling: { ...nodes(30), settle: true, objects: [workload("Deployment", 4000)], lesson: choices("nodes", outage) },
+    hashes: {
+      objects: [workload("Deployment", 2), ...times(200, (i) => workload("Deployment", 2, `d${i}`))],
+      lesson: choices("hash", deletion("Deployment")),
+    },
+  };
+}
+
 /** A text followed by spaces. */
 const padded = (text: string, size: number) => concat(text, fill(" ", size - text.length));
 const dump = (size: number, index = 0): Entry => ({
@@ -229,6 +280,12 @@ const SCENARIO_LIMITS = [
     /lesson.variants.*3/,
   ),
   boundary("Lesson text", 1000, RUN, (size) => lesson({ question: "a".repeat(size) }), /lesson.question.*1,?000/),
+  ...Object.entries(expensiveLessons()).map(([name, fields]) => ({
+    name: `Lesson work: ${name}`,
+    args: RUN,
+    input: () => scenario({ controllers: ["*"], ...fields }),
+    refusal: /needs too much simulation/,
+  })),
   {
     name: "Recorded: above",
     args: [...RUN, "--json"],

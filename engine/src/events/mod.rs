@@ -14,18 +14,16 @@ pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
 pub(crate) use timeline::Importance;
 pub use timeline::Timeline;
+pub(crate) use view_event_names::{SHARED_NODE_NAMES, names_in};
 
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Object, Time};
 use kubeloupe_formats::text::Lang;
 
-/// The names of all events.
+/// The names of all events. A name is repeated for each view that has it.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    [&["start", "end"], deletion::NAMES, view_event_names::NAMES]
-        .into_iter()
-        .flatten()
-        .copied()
+    crate::Lens::ALL.into_iter().flat_map(names_in)
 }
 
 /// Whether an event's subject or detail matches a pattern, in which `*` stands for any characters. An empty pattern

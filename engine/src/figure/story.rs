@@ -1,6 +1,7 @@
 use super::painter::{FinishedRun, Painter};
 use super::{Appearance, FigureError, StoryOptions, Viewport, Width, deletion, hash, nodes, workloads};
-use crate::events::{EventLog, KeyEvent};
+use crate::budget;
+use crate::events::{EventLog, KeyEvent, names_in};
 use crate::lens::Lens;
 use crate::picture::{Clip, Drawing};
 use crate::run::Run;
@@ -63,7 +64,9 @@ impl Story {
         let mut run = Run::from_scenario(scenario.clone(), EventLog::default());
         while !run.advance(STEPS_PER_LIMIT_CHECK)? {
             check_size(run.world().api().objects().count(), options.lens)?;
-            if run.length() > MAX_STEPS as usize {
+            let is_allowed =
+                budget::spend_steps(STEPS_PER_LIMIT_CHECK.into(), run.world(), Some(options.lens));
+            if run.length() > MAX_STEPS as usize || !is_allowed {
                 return Err(FigureError::TooManySteps(MAX_STEPS));
             }
         }
@@ -87,6 +90,11 @@ impl Story {
         if appearance.conceals_causes && matches!(options.lens, Lens::Expectations | Lens::Hash) {
             painter = Rc::new(deletion::new_painter(finished_run, details)?);
         }
+        debug_assert!(
+            events
+                .iter()
+                .all(|event| names_in(options.lens).any(|name| name == event.name))
+        );
         run.seek(run.length())?;
         Ok(Story {
             file: file.into(),

@@ -143,7 +143,7 @@ pub(super) fn world_at(scenario: &Scenario, time: Time) -> World {
         ..scenario.clone()
     };
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
-    run.advance(u64::MAX);
+    crate::budget::advance(&mut run, u64::MAX);
     run.world().clone()
 }
 

@@ -2,6 +2,7 @@
 
 use super::challenge::CHALLENGE_FIELD;
 use super::cursor::Cursor;
+use super::error::within_budget;
 use super::format::{Outline, Overrides, parse};
 use super::goal::{check_expectations, describe_mismatch};
 use super::pattern::Pattern;
@@ -11,6 +12,7 @@ use super::text::ReaderLanguage;
 use super::warnings::KnownNames;
 use super::{Attempt, LessonError, Script, Warning};
 use crate::figure::Story;
+use crate::{Lens, budget};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::scenario::{Expectation, Scenario, locate};
 use kubeloupe_formats::text::Lang;
@@ -69,9 +71,24 @@ pub fn review(source: Source<'_>, lang: Lang) -> Result<Review, LessonError> {
 impl Script {
     /// See [`review`].
     pub fn review(&self, lang: Lang) -> Result<Review, LessonError> {
+        Ok(self.within_budget(|| self.build_review(lang))?.0)
+    }
+
+    /// The percentage of the simulation budget that reading and reviewing take. Call it before anything else, because
+    /// the runs of a slider are simulated only once.
+    pub fn budget_percent(&self) -> Result<u64, LessonError> {
+        let (_, left) = self.within_budget(|| self.build_review(Lang::En))?;
+        Ok(100 - 100 * left / budget::SIMULATION)
+    }
+
+    fn build_review(&self, lang: Lang) -> Result<Review, LessonError> {
         let (source, language) = (self.source(), self.language(lang.tag()));
         let (mut checks, mut runs) = (Vec::new(), Vec::<(String, Cursor)>::new());
         let mut add_check = |field: &str, ok, message| {
+            // Locating a field parses the file again.
+            if !budget::spend(source.bytes.len() as u64 / 32) {
+                return;
+            }
             let (line, field) = (locate(source, field).line, field.to_owned());
             checks.push(Check {
                 ok,
@@ -143,6 +160,10 @@ impl Script {
         }
         failures.extend(self.option_expectation_failures());
         for scene in &self.scenes {
+            // Compiling evaluates the goals, so they must fit in the budget too.
+            for goal in scene.goals.iter() {
+                goal.state(scene.cursor(), &language);
+            }
             let Some(slider) = &scene.slider else { continue };
             let mut met_goals = Vec::new();
             for value in &slider.values {
@@ -212,11 +233,12 @@ impl Script {
             }
         }
         let (mut known_names, mut warnings) = (KnownNames::default(), self.warnings.clone());
-        for cursor in self.scenes[0].cursors.iter().chain(runs.iter().map(|run| &run.1)) {
+        let cursors = Vec::from_iter(self.scenes[0].cursors.iter().chain(runs.iter().map(|run| &run.1)));
+        for cursor in cursors.iter().take_while(|_| !budget::is_exhausted()) {
             known_names.add(&cursor.story);
             warnings.extend(run_warnings(&cursor.draft, cursor.story.scenario()));
         }
-        warnings.extend(known_names.unknown_name_warnings(self));
+        warnings.extend(known_names.unknown_name_warnings(self, &cursors));
         warnings.extend(super::strings::warnings(&self.strings));
         let runs = runs.into_iter().map(|(field, cursor)| CheckedRun {
             field,
@@ -232,12 +254,12 @@ impl Script {
 
     /// The entries of `expect` that do not hold, in the scenario and in its options.
     pub fn failed_expectations(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
-        let scenario = self
-            .base_scenario
-            .to_scenario()
-            .map_err(|error| error.locate(self.source()))?;
-        let mut failures = expectation_failures("expect.objects", &scenario, &scenario.expectations);
-        failures.extend(self.option_expectation_failures());
+        let (failures, _) = self.within_budget(|| {
+            let scenario = self.base_scenario.to_scenario()?;
+            let mut failures = expectation_failures("expect.objects", &scenario, &scenario.expectations);
+            failures.extend(self.option_expectation_failures());
+            Ok(failures)
+        })?;
         Ok(Warning::from_errors(failures, self.source(), lang))
     }
 
@@ -285,18 +307,29 @@ fn describe_goals(attempt: &Attempt, language: &ReaderLanguage) -> String {
 /// The `lesson` section can be missing or unfinished. If it is valid, the events of each option and of the
 /// challenge's first right solution follow.
 pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError> {
+    list_events_in(source, None, lang)
+}
+
+/// Like [`list_events`]. `view` is used if the file names no view.
+pub fn list_events_in(source: Source<'_>, view: Option<Lens>, lang: Lang) -> Result<String, LessonError> {
     let mut lines = Vec::new();
     let result = split_lesson_section(source).and_then(|(mut draft, section)| {
         let outline: Outline = parse(&section)?;
-        draft.options = outline.view.into();
-        Ok((simulate_variants(&draft, &outline.variants)?, outline.variants))
+        draft.options = view
+            .filter(|_| section.get("view").is_none())
+            .unwrap_or(outline.view)
+            .into();
+        let (cursors, _) = within_budget(budget::SIMULATION, || {
+            simulate_variants(&draft, &outline.variants)
+        })?;
+        Ok((cursors, outline.variants))
     });
     let (cursors, variants) = result.map_err(|error| error.locate(source))?;
     for (index, cursor) in cursors.iter().enumerate() {
         lines.extend(variants.get(index).map(|variant| format!("in: {}", variant.name)));
         lines.extend(event_table(&cursor.story, 0, lang));
     }
-    let Ok(script) = Script::read(source, None) else {
+    let Ok(script) = Script::read(source, view) else {
         return Ok(lines.join("\n"));
     };
     for branch in script.branches.iter().filter(|branch| !branch.action.is_empty()) {

@@ -4,9 +4,11 @@ use super::compiled::{
     self, Answer, ChallengeIntro, Layout, Layouts, LessonFile, Question, SceneOption, SceneSheet,
 };
 use super::cursor::Cursor;
+use super::error::within_budget;
 use super::steps::Scene;
 use super::text::ReaderLanguage;
 use super::{Attempt, LessonError, Prediction, Script};
+use crate::budget;
 use crate::figure::{Frame, FrameFile, Sheet, Viewport, Width, to_json};
 use crate::picture::{Clip, Keyframe, synchronize};
 use kubeloupe_formats::text::Lang;
@@ -17,7 +19,7 @@ const VARIANT_GAP: f64 = 16.0;
 const VARIANT_LABEL_HEIGHT: f64 = 44.0;
 const PROMPT_HEIGHT: f64 = 96.0;
 const MAX_PIXELS: f64 = 4_000.0;
-/// If the compiled JSON exceeds this size, the lesson is compiled again without animations.
+/// If the compiled JSON exceeds this size, or drawing exceeds its budget, the lesson is compiled again without animations.
 const MAX_ANIMATED_BYTES: usize = 4_000_000;
 
 impl Layout {
@@ -66,36 +68,39 @@ impl Script {
     /// The frame file for a language tag, as JSON in which `<` is escaped.
     pub fn compile(&self, language_tag: &str, layouts: Layouts) -> Result<String, LessonError> {
         let language = self.language(language_tag);
-        let attempt = self
-            .challenge
-            .as_ref()
-            .map(|challenge| challenge.start())
-            .transpose();
-        let attempt = attempt.map_err(|error| error.locate(self.source()))?;
+        let start = || {
+            self.challenge
+                .as_ref()
+                .map(|challenge| challenge.start())
+                .transpose()
+        };
+        let (attempt, _) = self.within_budget(start)?;
         let task_scene = (attempt.as_ref().filter(|_| self.has_steps))
             .map(|attempt| Scene::of_task(attempt, self.top_level_scenes().count()));
         let scenes: Vec<&Scene> = self.scenes.iter().chain(&task_scene).collect();
-        let compile_json = |is_animated| {
-            let script = self.compile_script(&scenes, attempt.as_ref(), &language);
-            let lesson = script.map_err(|error| error.locate(self.source()))?;
+        let (lesson, _) = self.within_budget(|| self.compile_script(&scenes, attempt.as_ref(), &language))?;
+        let mut file = LessonFile {
+            kubeloupe_figure: 1,
+            title: self.plain_title(&language),
+            lang: language.generated_text_lang.tag(),
+            lens: self.view.slug(),
+            source: self.source.clone(),
+            frames: self.frames(&language),
+            narrow: None,
+            wide: None,
+            lesson,
+        };
+        let mut draw = |is_animated| {
             let draw_sheet = |layout: Option<Layout>| {
                 Some(self.draw_sheet(&scenes, layout?, language.generated_text_lang, is_animated))
             };
-            Ok(to_json(&LessonFile {
-                kubeloupe_figure: 1,
-                title: self.plain_title(&language),
-                lang: language.generated_text_lang.tag(),
-                lens: self.view.slug(),
-                source: self.source.clone(),
-                frames: self.frames(&language),
-                narrow: draw_sheet(layouts.narrow),
-                wide: draw_sheet(layouts.wide),
-                lesson,
-            }))
+            let draw_sheets = || Ok((draw_sheet(layouts.narrow), draw_sheet(layouts.wide)));
+            (file.narrow, file.wide) = within_budget(budget::DRAWING, draw_sheets)?.0;
+            Ok::<_, LessonError>(to_json(&file))
         };
-        match compile_json(true)? {
-            json if json.len() <= MAX_ANIMATED_BYTES => Ok(json),
-            _ => compile_json(false),
+        match draw(true) {
+            Ok(json) if json.len() <= MAX_ANIMATED_BYTES => Ok(json),
+            _ => draw(false).map_err(|error| error.locate(self.source())),
         }
     }
 
@@ -162,7 +167,7 @@ impl Script {
             results: Vec::new(),
             values: self.draw_values(layout, lang, is_animated),
         };
-        for (index, scene) in scenes.iter().enumerate() {
+        for (index, scene) in scenes.iter().enumerate().take_while(|_| !budget::is_exhausted()) {
             let (mut viewport, columns) = layout.variant_viewport(scene.cursors.len());
             if index == scenes.len() - 1 && self.challenge.iter().any(|challenge| challenge.has_kubectl) {
                 viewport.height = viewport.height.map(|height| (height - PROMPT_HEIGHT).max(0.0));

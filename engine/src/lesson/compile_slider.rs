@@ -118,7 +118,11 @@ impl Script {
             let Some(slider) = &scene.slider else { continue };
             let viewport = slider.shrink(layout.variant_viewport(1).0);
             scenes.resize_with(index + 1, Vec::new);
-            for value in &slider.values {
+            for value in slider
+                .values
+                .iter()
+                .take_while(|_| !crate::budget::is_exhausted())
+            {
                 let cursor = slider.cursor(value).ok()?;
                 match is_animated {
                     true => cursor.animate(&mut clip, viewport, lang),

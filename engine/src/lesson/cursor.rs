@@ -2,13 +2,14 @@
 
 use super::LessonError;
 use super::action::{ACTION_DELAY, UserAction, describe_failure};
+use super::other_views::wrong_view_warning;
 use super::pattern::Pattern;
 use super::run_warnings::possible_causes;
 use super::scenario_draft::ScenarioDraft;
-use crate::Lens;
 use crate::events::KeyEvent;
 use crate::figure::{Moment, Story, Viewport, Width};
 use crate::picture::Clip;
+use crate::{Lens, budget};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -95,11 +96,20 @@ impl Cursor {
         earlier_events: &[KeyEvent],
         later_events: &[KeyEvent],
     ) -> LessonError {
-        let error = pattern.not_found_error(field, earlier_events, later_events);
-        match self.story.events().iter().any(|event| pattern.matches(event)) {
+        let wrong_view = self.wrong_view_warning(pattern, &field);
+        let error = pattern.not_found_error(field, wrong_view.as_ref(), earlier_events, later_events);
+        match wrong_view.is_some() || self.story.events().iter().any(|event| pattern.matches(event)) {
             true => error,
-            false => error.with_causes(possible_causes(&self.draft, self.story.scenario())),
+            false => {
+                let causes = budget::optional(|| possible_causes(&self.draft, self.story.scenario()));
+                error.with_causes(causes.unwrap_or_default())
+            }
         }
+    }
+
+    /// See [`wrong_view_warning`].
+    pub(super) fn wrong_view_warning(&self, pattern: &Pattern, field: &str) -> Option<LessonError> {
+        wrong_view_warning(&self.draft, &self.story, self.event().position, pattern, field)
     }
 
     /// The names of what can be selected in the picture, such as `Pod shop/web-1`.

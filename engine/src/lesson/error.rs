@@ -106,6 +106,25 @@ impl fmt::Display for LessonError {
 
 impl std::error::Error for LessonError {}
 
+/// Runs `work` with a budget, and returns the units that are left. If it runs out, the error names the field whose run
+/// was stopped.
+pub(super) fn within_budget<T>(
+    units: u64,
+    work: impl FnOnce() -> Result<T, LessonError>,
+) -> Result<(T, u64), LessonError> {
+    match crate::budget::limited(units, work) {
+        (result, 0) => Err(
+            too_much_work_error(&result.err().map_or_else(String::new, |error| error.field))
+                .with_default_field("lesson"),
+        ),
+        (result, left) => Ok((result?, left)),
+    }
+}
+
+pub(super) fn too_much_work_error(field: &str) -> LessonError {
+    LessonError::new(field, |lang| tr!(lang, lesson_too_much_work).to_owned())
+}
+
 pub(super) fn check_length(
     field: &str,
     count: usize,

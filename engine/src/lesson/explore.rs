@@ -53,8 +53,18 @@ pub struct Route {
 
 /// Tries every sequence of at most `max_moves` moves. The default is at least the length of each right solution.
 pub fn explore(source: Source<'_>, max_moves: Option<usize>, lang: Lang) -> Result<Exploration, LessonError> {
+    explore_in(source, None, max_moves, lang)
+}
+
+/// Like [`explore`]. `view` is used if the file names no view.
+pub fn explore_in(
+    source: Source<'_>,
+    view: Option<crate::Lens>,
+    max_moves: Option<usize>,
+    lang: Lang,
+) -> Result<Exploration, LessonError> {
     let script = is_lesson(source)
-        .then(|| Script::read(source, None))
+        .then(|| Script::read(source, view))
         .transpose()?;
     let Some((script, challenge)) = script
         .as_ref()

@@ -312,7 +312,7 @@ impl Goal {
 
 fn run_steps(scenario: &Scenario, max_steps: u64) -> ScenarioRun<'_> {
     let mut run = ScenarioRun::new(scenario, RunOptions::default());
-    run.advance(max_steps);
+    crate::budget::advance(&mut run, max_steps);
     run
 }
 

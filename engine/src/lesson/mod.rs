@@ -28,6 +28,7 @@ mod goal;
 mod linear;
 mod moves;
 mod object_check;
+mod other_views;
 mod outline;
 mod pattern;
 mod player;
@@ -48,13 +49,13 @@ mod warnings;
 
 pub use attempt::Attempt;
 pub use challenge::{Challenge, Setting, SettingOption};
-pub use check::{Check, CheckedRun, Report, Review, check, list_events, review};
+pub use check::{Check, CheckedRun, Report, Review, check, list_events, list_events_in, review};
 #[cfg(test)]
 pub(crate) use compiled::{DrawnValue, LessonFile, Turn};
 pub use compiled::{Layout, Layouts, RichText};
 pub use error::LessonError;
 pub use exercise::Exercise;
-pub use explore::{Exploration, Route, explore};
+pub use explore::{Exploration, Route, explore, explore_in};
 pub use format::parse_at;
 pub use goal::GoalStatus;
 pub use linear::{Lesson, Step, Variant};

@@ -92,6 +92,11 @@ impl Pattern {
             && matches_wildcard(&self.detail, &event.detail)
     }
 
+    /// Whether a view can have events with this name.
+    pub(super) fn is_named_in(&self, view: crate::Lens) -> bool {
+        events::names_in(view).any(|name| name == self.name)
+    }
+
     pub(super) fn matches_subject(&self, subject: &str) -> bool {
         matches_wildcard(&self.subject, subject)
     }
@@ -100,6 +105,7 @@ impl Pattern {
     pub(super) fn not_found_error(
         &self,
         field: String,
+        wrong_view: Option<&LessonError>,
         earlier_events: &[KeyEvent],
         later_events: &[KeyEvent],
     ) -> LessonError {
@@ -139,7 +145,9 @@ impl Pattern {
         let stuck_caption =
             |lang| stuck_end_event.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
         LessonError::new(field, |lang| {
-            let cause = if count > 0 {
+            let cause = if let Some(warning) = wrong_view {
+                warning.message(lang).to_owned()
+            } else if count > 0 {
                 tr!(
                     lang,
                     lesson_event_too_few_matches,

@@ -126,8 +126,14 @@ impl Prediction {
         let values = authored_values
             .or_else(|| is_about_subjects.then(|| question.default_subjects()))
             .ok_or_else(|| requires_error(question.field.clone(), "choices"))?;
-        question.check_subjects(if is_about_subjects { &values } else { &[] })?;
-        check_length(&question.choices_field, values.len(), 2..=MAX_CHOICES)?;
+        // An event of another view must not silently become the answer "none" or "never".
+        let wrong_view = cursor.wrong_view_warning(pattern, &question.field);
+        let explain = |error| wrong_view.clone().unwrap_or(error);
+        warnings.extend(wrong_view.clone());
+        question
+            .check_subjects(if is_about_subjects { &values } else { &[] })
+            .map_err(explain)?;
+        check_length(&question.choices_field, values.len(), 2..=MAX_CHOICES).map_err(explain)?;
         check_unique(&question.choices_field, values.iter())?;
         let mut choices = match kind {
             QuestionKind::All => values
@@ -136,11 +142,9 @@ impl Prediction {
                 .collect(),
             QuestionKind::Next => question.next_subject_choices(&values)?,
             QuestionKind::Time => question.time_choices(&values, warnings)?,
-            QuestionKind::Count => question.choices_with_answer(
-                &values,
-                &question.matching_events().count().to_string(),
-                None,
-            )?,
+            QuestionKind::Count => question
+                .choices_with_answer(&values, &question.matching_events().count().to_string(), None)
+                .map_err(explain)?,
             QuestionKind::Detail => {
                 let event = question
                     .matching_events()

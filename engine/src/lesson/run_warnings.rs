@@ -23,7 +23,7 @@ const WORKLOAD_KINDS: [&str; 6] = [
 /// Warns about misspelled names, and about objects that wait for a controller that does not run.
 pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
     let mut run = ScenarioRun::new(scenario, RunOptions::default());
-    run.advance(u64::MAX);
+    crate::budget::advance(&mut run, u64::MAX);
     let (result, world, mut warnings) = (run.finish(), run.world(), misspelled_metadata(draft));
     let initial_subjects = scenario
         .objects

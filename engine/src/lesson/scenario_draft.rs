@@ -2,9 +2,10 @@
 
 use super::LessonError;
 use super::action::short_name;
+use super::error::too_much_work_error;
 use super::format::Overrides;
-use crate::ScenarioFile;
 use crate::figure::{Appearance, Outage, OutageCause, Story, StoryOptions};
+use crate::{ScenarioFile, budget};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::{Scenario, parse_duration};
 use serde::Deserialize;
@@ -153,11 +154,20 @@ impl ScenarioDraft {
 
     /// Parses and validates the scenario.
     pub(super) fn to_scenario(&self) -> Result<Scenario, LessonError> {
-        self.file().read().map_err(|mut error| {
+        let file = self.file();
+        if !budget::spend(300 + file.text.len() as u64 / 8) {
+            return Err(too_much_work_error(&self.path_in_file("")));
+        }
+        let scenario = file.read().map_err(|mut error| {
             error.field = self.path_in_file(&error.field);
             error.place.line = 0;
-            error.into()
-        })
+            LessonError::from(error)
+        })?;
+        // Settling takes a few steps for each object.
+        let steps_per_object = if self.tree["settle"] == true { 6 } else { 1 };
+        let steps = steps_per_object * scenario.objects.len() as u64;
+        budget::spend_steps(steps, &scenario.world(scenario.seed), None);
+        Ok(scenario)
     }
 
     /// Simulates the scenario to its end. The returned `Story` holds the run's events and draws its pictures.

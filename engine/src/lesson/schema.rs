@@ -79,7 +79,7 @@ impl JsonSchema for Text {
             "description": "A string, or one for each language tag. It can contain `code`, *emphasis* and **strong**.",
             "anyOf": [text, {
                 "type": "object",
-                "patternProperties": { "^[a-z]{2,3}(-[A-Za-z0-9]{1,8})*$": text },
+                "patternProperties": { "^[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8})*$": text },
                 "additionalProperties": false,
                 "minProperties": 1,
             }],

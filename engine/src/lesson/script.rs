@@ -1,20 +1,18 @@
 //! Reads a lesson file and simulates its branches.
 
 use super::cursor::Cursor;
-use super::error::{check_length, check_unique, invalid_value_error};
+use super::error::{check_length, check_unique, invalid_value_error, within_budget};
 use super::format::{self, LessonSpec, VariantSpec};
 use super::scenario_draft::{ScenarioDraft, files_not_allowed_error};
 use super::steps::{self, Branch, ResolvedSteps, Scene};
-use super::text::is_language_tag;
+use super::text::{is_language_tag, normalize_tag};
 use super::{Challenge, LessonError, Text};
 use crate::figure::{Appearance, StoryOptions};
-use crate::{Lens, ScenarioFile};
+use crate::{Lens, ScenarioFile, budget};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{files_needed, read_tree};
-use serde::de::IgnoredAny;
+use kubeloupe_formats::scenario::{files_needed, has_section, read_tree};
 use serde_json::Value;
-use std::collections::BTreeMap;
 
 const MAX_BYTES: usize = 256 * 1024;
 const MAX_VARIANTS: usize = 3;
@@ -48,28 +46,38 @@ pub struct Script {
     pub(super) base_scenario: ScenarioDraft,
     /// Warnings about fields. They do not stop the lesson from playing.
     pub(super) warnings: Vec<LessonError>,
+    /// The units of work that are left for slider values, goals and solutions.
+    budget: u64,
 }
 
 /// Whether a file has a `lesson` section. The file can still be invalid.
 pub fn is_lesson(source: Source<'_>) -> bool {
-    let mut lines = source.bytes.split(|&byte| byte == b'\n');
-    if lines.any(|line| line.starts_with(b"lesson:")) {
-        return true;
-    }
-    if source.bytes.len() > MAX_BYTES {
-        // The file is too large to parse into a tree. Still check its top-level keys, so that an oversized lesson is
-        // rejected instead of running as a plain scenario.
-        let fields = serde_json::from_slice::<BTreeMap<String, IgnoredAny>>(source.bytes);
-        return fields.is_ok_and(|fields| fields.contains_key("lesson"));
-    }
-    source.bytes.windows(6).any(|window| window == b"lesson")
-        && read_tree(source, Limits::default()).is_ok_and(|tree| tree.get("lesson").is_some())
+    // The first test also finds a section after a syntax error.
+    let mut lines = source.bytes.split(|byte| matches!(byte, b'\n' | b'\r'));
+    lines.any(|line| line.starts_with(b"lesson:"))
+        || (is_packed(source) || source.bytes.windows(6).any(|window| window == b"lesson"))
+            && has_section(source, "lesson")
+}
+
+/// Whether a file is gzip or UTF-16, which a scenario can be but a lesson cannot.
+fn is_packed(source: Source<'_>) -> bool {
+    matches!(source.bytes, [0x1f | 0xfe | 0xff | 0, ..] | [_, 0, ..])
 }
 
 impl Script {
     /// Reads and simulates a lesson, but not the challenge's solutions. `view` is used if the file names no view.
     pub fn read(source: Source<'_>, view: Option<Lens>) -> Result<Self, LessonError> {
-        Self::build(source, view).map_err(|error| error.locate(source))
+        let (script, budget) = within_budget(budget::SIMULATION, || Self::build(source, view))
+            .map_err(|error| error.locate(source))?;
+        Ok(Script { budget, ..script })
+    }
+
+    /// Runs `work` with the budget that reading has left, so that repeated calls do not add up.
+    pub(super) fn within_budget<T>(
+        &self,
+        work: impl FnOnce() -> Result<T, LessonError>,
+    ) -> Result<(T, u64), LessonError> {
+        within_budget(self.budget, work).map_err(|error| error.locate(self.source()))
     }
 
     /// The scenario of a scene's run, as JSON. An index that is too large selects the last scene or variant.
@@ -148,7 +156,7 @@ impl Script {
             source: ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)),
             title: spec.title,
             question: spec.question,
-            lang: spec.lang,
+            lang: normalize_tag(&spec.lang),
             strings,
             view,
             variant_labels: spec.variants.iter().map(variant_label).collect(),
@@ -160,12 +168,18 @@ impl Script {
             warnings: resolved_steps.warnings,
             challenge: challenge.transpose()?,
             base_scenario: draft,
+            budget: 0,
         })
     }
 }
 
 /// Separates the scenario from its `lesson` section.
 pub(super) fn split_lesson_section(source: Source<'_>) -> Result<(ScenarioDraft, Value), LessonError> {
+    if is_packed(source) && has_section(source, "lesson") {
+        return Err(LessonError::new("", |lang| {
+            tr!(lang, lesson_file_packed).to_owned()
+        }));
+    }
     if source.bytes.len() > MAX_BYTES {
         return Err(LessonError::new("", |lang| {
             tr!(lang, lesson_file_too_large, max = MAX_BYTES / 1024)

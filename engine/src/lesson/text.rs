@@ -115,13 +115,12 @@ impl ReaderLanguage {
             "en"
         };
         ReaderLanguage {
-            requested_tag: requested_tag.to_owned(),
-            default_tag: if default_tag.is_empty() {
+            requested_tag: normalize_tag(requested_tag),
+            default_tag: normalize_tag(if default_tag.is_empty() {
                 requested_tag
             } else {
                 default_tag
-            }
-            .to_owned(),
+            }),
             generated_text_lang: Lang::of_tag(requested_tag),
         }
     }
@@ -184,8 +183,14 @@ pub(super) fn is_language_tag(text: &str) -> bool {
         |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
     let language = primary_subtag(text);
     (2..=3).contains(&language.len())
-        && language.bytes().all(|byte| byte.is_ascii_lowercase())
+        && language.bytes().all(|byte| byte.is_ascii_alphabetic())
         && text.split('-').all(is_subtag)
+}
+
+/// Tags are case-insensitive. Code that compares their first subtag expects it in lowercase.
+pub(super) fn normalize_tag(tag: &str) -> String {
+    let language = primary_subtag(tag);
+    language.to_ascii_lowercase() + &tag[language.len()..]
 }
 
 fn primary_subtag(tag: &str) -> &str {
@@ -206,7 +211,7 @@ impl<'de> Deserialize<'de> for Text {
         let read_translation = |tag: &str, text: &Value| {
             let text = <&str>::deserialize(text).map_err(D::Error::custom)?;
             match text.trim().chars().count() {
-                1..=MAX_CHARACTERS => Ok((tag.to_owned(), parse_markdown(text))),
+                1..=MAX_CHARACTERS => Ok((normalize_tag(tag), parse_markdown(text))),
                 count => Err(D::Error::invalid_length(
                     count,
                     &format!("1 to {MAX_CHARACTERS} characters").as_str(),

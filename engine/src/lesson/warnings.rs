@@ -1,5 +1,6 @@
 //! Finds likely mistakes in a file that is valid.
 
+use super::cursor::Cursor;
 use super::error::{nearest_name, suggestion};
 use super::goal::Goal;
 use super::pattern::{EventOrTime, Pattern};
@@ -14,6 +15,7 @@ use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{Scenario, read_tree};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// Event details that are valid in a goal even if they occur in no run of the lesson.
 const COMMON_DETAILS: &str = "create update patch delete scale finalize solid dangling waiting graphChanges \
@@ -67,6 +69,8 @@ pub fn scenario_warnings(source: Source<'_>, scenario: &Scenario, lang: Lang) ->
 pub(super) struct KnownNames {
     subjects: Vec<String>,
     details: Vec<String>,
+    /// The same as `subjects`, to find duplicates among thousands.
+    subject_set: BTreeSet<String>,
 }
 
 impl KnownNames {
@@ -93,7 +97,9 @@ impl KnownNames {
             .chain(initial_subjects)
             .chain(story.events().iter().map(|event| event.subject.clone()))
         {
-            insert_unique(&mut self.subjects, &subject);
+            if !subject.is_empty() && self.subject_set.insert(subject.clone()) {
+                self.subjects.push(subject);
+            }
         }
         let finalizers = scenario
             .objects
@@ -107,7 +113,22 @@ impl KnownNames {
     }
 
     /// Warns about each name in the lesson that matches nothing.
-    pub(super) fn unknown_name_warnings(&self, script: &Script) -> Vec<LessonError> {
+    pub(super) fn unknown_name_warnings(&self, script: &Script, runs: &[&Cursor]) -> Vec<LessonError> {
+        let check_pattern = |field: String, pattern: &Pattern| {
+            if pattern.is_named_in(script.view) {
+                return self.check_pattern(field, pattern);
+            }
+            // Prefer a run in which something happens to the subject, so that the warning can offer that event.
+            let about_subject = |run: &&&Cursor| {
+                let events = run.story.events().iter();
+                events
+                    .filter(|event| pattern.matches_subject(&event.subject))
+                    .count()
+            };
+            runs.iter()
+                .max_by_key(about_subject)?
+                .wrong_view_warning(pattern, &field)
+        };
         let mut warnings = Vec::new();
         let challenge = script.challenge.iter();
         let goals = script.scenes.iter().flat_map(|scene| {
@@ -123,16 +144,16 @@ impl KnownNames {
                 warnings.extend(self.check_subject(format!("{field}.has[{index}].ref"), subject));
             }
             for (key, pattern) in goal.patterns() {
-                warnings.extend(self.check_pattern(format!("{field}.{key}"), pattern));
+                warnings.extend(check_pattern(format!("{field}.{key}"), pattern));
             }
         }
         for slider in script.scenes.iter().filter_map(|scene| scene.slider.as_ref()) {
             if let Some(EventOrTime::Event(pattern)) = &slider.spec.at {
-                warnings.extend(self.check_pattern(format!("{}.at", slider.field), pattern));
+                warnings.extend(check_pattern(format!("{}.at", slider.field), pattern));
             }
             if let Some(plot) = &slider.spec.plot {
                 for pattern in plot.count.iter().chain(&plot.time) {
-                    warnings.extend(self.check_pattern(format!("{}.plot", slider.field), pattern));
+                    warnings.extend(check_pattern(format!("{}.plot", slider.field), pattern));
                 }
             }
         }

@@ -129,6 +129,7 @@ impl Clip {
 
     fn intern_group(&mut self, group: Group) -> usize {
         let same_key_indexes = self.by_key.entry(group.key.clone()).or_default();
+        crate::budget::spend((3 + 2 * group.shapes.len() + same_key_indexes.len() / 32) as u64);
         let existing = same_key_indexes
             .iter()
             .rev()

@@ -87,6 +87,11 @@ pub(super) fn read_document(
     context: &mut Context<'_>,
     read: ReadCallback<'_>,
 ) -> Result<Accumulator, LoadError> {
+    let converted = with_line_feeds(source.bytes);
+    let source = Source {
+        bytes: converted.as_deref().unwrap_or(source.bytes),
+        ..source
+    };
     let mut objects = ParsedObjects::default();
     objects.accumulator.begin_source(source.name);
     objects.accumulator.begin_document(1);
@@ -105,6 +110,18 @@ pub(super) fn read_document(
         return Err(LoadError::for_document(place, Issue::NoBreakSpace.into()));
     }
     result.map(|()| reader.objects.accumulator)
+}
+
+/// Replaces each carriage return that ends a line by itself, because the reader splits lines only at line feeds.
+/// Returns `None` if there is none, or if the file is not UTF-8 text.
+fn with_line_feeds(bytes: &[u8]) -> Option<Vec<u8>> {
+    let mut line_ends = memchr::memchr_iter(b'\r', bytes)
+        .filter(|index| bytes.get(index + 1) != Some(&b'\n'))
+        .peekable();
+    line_ends.peek()?;
+    let mut converted = Vec::from(str::from_utf8(bytes).ok().filter(|text| !text.contains('\0'))?);
+    line_ends.for_each(|index| converted[index] = b'\n');
+    Some(converted)
 }
 
 /// Finds the first line on which a no-break space follows the colon of a key. YAML reads such a line as a string

@@ -35,6 +35,8 @@ pub use keywords::keywords;
 pub use late_binding::{active_pods, resolve_action, revision_to_restore, revisions};
 pub use step::{NextStep, ScenarioProgress, next_step};
 pub use template_patch::is_template_patch_applied;
+#[doc(hidden)]
+pub use tree::has_section;
 pub use tree::{locate, read_tree};
 
 use crate::dump::Note;

@@ -30,6 +30,39 @@ pub fn locate(source: Source<'_>, field: &str) -> Place {
     }
 }
 
+/// Whether a document has a top-level key. Its value, and anything after it, can be invalid.
+#[doc(hidden)]
+pub fn has_section(source: Source<'_>, key: &str) -> bool {
+    let (mut names, mut is_found) = (Names::default(), false);
+    let mut context = Context::new(&mut names, Limits::default());
+    _ = read_document(source, &mut context, &mut |input| {
+        FindKey(key, &mut is_found).read(input)
+    });
+    is_found
+}
+
+/// Sets the flag and stops reading if a mapping has the key.
+struct FindKey<'a>(&'a str, &'a mut bool);
+
+impl Seed for FindKey<'_> {
+    type Value = ();
+
+    fn token(self, _: Token<'_>) -> Result<(), ReadError> {
+        Err(ReadError::default())
+    }
+
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), ReadError> {
+        while let Some(key) = map.key()? {
+            if *key == *self.0 {
+                *self.1 = true;
+                break;
+            }
+            map.skip_value()?;
+        }
+        Err(ReadError::default())
+    }
+}
+
 /// Follows a field path and deliberately fails at its end, because the parsers report positions only for errors.
 struct FailAt<'p>(&'p str);
 

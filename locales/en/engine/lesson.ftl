@@ -1,6 +1,8 @@
 ## Errors in lesson files
 
 lesson_file_too_large = The file is larger than { $max } KiB. Use fewer objects, or `generate`.
+lesson_file_packed = A lesson must be an uncompressed UTF-8 file. Decompress it, or save it as UTF-8.
+lesson_too_much_work = This lesson needs too much simulation. Each option, variant, slider value and solution runs the whole scenario again. Use fewer of them, fewer objects or nodes, or an earlier `until`.
 lesson_files_not_allowed = A lesson cannot load other files. Put their content under `objects`.
 lesson_invalid_field = { $detail }.
 lesson_unquoted_value = { $detail }. Put the value in quotes.
@@ -13,6 +15,10 @@ lesson_requires = This field requires `{ $required_field }`.
 lesson_unknown_name = Unknown name `{ $name }`. Use one of: { $known_names }.
 lesson_no_such_object = `{ $name }` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped.
 lesson_event_missing = The event `{ $event }` never happens.
+lesson_event_in_other_view = The { $other } view has the event `{ $event }` at { $time }, but the { $view } view does not.
+lesson_event_counterparts = The { $view } view shows that moment as { $events }.
+lesson_event_change_view = Set `view: { $other }`, or use another event.
+lesson_event_name_not_in_view = The { $view } view never has `{ $name }` events. Set `view: { $other }`, or use an event that `--events` lists.
 lesson_event_already_happened = The event `{ $event }` has already happened. Move this step up, or omit `at` to keep the picture.
 lesson_event_too_few_matches = The event `{ $event }` does not happen that often. Set `nth` to at most { $count }.
 lesson_later_events =

@@ -1,6 +1,8 @@
 ## Errors in lesson files
 
 lesson_file_too_large = 文件超过 { $max } KiB。请减少对象，或使用 `generate`。
+lesson_file_packed = 课程必须是未压缩的 UTF-8 文件。请先解压，或另存为 UTF-8。
+lesson_too_much_work = 本课所需的模拟量过大。每个选项、变体、滑块取值和解法都会重新运行整个场景。请减少它们的数量，减少对象或节点，或把 `until` 提前。
 lesson_files_not_allowed = 课程不能加载其他文件。请将其内容写在 `objects` 下。
 lesson_invalid_field = 字段无效：{ $detail }。
 lesson_unquoted_value = 字段无效：{ $detail }。请给该值加上引号。
@@ -13,6 +15,10 @@ lesson_requires = 此字段需要与 `{ $required_field }` 一起使用。
 lesson_unknown_name = 未知名称 `{ $name }`。可用的名称：{ $known_names }。
 lesson_no_such_object = 挑战的对象中没有 `{ $name }`。请写成 `Kind namespace/name`，集群作用域的对象写成 `Kind name`。
 lesson_event_missing = 事件 `{ $event }` 不会发生。
+lesson_event_in_other_view = { $other } 视图在 { $time } 有事件 `{ $event }`，但 { $view } 视图没有。
+lesson_event_counterparts = { $view } 视图把该时刻显示为 { $events }。
+lesson_event_change_view = 请设置 `view: { $other }`，或改用其他事件。
+lesson_event_name_not_in_view = { $view } 视图中不会出现 `{ $name }` 事件。请设置 `view: { $other }`，或改用 `--events` 列出的事件。
 lesson_event_already_happened = 事件 `{ $event }` 已经发生过。请将此步骤前移，或省略 `at` 以保持画面不变。
 lesson_event_too_few_matches = 事件 `{ $event }` 不会发生这么多次。`nth` 最大为 { $count }。
 lesson_later_events =

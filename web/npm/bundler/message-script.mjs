@@ -32,7 +32,7 @@ export function writeMessages() {
       throw new Error(`locales: ${id} must exist in both languages, and use only the English message's variables`);
     }
     const fields = en.variables.map((name) => `${name}: string | number`).join(", ");
-    code.push(`export const ${id} = (lang, variables) => lang.startsWith("zh") ? ${zh.code} : ${en.code};`);
+    code.push(`export const ${id} = (lang, variables) => /^zh/i.test(lang) ? ${zh.code} : ${en.code};`);
     types.push(`export function ${id}(lang: string${fields && `, variables: { ${fields} }`}): string;`);
   }
   mkdirSync(join(folder, "dist/locales"), { recursive: true });

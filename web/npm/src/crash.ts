@@ -14,7 +14,7 @@ export function crashBox(
 ): HTMLElement {
   const box = document.createElement("section");
   box.className = "loupe-crash";
-  box.lang = lang.startsWith("zh") ? "zh-Hans" : "en";
+  box.lang = /^zh/i.test(lang) ? "zh-Hans" : "en";
   if (theme !== "") {
     box.dataset.theme = theme;
   }

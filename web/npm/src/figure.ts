@@ -88,7 +88,7 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
   if (typeof scenario !== "string") {
     throw invalid(messages.figure_needs_text(lang));
   }
-  if (!/^[a-z]{2,3}(-[A-Za-z\d]{1,8})*$/.test(lang)) {
+  if (!/^[a-z]{2,3}(-[a-z\d]{1,8})*$/i.test(lang)) {
     throw invalid(messages.figure_invalid_lang(lang, { value: lang }));
   }
   for (const [option, choices] of Object.entries<readonly unknown[]>(CHOICES)) {

@@ -1,18 +1,25 @@
 //! Lesson checks for `kubeloupe run`.
 
-use kubeloupe_engine::{ScenarioFile, lesson};
+use kubeloupe_engine::{Lens, ScenarioFile, lesson};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::*;
 
 /// The report as JSON, or `undefined` if the file is not a lesson. Throws a string if the lesson is invalid.
 #[wasm_bindgen(js_name = checkLesson)]
-pub fn check_lesson(name: &str, bytes: &[u8], lang: &str) -> Result<Option<String>, String> {
+pub fn check_lesson(
+    name: &str,
+    bytes: &[u8],
+    lang: &str,
+    lens: Option<String>,
+) -> Result<Option<String>, String> {
     let (source, lang) = (Source { name, bytes }, Lang::of_tag(lang));
     if !lesson::is_lesson(source) {
         return Ok(None);
     }
-    let report = lesson::review(source, lang).map_err(|error| error.describe(lang))?;
+    let report = lesson::Script::read(source, read_lens(lens, lang)?)
+        .and_then(|script| script.review(lang))
+        .map_err(|error| error.describe(lang))?;
     serde_json::to_string(&report)
         .map(Some)
         .map_err(|error| error.to_string())
@@ -25,10 +32,11 @@ pub fn explore_challenge(
     bytes: &[u8],
     lang: &str,
     max_moves: Option<usize>,
+    lens: Option<String>,
 ) -> Result<String, String> {
     let lang = Lang::of_tag(lang);
-    let exploration =
-        lesson::explore(Source { name, bytes }, max_moves, lang).map_err(|error| error.describe(lang))?;
+    let exploration = lesson::explore_in(Source { name, bytes }, read_lens(lens, lang)?, max_moves, lang)
+        .map_err(|error| error.describe(lang))?;
     serde_json::to_string(&exploration).map_err(|error| error.to_string())
 }
 
@@ -42,7 +50,23 @@ pub fn scenario_warnings(name: &str, bytes: &[u8], lang: &str) -> String {
 
 /// A scenario's key events, one per line. Throws a string if the scenario is invalid.
 #[wasm_bindgen(js_name = listEvents)]
-pub fn list_events(name: &str, bytes: &[u8], lang: &str) -> Result<String, String> {
+pub fn list_events(name: &str, bytes: &[u8], lang: &str, lens: Option<String>) -> Result<String, String> {
     let lang = Lang::of_tag(lang);
-    lesson::list_events(Source { name, bytes }, lang).map_err(|error| error.describe(lang))
+    lesson::list_events_in(Source { name, bytes }, read_lens(lens, lang)?, lang)
+        .map_err(|error| error.describe(lang))
+}
+
+/// The view for a file that names none.
+fn read_lens(slug: Option<String>, lang: Lang) -> Result<Option<Lens>, String> {
+    let Some(slug) = slug else { return Ok(None) };
+    Lens::from_slug(&slug).map(Some).ok_or_else(|| {
+        let choices = Lens::ALL.map(Lens::slug).join(lang.comma());
+        tr!(
+            lang,
+            authoring_invalid_option,
+            option = "lens",
+            value = &slug,
+            choices = choices
+        )
+    })
 }

@@ -172,22 +172,12 @@ fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
 
 /// Adds the events that explain an eviction.
 fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError> {
-    const NODE_EVENT_NAMES: [&str; 8] = [
-        "nodeDown",
-        "nodeUp",
-        "nodeNotReady",
-        "nodeReady",
-        "tainted",
-        "untainted",
-        "evictionScheduled",
-        "evictionCancelled",
-    ];
     let mut node_recorder = NodeEvents::default();
     finished_run.replay(|step| _ = node_recorder.record(step))?;
     let node_events: Vec<KeyEvent> = node_recorder
         .timeline
         .events()
-        .filter(|event| NODE_EVENT_NAMES.contains(&event.name))
+        .filter(|event| crate::events::SHARED_NODE_NAMES.contains(&event.name))
         .collect();
     merge_events(finished_run.events, node_events);
     Ok(())

@@ -89,7 +89,7 @@ pub fn is_scenario(file: &Input) -> bool {
         let scenario: Option<Value> = is_candidate.then(|| serde_json::from_str(text).ok()).flatten();
         return scenario.map_or_else(|| says(whole), |scenario| scenario.get("kubeloupe").is_some());
     }
-    text.lines()
+    text.split(['\n', '\r'])
         .any(|line| !line.starts_with([' ', '{']) && says(line))
 }
 

@@ -43,7 +43,8 @@ impl ScenarioSource {
             scenario["kubernetes"] = version.into();
             return serde_json::to_string_pretty(&scenario).unwrap_or_default();
         }
-        let others = self.text.lines().filter(|line| !line.starts_with("kubernetes:"));
+        let text = self.text.replace("\r\n", "\n").replace('\r', "\n");
+        let others = text.lines().filter(|line| !line.starts_with("kubernetes:"));
         let mut written = Vec::new();
         for line in others {
             written.push(line.to_owned());

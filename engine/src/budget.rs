@@ -1,0 +1,85 @@
+//! Limits the work that one lesson can demand. Work is counted, not timed, so every machine accepts the same lessons.
+//!
+//! A unit is roughly a microsecond in the optimised WebAssembly build. `cargo xtask limits "Lesson work"` times the
+//! shapes that the weights are fitted to. Outside [`limited`], nothing is counted.
+
+use crate::Lens;
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::ScenarioRun;
+use std::cell::Cell;
+
+/// The units for all runs of a lesson.
+pub(crate) const SIMULATION: u64 = 5_000_000;
+/// The units for all drawings of a lesson.
+pub(crate) const DRAWING: u64 = 2_000_000;
+const STEPS_PER_CHECK: u64 = 50;
+
+thread_local! {
+    /// The units that are left. `Some(0)` means that the budget is exhausted.
+    static REMAINING: Cell<Option<u64>> = const { Cell::new(None) };
+}
+
+/// Restores the enclosing budget, also after a panic.
+struct Enclosing(Option<u64>);
+
+impl Drop for Enclosing {
+    fn drop(&mut self) {
+        REMAINING.set(self.0);
+    }
+}
+
+/// Runs `work` with a budget, and returns its result and the units that are left. If none are left, simulations and
+/// drawings have stopped early, and the result must be discarded.
+pub(crate) fn limited<T>(units: u64, work: impl FnOnce() -> T) -> (T, u64) {
+    let _enclosing = Enclosing(REMAINING.replace(Some(units)));
+    (work(), REMAINING.get().unwrap_or(0))
+}
+
+/// Runs work that only improves a message. It gets half of the remaining units, and is dropped if it needs more.
+pub(crate) fn optional<T>(work: impl FnOnce() -> T) -> Option<T> {
+    let units = REMAINING.get().unwrap_or(SIMULATION) / 2;
+    let (result, left) = limited(units, work);
+    spend(units - left);
+    (left > 0).then_some(result)
+}
+
+/// Counts work, and returns whether more is allowed.
+pub(crate) fn spend(units: u64) -> bool {
+    REMAINING.set(REMAINING.get().map(|left| left.saturating_sub(units)));
+    !is_exhausted()
+}
+
+pub(crate) fn is_exhausted() -> bool {
+    REMAINING.get() == Some(0)
+}
+
+/// Counts simulation steps that a view records, or that are only simulated. Returns whether more are allowed.
+pub(crate) fn spend_steps(steps: u64, world: &World, view: Option<Lens>) -> bool {
+    if REMAINING.get().is_none() {
+        return true;
+    }
+    // Controllers other than the ReplicaSet controller read all dependents in each sync.
+    let (mut objects, mut dependents) = (0_u64, 0);
+    for object in world.api().objects() {
+        let mut owners = object.meta.owner_references.iter();
+        objects += 1;
+        dependents += u64::from(owners.any(|owner| world.cluster().names.text(owner.kind) != "ReplicaSet"));
+    }
+    let simulation = 6 + objects / 250 + dependents / 6;
+    let recording = match view {
+        None => 0,
+        Some(Lens::Nodes) => simulation,
+        Some(Lens::Hash) => simulation + objects / 8,
+        Some(Lens::Expectations) => simulation + objects * 5 / 4,
+        Some(Lens::Deletion) => simulation + objects.min(24).pow(2) / 5,
+    };
+    spend(steps * (simulation + recording))
+}
+
+/// Takes at most `max_steps` steps, and fewer if the budget runs out.
+pub(crate) fn advance(run: &mut ScenarioRun<'_>, max_steps: u64) {
+    while run.steps() < max_steps
+        && spend_steps(STEPS_PER_CHECK, run.world(), None)
+        && !run.advance(STEPS_PER_CHECK.min(max_steps - run.steps()))
+    {}
+}
