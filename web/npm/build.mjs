@@ -82,11 +82,17 @@ const options = {
 // What is loaded when it is needed is a file of its own: the bindings of the parser of YAML, and the player, which the
 // element loads when it comes into view.
 const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", "./yaml.js"] };
+// The CLI loads the Markdown parser only for a page.
+const lazyPage = {
+  name: "lazy-page",
+  setup: (bundler) => bundler.onResolve({ filter: /^\.\.\/page\.js$/ }, () => ({ path: "./page.js", external: true })),
+};
 
 writeMessages();
 const texts = writeTexts();
 await build({ ...lazy, entryPoints: ["src/figure.ts", "src/yaml.ts"], platform: "neutral" });
-await build({ ...lazy, entryPoints: programs, platform: "node" });
+await build({ ...lazy, entryPoints: ["src/page.ts"], platform: "node" });
+await build({ ...lazy, entryPoints: programs, platform: "node", plugins: [...lazy.plugins, lazyPage] });
 if (cliFolder === undefined) await buildLibrary();
 
 async function buildLibrary() {

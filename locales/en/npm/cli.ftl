@@ -98,3 +98,8 @@ explore_removed = Removed: { $names }.
 explore_terminating = Terminating: { $names }.
 explore_created = Created: { $names }.
 explore_similar = Similar states: { $count }.
+
+## Markdown pages
+
+cli_page_without_blocks = { $name } has no fenced `kubeloupe` block.
+cli_page_add_block = Start a block with ```kubeloupe, or name a scenario file instead.

@@ -86,6 +86,7 @@ run_details =
     results of the checks under `expect`. On a terminal, prints a summary unless --json is set.
 
     For a lesson, also checks its captions, answers its predictions and runs its challenge's solutions.
+    For a Markdown page (.md, .mdx or .markdown), checks each fenced `kubeloupe` block, and reports the page's lines.
 
     With --explore, tries every short sequence of the challenge's moves and waits, or every combination of its settings,
     and lists the distinct wins and dead ends. Exit code 1 then means that it found no win.

@@ -98,3 +98,8 @@ explore_removed = 已移除：{ $names }。
 explore_terminating = 正在终止：{ $names }。
 explore_created = 已创建：{ $names }。
 explore_similar = 类似的状态：{ $count }。
+
+## Markdown pages
+
+cli_page_without_blocks = { $name } 中没有 `kubeloupe` 围栏代码块。
+cli_page_add_block = 请以 ```kubeloupe 开始一个代码块，或改为指定场景文件。

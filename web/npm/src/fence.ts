@@ -41,7 +41,7 @@ export function renderFence(fence: Fence, defaults: FigureOptions) {
 }
 
 /** Checks the names of the options. `figure` checks their values. */
-function parseMeta(meta: string, lang: string): FigureOptions {
+export function parseMeta(meta: string, lang: string): FigureOptions {
   const entries = (meta.match(/\S+/g) ?? []).map((option) => {
     const [, name = "", , value = ""] =
       /^(\w+)=(["']?)(.+)\2$/.exec(option === "strict" ? "strict=true" : option) ?? [];

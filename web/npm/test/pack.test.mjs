@@ -31,6 +31,7 @@ test("what is published is what is needed", () => {
       "dist/kubectl-loupe.js",
       "dist/lesson.schema.json",
       "dist/markdown-it.js",
+      "dist/page.js",
       "dist/player.js",
       "dist/puzzle.schema.json",
       "dist/react.js",

@@ -15,7 +15,7 @@ interface Dependency {
 const TARGET = "wasm32-unknown-unknown";
 const MODULES = ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"];
 /** The packages that `src` imports. `test/notices.test.mjs` checks this list against the imports. */
-const BUNDLED_PACKAGES = ["@fluent/bundle", "fflate", "leven", "papaparse", "yaml"];
+const BUNDLED_PACKAGES = ["@fluent/bundle", "fflate", "leven", "mdast-util-from-markdown", "papaparse", "yaml"];
 
 const INTRODUCTION = `Third-party notices
 
@@ -43,9 +43,18 @@ function crates(): Dependency[] {
     .map((crate) => ({ ...crate, folder: dirname(crate.manifest_path) }));
 }
 
-function npmPackage(name: string): Dependency {
-  const folder = join("web/npm/node_modules", name);
-  return { ...JSON.parse(readFileSync(join(folder, "package.json"), "utf8")), folder };
+/** The bundled packages and everything that they depend on, apart from types. */
+function npmPackages(): Dependency[] {
+  const [names, packages] = [new Set(BUNDLED_PACKAGES), [] as Dependency[]];
+  for (const name of names) {
+    const folder = join("web/npm/node_modules", name);
+    const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+    packages.push({ ...manifest, folder });
+    for (const dependency of Object.keys(manifest.dependencies ?? {})) {
+      if (!dependency.startsWith("@types/")) names.add(dependency);
+    }
+  }
+  return packages;
 }
 
 function licenceTexts({ name, license, folder }: Dependency): string[] {
@@ -64,7 +73,7 @@ function licenceTexts({ name, license, folder }: Dependency): string[] {
 
 // Many dependencies have the same text, apart from its layout.
 const licences = new Map<string, { text: string; users: string[] }>();
-for (const dependency of [...crates(), ...BUNDLED_PACKAGES.map(npmPackage)]) {
+for (const dependency of [...crates(), ...npmPackages()]) {
   const { name, version, license, authors = [] } = dependency;
   const credit = authors.map((author) => author.replace(/\s*<.*/, "")).join(", ");
   for (const text of licenceTexts(dependency)) {

@@ -1,11 +1,13 @@
 import { loadPlayer } from "../node-player.js";
 import type { ScenarioResult } from "../types.js";
+import type { Scenario } from "./blocks.js";
 import { Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
 import type { Source } from "./sources.js";
 
 /** A larger scenario is not written by hand. */
 const MAX_WARNED_BYTES = 256 * 1024;
+const GZIP_FIRST_BYTE = 0x1f;
 
 interface Warning {
   readonly field: string;
@@ -39,17 +41,18 @@ export interface Route extends Readonly<Record<"do" | "unmet" | "removed" | "ter
 }
 
 /** Searches a lesson's challenge. */
-export function exploreChallenge({ name, bytes }: Source, maxMoves: number | undefined): Exploration {
-  return JSON.parse(withFailure(() => loadPlayer().exploreChallenge(name, bytes, lang, maxMoves)));
+export function exploreChallenge({ name, bytes, block }: Scenario, maxMoves: number | undefined): Exploration {
+  return JSON.parse(withFailure(() => loadPlayer().exploreChallenge(name, bytes, lang, maxMoves, block?.lens)));
 }
 
 /** Checks a scenario's `lesson` section, if it has one. */
-export function checkLesson({ name, bytes }: Source): LessonReport | undefined {
-  // Plain scenarios do not need the player's module.
-  if (!Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).includes("lesson")) {
+export function checkLesson({ name, bytes, block }: Scenario): LessonReport | undefined {
+  // Plain scenarios do not need the player's module. The word does not show in gzip or UTF-16.
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  if (!buffer.includes("lesson") && buffer[0] !== GZIP_FIRST_BYTE && !buffer.subarray(0, 4).includes(0)) {
     return undefined;
   }
-  const json = withFailure(() => loadPlayer().checkLesson(name, bytes, lang));
+  const json = withFailure(() => loadPlayer().checkLesson(name, bytes, lang, block?.lens));
   return json === undefined ? undefined : JSON.parse(json);
 }
 
@@ -78,8 +81,8 @@ export function describeWarnings(name: string, warnings: readonly Warning[]): st
 }
 
 /** The events that a lesson can refer to, one per line. */
-export function listEvents({ name, bytes }: Source): string[] {
-  return withFailure(() => loadPlayer().listEvents(name, bytes, lang)).split("\n");
+export function listEvents({ name, bytes, block }: Scenario): string[] {
+  return withFailure(() => loadPlayer().listEvents(name, bytes, lang, block?.lens)).split("\n");
 }
 
 function withFailure<T>(work: () => T): T {

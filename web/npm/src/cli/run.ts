@@ -4,6 +4,7 @@ import { host } from "../engines.js";
 import { isInside } from "../folder.js";
 import type { ScenarioResult } from "../types.js";
 import { advised } from "./advice.js";
+import { checkFigure, placeOf, type Scenario, scenariosIn, withLine } from "./blocks.js";
 import type { Command } from "./command.js";
 import { withEngine } from "./engine.js";
 import { explorationMarkdown, explorationSummary } from "./explore.js";
@@ -42,7 +43,7 @@ const EXPLORE_OPTIONS = ["explore", "moves", "json", "markdown"];
 export const run: Command = {
   name: "run",
   synopsis:
-    "SCENARIO… [--json | --markdown | --events] [--explore [--moves N]] [--trace] [--seed N] [--schedule fair|random] [--kubernetes 1.NN] [--any-files]",
+    "SCENARIO|PAGE.md… [--json | --markdown | --events] [--explore [--moves N]] [--trace] [--seed N] [--schedule fair|random] [--kubernetes 1.NN] [--any-files]",
   summary: tr("run_summary"),
   details: tr("run_details"),
   options: {
@@ -95,49 +96,66 @@ export const run: Command = {
     };
     let worst = 0 as ExitCode;
     for (const path of paths) {
-      for (const scenario of await attempt(
+      for (const file of await attempt(
         terminal,
         path,
         async () => (await findFiles([path], SCENARIO_FILES)).sources,
         [],
       )) {
-        const passed = await attempt(terminal, path, async () => report(await readFile(scenario, MAX_BYTES)), false);
-        worst = worst === 2 || passed ? worst : 1;
+        const read = async () => scenariosIn(await readFile(file, MAX_BYTES));
+        for (const scenario of await attempt(terminal, path, read, [])) {
+          const check = () => report(scenario).catch((error: unknown) => Promise.reject(withLine(error, scenario)));
+          const passed = await attempt(terminal, scenario.block ? placeOf(scenario) : path, check, false);
+          worst = worst === 2 || passed ? worst : 1;
+        }
       }
     }
     return worst;
 
     /** Prints a scenario's result. Returns whether every check passed. */
-    async function report(scenario: Source): Promise<boolean> {
+    async function report(scenario: Scenario): Promise<boolean> {
+      const { block } = scenario;
+      // A misspelled `lens` must be reported before the errors that it causes.
+      if (block?.hasUnknownOption) {
+        checkFigure(scenario);
+      }
       if (explores) {
         return reportExploration(scenario);
       }
-      const puzzle = checkPuzzle(scenario, settings.trace);
+      const puzzle = block ? undefined : checkPuzzle(scenario, settings.trace);
       if (puzzle !== undefined) {
         return reportPuzzle(scenario.name, puzzle);
       }
       if (asEvents) {
-        terminal.print(listEvents(scenario));
+        terminal.print([...(block ? [`${placeOf(scenario)}:`] : []), ...listEvents(scenario)]);
         return true;
       }
       // This comes first because it refuses a lesson's `files` before they are read.
       const lesson = checkLesson(scenario);
+      const mismatches = checkFigure(scenario);
       const json = await runScenario(terminal, scenario, settings);
       const result: ScenarioResult = JSON.parse(json);
+      for (const line of mismatches) {
+        terminal.remark([`kubeloupe: ${line}`]);
+      }
+      const title = [placeOf(scenario), result.title || lesson?.title].filter(Boolean).join(": ");
+      const titled = block ? { ...result, title } : result;
       for (const line of warningLines(scenario, result, lesson)) {
         terminal.remark([line]);
       }
       if (asMarkdown) {
-        terminal.print(runMarkdown(scenario.name, result, lesson));
+        terminal.print(runMarkdown(scenario.name, titled, lesson));
       } else if (asText) {
-        terminal.print(summary(scenario.name, result, lesson));
+        terminal.print(summary(scenario.name, titled, lesson));
       } else {
-        terminal.json(lesson === undefined ? json : JSON.stringify({ ...result, lesson }));
+        terminal.json(
+          lesson || block ? JSON.stringify({ ...result, scenario: block && placeOf(scenario), lesson }) : json,
+        );
       }
-      return [...result.expectations, ...(lesson?.checks ?? [])].every(({ ok }) => ok);
+      return mismatches.length === 0 && [...result.expectations, ...(lesson?.checks ?? [])].every(({ ok }) => ok);
     }
 
-    function reportExploration(scenario: Source): boolean {
+    function reportExploration(scenario: Scenario): boolean {
       const exploration = exploreChallenge(scenario, maxMoves === undefined ? undefined : Number(maxMoves));
       if (asText) {
         terminal.print((asMarkdown ? explorationMarkdown : explorationSummary)(scenario.name, exploration));
