@@ -4,6 +4,7 @@
 //! shapes that the weights are fitted to. Outside [`limited`], nothing is counted.
 
 use crate::Lens;
+use kubeloupe_core::object::Facts;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::ScenarioRun;
 use std::cell::Cell;
@@ -11,7 +12,7 @@ use std::cell::Cell;
 /// The units for all runs of a lesson.
 pub(crate) const SIMULATION: u64 = 5_000_000;
 /// The units for all drawings of a lesson.
-pub(crate) const DRAWING: u64 = 2_000_000;
+pub(crate) const DRAWING: u64 = 2_500_000;
 const STEPS_PER_CHECK: u64 = 50;
 
 thread_local! {
@@ -58,12 +59,15 @@ pub(crate) fn spend_steps(steps: u64, world: &World, view: Option<Lens>) -> bool
     if REMAINING.get().is_none() {
         return true;
     }
-    // Controllers other than the ReplicaSet controller read all dependents in each sync.
+    // Controllers other than the ReplicaSet controller read all their Pods in each sync.
     let (mut objects, mut dependents) = (0_u64, 0);
     for object in world.api().objects() {
         let mut owners = object.meta.owner_references.iter();
         objects += 1;
-        dependents += u64::from(owners.any(|owner| world.cluster().names.text(owner.kind) != "ReplicaSet"));
+        dependents += u64::from(
+            matches!(object.facts, Facts::Pod(_))
+                && owners.any(|owner| world.cluster().names.text(owner.kind) != "ReplicaSet"),
+        );
     }
     let simulation = 6 + objects / 250 + dependents / 6;
     let recording = match view {
@@ -76,8 +80,9 @@ pub(crate) fn spend_steps(steps: u64, world: &World, view: Option<Lens>) -> bool
     spend(steps * (simulation + recording))
 }
 
-/// Takes at most `max_steps` steps, and fewer if the budget runs out.
+/// Takes at most `max_steps` steps of a new run, and fewer if the budget runs out.
 pub(crate) fn advance(run: &mut ScenarioRun<'_>, max_steps: u64) {
+    spend(10 * run.world().api().objects().count() as u64);
     while run.steps() < max_steps
         && spend_steps(STEPS_PER_CHECK, run.world(), None)
         && !run.advance(STEPS_PER_CHECK.min(max_steps - run.steps()))

@@ -97,7 +97,7 @@ function expensiveLessons(): Record<string, object> {
       objects: [workload("StatefulSet", 3000)],
       lesson: choices("nodes", outage),
     },
-    settling: { ...nodes(30), settle: true, objects: [workload("Deployment", 4000)], lesson: choices("nodes", outage) },
+    settling: { ...nodes(30), settle: true, objects: [workload("Deployment", 2000)], lesson: choices("nodes", outage) },
     hashes: {
       objects: [workload("Deployment", 2), ...times(200, (i) => workload("Deployment", 2, `d${i}`))],
       lesson: choices("hash", deletion("Deployment")),

@@ -244,6 +244,10 @@ impl Goal {
     }
 
     fn verdict(&self, story: &Story, moment: Moment) -> Verdict {
+        // The result is discarded, and a goal that is met causes no further runs.
+        if crate::budget::is_exhausted() {
+            return Verdict::Met;
+        }
         self.progress(story, moment, None).verdict
     }
 

@@ -263,6 +263,9 @@ impl Painter for StoryPainter {
             states.pop_if(|last| last.position == to.position);
         }
         states.push(self.state_at(to));
-        motion::animate(&self.scene(viewport, lang), &states, Time::START, clip);
+        // Each state is drawn, although the clip keeps only some of the drawings.
+        if crate::budget::spend((8 * states.len() * self.model.entities.len()) as u64) {
+            motion::animate(&self.scene(viewport, lang), &states, Time::START, clip);
+        }
     }
 }
