@@ -5,6 +5,7 @@ import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { startCluster } from "./helpers/cluster.mjs";
 import { importNotes, isOpen, openDeletion, openDrawer, previewDeletion, shows } from "./helpers/drawers.mjs";
+import { exported, makeFigure } from "./helpers/editor.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { chooseSource, objectCount, version } from "./helpers/shell.mjs";
 
@@ -40,6 +41,11 @@ test("a cluster is read only on request, page by page, and as metadata only", as
   assert.ok(lists.every(({ accept }) => accept === "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"));
   assert.match(await importNotes(page), /metadata of 17 pods was read/);
   await assertSameForecast(page);
+  await makeFigure(page);
+  assert.ok(!(await exported(page)).includes(cluster.host), "a figure does not name the cluster");
+  await page.getByRole("button", { name: "Export" }).click();
+  await page.getByText("A link cannot hold data from a live cluster.").waitFor();
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /shop/);
 });
 
 test("by default the kinds that controllers inspect are read whole", async (t) => {

@@ -29,11 +29,11 @@ export class Draft {
   /** It starts with the time of creation. */
   readonly id: string;
   origin: Origin;
-  /** `new` until the first change, and `memory` if the browser did not store the last one. */
-  place: "new" | "localStorage" | "sessionStorage" | "memory" = "new";
+  /** `memory` if the browser has not stored the last change. */
+  place: "localStorage" | "sessionStorage" | "memory" = "memory";
   /** The text that the user last saved as a file. */
   exportedText: string | undefined;
-  readonly warnings: string[] = [];
+  warnings: string[] = [];
   #history: Version[];
   #index = 0;
   #typing = { field: "", time: 0 };
@@ -52,7 +52,7 @@ export class Draft {
     return found && Object.assign(new Draft(found.text, found.origin, id), { place: found.place });
   }
 
-  /** The drafts that the user has changed, newest first. */
+  /** Newest first. */
   static all(): Draft[] {
     const keys = (["localStorage", "sessionStorage"] as const).flatMap(
       (name) => attempt(() => Object.keys(window[name])) ?? [],
@@ -64,8 +64,7 @@ export class Draft {
     return [...ids]
       .sort()
       .reverse()
-      .flatMap((id) => Draft.find(id) ?? [])
-      .filter(({ place }) => place !== "new");
+      .flatMap((id) => Draft.find(id) ?? []);
   }
 
   /** Whether closing the tab would lose work. */

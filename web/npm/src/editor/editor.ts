@@ -25,7 +25,6 @@ const PLACES = {
   localStorage: messages.author_saved,
   sessionStorage: messages.author_saved_in_tab,
   memory: messages.author_not_saved,
-  new: () => "",
 };
 
 export class Editor implements Screen, EditorContext {

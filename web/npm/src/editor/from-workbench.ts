@@ -71,7 +71,7 @@ export function fileOfRun(request: FigureRequest, drawn: string[], simulate: Sim
   const warnings = differing.map((object) => messages.author_differs(lang, { object }));
   if (hide === surplus)
     warnings.push(messages.author_too_many(lang, { limit: MAX_OBJECTS, kinds: surplus.join(", ") }));
-  return { text: toYaml({ ...short, lesson: { view, hide } }), warnings };
+  return { text: toYaml({ ...short, lesson: { view, hide, lang: lang === "en" ? undefined : lang } }), warnings };
 }
 
 /** The kinds to hide so that the rest fits into the picture: incidental ones, and then those with the most objects. */

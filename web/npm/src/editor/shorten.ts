@@ -55,7 +55,6 @@ const CHANGES: Change[] = [
   }),
   shortenUids,
   eachTarget((target) => delete target.apiVersion),
-  eachTarget((target) => target.propagationPolicy === "Background" && delete target.propagationPolicy),
   ({ actions = [] }) => {
     for (const action of actions.filter(({ at }) => at === "0s")) delete action.at;
   },

@@ -50,8 +50,7 @@ export function screenFor(host: EditorHost, route: string): Screen {
 export function openRun(host: EditorHost, request: FigureRequest, drawn: string[]): void {
   const simulate = simulator(host, "");
   const { text, warnings } = fileOfRun(request, drawn, simulate, language());
-  if (!request.isAnimation)
-    return void start(withFirstSteps(text, simulate), request.origin).warnings.push(...warnings);
+  if (!request.isAnimation) return start(withFirstSteps(text, simulate), request.origin, warnings);
   // An empty `lesson` section gives the generated captions.
   const exports = new Exports(
     host.module,
@@ -91,8 +90,9 @@ const simulator =
   (text) =>
     new Outline(module, name, text, language());
 
-function start(text: string, origin: Origin): Draft {
-  const draft = new Draft(text, origin);
+function start(text: string, origin: Origin, warnings: string[] = []): void {
+  const draft = Draft.all().find((other) => other.text === text && other.origin === origin) ?? new Draft(text, origin);
+  draft.save();
+  draft.warnings = warnings;
   location.hash = `${FIGURES}/${draft.id}`;
-  return draft;
 }
