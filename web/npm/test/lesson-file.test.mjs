@@ -8,7 +8,7 @@ import { parse } from "yaml";
 
 const stdin = {
   contents: ["lesson-file", "yaml-style", "shorten"].map((name) => `export * from "./${name}.ts";`).join(""),
-  resolveDir: fileURLToPath(new URL("../src/editor", import.meta.url)),
+  resolveDir: fileURLToPath(new URL("../src/site/editor", import.meta.url)),
 };
 const alias = { "kubeloupe-tab-keys": fileURLToPath(new URL("../../../www/tab-keys.json", import.meta.url)) };
 const [{ text }] = buildSync({ stdin, alias, bundle: true, format: "esm", write: false }).outputFiles;

@@ -1,16 +1,16 @@
 // The figure editor, which the app imports on demand.
 import * as messages from "../../dist/locales/messages.js";
 import { saveFile } from "../dom.js";
-import type { EditorHost } from "../editor/context.js";
-import { Draft, type Origin } from "../editor/draft.js";
-import { DraftList } from "../editor/draft-list.js";
-import styles from "../editor/editor.css";
-import { Editor } from "../editor/editor.js";
-import { Exports } from "../editor/exports.js";
-import { type FigureRequest, fileOfRun, parseJson, withFirstSteps } from "../editor/from-workbench.js";
-import { editFile } from "../editor/lesson-file.js";
-import { Outline, type Simulate } from "../editor/outline.js";
-import { toYaml } from "../editor/yaml-style.js";
+import type { EditorHost } from "./editor/context.js";
+import { Draft, type Origin } from "./editor/draft.js";
+import { DraftList } from "./editor/draft-list.js";
+import styles from "./editor/editor.css";
+import { Editor } from "./editor/editor.js";
+import { Exports } from "./editor/exports.js";
+import { type FigureRequest, fileOfRun, parseJson, withFirstSteps } from "./editor/from-workbench.js";
+import { editFile } from "./editor/lesson-file.js";
+import { Outline, type Simulate } from "./editor/outline.js";
+import { toYaml } from "./editor/yaml-style.js";
 import { language } from "./preferences.js";
 import { FIGURES } from "./routes.js";
 import type { Screen } from "./screen.js";
@@ -50,7 +50,11 @@ export function screenFor(host: EditorHost, route: string): Screen {
 export function openRun(host: EditorHost, request: FigureRequest, drawn: string[]): void {
   const simulate = simulator(host, "");
   const { text, warnings } = fileOfRun(request, drawn, simulate, language());
-  if (!request.isAnimation) return start(withFirstSteps(text, simulate), request.origin, warnings);
+  if (request.isAnimation) saveAnimation(host, text, warnings);
+  else start(withFirstSteps(text, simulate), request.origin, warnings);
+}
+
+function saveAnimation(host: EditorHost, text: string, warnings: string[]): void {
   // An empty `lesson` section gives the generated captions.
   const exports = new Exports(
     host.module,

@@ -1,6 +1,7 @@
 // Loads the figure editor, and gives it what it needs from the page.
-import type { EditorHost } from "../editor/context.js";
+
 import { importAsset } from "./assets.js";
+import type { EditorHost } from "./editor/context.js";
 import { prepareFor } from "./module.js";
 import { problem, report, withProgress } from "./notices.js";
 import { language } from "./preferences.js";

@@ -1,10 +1,10 @@
-import * as messages from "../../dist/locales/messages.js";
-import { create, saveFile } from "../dom.js";
-import { button } from "../shell/controls.js";
-import { filePicker } from "../site/list-parts.js";
-import { language } from "../site/preferences.js";
-import { FIGURES } from "../site/routes.js";
-import type { Screen } from "../site/screen.js";
+import * as messages from "../../../dist/locales/messages.js";
+import { create, saveFile } from "../../dom.js";
+import { button } from "../../shell/controls.js";
+import { filePicker } from "../list-parts.js";
+import { language } from "../preferences.js";
+import { FIGURES } from "../routes.js";
+import type { Screen } from "../screen.js";
 import { Draft } from "./draft.js";
 import { readFile, textIn, titleOf } from "./lesson-file.js";
 

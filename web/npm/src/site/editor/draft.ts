@@ -1,6 +1,6 @@
 // The text of a figure with its history, and where the browser keeps it.
-import { object, string } from "../lesson/check.js";
-import { stored } from "../site/preferences.js";
+import { object, string } from "../../lesson/check.js";
+import { stored } from "../preferences.js";
 
 /** Where a figure's objects came from. `lesson` is a lesson file, and `public` is built-in or drawn from nothing. */
 export type Origin = "public" | "lesson" | "dump" | "liveCluster" | "scenario" | "storedScenario";

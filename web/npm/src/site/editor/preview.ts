@@ -1,6 +1,6 @@
-import { LessonPlayer } from "../lesson/player.js";
-import type { Module } from "../site/module.js";
-import { playerHost } from "../site/player-host.js";
+import { LessonPlayer } from "../../lesson/player.js";
+import type { Module } from "../module.js";
+import { playerHost } from "../player-host.js";
 import { Exports } from "./exports.js";
 
 /** Plays a lesson as a page embeds it, from one of its steps. Returns the function that ends that. */

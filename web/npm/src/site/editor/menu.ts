@@ -1,4 +1,4 @@
-import { create, showBeside } from "../dom.js";
+import { create, showBeside } from "../../dom.js";
 
 /** Shows items beside an anchor, until one is selected or the focus leaves. */
 export function showMenu(

@@ -1,5 +1,5 @@
 // Removes from an exported scenario what a person would not have written.
-import { isCrash } from "../site/crash.js";
+import { isCrash } from "../crash.js";
 
 export interface Manifest {
   apiVersion?: string;

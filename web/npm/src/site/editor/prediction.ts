@@ -1,5 +1,5 @@
 // Turns a step into a question that the run answers, and edits its choices.
-import * as messages from "../../dist/locales/messages.js";
+import * as messages from "../../../dist/locales/messages.js";
 import {
   type ChoiceSpec,
   type ChoiceValue,

@@ -1,4 +1,4 @@
-import { create } from "../dom.js";
+import { create } from "../../dom.js";
 
 /** The limit of the lesson format. */
 const MAX_CHARACTERS = 1000;

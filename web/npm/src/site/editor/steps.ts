@@ -1,5 +1,5 @@
 // Adds, moves and removes steps. A step names its event relative to the step before it, so its neighbour may change too.
-import { isCrash } from "../site/crash.js";
+import { isCrash } from "../crash.js";
 import { editFile, type LessonSpec, NO_TEXT, type StepSpec } from "./lesson-file.js";
 import { type Outline, type Run, type RunEvent, type Simulate, withOutline } from "./outline.js";
 

@@ -1,10 +1,10 @@
 // The settings of the selected step: its moment, and its question with the simulation's answers.
-import * as messages from "../../dist/locales/messages.js";
-import { create } from "../dom.js";
-import { plain } from "../lesson/script.js";
-import { Wording } from "../lesson/strings.js";
-import type { Answer } from "../lesson/types.js";
-import { button, icon, menuItem } from "../shell/controls.js";
+import * as messages from "../../../dist/locales/messages.js";
+import { create } from "../../dom.js";
+import { plain } from "../../lesson/script.js";
+import { Wording } from "../../lesson/strings.js";
+import type { Answer } from "../../lesson/types.js";
+import { button, icon, menuItem } from "../../shell/controls.js";
 import type { EditorContext } from "./context.js";
 import { textField } from "./fields.js";
 import { type StepSpec, textIn, withText } from "./lesson-file.js";

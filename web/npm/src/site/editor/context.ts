@@ -1,5 +1,5 @@
-import type { Clip } from "../figure-types.js";
-import type { Module } from "../site/module.js";
+import type { Clip } from "../../figure-types.js";
+import type { Module } from "../module.js";
 import type { Lesson } from "./steps.js";
 
 /** What the editor needs from the page. */

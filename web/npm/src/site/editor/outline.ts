@@ -1,7 +1,7 @@
 // Simulates the text of a lesson. `engine/src/lesson/outline.rs` writes the JSON.
-import type { Clip } from "../figure-types.js";
-import type { Answer, FrameFile } from "../lesson/types.js";
-import type { Module } from "../site/module.js";
+import type { Clip } from "../../figure-types.js";
+import type { Answer, FrameFile } from "../../lesson/types.js";
+import type { Module } from "../module.js";
 
 export type View = FrameFile["lens"];
 

@@ -1,11 +1,11 @@
 // The selected step's picture, in which objects can be hidden or asked about.
-import * as messages from "../../dist/locales/messages.js";
-import { create } from "../dom.js";
-import type { Clip } from "../figure-types.js";
-import { withControls } from "../lesson/pictures.js";
-import { blendTo } from "../lesson/script.js";
-import { button, menuItem } from "../shell/controls.js";
-import { Stage } from "../stage/stage.js";
+import * as messages from "../../../dist/locales/messages.js";
+import { create } from "../../dom.js";
+import type { Clip } from "../../figure-types.js";
+import { withControls } from "../../lesson/pictures.js";
+import { blendTo } from "../../lesson/script.js";
+import { button, menuItem } from "../../shell/controls.js";
+import { Stage } from "../../stage/stage.js";
 import type { EditorContext } from "./context.js";
 import { type LessonSpec, readFile } from "./lesson-file.js";
 import { showMenu } from "./menu.js";

@@ -1,9 +1,9 @@
-import * as messages from "../../dist/locales/messages.js";
-import { create, saveFile } from "../dom.js";
-import { button, icon } from "../shell/controls.js";
-import { isCrash } from "../site/crash.js";
-import { LESSON_FILE } from "../site/routes.js";
-import { warningList } from "../site/screen.js";
+import * as messages from "../../../dist/locales/messages.js";
+import { create, saveFile } from "../../dom.js";
+import { button, icon } from "../../shell/controls.js";
+import { isCrash } from "../crash.js";
+import { LESSON_FILE } from "../routes.js";
+import { warningList } from "../screen.js";
 import type { EditorHost } from "./context.js";
 import type { Draft } from "./draft.js";
 import { Exports } from "./exports.js";

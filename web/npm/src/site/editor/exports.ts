@@ -1,13 +1,13 @@
 // The files and texts that a lesson can be published as.
 import { strToU8, zipSync } from "fflate";
-import * as messages from "../../dist/locales/messages.js";
-import type { FigureHandle as Handle } from "../../dist/wasm/player.js";
-import { type Animation, animation } from "../image/animation.js";
-import { stillSvgs } from "../image/still.js";
-import type { FrameFile } from "../lesson/types.js";
-import { startTag } from "../markup.js";
-import { isCrash } from "../site/crash.js";
-import type { Module } from "../site/module.js";
+import * as messages from "../../../dist/locales/messages.js";
+import type { FigureHandle as Handle } from "../../../dist/wasm/player.js";
+import { type Animation, animation } from "../../image/animation.js";
+import { stillSvgs } from "../../image/still.js";
+import type { FrameFile } from "../../lesson/types.js";
+import { startTag } from "../../markup.js";
+import { isCrash } from "../crash.js";
+import type { Module } from "../module.js";
 import { readFile, type Text, textIn, titleOf } from "./lesson-file.js";
 
 const SETUP = `<link rel="stylesheet" href="/kubeloupe/style.css">

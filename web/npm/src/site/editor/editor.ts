@@ -1,11 +1,11 @@
 // The editor's screen. The draft's text is its only document: each change makes a new text, which is simulated.
-import * as messages from "../../dist/locales/messages.js";
-import { create } from "../dom.js";
-import type { Clip } from "../figure-types.js";
-import { button, menuItem } from "../shell/controls.js";
-import { isCrash } from "../site/crash.js";
-import { language } from "../site/preferences.js";
-import { type Screen, warningList } from "../site/screen.js";
+import * as messages from "../../../dist/locales/messages.js";
+import { create } from "../../dom.js";
+import type { Clip } from "../../figure-types.js";
+import { button, menuItem } from "../../shell/controls.js";
+import { isCrash } from "../crash.js";
+import { language } from "../preferences.js";
+import { type Screen, warningList } from "../screen.js";
 import { Canvas } from "./canvas.js";
 import type { EditorContext, EditorHost } from "./context.js";
 import type { Draft } from "./draft.js";

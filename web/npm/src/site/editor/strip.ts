@@ -1,9 +1,9 @@
 // The row of steps, with a button to add one wherever there is room.
-import * as messages from "../../dist/locales/messages.js";
-import { create } from "../dom.js";
-import { Wording } from "../lesson/strings.js";
-import { button, menuItem } from "../shell/controls.js";
-import { Picture } from "../stage/picture.js";
+import * as messages from "../../../dist/locales/messages.js";
+import { create } from "../../dom.js";
+import { Wording } from "../../lesson/strings.js";
+import { button, menuItem } from "../../shell/controls.js";
+import { Picture } from "../../stage/picture.js";
 import type { EditorContext } from "./context.js";
 import { NO_TEXT, textIn } from "./lesson-file.js";
 import { moveFocus, showMenu } from "./menu.js";

@@ -1,5 +1,5 @@
 // Turns the run that the workbench shows into a lesson file.
-import * as messages from "../../dist/locales/messages.js";
+import * as messages from "../../../dist/locales/messages.js";
 import type { Origin } from "./draft.js";
 import { editFile, readFile } from "./lesson-file.js";
 import { type Outline, type Simulate, type View, withOutline } from "./outline.js";
